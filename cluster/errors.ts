@@ -2,13 +2,13 @@
 import { defineErrors } from './base/errors.js';
 
 export const clusterErrors = defineErrors({
-  NODE_BAD_ORDER: {
+  NODE_BAD_COMMAND: {
     message: '{field}: {problem}',
     action: 'Correct the field and try again. Nothing was changed.',
     retryable: false,
   },
   NODE_UNKNOWN_ADDRESS: {
-    message: 'no service address has "{home}" as its home node; home nodes: {known}',
+    message: 'no service address has "{homeNodeId}" as its home node; home nodes: {known}',
     action: 'Specify one of the listed nodes.',
     retryable: false,
   },
@@ -29,12 +29,12 @@ export const clusterErrors = defineErrors({
       'On the node, run "systemctl status wardline-restart.path", then "systemctl restart wardline-{service}".',
     retryable: true,
   },
-  LIVE_STATE_AWAY: {
+  LIVE_STATE_UNAVAILABLE: {
     message: 'the live state at {host}:{port} did not {what} within {deadlineMs} ms',
     action: 'Check Redis on this node. Its supervisor restarts it within a second.',
     retryable: true,
   },
-  STORE_AWAY: {
+  STORE_UNAVAILABLE: {
     message: 'the store at {host}:{port} did not answer: {problem}',
     action: 'Check rqlited on that node. It needs a few seconds after the node starts.',
     retryable: true,
@@ -66,7 +66,7 @@ export const clusterErrors = defineErrors({
     action: 'Nothing was changed. Try again in a moment.',
     retryable: true,
   },
-  STORE_NO_SUCH_DOCUMENT: {
+  STORE_NO_SUCH_CONFIG: {
     message: 'the store has no {kind} config with version "{version}"',
     action: 'List the versions and choose one of them.',
     retryable: false,

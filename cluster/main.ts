@@ -17,7 +17,7 @@ import { openServiceNotify } from './base/service-notify.js';
 import { implement, socketClient, type Handlers } from './contracts/contract.js';
 import { NODE_SERVICE_CONTRACT, type NodeServiceContract } from './contracts/node-service.js';
 import { findPartner, virtualRouterId } from '../firmware-config/derive/site-nodes.js';
-import { readConfigs, type Documents } from '../firmware-config/load/read-config.js';
+import { readConfigs, type Configs } from '../firmware-config/load/read-config.js';
 import { liveStateFiles } from '../firmware-config/paths/live-state-files.js';
 import { restartFolder } from '../firmware-config/paths/restart-commands.js';
 import { siteRoleFile } from '../firmware-config/paths/site-role-file.js';
@@ -67,7 +67,7 @@ const LIVENESS_TIMEOUT_MS = 1000;
 const LISTEN_MARGIN_MS = 300;
 const LOOPBACK = '127.0.0.1';
 
-interface NodeContext extends Documents {
+interface NodeContext extends Configs {
   readonly clock: Clock;
   readonly log: Log;
   readonly interface: LinuxServiceAddress;
@@ -80,7 +80,7 @@ interface NodeContext extends Documents {
 async function openOwnership(
   context: NodeContext,
   readiness: Readiness,
-  standing: SiteRoleMonitor | undefined,
+  siteRole: SiteRoleMonitor | undefined,
   majority: QuorumMonitor,
 ): Promise<Ownership | null> {
   const { site, node, own, access, clock, log } = context;
@@ -88,7 +88,7 @@ async function openOwnership(
   if (partner === undefined) return null;
   const files = vrrpFiles(node);
   const addresses = [own, partner].map(({ id, serviceAddress }) => ({
-    home: id,
+    homeNodeId: id,
     address: serviceAddress ?? '',
     weightFile: files.weight(id),
   }));
@@ -99,8 +99,8 @@ async function openOwnership(
     clock,
     log,
   };
-  const facts = new RedisOwnershipRecords(endpoints);
-  await facts.open();
+  const records = new RedisOwnershipRecords(endpoints);
+  await records.open();
   const vrrp = await VrrpNotify.open({
     fifo: files.notifyFifo,
     memory: files.lastStates,
@@ -113,21 +113,22 @@ async function openOwnership(
   const ownership = await Ownership.start({
     identity: { own: own.id, partner: partner.id },
     addresses,
-    facts,
+    records,
     interface: context.interface,
     heartbeat: new VrrpListener({
       partnerAddress: partner.address,
-      routerIdOf: (home) => virtualRouterId(site, home),
+      routerIdOf: (homeNodeId) => virtualRouterId(site, homeNodeId),
       clock,
     }),
     whyUnready: () => readiness.why,
-    isIsolated: () => standing !== undefined && standing.standing !== 'full',
+    isIsolated: () => siteRole !== undefined && siteRole.siteRole !== 'full',
     isCutOff: () => majority.isCutOff,
-    isMaster: (home) => vrrp.findState(vrrpInstance(home)) === 'MASTER',
+    isMaster: (homeNodeId) => vrrp.findState(vrrpInstance(homeNodeId)) === 'MASTER',
     // During its start-up delay keepalived is BACKUP but takes no address, so an address moved then would have no owner
     // (measured).
-    canTake: (home) =>
-      vrrp.findState(vrrpInstance(home)) === 'BACKUP' && vrrp.unchangedForMs(vrrpInstance(home)) > listenMs,
+    canTake: (homeNodeId) =>
+      vrrp.findState(vrrpInstance(homeNodeId)) === 'BACKUP' &&
+      vrrp.unchangedForMs(vrrpInstance(homeNodeId)) > listenMs,
     clock,
     log,
   });
@@ -142,14 +143,14 @@ async function openOwnership(
 async function trackConnections(
   context: NodeContext,
   ownership: Ownership,
-  facts: RedisOwnershipRecords,
+  records: RedisOwnershipRecords,
 ): Promise<never> {
   const { own, clock, log } = context;
-  void facts.open();
+  void records.open();
   const stranded = new StrandedConnections({
     addresses: ownership.status().map(({ address }) => address),
     isHere: (address) => ownership.status().some((one) => one.address === address && one.holder === own.id),
-    facts,
+    records,
     clock,
     log,
     list: () => readFile('/proc/self/net/tcp', 'utf8'),
@@ -167,12 +168,12 @@ async function openSiteRole(
   isPartnerFull: () => boolean,
 ): Promise<SiteRoleMonitor | undefined> {
   const link = { own, port: site.ports.nodeLink, siteKey, clock, log };
-  if (own.place === 'dr') {
+  if (own.location === 'dr') {
     // Promotion of the DR site is not implemented yet.
     serveDrQueries(link, () => 'waiting');
     return undefined;
   }
-  const drSite = site.nodes.filter(({ place: endpoint, role }) => endpoint === 'dr' && role === 'full');
+  const drSite = site.nodes.filter(({ location: endpoint, role }) => endpoint === 'dr' && role === 'full');
   const watch = new SiteRoleMonitor({
     file: siteRoleFile(node),
     hasDrSite: drSite.length > 0,
@@ -223,7 +224,7 @@ function openReadiness(
   return new Readiness({
     readSelfTest: async () => {
       const text = await live().request('read the self-test result', (client) =>
-        client.hGet('facts/selfTest', own.id),
+        client.hGet('records/selfTest', own.id),
       );
       return text ?? undefined;
     },
@@ -260,7 +261,7 @@ function openVoterMonitor({ site, clock }: NodeContext): HealthMonitor {
   return new HealthMonitor(probes, clock);
 }
 
-function reportFile({ paths }: Documents['node']): string {
+function reportFile({ paths }: Configs['node']): string {
   return `${paths.run}/node/status.json`;
 }
 
@@ -269,14 +270,14 @@ interface Monitors {
   readonly majority: QuorumMonitor;
   readonly voters: HealthMonitor;
   readonly ownership: Ownership | null;
-  readonly standing: SiteRoleMonitor | undefined;
+  readonly siteRole: SiteRoleMonitor | undefined;
   /** Null whenever `ownership` is null. */
   readonly handOver: HandOver | null;
 }
 
 function describe(
   context: NodeContext,
-  { health, voters, ownership, standing, handOver }: Monitors,
+  { health, voters, ownership, siteRole, handOver }: Monitors,
 ): NodeReport {
   const { own } = context;
   const sole = own.serviceAddress === undefined ? [] : [own.serviceAddress];
@@ -298,14 +299,14 @@ function describe(
     );
   const alarms = [...(handOver?.alarms ?? []), ...lostPaths];
   const daemons = health.last;
-  const sentence = describeNode(daemons, serviceAddresses, alarms);
+  const summary = describeNode(daemons, serviceAddresses, alarms);
   return {
-    sentence,
+    summary,
     daemons,
     serviceAddresses,
     voters: voters.last.map(({ name, state }) => ({ nodeId: name, isUp: state === 'up' })),
-    isolatedSinceWallMs: standing?.isolatedSinceWallMs ?? null,
-    isFenced: standing?.standing === 'fenced',
+    isolatedSinceWallMs: siteRole?.isolatedSinceWallMs ?? null,
+    isFenced: siteRole?.siteRole === 'fenced',
   };
 }
 
@@ -315,12 +316,13 @@ const FAILURES = {
   lost: 'this node lost the address during the move',
 } as const;
 
-async function move(ownership: Ownership | null, home: string, id: string): Promise<{ moved: string }> {
+async function move(ownership: Ownership | null, homeNodeId: string, id: string): Promise<{ moved: string }> {
   if (ownership === null)
-    throw clusterErrors.NODE_UNKNOWN_ADDRESS({ home, known: 'none (this node has no partner)' });
-  const how = await ownership.move(home, id);
-  if (how !== 'moved') throw clusterErrors.NODE_MOVE_FAILED({ address: `of ${home}`, reason: FAILURES[how] });
-  return { moved: home };
+    throw clusterErrors.NODE_UNKNOWN_ADDRESS({ homeNodeId, known: 'none (this node has no partner)' });
+  const how = await ownership.move(homeNodeId, id);
+  if (how !== 'moved')
+    throw clusterErrors.NODE_MOVE_FAILED({ address: `of ${homeNodeId}`, reason: FAILURES[how] });
+  return { moved: homeNodeId };
 }
 
 async function restart({ site, node, clock }: NodeContext, service: string): Promise<{ restarted: string }> {
@@ -385,13 +387,15 @@ async function guardReplica(context: NodeContext, ownership: Ownership): Promise
   const { site, own, clock, log } = context;
   const guard = new ReplicaGuard({
     own: openRedis(context, site.ports.redisOwn),
-    copy: openRedis(context, site.ports.redisPartner),
+    replica: openRedis(context, site.ports.redisPartner),
     password: context.password,
     clock,
     log,
   });
   for (;;) {
-    const held = ownership.status().find(({ home, holder }) => home !== own.id && holder === own.id);
+    const held = ownership
+      .status()
+      .find(({ homeNodeId, holder }) => homeNodeId !== own.id && holder === own.id);
     await guard.check(held).catch((error: unknown) => {
       log.debug({ err: error }, 'live state is unavailable; leaving the replica unchanged');
     });
@@ -408,13 +412,13 @@ async function keepSoleAddress(context: NodeContext, address: string): Promise<n
 }
 
 async function main(): Promise<void> {
-  const documents = await readConfigs(process.argv.slice(2));
-  const { node, own } = documents;
+  const configs = await readConfigs(process.argv.slice(2));
+  const { node, own } = configs;
   const clock = new RealClock();
   const log = openLog({ name: 'node', node: own.id, level: node.logLevel });
   const password = await readFile(liveStateFiles(node).passwordOfNode, 'utf8');
   const context: NodeContext = {
-    ...documents,
+    ...configs,
     clock,
     log,
     password,
@@ -433,25 +437,25 @@ async function main(): Promise<void> {
   const late: { ownership?: Ownership | null } = {};
   // Determine the site role before publishing anything to the partner: two nodes that boot together must not vouch for
   // each other.
-  const standing = await openSiteRole(context, () => late.ownership?.isPartnerFull === true);
+  const siteRole = await openSiteRole(context, () => late.ownership?.isPartnerFull === true);
   const majority = new QuorumMonitor(clock);
-  const ownership = await openOwnership(context, readiness, standing, majority);
+  const ownership = await openOwnership(context, readiness, siteRole, majority);
   late.ownership = ownership;
-  const live = openRedis(context, documents.site.ports.redisOwn);
+  const live = openRedis(context, configs.site.ports.redisOwn);
   const health = openHealthMonitor(context, live);
   const handOver = ownership === null ? null : new HandOver({ ownership, newMoveId: nextId, log });
-  const monitors = { health, majority, voters: openVoterMonitor(context), ownership, standing, handOver };
+  const monitors = { health, majority, voters: openVoterMonitor(context), ownership, siteRole, handOver };
   const handlers: Handlers<NodeServiceContract> = {
     confirm: () => {
-      standing?.confirm();
+      siteRole?.confirm();
       return { confirmed: own.id };
     },
     status: () => ({ ...describe(context, monitors), ownership: ownership?.status() ?? [] }),
-    move: ({ home }) => move(ownership, home, nextId()),
+    move: ({ homeNodeId }) => move(ownership, homeNodeId, nextId()),
     restart: ({ service }) => restart(context, service),
   };
   const methods = implement(NODE_SERVICE_CONTRACT, handlers, ({ field, expected }) =>
-    clusterErrors.NODE_BAD_ORDER({ field, problem: `expected ${expected}` }),
+    clusterErrors.NODE_BAD_COMMAND({ field, problem: `expected ${expected}` }),
   );
   const socket = `${node.paths.run}/node/admin.sock`;
   const admin = await serveRpc(socket, methods, 0o660);
@@ -472,7 +476,7 @@ async function main(): Promise<void> {
   process.once('SIGTERM', () => {
     // The addresses stay where they are, because keepalived keeps its last weights.
     ownership?.stop();
-    standing?.stop();
+    siteRole?.stop();
     notify.stop();
     void admin.close().then(() => process.exit(0));
   });

@@ -3,18 +3,18 @@ import { defineErrors } from '../cluster/base/errors.js';
 
 export const configErrors = defineErrors({
   CONFIG_INVALID: {
-    message: 'the {document} config has {count} problem(s):\n{list}',
+    message: 'the {config} config has {count} problem(s):\n{list}',
     action: 'Correct the listed fields; each line gives the fix. The config was not applied.',
     retryable: false,
   },
-  CONFIG_FORGETS_CHANGES: {
+  CONFIG_DISCARDS_CHANGES: {
     message:
       'changes made in the panel conflict with telephony.json, and call control would discard them:\n{list}',
     action:
       'Keep the listed items in telephony.json, remove the references to them in the panel, and then delete them from the file. Nothing was written.',
     retryable: false,
   },
-  CONFIG_CHANGED_MEANWHILE: {
+  CONFIG_CONFLICT: {
     message: '"{what}" was changed or removed by another user',
     action: 'Reload it and make your change again.',
     retryable: false,
@@ -26,7 +26,7 @@ export const configErrors = defineErrors({
     retryable: false,
   },
   CONFIG_UNREADABLE: {
-    message: 'the {document} config at {path} cannot be read: {problem}',
+    message: 'the {config} config at {path} cannot be read: {problem}',
     action:
       'Put a valid JSON file at that path. docs/administrator/installation.md has a sample of each config.',
     retryable: false,

@@ -18,7 +18,8 @@ export const opsErrors = defineErrors({
     retryable: false,
   },
   LAB_NO_OWNER: {
-    message: 'the service address of node {home} has no settled owner after {seconds} s; last seen: {seen}',
+    message:
+      'the service address of node {homeNodeId} has no settled owner after {seconds} s; last seen: {seen}',
     action: "Check the node service and keepalived logs in the box's state folder.",
     retryable: true,
   },

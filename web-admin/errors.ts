@@ -43,7 +43,7 @@ export const panelErrors = defineErrors({
     action: 'Choose a stronger password, such as four unrelated words.',
     retryable: false,
   },
-  PANEL_PASSWORD_GIVEN: {
+  PANEL_PASSWORD_CHANGE_REQUIRED: {
     message: 'the password of this account was set by an administrator and must be changed',
     action: 'Change the password (POST /api/session/password) to continue.',
     retryable: false,
@@ -53,7 +53,7 @@ export const panelErrors = defineErrors({
     action: 'Check the clock on the authenticator device, wait for the next code and try again.',
     retryable: false,
   },
-  PANEL_WRONG_FIRST_CODE: {
+  PANEL_WRONG_SETUP_CODE: {
     message: 'the one-time code is incorrect',
     action:
       'Copy the code from the start-up output or from the panel log of any node; it is the same on all nodes.',
@@ -69,7 +69,7 @@ export const panelErrors = defineErrors({
     action: 'Enter the password that you logged in with.',
     retryable: false,
   },
-  PANEL_DIRECTORY_AWAY: {
+  PANEL_DIRECTORY_UNAVAILABLE: {
     message: 'the enterprise directory or single sign-on provider is unavailable',
     action: 'Log in with a local account. The panel log on this node gives the cause.',
     retryable: true,
@@ -84,7 +84,7 @@ export const panelErrors = defineErrors({
     action: 'Ask the directory administrator to add the account to a group listed in the site config.',
     retryable: false,
   },
-  PANEL_KEPT_ELSEWHERE: {
+  PANEL_MANAGED_EXTERNALLY: {
     message: 'the account "{name}", including its password and roles, is managed by the enterprise directory',
     action:
       'Change it in the directory; the change applies at the next login. The panel can only disable the account.',
@@ -105,7 +105,7 @@ export const panelErrors = defineErrors({
     action: "Use the panel's own pages. API clients must send the header x-wardline: 1 and their API key.",
     retryable: false,
   },
-  PANEL_NOT_FIRST: {
+  PANEL_ALREADY_SET_UP: {
     message: 'the first account already exists, so the one-time code is no longer valid',
     action: 'Log in, or ask the security administrator for an account.',
     retryable: false,
@@ -130,7 +130,7 @@ export const panelErrors = defineErrors({
     action: 'Log out, log in and try again.',
     retryable: false,
   },
-  PANEL_NO_PROGRAM: {
+  PANEL_NOT_INTEGRATION_ACCOUNT: {
     message: 'the account "{name}" cannot have an API key: it has roles other than "integration"',
     action: 'Create an account with only this role and issue the API key for that account.',
     retryable: false,
@@ -145,7 +145,7 @@ export const panelErrors = defineErrors({
     action: 'Enter another number, or edit that agent from the list.',
     retryable: false,
   },
-  PANEL_CHANGED_MEANWHILE: {
+  PANEL_CONFLICT: {
     message: '{what} was changed by another user',
     action: 'Reload it and make your change again.',
     retryable: false,
@@ -161,7 +161,7 @@ export const panelErrors = defineErrors({
       "Check the request's status in the list. Another user may have decided it already, or may have to.",
     retryable: false,
   },
-  PANEL_NODE_AWAY: {
+  PANEL_NODE_UNAVAILABLE: {
     message: 'the panel on node {node} is not responding: {problem}',
     action: 'Check the node on the Nodes page; its calls may be unaffected. Try again when it is back.',
     retryable: true,
@@ -176,30 +176,30 @@ export const HTTP_STATUS: Readonly<Record<string, number>> = {
   PANEL_NOT_LOGGED_IN: 401,
   PANEL_WRONG_LOGIN: 401,
   PANEL_WRONG_CODE: 401,
-  PANEL_WRONG_FIRST_CODE: 401,
+  PANEL_WRONG_SETUP_CODE: 401,
   PANEL_WRONG_PASSKEY: 401,
   PANEL_WRONG_PASSWORD: 403,
   PANEL_SIGN_IN_REFUSED: 401,
   PANEL_NOT_ALLOWED: 403,
-  PANEL_PASSWORD_GIVEN: 403,
+  PANEL_PASSWORD_CHANGE_REQUIRED: 403,
   PANEL_NO_ROLE: 403,
   PANEL_LOGIN_TOO_OLD: 403,
-  PANEL_KEPT_ELSEWHERE: 409,
+  PANEL_MANAGED_EXTERNALLY: 409,
   PANEL_FOREIGN_REQUEST: 403,
   PANEL_LOCKED: 429,
   PANEL_TOO_MANY_REQUESTS: 429,
-  PANEL_NOT_FIRST: 409,
+  PANEL_ALREADY_SET_UP: 409,
   PANEL_NAME_TAKEN: 409,
   PANEL_NUMBER_TAKEN: 409,
-  PANEL_CHANGED_MEANWHILE: 409,
-  CONFIG_CHANGED_MEANWHILE: 409,
+  PANEL_CONFLICT: 409,
+  CONFIG_CONFLICT: 409,
   PANEL_APPROVAL_REFUSED: 409,
   CALLS_NO_SUCH_CALL: 404,
-  CALLS_TEST_RUNS: 409,
+  CALLS_TEST_IN_PROGRESS: 409,
   NODE_UNKNOWN_ADDRESS: 404,
   NODE_MOVE_NOT_POSSIBLE: 409,
   STORE_CONTENDED: 409,
-  STORE_NO_SUCH_DOCUMENT: 404,
+  STORE_NO_SUCH_CONFIG: 404,
 };
 
 /** The form field on which each error is shown. Unlisted errors apply to the whole form. */
@@ -210,6 +210,6 @@ export const FIELD_OF_ERROR: Readonly<Record<string, string>> = {
   PANEL_ROLES_SEPARATED: 'roles',
   PANEL_LAST_ADMINISTRATOR: 'roles',
   PANEL_WRONG_CODE: 'code',
-  PANEL_WRONG_FIRST_CODE: 'code',
+  PANEL_WRONG_SETUP_CODE: 'code',
   PANEL_WRONG_PASSWORD: 'old',
 };

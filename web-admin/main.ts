@@ -29,7 +29,7 @@ import { RqliteClient } from '../cluster/store/rqlite-client.js';
 import { RqliteIdentity } from '../cluster/store/identity/rqlite-identity.js';
 import { RqliteRecordUpkeep } from '../cluster/store/cdr/rqlite-cdr-upkeep.js';
 import { panelFiles } from '../firmware-config/paths/panel-files.js';
-import { readConfigs, type Documents } from '../firmware-config/load/read-config.js';
+import { readConfigs, type Configs } from '../firmware-config/load/read-config.js';
 import { siteRoleFile } from '../firmware-config/paths/site-role-file.js';
 import { callRecordsTask } from '../ops/schedule/cdr-task.js';
 import { startSchedule } from '../ops/schedule/schedule.js';
@@ -64,7 +64,7 @@ const STORE_TIMEOUT_MS = 3000;
 const RECORDS_TIMEOUT_MS = 5000;
 const GATHER_MS = 200;
 
-interface Parts extends Documents {
+interface Parts extends Configs {
   readonly clock: Clock;
   readonly rng: Rng;
   readonly log: Log;
@@ -128,8 +128,13 @@ async function openIdentity(parts: Parts, store: FailoverStore, stop: AbortSigna
     readFile(files.firstCodeKey, 'utf8'),
   ]);
   const accounts = new RqliteIdentity({ store, clock, deadlineMs: STORE_TIMEOUT_MS });
-  const book = new IdentityCache({ store: accounts, file: new IdentityCacheFile(files.copy), clock, log });
-  await book.open();
+  const cache = new IdentityCache({
+    store: accounts,
+    file: new IdentityCacheFile(files.accountsCache),
+    clock,
+    log,
+  });
+  await cache.open();
   const publicKeys = new PublicKeys();
   const tokens = new SessionTokens({
     clock,
@@ -137,7 +142,7 @@ async function openIdentity(parts: Parts, store: FailoverStore, stop: AbortSigna
       nodeId: own.id,
       privateKey: keys.privateKey,
       publicKeyOf: (id) => {
-        const pem = id === own.id ? keys.publicKey : book.findNode(id)?.tokenKey;
+        const pem = id === own.id ? keys.publicKey : cache.findNode(id)?.tokenKey;
         return pem === undefined ? undefined : publicKeys.read(pem);
       },
     },
@@ -154,7 +159,7 @@ async function openIdentity(parts: Parts, store: FailoverStore, stop: AbortSigna
   const identity = new Identity({
     node: own.id,
     siteId: site.siteId,
-    book,
+    cache,
     store: accounts,
     tokens,
     firstCode,
@@ -163,7 +168,7 @@ async function openIdentity(parts: Parts, store: FailoverStore, stop: AbortSigna
     journal: new OutboxIdentity(await openJournal(parts, store)),
     passwords: argon2Passwords,
     passkeys: webAuthnPasskeys,
-    house: openIdentityProviders(parts),
+    providers: openIdentityProviders(parts),
     hasDemoLogin: parts.hasDemoLogin,
     nextId: createIdSource({ node: own.id, clock, rng }),
   });
@@ -186,7 +191,7 @@ function openPrompts(
   return new PromptStore({
     builtIn: new PromptFolder(`${node.paths.wardline}/artefacts/prompts`),
     folder: new RecordingFolder(panelFiles(node)),
-    documents: new RqliteConfigVersions({ store, clock, deadlineMs: STORE_TIMEOUT_MS }),
+    configVersions: new RqliteConfigVersions({ store, clock, deadlineMs: STORE_TIMEOUT_MS }),
     fetch,
     clock,
     log: log.child({ part: 'prompts' }),
@@ -209,14 +214,14 @@ async function findPages(folder: string): Promise<Pick<PanelOptions, 'pages'>> {
 }
 
 async function panelOptions({ site, node, own }: Parts, tls: PanelOptions['tls']): Promise<PanelOptions> {
-  const homes = new Map<string, string>();
+  const homeNodeIds = new Map<string, string>();
   for (const { id, serviceAddress } of site.nodes)
-    if (serviceAddress !== undefined) homes.set(serviceAddress, id);
+    if (serviceAddress !== undefined) homeNodeIds.set(serviceAddress, id);
   const { wardline } = node.paths;
   const about = JSON.parse(await readFile(`${wardline}/package.json`, 'utf8')) as { version: string };
   return {
     node: own,
-    homes,
+    homeNodeIds,
     ...(tls === undefined ? {} : { tls }),
     settings: {
       siteId: site.siteId,
@@ -234,30 +239,30 @@ async function panelOptions({ site, node, own }: Parts, tls: PanelOptions['tls']
 async function main(): Promise<void> {
   const args = process.argv.slice(2);
   const hasDemoLogin = args.includes(DEMO_LOGIN_FLAG);
-  const documents = await readConfigs(args.filter((word) => word !== DEMO_LOGIN_FLAG));
-  const { site, node, own } = documents;
+  const configs = await readConfigs(args.filter((word) => word !== DEMO_LOGIN_FLAG));
+  const { site, node, own } = configs;
   const clock = new RealClock();
   const rng = systemRng();
   const log = openLog({ name: 'admin', node: own.id, level: node.logLevel });
-  const parts: Parts = { ...documents, clock, rng, log, hasDemoLogin };
+  const parts: Parts = { ...configs, clock, rng, log, hasDemoLogin };
   if (hasDemoLogin) log.warn('demo login is enabled: any client that reaches the panel can log in');
   const stop = new AbortController();
 
   const store = openStore(parts);
   const { identity, tls, firstCode } = await openIdentity(parts, store, stop.signal);
-  const { book, tokens } = identity.options;
+  const { cache, tokens } = identity.options;
   const status = new FileStatusSource({ path: `${node.paths.run}/node/status.json`, clock });
-  const orders = openLocalCommands({ runFolder: node.paths.run, clock });
-  const peers = new HttpsPeers({ site, book, tokens });
+  const commands = openLocalCommands({ runFolder: node.paths.run, clock });
+  const peers = new HttpsPeers({ site, cache, tokens });
   const prompts = openPrompts(parts, store, peers);
   const machine = openMachine(parts);
   const live = new LiveMonitor({
     site,
     node: own.id,
-    orders,
+    commands,
     peers,
     status,
-    book,
+    cache,
     prompts,
     machine,
     clock,
@@ -265,15 +270,16 @@ async function main(): Promise<void> {
   });
   const records = new RqliteCdrs({ store, deadlineMs: RECORDS_TIMEOUT_MS });
   const server = buildServer(
-    { status, identity, live, orders, peers, records, prompts, clock, log },
+    { status, identity, live, commands, peers, records, prompts, clock, log },
     await panelOptions(parts, tls),
   );
   live.start();
   await prompts.start();
   // Only the primary site runs these tasks. A partitioned DR site sees no other node, and the carrier would deliver its
   // test calls to the primary site as real emergencies.
-  const isOurs = (): boolean => own.place === 'site' && findTaskRunner(live.picture().addresses) === own.id;
-  const ask: TestCallsTaskOptions['ask'] = (method, ...args) => orders.ask('calls', method, ...args);
+  const isOurs = (): boolean =>
+    own.location === 'site' && findTaskRunner(live.siteSnapshot().addresses) === own.id;
+  const ask: TestCallsTaskOptions['ask'] = (method, ...args) => commands.ask('calls', method, ...args);
   const upkeep = new RqliteRecordUpkeep({ store, node: own.id, deadlineMs: RECORDS_TIMEOUT_MS });
   const tasks = startSchedule(
     [
@@ -307,7 +313,7 @@ async function main(): Promise<void> {
     live.stop();
     prompts.stop();
     machine.stop();
-    book.stop();
+    cache.stop();
     peers.close();
     clock.schedule(STOP_TIMEOUT_MS, () => process.exit(1));
     void server.close().then(() => process.exit(0));
@@ -315,7 +321,7 @@ async function main(): Promise<void> {
 }
 
 main().catch((error: unknown) => {
-  const sentence = isOperatingError(error) ? `${error.message}\n${error.action}` : describeErrorChain(error);
-  process.stderr.write(`${sentence}\n`);
+  const summary = isOperatingError(error) ? `${error.message}\n${error.action}` : describeErrorChain(error);
+  process.stderr.write(`${summary}\n`);
   process.exit(1);
 });

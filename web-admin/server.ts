@@ -46,7 +46,7 @@ export interface PanelDependencies {
   readonly status: StatusSourcePort;
   readonly identity: Identity;
   readonly live: LiveMonitor;
-  readonly orders: CommandsPort;
+  readonly commands: CommandsPort;
   readonly peers: PeersPort;
   readonly records: CdrReadPort;
   readonly prompts: PromptsPort;
@@ -57,7 +57,7 @@ export interface PanelDependencies {
 export interface PanelOptions {
   readonly node: PanelNode;
   /** Home node IDs of the whole site, keyed by service address. */
-  readonly homes: ReadonlyMap<string, string>;
+  readonly homeNodeIds: ReadonlyMap<string, string>;
   readonly settings: SettingsView;
   /** Without it the server uses plain HTTP, over which users cannot log in. */
   readonly tls?: { readonly key: string; readonly cert: string };

@@ -63,7 +63,7 @@ export interface CallControlOptions {
   readonly signalling: SignallingPort;
   readonly prompts: PromptResolver;
   readonly observer: CallObserver;
-  readonly facts: Pick<LiveRecordsPort, 'put' | 'remove'>;
+  readonly liveRecords: Pick<LiveRecordsPort, 'put' | 'remove'>;
   readonly nextCallId: () => string;
   readonly ports: TrunkRegistrarOptions['ports'];
   /** Returns the credentials of a trunk that requires authentication. */
@@ -75,7 +75,7 @@ export interface CallControlOptions {
    */
   readonly isFenced: () => boolean;
   /** Handles messages about the media sessions that the two nodes' rtpengine instances replicate for each other. */
-  readonly onCopies: PartnerOptions['onCopies'];
+  readonly onReplicas: PartnerOptions['onReplicas'];
   /** Opens the RTP endpoint of a test call. */
   readonly openToneParty: (hz: number) => Promise<TonePartyPort>;
   readonly clock: Clock;
@@ -139,12 +139,12 @@ export function composeCallControl(options: CallControlOptions): CallControlPart
 }
 
 /** Listeners run in the order in which they are added here, and that order is behaviour. Add new ones at the end. */
-function subscribeToCallEvents(parts: Parts, { facts, observer }: CallControlOptions): void {
+function subscribeToCallEvents(parts: Parts, { liveRecords, observer }: CallControlOptions): void {
   const { events, blf, callbacks, legs, queue, recovery, seats, triggers } = parts;
 
   // Publish ended calls too; otherwise the partner would treat the call as active until it is closed.
   events.on('stateChanged', ({ call }) => {
-    facts.put('call', call.callId, call);
+    liveRecords.put('call', call.callId, call);
   });
   events.on('stateChanged', ({ call }) => {
     recovery.publishAnswerState(call);
@@ -184,7 +184,7 @@ function subscribeToCallEvents(parts: Parts, { facts, observer }: CallControlOpt
     recovery.onCallEnded(call);
   });
   events.on('ended', ({ call }) => {
-    facts.remove('call', call.callId);
+    liveRecords.remove('call', call.callId);
   });
   events.on('ended', ({ call }) => {
     legs.detachAll(call.callId);
@@ -234,7 +234,7 @@ function createSignallingListener({
 /** A part reaches one that is created later through a callback. No constructor may invoke such a callback. */
 function createParts(options: CallControlOptions) {
   const { node, serviceAddresses, telephony, isStandby, isFenced, credentialsOf, nextCallId } = options;
-  const { media, signalling, prompts, observer, facts, clock, rng, log } = options;
+  const { media, signalling, prompts, observer, liveRecords, clock, rng, log } = options;
   const hasPartner = options.partner !== undefined;
   const routing = (): RoutingConfig => dialPlan.routing;
   const now = () => localTimeOf(clock.wallMs());
@@ -286,12 +286,12 @@ function createParts(options: CallControlOptions) {
   const acd: Acd = new Acd({
     node,
     settings: options.dispatch,
-    facts: {
+    liveRecords: {
       put: (...record) => {
-        facts.put(...record);
+        liveRecords.put(...record);
       },
       remove: (kind, id) => {
-        if (!recovery.isHandedOff(id)) facts.remove(kind, id);
+        if (!recovery.isHandedOff(id)) liveRecords.remove(kind, id);
       },
     },
     onPublish: sendToPartner,
@@ -315,11 +315,11 @@ function createParts(options: CallControlOptions) {
         blf.scheduleUpdate();
       },
       onPersist: (seatId, kept) => {
-        facts.put('seat', seatId, kept);
+        liveRecords.put('seat', seatId, kept);
       },
       onPinAttempts: (id, attempts) => {
-        if (attempts === undefined) facts.remove('pinAttempts', id);
-        else facts.put('pinAttempts', id, attempts);
+        if (attempts === undefined) liveRecords.remove('pinAttempts', id);
+        else liveRecords.put('pinAttempts', id, attempts);
       },
       onMirrored: () => {
         blf.scheduleUpdate();
@@ -481,7 +481,7 @@ function createParts(options: CallControlOptions) {
       },
     },
     ownCalls: () => buildSyncMessages({ calls, admission, lines, blf, phones, tests }),
-    onCopies: options.onCopies,
+    onReplicas: options.onReplicas,
     onCommand: (seatId, command) => phones.executeLocally(seatId, command),
     onLines: lines.onPartner.bind(lines),
     onRinging: blf.onPartnerRinging.bind(blf),
@@ -555,7 +555,7 @@ function createParts(options: CallControlOptions) {
     lines,
     load,
     media,
-    facts,
+    liveRecords,
     log,
   });
   const inbound: InboundHandler = new InboundHandler({
@@ -600,7 +600,7 @@ function createParts(options: CallControlOptions) {
     inbound,
     partner,
     observer,
-    facts,
+    liveRecords,
     media,
     signalling,
     nextCallId,
@@ -623,7 +623,7 @@ function createParts(options: CallControlOptions) {
     undoEmergency: queue.undoEmergency.bind(queue),
     claimOffer: queue.claimOffer.bind(queue),
     refuseOffer: queue.refuseOffer.bind(queue),
-    outsideFailed: queue.outsideFailed.bind(queue),
+    externalFailed: queue.externalFailed.bind(queue),
     greeting: queue.greeting.bind(queue),
     onState: calls.onState.bind(calls),
     onStep: calls.onStep.bind(calls),

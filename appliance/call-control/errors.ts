@@ -2,12 +2,12 @@
 import { defineErrors } from '../../cluster/base/errors.js';
 
 export const applianceErrors = defineErrors({
-  CALLS_BAD_ORDER: {
+  CALLS_BAD_COMMAND: {
     message: 'field "{field}": {problem}',
     action: '{fix}',
     retryable: false,
   },
-  CALLS_TEST_RUNS: {
+  CALLS_TEST_IN_PROGRESS: {
     message: 'another test call is in progress',
     action: 'Try again in ten seconds.',
     retryable: true,

@@ -92,7 +92,7 @@ async function readSecret(path: string, clock: Clock, log: Log): Promise<string>
 function mediaOf(
   { site: { ports }, own }: ApplianceConfigs,
   { clock, log }: Pick<OpenRecordsOptions, 'clock' | 'log'>,
-  copies: RelayRecords | undefined,
+  replicas: RelayRecords | undefined,
   control: () => CallControlParts,
 ): RtpengineMedia {
   return new RtpengineMedia({
@@ -100,7 +100,7 @@ function mediaOf(
     dtmfPort: ports.dtmfLog,
     loopback: relayLoopbackOf(own.id),
     interfaceOf: relayInterfaceOf,
-    readCopy: async (mediaCallId) => (await copies?.notifyLocal(mediaCallId)) === true,
+    readReplica: async (mediaCallId) => (await replicas?.notifyLocal(mediaCallId)) === true,
     clock,
     log,
     onEvent: (event) => {
@@ -121,7 +121,7 @@ function openSelfTest({
   reconciler,
   rng,
   ...parts
-}: Pick<SelfTestOptions, 'node' | 'media' | 'facts' | 'clock' | 'log'> & {
+}: Pick<SelfTestOptions, 'node' | 'media' | 'liveRecords' | 'clock' | 'log'> & {
   readonly control: CallControlParts;
   readonly reconciler: Reconciler;
   readonly rng: Rng;
@@ -136,7 +136,7 @@ function openSelfTest({
     ...parts,
     openParty: (hz) => ToneParty.open(LOOPBACK, hz, parts.clock, rng),
     isEngineConnected: () => control.engine.isConnected,
-    hasCopies: () => reconciler.areReplicasReported || isAlone(),
+    hasReplicas: () => reconciler.areReplicasReported || isAlone(),
     newMediaCallId: createIdSource({ node: parts.node, clock: parts.clock, rng }),
   });
 }
@@ -153,10 +153,10 @@ function watchHolders(
 ): AddressOwnership {
   const onHolder = (holding: Holding): void => {
     const { takeover, control, stored } = listeners();
-    const { home, holder } = holding;
+    const { homeNodeId, holder } = holding;
     takeover.onHolder(holding);
-    control.registrar.setHeld(home, holder === node);
-    stored.onHolder(home, holder === node);
+    control.registrar.setHeld(homeNodeId, holder === node);
+    stored.onHolder(homeNodeId, holder === node);
   };
   return new AddressOwnership({ ...options, onHolder });
 }
@@ -233,7 +233,7 @@ async function openDurable(
   { site, node, own, telephony, routing }: ApplianceConfigs,
   { clock, rng, log }: Pick<OpenRecordsOptions, 'clock' | 'rng' | 'log'>,
   onChange: OpenConfigOptions['onChange'],
-): Promise<{ readonly store: OpenedRecords; readonly books: RuntimeConfig }> {
+): Promise<{ readonly store: OpenedRecords; readonly runtimeConfig: RuntimeConfig }> {
   const folder = `${node.paths.data}/calls`;
   const others = site.nodes.filter(({ id }) => id !== own.id).map(({ address }) => address);
   const store = await openRecords({
@@ -247,19 +247,19 @@ async function openDurable(
     isStoreClosed: () => isIsolated(siteRoleFile(node)),
   });
   const given = { telephony, routing };
-  const { documents, past } = store;
-  const books = await openConfig({
+  const { configVersions, past } = store;
+  const runtimeConfig = await openConfig({
     given,
     site,
     folder,
-    documents,
+    configVersions,
     past,
     onChange,
     clock,
     log,
     check: checkInWorker,
   });
-  return { store, books };
+  return { store, runtimeConfig };
 }
 
 /**
@@ -276,40 +276,40 @@ function stopOnSignal(parts: readonly ({ stop(): void } | undefined)[], close: (
 }
 
 async function main(): Promise<void> {
-  const documents = await readApplianceConfigs(process.argv.slice(2));
-  const { site, node, own } = documents;
+  const configs = await readApplianceConfigs(process.argv.slice(2));
+  const { site, node, own } = configs;
   const [clock, rng] = [new SteadyClock(new RealClock()), systemRng()];
   const log = openLog({ name: 'calls', node: own.id, level: node.logLevel });
   const secret = await readSecret(sipEngineFiles(node).controlSecret, clock, log);
-  const secrets = await readTrunkSecrets(documents.telephony, log);
-  const access = { password: makeLiveStatePassword(documents.telephony) };
+  const secrets = await readTrunkSecrets(configs.telephony, log);
+  const access = { password: makeLiveStatePassword(configs.telephony) };
   const nextId = createIdSource({ node: own.id, clock, rng });
   const generation = watchHolders(own.id, { port: site.ports.redisOwn, access, clock, log }, () => ({
     takeover,
     control,
     stored,
   }));
-  const { store, books } = await openDurable(documents, { clock, rng, log }, (...now) => {
+  const { store, runtimeConfig } = await openDurable(configs, { clock, rng, log }, (...now) => {
     control.setRouting(now[0], dispatchSettingsOf(now[1], now[0]));
     control.seats.setStaff(now[1]);
   });
-  const [telephony, { document: routing }] = [books.telephony, books.routing.status()];
+  const [telephony, { config: routing }] = [runtimeConfig.telephony, runtimeConfig.routing.status()];
   const records = new CdrWriter({
     records: store.records,
     nextId,
     generation: () => generation.current,
     agentOf: (seatId) => control.seats.agentOf(seatId),
   });
-  const facts = new RedisLiveRecords({ host: LOOPBACK, port: site.ports.redisOwn, access, clock, log });
-  const copies = openPartnerRecords(site, own.id, { access, clock, log });
-  const media = mediaOf(documents, { clock, log }, copies, () => control);
+  const liveRecords = new RedisLiveRecords({ host: LOOPBACK, port: site.ports.redisOwn, access, clock, log });
+  const replicas = openPartnerRecords(site, own.id, { access, clock, log });
+  const media = mediaOf(configs, { clock, log }, replicas, () => control);
   const signalling = new DrachtioSignalling({ host: LOOPBACK, port: site.ports.control, secret, clock, log });
   const partner = openPartner({ site, own, telephony, generation, clock, log }, () => control.partner);
   const recordings = await CustomPrompts.start({ files: panelFiles(node), clock, log });
   const control: CallControlParts = composeCallControl({
     ...(partner === undefined ? {} : { partner }),
     node: own.id,
-    isStandby: own.place === 'dr',
+    isStandby: own.location === 'dr',
     telephony,
     routing,
     ports: site.ports,
@@ -319,22 +319,22 @@ async function main(): Promise<void> {
     rng,
     log,
     observer: records,
-    facts,
+    liveRecords,
     nextCallId: nextId,
     dispatch: dispatchSettingsOf(telephony, routing),
     serviceAddresses: serviceAddressesOf(site, own.id),
-    prompts: promptsOf({ ...documents, telephony }, recordings),
+    prompts: promptsOf({ ...configs, telephony }, recordings),
     credentialsOf: (id) => secrets.get(id),
-    onCopies: (listeners) => void reconciler.onPartner(listeners),
+    onReplicas: (listeners) => void reconciler.onPartner(listeners),
     ...siteRoleChecks(siteRoleFile(node)),
     openToneParty: (hz) => ToneParty.open(own.address, hz, clock, rng),
   });
   await media.start();
   startCalls(control, clock);
-  await Promise.all([facts.open(), generation.open()]);
+  await Promise.all([liveRecords.open(), generation.open()]);
   const { past, adopted } = await recoverAfterRestart({
     node: own.id,
-    facts,
+    liveRecords,
     control,
     signalling,
     partner,
@@ -342,14 +342,23 @@ async function main(): Promise<void> {
     log,
     holdings: () => generation.read(),
   });
-  const counters = openSrtpSync({ site, node: own.id, access, control, media, partner: copies, clock, log });
+  const counters = openSrtpSync({
+    site,
+    node: own.id,
+    access,
+    control,
+    media,
+    partner: replicas,
+    clock,
+    log,
+  });
   const takeover = new Takeover({
     node: own.id,
     control,
     signalling,
     media,
-    facts,
-    partnerRecords: partner?.facts,
+    liveRecords,
+    partnerRecords: partner?.liveRecords,
     before: adopted,
     engine: openEnginePort(sipEngineFiles(node).adminSocket, clock),
     clock,
@@ -371,20 +380,20 @@ async function main(): Promise<void> {
     clock,
     log,
   });
-  const selfTest = openSelfTest({ node: own.id, control, reconciler, media, facts, clock, rng, log });
+  const selfTest = openSelfTest({ node: own.id, control, reconciler, media, liveRecords, clock, rng, log });
   // The previous process's calls must be loaded before changes of address ownership are applied to them.
   void Promise.all([past, takeover.restore()]).then(() => {
     generation.start();
   });
-  for (const part of [books, reconciler, counters, selfTest]) void part.start();
-  void closeLeftOver({ past, adopted, control, takeover, facts, records: store.records, clock });
+  for (const part of [runtimeConfig, reconciler, counters, selfTest]) void part.start();
+  void closeLeftOver({ past, adopted, control, takeover, liveRecords, records: store.records, clock });
 
   const { admin, engine, notify } = await serveAdminSocket(node, {
     control,
     media,
     store,
-    facts,
-    books,
+    liveRecords,
+    runtimeConfig,
     reconciler,
     takeover,
     clock,
@@ -392,8 +401,8 @@ async function main(): Promise<void> {
   });
 
   const calls = [selfTest, stored, control, signalling, media, generation, partner];
-  stopOnSignal([notify, engine, books, reconciler, counters, recordings, ...calls], () =>
-    Promise.all([facts.close(), admin.close(), store.stop()]),
+  stopOnSignal([notify, engine, runtimeConfig, reconciler, counters, recordings, ...calls], () =>
+    Promise.all([liveRecords.close(), admin.close(), store.stop()]),
   );
 }
 

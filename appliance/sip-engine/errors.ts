@@ -7,7 +7,7 @@ export const sipErrors = defineErrors({
     action: 'Correct the listed options. Each line gives the fix, and --help lists all options.',
     retryable: false,
   },
-  SIP_BAD_ORDER: {
+  SIP_BAD_COMMAND: {
     message: 'invalid field "{field}" in a request to the SIP engine: {problem}',
     action: 'Correct the field and try again. Nothing was changed.',
     retryable: false,

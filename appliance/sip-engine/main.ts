@@ -48,10 +48,10 @@ async function openOwnership(
 ): Promise<EngineParts['findLost']> {
   if (continuity === undefined) return undefined;
   const { own, partner } = continuity;
-  const facts = new RedisOwnershipRecords({ own, partner, access: accessOf(continuity), clock, log });
-  await facts.open();
+  const records = new RedisOwnershipRecords({ own, partner, access: accessOf(continuity), clock, log });
+  await records.open();
   return async () => {
-    const taken = await facts.findTaken();
+    const taken = await records.findTaken();
     return new Set(serviceAddresses.filter(({ id }) => taken.includes(id)).map(({ address }) => address));
   };
 }

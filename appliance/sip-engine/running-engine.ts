@@ -184,7 +184,7 @@ export class RunningEngine {
     const metrics = this.#makeMetrics();
     this.#lag = new LoopLag({
       clock,
-      onLook: (lagMs) => {
+      onSample: (lagMs) => {
         metrics.observeLoopLag(lagMs);
         this.engine.pollAddresses();
       },
@@ -239,7 +239,7 @@ export class RunningEngine {
       metrics: { contentType: metrics.contentType, text: () => metrics.text() },
       health: () => ({
         ok: !this.#lag.isOverloaded,
-        sentence: this.#lag.isOverloaded ? 'overloaded' : 'serving',
+        summary: this.#lag.isOverloaded ? 'overloaded' : 'serving',
       }),
     });
   }

@@ -33,7 +33,7 @@ export const baseErrors = defineErrors({
     action: 'Start the process that listens on this socket, or check its log to see why it exited.',
     retryable: true,
   },
-  RPC_NO_ANSWER: {
+  RPC_TIMEOUT: {
     message: 'no answer to "{method}" from {path} within {deadlineMs} ms',
     action: 'The process is hung or overloaded. Check it with the status command, then try again.',
     retryable: true,

@@ -163,7 +163,7 @@ function readAnswer(line: string): unknown {
 
 /**
  * Sends one request over a new connection.
- * @throws The server's `OperatingError`, or RPC_UNREACHABLE or RPC_NO_ANSWER from this side.
+ * @throws The server's `OperatingError`, or RPC_UNREACHABLE or RPC_TIMEOUT from this side.
  */
 export function callRpc(call: RpcCall): Promise<unknown> {
   const { path, method } = call;
@@ -176,7 +176,7 @@ export function callRpc(call: RpcCall): Promise<unknown> {
     };
     const timer = call.clock.schedule(call.deadlineMs, () => {
       finish(() => {
-        reject(baseErrors.RPC_NO_ANSWER({ path, method, deadlineMs: call.deadlineMs }));
+        reject(baseErrors.RPC_TIMEOUT({ path, method, deadlineMs: call.deadlineMs }));
       });
     });
     socket.on('error', (error) => {

@@ -8,12 +8,12 @@ import type {
 } from '../../firmware-config/schema/telephony.js';
 
 /** The version of a configuration that a node is using. */
-export interface ControlConfig<Document> {
+export interface ControlConfig<Config> {
   /** 0 means that the initial setup is in use. */
   readonly version: number;
   readonly sha256: string;
   readonly acceptedWallMs: number;
-  readonly document: Document;
+  readonly config: Config;
   /** A version that is active in the store but failed validation on this node. */
   readonly refused: { readonly version: number; readonly problem: string } | null;
   /** Whether the last poll of the store succeeded. */

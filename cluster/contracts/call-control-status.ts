@@ -16,7 +16,7 @@ export interface ControlCall {
   readonly name: string;
   readonly direction: string;
   readonly dialled: string;
-  readonly place?: {
+  readonly queuePosition?: {
     readonly departmentId: string;
     readonly priority: number;
     readonly arrivedWallMs: number;
@@ -31,7 +31,7 @@ export interface ControlCall {
   readonly isEmergency?: boolean;
   readonly ringingSeatIds?: readonly string[];
   /** The home node of the service address that received the call. Absent in older releases. */
-  readonly home?: string;
+  readonly homeNodeId?: string;
   readonly caller: ControlParty;
   readonly other?: ControlParty;
 }
@@ -69,7 +69,7 @@ export interface ControlEntry {
   readonly callback?: {
     readonly number: string;
     readonly trunkId: string;
-    readonly reason: 'asked' | 'lost';
+    readonly reason: 'requested' | 'lost';
     /** The emergency caller could not be reached, and no more attempts are made. */
     readonly isGivenUp?: true;
   };
@@ -77,7 +77,7 @@ export interface ControlEntry {
 
 /** Registration of a locally held service address with a carrier that requires it. */
 export interface ControlRegistration {
-  readonly home: string;
+  readonly homeNodeId: string;
   readonly isRegistered: boolean;
   /** SIP status of the last REGISTER; 0 if not attempted yet, 408 if there was no response. */
   readonly lastStatus: number;
@@ -121,7 +121,7 @@ export interface ControlFinding {
 
 /** Outcome for the calls of an address that this node took over. */
 export interface ControlTakeover {
-  readonly home: string;
+  readonly homeNodeId: string;
   readonly from: string;
   readonly to: string;
   readonly generation: number;
@@ -141,7 +141,7 @@ export interface ControlStatus {
   /** Whether the SIP engine is connected. Absent in older releases. */
   readonly isEngineConnected?: boolean;
   /** Whether the partner has a replica of the SIP engine's dialog state; null if unknown. */
-  readonly copies?: { readonly isHeld: boolean; readonly sinceWallMs: number } | null;
+  readonly replicas?: { readonly isHeld: boolean; readonly sinceWallMs: number } | null;
   readonly isDraining?: boolean;
   /** More ordinary calls are arriving than the node can serve. */
   readonly isOverloaded?: boolean;

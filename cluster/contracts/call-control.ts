@@ -1,4 +1,4 @@
-/** The contract of call control's admin socket. An invalid parameter is rejected with CALLS_BAD_ORDER. */
+/** The contract of call control's admin socket. An invalid parameter is rejected with CALLS_BAD_COMMAND. */
 import type { Routing } from '../../firmware-config/schema/routing.js';
 import type { Settings } from '../../firmware-config/schema/settings.js';
 import type { StaffChange } from '../../firmware-config/schema/telephony.js';
@@ -59,7 +59,7 @@ const staffChange = object({
 }) as Schema<StaffChangeRequest>;
 
 /** Validates a document and stores it as a new version. A missing or invalid one is rejected with CONFIG_INVALID. */
-const propose = method({ document: optional(anyValue), by }).returns<ConfigVersion>();
+const propose = method({ config: optional(anyValue), by }).returns<ConfigVersion>();
 const activate = method({ version, by, insteadOf }).returns<ConfigVersion>();
 /** Reactivates the previously active version. */
 const rollBack = method({ by, insteadOf }).returns<ConfigVersion>();
@@ -73,7 +73,7 @@ export const CALL_CONTROL_CONTRACT = {
   /** The queue entries in the order in which they are served. */
   queue: method({}).returns<readonly ControlEntry[]>(),
   /** The five results above in one response, because panels poll several times per second. */
-  picture: method({}).returns<ControlSnapshot>(),
+  snapshot: method({}).returns<ControlSnapshot>(),
   directory: method({}).returns<ControlDirectory>(),
 
   /** Runs a feature code as the seat's agent would dial it, e.g. `{command: 'login', numbers: ['1001', '4001']}`. */

@@ -1,4 +1,4 @@
-/** The contract of the node service's admin socket. An invalid parameter is rejected with NODE_BAD_ORDER. */
+/** The contract of the node service's admin socket. An invalid parameter is rejected with NODE_BAD_COMMAND. */
 import type { NodeReport } from '../health/node-report.js';
 import type { OwnershipStatus } from '../ownership/ownership.js';
 import { method } from './contract.js';
@@ -14,7 +14,7 @@ export const NODE_SERVICE_CONTRACT = {
   confirm: method({}).returns<{ readonly confirmed: string }>(),
   status: method({}).returns<NodeServiceStatus>(),
   /** Moves a service address, identified by its home node, from this node to the partner. */
-  move: method({ home: string }).returns<{ readonly moved: string }>(),
+  move: method({ homeNodeId: string }).returns<{ readonly moved: string }>(),
   /** Requests the restart of a service, and returns once the request has been picked up. */
   restart: method({ service: string }).returns<{ readonly restarted: string }>(),
 };

@@ -1,4 +1,4 @@
-/** The contract of the SIP engine's admin socket. An invalid parameter is rejected with SIP_BAD_ORDER. */
+/** The contract of the SIP engine's admin socket. An invalid parameter is rejected with SIP_BAD_COMMAND. */
 import { method } from './contract.js';
 import { boolean, integer, optional, text } from './params.js';
 
@@ -53,14 +53,14 @@ const ownership = { addressId: text(), generation: integer(0) };
 export const SIP_ENGINE_CONTRACT = {
   status: method({}).returns<EngineStatus>(),
   /**
-   * Makes the engine own the dialogs of a service address. `isUntaken` means that the partner had not yet taken over
+   * Makes the engine own the dialogs of a service address. `isNotTakenOver` means that the partner had not yet taken over
    * the dialogs that this node handed off.
    */
-  takeOver: method({ ...ownership, isUntaken: optional(boolean) }).returns<EngineTakeover>(),
+  takeOver: method({ ...ownership, isNotTakenOver: optional(boolean) }).returns<EngineTakeover>(),
   /** Releases the dialogs of an address that the partner holds in this generation. */
-  letGo: method(ownership).returns<Empty>(),
+  release: method(ownership).returns<Empty>(),
   /** Deletes the released dialogs once the partner has taken them over. */
-  forgetLeft: method(ownership).returns<Empty>(),
+  forgetReleased: method(ownership).returns<Empty>(),
   /** Starts recording SIP messages: all of them, those of one call, or those whose headers contain a string. */
   startTrace: method({
     callId: optional(text()),

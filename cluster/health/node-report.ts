@@ -22,7 +22,7 @@ export interface ReportedVoter {
 }
 
 export interface NodeReport {
-  readonly sentence: string;
+  readonly summary: string;
   readonly daemons: readonly DaemonHealth[];
   readonly serviceAddresses: readonly ReportedAddress[];
   readonly voters: readonly ReportedVoter[];

@@ -16,23 +16,23 @@ const STARTUP_CHECKS_MAX = 60;
 
 /** Health check history of one service. */
 export interface ServiceHistory {
-  readonly looks: number;
+  readonly checks: number;
   readonly hasBeenUp: boolean;
   /** Whether the service was down at each recent check. */
-  readonly away: readonly boolean[];
+  readonly down: readonly boolean[];
   readonly isFailing: boolean;
 }
 
-const UNSEEN: ServiceHistory = { looks: 0, hasBeenUp: false, away: [], isFailing: false };
+const UNSEEN: ServiceHistory = { checks: 0, hasBeenUp: false, down: [], isFailing: false };
 
 /** Adds one check to the history. A failing service stays failing until it has been up for a whole window. Pure. */
 export function nextServiceHistory(history: ServiceHistory, isDown: boolean): ServiceHistory {
   const hasBeenUp = history.hasBeenUp || !isDown;
-  const counts = isDown && (hasBeenUp || history.looks >= STARTUP_CHECKS_MAX);
-  const away = [...history.away, counts].slice(-WINDOW_CHECKS);
-  const times = away.filter(Boolean).length;
+  const counts = isDown && (hasBeenUp || history.checks >= STARTUP_CHECKS_MAX);
+  const down = [...history.down, counts].slice(-WINDOW_CHECKS);
+  const times = down.filter(Boolean).length;
   const isFailing = times >= DOWN_CHECKS_MAX || (history.isFailing && times > 0);
-  return { looks: history.looks + 1, hasBeenUp, away, isFailing };
+  return { checks: history.checks + 1, hasBeenUp, down, isFailing };
 }
 
 export class PersistentFailureDetector {
@@ -53,7 +53,7 @@ export class PersistentFailureDetector {
   }
 
   /** A failing service that is down now. This node should then give up its service addresses. */
-  get away(): string | undefined {
+  get down(): string | undefined {
     return this.#downService;
   }
 

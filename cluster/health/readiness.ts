@@ -8,7 +8,7 @@ import type { Clock } from '../base/clock.js';
 export interface ReadinessOptions {
   /**
    * Reads the result of call control's self-test call (appliance/call-control/diagnostics/self-test.ts).
-   * @throws LIVE_STATE_AWAY
+   * @throws LIVE_STATE_UNAVAILABLE
    */
   readonly readSelfTest: () => Promise<string | undefined>;
   /**

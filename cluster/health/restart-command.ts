@@ -17,7 +17,7 @@ export interface RestartRequestOptions {
 
 /**
  * Requests a restart and resolves once the request has been picked up. The service is then briefly unavailable.
- * @throws NODE_BAD_ORDER if the service cannot be restarted on this node.
+ * @throws NODE_BAD_COMMAND if the service cannot be restarted on this node.
  * @throws NODE_RESTART_FAILED if the request was not picked up in time. It is then withdrawn.
  */
 export async function requestRestart(
@@ -26,7 +26,7 @@ export async function requestRestart(
 ): Promise<void> {
   if (typeof service !== 'string' || !services.includes(service)) {
     const problem = `specify a service that can be restarted on this node: ${services.join(', ')}`;
-    throw clusterErrors.NODE_BAD_ORDER({ field: 'service', problem });
+    throw clusterErrors.NODE_BAD_COMMAND({ field: 'service', problem });
   }
   const file = `${folder}/${service}`;
   await writeFile(file, '');

@@ -40,7 +40,7 @@ export interface LiveRecordsPort {
    * Reads this node's records of one kind, keyed by ID. Corrupt records are logged and skipped. Each record has its
    * format version in `v`, because the writer may be one release older or newer. Records that predate versioning have
    * none.
-   * @throws LIVE_STATE_AWAY
+   * @throws LIVE_STATE_UNAVAILABLE
    */
   all(kind: LiveRecordKind): Promise<ReadonlyMap<string, unknown>>;
   status(): LiveRecordsStatus;

@@ -7,7 +7,7 @@
  *      +------- lost -----+  |                           +------------> paired(1)
  *      |                     +------------- missed ------------------------+   |
  *      +------------------------- lost (from either) --------------------------+
- * - away: the local Redis is down, hung or rejecting writes. Calls do not wait, and changes are buffered.
+ * - unavailable: the local Redis is down, hung or rejecting writes. Calls do not wait, and changes are buffered.
  * - alone: the local Redis accepts writes, but no partner acknowledges them in time. Calls do not wait; only probes
  *   test the partner.
  * - paired: the partner acknowledges writes, and calls wait for it. `misses` counts the deadlines missed since its last
@@ -17,7 +17,7 @@
  */
 
 export type PairState =
-  | { readonly name: 'away' }
+  | { readonly name: 'unavailable' }
   | { readonly name: 'alone' }
   | { readonly name: 'paired'; readonly misses: 0 | 1 };
 
@@ -37,9 +37,9 @@ export type PairEvent =
 const PROBE_ACK_MS_MAX = 10;
 
 export function nextPairState(state: PairState, event: PairEvent): PairState {
-  if (event.kind === 'lost') return { name: 'away' };
+  if (event.kind === 'lost') return { name: 'unavailable' };
   switch (state.name) {
-    case 'away':
+    case 'unavailable':
       return event.kind === 'resumed' ? { name: 'alone' } : state;
     case 'alone':
       // Ignore late results of waits that began while paired. Only a probe can restore pairing.

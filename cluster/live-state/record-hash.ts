@@ -46,7 +46,7 @@ export async function runExchange(
   return held;
 }
 
-/** @throws LIVE_STATE_AWAY */
+/** @throws LIVE_STATE_UNAVAILABLE */
 export async function readRecords(
   connection: RedisConnection,
   addressId: string,
@@ -55,7 +55,7 @@ export async function readRecords(
   return Object.entries(fields).map(([key, record]) => ({ key, record }));
 }
 
-/** @throws LIVE_STATE_AWAY */
+/** @throws LIVE_STATE_UNAVAILABLE */
 export async function listKeys(connection: RedisConnection, addressId: string): Promise<readonly string[]> {
   return connection.request('list records', (client) => client.hKeys(hashOf(addressId)));
 }

@@ -90,14 +90,14 @@ export class RedisConnection {
   /**
    * Runs a command with a deadline.
    * @param what Describes the command in the error message, for example "answer HGETALL".
-   * @throws LIVE_STATE_AWAY
+   * @throws LIVE_STATE_UNAVAILABLE
    */
   async request<T>(what: string, command: (client: Client) => Promise<T>): Promise<T> {
     const { host, port, deadlineMs, clock } = this.#options;
     return new Promise((resolve, reject) => {
       const fail = (cause?: unknown): void => {
         timer.cancel();
-        reject(clusterErrors.LIVE_STATE_AWAY({ host, port, what, deadlineMs }, cause));
+        reject(clusterErrors.LIVE_STATE_UNAVAILABLE({ host, port, what, deadlineMs }, cause));
       };
       const timer = clock.schedule(deadlineMs, () => {
         fail();

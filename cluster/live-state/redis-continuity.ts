@@ -89,7 +89,7 @@ export class RedisContinuity {
 
   readonly #unsent = new UnsentRecords();
   readonly #rounds: AckRounds;
-  #state: PairState = { name: 'away' };
+  #state: PairState = { name: 'unavailable' };
   /** Set when changes were dropped. The stored records are stale until all have been written again. */
   #isIncomplete = false;
   /** Addresses whose records this process has changed. A reset touches no other address. */
@@ -190,7 +190,7 @@ export class RedisContinuity {
 
   /**
    * Reads the partner's records. Returns none if there is no partner.
-   * @throws LIVE_STATE_AWAY
+   * @throws LIVE_STATE_UNAVAILABLE
    */
   async readPartner(addressId: string): Promise<readonly StoredRecord[]> {
     return this.#partner === undefined ? [] : readRecords(this.#partner, addressId);
@@ -198,7 +198,7 @@ export class RedisContinuity {
 
   /**
    * Reads this node's records, for an engine that has restarted.
-   * @throws LIVE_STATE_AWAY
+   * @throws LIVE_STATE_UNAVAILABLE
    */
   async readOwn(addressId: string): Promise<readonly StoredRecord[]> {
     return readRecords(this.#own, addressId);
@@ -229,7 +229,7 @@ export class RedisContinuity {
     this.#addressIds.add(change.addressId);
     this.#unsent.add(change);
     // While Redis responds, the buffer is bounded by the number of records.
-    if (this.#state.name === 'away' && this.#unsent.size > this.#unsentSizeMax) this.#drop();
+    if (this.#state.name === 'unavailable' && this.#unsent.size > this.#unsentSizeMax) this.#drop();
     // Send removals at once. The response to a BYE leaves within the batching delay, and the partner must not revive an
     // ended call.
     else if (change.record === undefined) this.#wake();
@@ -252,12 +252,12 @@ export class RedisContinuity {
   #wake(): void {
     this.#batchTimer?.cancel();
     this.#batchTimer = undefined;
-    if (this.#state.name !== 'away') this.#sending ??= Promise.resolve().then(() => this.#sendAll());
+    if (this.#state.name !== 'unavailable') this.#sending ??= Promise.resolve().then(() => this.#sendAll());
   }
 
   async #sendAll(): Promise<void> {
     try {
-      while (this.#state.name !== 'away' && (!this.#unsent.isEmpty || this.#rounds.hasPendingRound)) {
+      while (this.#state.name !== 'unavailable' && (!this.#unsent.isEmpty || this.#rounds.hasPendingRound)) {
         await this.#exchange();
       }
     } catch (error) {
@@ -268,7 +268,7 @@ export class RedisContinuity {
   }
 
   /**
-   * @throws LIVE_STATE_AWAY. The changes then return to the buffer, because it is unknown which of them were written.
+   * @throws LIVE_STATE_UNAVAILABLE. The changes then return to the buffer, because it is unknown which of them were written.
    */
   async #exchange(): Promise<void> {
     const changes = this.#unsent.take(EXCHANGE_SIZE_MAX);
@@ -289,7 +289,7 @@ export class RedisContinuity {
   /** Handles a failure of the local Redis: calls stop waiting, and Redis is retried until it accepts a write. */
   #markUnavailable(error?: unknown): void {
     if (this.#isClosed) return;
-    if (this.#state.name !== 'away')
+    if (this.#state.name !== 'unavailable')
       this.#log.warn({ err: error }, 'live state is unavailable; calls continue without it');
     this.#step({ kind: 'lost' });
     this.#resumeLater();
@@ -302,7 +302,7 @@ export class RedisContinuity {
   }
 
   async #resume(): Promise<void> {
-    if (this.#isResuming || this.#isClosed || this.#state.name !== 'away') return;
+    if (this.#isResuming || this.#isClosed || this.#state.name !== 'unavailable') return;
     this.#isResuming = true;
     try {
       const leftovers = await this.#handshake();
@@ -320,7 +320,7 @@ export class RedisContinuity {
   /**
    * Verifies that the local Redis accepts writes, and checks whether it still holds the records written earlier.
    * @returns What is stored, if all records must be written again.
-   * @throws LIVE_STATE_AWAY
+   * @throws LIVE_STATE_UNAVAILABLE
    */
   async #handshake(): Promise<readonly RecordChange[] | undefined> {
     const [info, clientId] = await this.#own.request('accept a write', (client) =>
@@ -342,8 +342,8 @@ export class RedisContinuity {
   async #killPreviousConnection(clientId: number): Promise<void> {
     const before = this.#clientId;
     if (before === undefined || before === clientId) return;
-    const words = ['CLIENT', 'KILL', 'ID', String(before)];
-    await this.#own.request('close the previous connection', (client) => client.sendCommand(words));
+    const args = ['CLIENT', 'KILL', 'ID', String(before)];
+    await this.#own.request('close the previous connection', (client) => client.sendCommand(args));
   }
 
   async #readStored(): Promise<readonly RecordChange[]> {

@@ -32,7 +32,7 @@ const BATCH_DELAY_MS = 5;
 const WRITE_MAX = 256 * 1024;
 
 function keyOf(kind: string): string {
-  return `facts/${kind}`;
+  return `records/${kind}`;
 }
 
 interface RecordKey {

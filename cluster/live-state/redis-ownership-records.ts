@@ -23,7 +23,7 @@ export interface RedisOwnershipRecordsOptions {
 
 /**
  * Reads the ownership records, for processes that only observe ownership.
- * @throws LIVE_STATE_AWAY
+ * @throws LIVE_STATE_UNAVAILABLE
  */
 export async function readOwnershipRecords(
   connection: RedisConnection,
@@ -66,13 +66,13 @@ export class RedisOwnershipRecords implements OwnershipRecordsPort {
 
   /**
    * Returns the home node IDs of the addresses that the partner has taken over without this node's knowledge.
-   * @throws LIVE_STATE_AWAY
+   * @throws LIVE_STATE_UNAVAILABLE
    */
   async findTaken(): Promise<readonly string[]> {
     const [own, partner] = await Promise.all([this.readOwn(), this.readPartner()]);
-    const isTaken = ([home, text]: readonly [string, string]): boolean =>
-      hasTaken(parseOwnershipRecord(text), parseOwnershipRecord(own.get(home)));
-    return [...partner].filter(isTaken).map(([home]) => home);
+    const isTaken = ([homeNodeId, text]: readonly [string, string]): boolean =>
+      hasTaken(parseOwnershipRecord(text), parseOwnershipRecord(own.get(homeNodeId)));
+    return [...partner].filter(isTaken).map(([homeNodeId]) => homeNodeId);
   }
 
   async publish(texts: ReadonlyMap<string, string>): Promise<void> {

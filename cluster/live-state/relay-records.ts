@@ -86,7 +86,7 @@ export class RelayRecords {
 
   /**
    * Reads call records, keyed by media call ID. Missing records are omitted.
-   * @throws LIVE_STATE_AWAY
+   * @throws LIVE_STATE_UNAVAILABLE
    */
   async read(mediaCallIds: readonly string[]): Promise<ReadonlyMap<string, string>> {
     if (mediaCallIds.length === 0) return new Map();
@@ -105,7 +105,7 @@ export class RelayRecords {
    * Appends fields that rtpengine omitted from a record. The write notifies the partner's rtpengine.
    * @param record The record as it was read.
    * @param more Text to insert before the record's closing brace.
-   * @throws LIVE_STATE_AWAY
+   * @throws LIVE_STATE_UNAVAILABLE
    */
   async complete(mediaCallId: string, record: string, more: string): Promise<void> {
     await this.#connection.request('complete an rtpengine call record', (client) =>
@@ -120,7 +120,7 @@ export class RelayRecords {
    * Publishes a keyspace notification on the read-only local replica of the partner's records, so that this node's
    * rtpengine reads the call.
    * @returns False if the record does not exist.
-   * @throws LIVE_STATE_AWAY
+   * @throws LIVE_STATE_UNAVAILABLE
    */
   async notifyLocal(mediaCallId: string): Promise<boolean> {
     const notified = await this.#connection.request('publish an rtpengine call record locally', (client) =>
@@ -135,7 +135,7 @@ export class RelayRecords {
   /**
    * Fires the keyspace notification of each call again.
    * @returns How many of the records exist.
-   * @throws LIVE_STATE_AWAY
+   * @throws LIVE_STATE_UNAVAILABLE
    */
   async renotify(mediaCallIds: readonly string[]): Promise<number> {
     const notified = await this.#connection.request('republish rtpengine call records', (client) =>

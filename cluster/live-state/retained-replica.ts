@@ -11,14 +11,14 @@ import type { Log } from '../base/log.js';
 import type { RedisConnection } from './redis-connection.js';
 
 export interface HeldAddress {
-  readonly home: string;
+  readonly homeNodeId: string;
   readonly generation: number;
 }
 
 export interface ReplicaGuardOptions {
   /** This node's own Redis, where call control records its takeovers. */
   readonly own: RedisConnection;
-  readonly copy: RedisConnection;
+  readonly replica: RedisConnection;
   readonly password: string;
   readonly clock: Clock;
   readonly log: Log;
@@ -48,16 +48,16 @@ export class ReplicaGuard {
   /**
    * Withholds or restores the replication password.
    * @param held The partner's service address, if this node holds it.
-   * @throws LIVE_STATE_AWAY
+   * @throws LIVE_STATE_UNAVAILABLE
    */
   async check(held: HeldAddress | undefined): Promise<void> {
-    const { copy, password, clock, log } = this.#options;
+    const { replica, password, clock, log } = this.#options;
     const isAdopted = held === undefined || (await this.#isAdopted(held));
     this.#sinceMs = isAdopted ? undefined : (this.#sinceMs ?? clock.monotonicMs());
     const isKept = this.#sinceMs !== undefined && clock.monotonicMs() - this.#sinceMs < HOLD_TIMEOUT_MS;
     // A restarted replica has its password again, so keep clearing it while the replica is held.
     if (!isKept && this.#isKept === false) return;
-    await copy.request('update the replication settings', (client) =>
+    await replica.request('update the replication settings', (client) =>
       client.configSet('masterauth', isKept ? '' : password),
     );
     if (isKept !== this.#isKept)
@@ -65,9 +65,9 @@ export class ReplicaGuard {
     this.#isKept = isKept;
   }
 
-  async #isAdopted({ home, generation }: HeldAddress): Promise<boolean> {
+  async #isAdopted({ homeNodeId, generation }: HeldAddress): Promise<boolean> {
     const text = await this.#options.own.request('read the takeover record', (client) =>
-      client.hGet('facts/takeover', home),
+      client.hGet('records/takeover', homeNodeId),
     );
     return generationOf(text ?? undefined) >= generation;
   }

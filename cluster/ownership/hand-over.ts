@@ -13,14 +13,14 @@ export type HandOverView = Pick<OwnershipStatus, 'state' | 'partnerSilentMs' | '
 
 /**
  * Decides whether to hand over one address. Pure.
- * @param away An essential service that stays down, if there is one.
+ * @param down An essential service that stays down, if there is one.
  * @returns `nothing` if the node is healthy, does not own the address, or is already moving it.
  */
 export function decideHandOver(
-  away: string | undefined,
+  down: string | undefined,
   { state, partnerSilentMs = Infinity, partnerUnreadyReason }: HandOverView,
 ): 'nothing' | 'keep' | 'give' {
-  if (away === undefined) return 'nothing';
+  if (down === undefined) return 'nothing';
   // The partner has not confirmed the ownership, so it has failed or is still starting.
   if (state === 'Taker') return 'keep';
   if (state !== 'Settled') return 'nothing';
@@ -49,16 +49,16 @@ export class HandOver {
   }
 
   /** Call this after each round of health checks. */
-  check({ away, failing }: Pick<PersistentFailureDetector, 'away' | 'failing'>): void {
+  check({ down, failing }: Pick<PersistentFailureDetector, 'down' | 'failing'>): void {
     if (failing === undefined) this.#logged.clear();
     const alarms: string[] = [];
     for (const status of this.#options.ownership.status()) {
-      const decision = decideHandOver(away, status);
-      if (away === undefined || decision === 'nothing') continue;
+      const decision = decideHandOver(down, status);
+      if (down === undefined || decision === 'nothing') continue;
       const { address, partnerUnreadyReason: why = 'it is not responding' } = status;
-      const fields = { service: away, address };
+      const fields = { service: down, address };
       if (decision === 'keep') {
-        alarms.push(`${away} is still down, and the partner cannot take ${address}: ${why}`);
+        alarms.push(`${down} is still down, and the partner cannot take ${address}: ${why}`);
         this.#logOnce({ ...fields, why }, 'a service is still down, and the partner cannot take the address');
       } else {
         this.#logOnce(fields, 'a service is still down; moving the address to the partner');
@@ -69,10 +69,10 @@ export class HandOver {
   }
 
   /** Moves one address to the partner. Never rejects; a failed move is retried after a later health check. */
-  async #give({ home, address }: OwnershipStatus): Promise<void> {
+  async #give({ homeNodeId, address }: OwnershipStatus): Promise<void> {
     const { ownership, newMoveId, log } = this.#options;
     try {
-      const how = await ownership.move(home, newMoveId(), true);
+      const how = await ownership.move(homeNodeId, newMoveId(), true);
       if (how === 'moved') log.warn({ address }, 'the partner has taken the address');
       else this.#logOnce({ address, how }, 'the partner did not take the address; retrying');
     } catch (error) {

@@ -5,8 +5,8 @@
 export interface HeartbeatPort {
   /**
    * Listens for less than a second.
-   * @param home The home node of the service address.
+   * @param homeNodeId The home node of the service address.
    * @returns Whether an advertisement for this address arrived from the partner.
    */
-  isHeard(home: string): Promise<boolean>;
+  isHeard(homeNodeId: string): Promise<boolean>;
 }

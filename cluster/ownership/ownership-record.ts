@@ -35,7 +35,7 @@ const VERSION = 1;
 
 export interface OwnershipRecord extends OwnershipClaim {
   /** Heartbeat counter. It advances while the publisher is alive and its live state reaches the reader. */
-  readonly beat: number;
+  readonly heartbeat: number;
   /** The publisher's wall clock at this heartbeat. Older releases omit it. */
   readonly wallMs?: number;
   /**
@@ -44,7 +44,7 @@ export interface OwnershipRecord extends OwnershipClaim {
    */
   readonly partnerAheadMs?: number;
   /** Why the publisher is not ready to receive an address, as a clause that refers to it as "it". */
-  readonly unfit?: string;
+  readonly unreadyReason?: string;
   /** The publisher is isolated: its site role has not been confirmed since it booted (cluster/site-role). */
   readonly isIsolated?: true;
 }
@@ -73,21 +73,22 @@ export function parseOwnershipRecord(text: string | undefined): OwnershipRecord 
     return undefined;
   }
   if (typeof value !== 'object' || value === null) return undefined;
-  const { generation, holder, isHeld, beat, yields, offer, prepared, ...more } = value as Fields;
-  const { wallMs, partnerAheadMs, unfit, isIsolated, isPlanned, isUrgent, isCutOff, ownedFrom } = more;
+  const { generation, holder, isHeld, heartbeat, yields, offer, prepared, ...more } = value as Fields;
+  const { wallMs, partnerAheadMs, unreadyReason, isIsolated, isPlanned, isUrgent, isCutOff, ownedFrom } =
+    more;
   if (typeof generation !== 'number' || !Number.isSafeInteger(generation) || generation < 0) return undefined;
   if (typeof holder !== 'string' || typeof isHeld !== 'boolean') return undefined;
   return {
     generation,
     holder,
     isHeld,
-    beat: typeof beat === 'number' ? beat : 0,
+    heartbeat: typeof heartbeat === 'number' ? heartbeat : 0,
     yields: typeof yields === 'number' ? yields : 0,
     ...(typeof offer === 'string' ? { offer } : {}),
     ...(typeof prepared === 'string' ? { prepared } : {}),
     ...(typeof wallMs === 'number' ? { wallMs } : {}),
     ...(typeof partnerAheadMs === 'number' ? { partnerAheadMs } : {}),
-    ...(typeof unfit === 'string' ? { unfit } : {}),
+    ...(typeof unreadyReason === 'string' ? { unreadyReason } : {}),
     ...(isIsolated === true ? { isIsolated } : {}),
     ...(isPlanned === true ? { isPlanned } : {}),
     ...(isUrgent === true ? { isUrgent } : {}),

@@ -85,14 +85,14 @@ export interface OwnershipView {
   /** Time since the partner's heartbeat last advanced, or Infinity if it never has. */
   readonly partnerSilentMs: number;
   /** Whether the partner's advertisements for this address arrive. Checked only in Yielding. */
-  readonly hearsPartner: boolean;
+  readonly receivesAdverts: boolean;
   readonly isOnInterface: boolean;
   /** This node has had no quorum for some seconds. */
   readonly isCutOff: boolean;
   /** This node was recently stalled for so long that its live partner had to take over. */
   readonly wasStalled: boolean;
   /** ID of a move to the partner that an operator or the lab has requested. */
-  readonly order?: string;
+  readonly requestedMoveId?: string;
 }
 
 export type MoveEnd = 'moved' | 'notPrepared' | 'notTaken' | 'lost';
@@ -393,7 +393,7 @@ function whenDoubting(context: StepContext): OwnershipStep {
 function whenYielding(context: StepContext): OwnershipStep {
   const { view } = context;
   const isPartnerServing = holdsAtPartner(context) && view.partnerSilentMs < DEAD_MS_MIN;
-  if (isPartnerServing && !view.hearsPartner) return stay(context);
+  if (isPartnerServing && !view.receivesAdverts) return stay(context);
   return to({ ...context, state: adopt(context) }, 'Other', []);
 }
 
@@ -431,8 +431,8 @@ function whenTaker(context: StepContext): OwnershipStep {
 }
 
 function whenSettled(context: StepContext): OwnershipStep {
-  const { order } = context.view;
-  return order === undefined ? stay(context) : to(context, 'Offering', [], order);
+  const { requestedMoveId } = context.view;
+  return requestedMoveId === undefined ? stay(context) : to(context, 'Offering', [], requestedMoveId);
 }
 
 function whenOffering(context: StepContext): OwnershipStep {

@@ -66,7 +66,7 @@ const MISSED_LISTENS_MIN = 3;
 
 export interface OwnedAddress {
   /** The home node of this address. */
-  readonly home: string;
+  readonly homeNodeId: string;
   readonly address: string;
   /** keepalived's track file. */
   readonly weightFile: string;
@@ -75,11 +75,11 @@ export interface OwnedAddress {
 export interface OwnershipOptions {
   readonly identity: OwnershipIdentity;
   readonly addresses: readonly OwnedAddress[];
-  readonly facts: OwnershipRecordsPort;
+  readonly records: OwnershipRecordsPort;
   readonly interface: ServiceAddressPort;
   readonly heartbeat: HeartbeatPort;
   /** Whether keepalived last reported this node as master for an address. */
-  readonly isMaster: (home: string) => boolean;
+  readonly isMaster: (homeNodeId: string) => boolean;
   /** Returns why this node is not ready to receive an address. Published to the partner. */
   readonly whyUnready: () => string | undefined;
   /** Published to the partner, because one isolated node cannot vouch for another. */
@@ -87,13 +87,13 @@ export interface OwnershipOptions {
   /** Whether the local store has had no leader for some seconds, meaning that this node has no quorum. */
   readonly isCutOff: () => boolean;
   /** Whether keepalived has listened long enough to take the address as soon as its owner leaves. */
-  readonly canTake: (home: string) => boolean;
+  readonly canTake: (homeNodeId: string) => boolean;
   readonly clock: Clock;
   readonly log: Log;
 }
 
 export interface OwnershipStatus {
-  readonly home: string;
+  readonly homeNodeId: string;
   readonly address: string;
   readonly state: OwnershipState['name'];
   readonly generation: number;
@@ -118,7 +118,7 @@ interface Move {
 }
 
 interface RecordReading {
-  readonly fact: OwnershipRecord | undefined;
+  readonly record: OwnershipRecord | undefined;
   readonly readMs: number;
 }
 
@@ -128,7 +128,7 @@ interface RecordReading {
  * advance at the same pace as the local clock.
  */
 function isStale(before: RecordReading, read: RecordReading): boolean {
-  const [from, to] = [before.fact?.wallMs, read.fact?.wallMs];
+  const [from, to] = [before.record?.wallMs, read.record?.wallMs];
   if (from === undefined || to === undefined) return false;
   return Math.abs(to - from - (read.readMs - before.readMs)) > PACE_MS_MAX;
 }
@@ -143,7 +143,7 @@ class AddressOwnership {
   #isResettingConnections = false;
   #partner: OwnershipRecord | undefined;
   /** The last record read from the partner, which may be stale. */
-  #read: RecordReading = { fact: undefined, readMs: -Infinity };
+  #read: RecordReading = { record: undefined, readMs: -Infinity };
   #partnerHeartbeatMs = -Infinity;
   #stalledAtMs = -Infinity;
   /** How far the partner's clock is ahead of the local one. */
@@ -155,38 +155,38 @@ class AddressOwnership {
   /** When the interface started to differ from the desired state. */
   #wrongSinceMs: number | undefined;
   #isListening = false;
-  #hearsPartner = false;
+  #receivesAdverts = false;
   #missedListens = 0;
   #isPathLost = false;
 
   constructor(address: OwnedAddress, options: OwnershipOptions) {
     this.address = address;
     this.#options = options;
-    this.#state = firstOwnershipState(options.identity, undefined, options.isMaster(address.home));
+    this.#state = firstOwnershipState(options.identity, undefined, options.isMaster(address.homeNodeId));
   }
 
   /** Restores the record that this node published before the restart. Nothing is published until it has been read. */
-  remember(fact: OwnershipRecord | undefined): void {
+  remember(record: OwnershipRecord | undefined): void {
     const { identity, isMaster } = this.#options;
-    if (fact === undefined || fact.generation <= this.#state.generation) return;
-    const known = firstOwnershipState(identity, fact, isMaster(this.address.home));
+    if (record === undefined || record.generation <= this.#state.generation) return;
+    const known = firstOwnershipState(identity, record, isMaster(this.address.homeNodeId));
     // If the address was already taken without knowledge of the higher generation, move above that generation.
     const hasTaken = this.#state.holder === identity.own && known.name === 'Other';
-    this.#state = hasTaken ? { ...this.#state, generation: fact.generation + 1 } : known;
+    this.#state = hasTaken ? { ...this.#state, generation: record.generation + 1 } : known;
   }
 
-  setPartner(fact: OwnershipRecord | undefined): void {
+  setPartner(record: OwnershipRecord | undefined): void {
     const { clock } = this.#options;
-    const [before, read] = [this.#read, { fact, readMs: clock.monotonicMs() }];
-    const isNew = fact?.beat !== before.fact?.beat;
+    const [before, read] = [this.#read, { record, readMs: clock.monotonicMs() }];
+    const isNew = record?.heartbeat !== before.record?.heartbeat;
     if (isNew) {
       this.#read = read;
       // The first heartbeat read proves nothing: it may be the last one of a failed partner.
-      if (fact !== undefined && before.fact !== undefined) this.#partnerHeartbeatMs = read.readMs;
+      if (record !== undefined && before.record !== undefined) this.#partnerHeartbeatMs = read.readMs;
     }
     if (isNew ? isStale(before, read) : read.readMs - before.readMs < AT_REST_MS) return;
-    if (isNew) this.#partnerAheadMs = fact?.wallMs === undefined ? 0 : fact.wallMs - clock.wallMs();
-    this.#partner = fact;
+    if (isNew) this.#partnerAheadMs = record?.wallMs === undefined ? 0 : record.wallMs - clock.wallMs();
+    this.#partner = record;
   }
 
   /** Accounts for a pause of this process, which must not count as silence of the partner. */
@@ -206,14 +206,14 @@ class AddressOwnership {
   }
 
   status(): OwnershipStatus {
-    const { home, address } = this.address;
+    const { homeNodeId, address } = this.address;
     const { name, generation, holder } = this.#state;
     const { isMaster, isOnInterface, partnerSilentMs } = this.#view();
     const silence = Number.isFinite(partnerSilentMs) ? { partnerSilentMs } : {};
     const isPathLost = this.#isPathLost && name === 'Yielding';
-    const unfit = this.#partner?.unfit;
+    const unreadyReason = this.#partner?.unreadyReason;
     return {
-      home,
+      homeNodeId,
       address,
       state: name,
       generation,
@@ -222,7 +222,7 @@ class AddressOwnership {
       isOnInterface,
       isPathLost,
       ...silence,
-      ...(unfit === undefined ? {} : { partnerUnreadyReason: unfit }),
+      ...(unreadyReason === undefined ? {} : { partnerUnreadyReason: unreadyReason }),
     };
   }
 
@@ -258,8 +258,8 @@ class AddressOwnership {
   }
 
   #whyPartnerIsUnready(): string | undefined {
-    const unfit = this.#partner?.unfit;
-    if (unfit !== undefined) return `the partner cannot take it: ${unfit}`;
+    const unreadyReason = this.#partner?.unreadyReason;
+    if (unreadyReason !== undefined) return `the partner cannot take it: ${unreadyReason}`;
     const { partnerSilentMs } = this.#view();
     // A silent partner might still read the offer and take the address, and this node would never learn of it.
     return partnerSilentMs >= DEAD_MS_MIN
@@ -288,9 +288,9 @@ class AddressOwnership {
     this.#writeWeight();
     if (before.name !== step.state.name) {
       const { name, generation, holder } = step.state;
-      const fields = { home: this.address.home, from: before.name, to: name, generation, holder };
+      const fields = { homeNodeId: this.address.homeNodeId, from: before.name, to: name, generation, holder };
       log.info(fields, 'ownership changed');
-      this.#hearsPartner = false;
+      this.#receivesAdverts = false;
     }
     for (const effect of step.effects) this.#execute(effect);
     if (step.state.name === 'Yielding') this.#listen();
@@ -298,19 +298,19 @@ class AddressOwnership {
   }
 
   #view(): OwnershipView {
-    const { home, address } = this.address;
+    const { homeNodeId, address } = this.address;
     const { isMaster, canTake, isCutOff, clock } = this.#options;
     const nowMs = clock.monotonicMs();
     return {
-      isMaster: isMaster(home),
-      canTake: canTake(home),
+      isMaster: isMaster(homeNodeId),
+      canTake: canTake(homeNodeId),
       partner: this.#partner,
       partnerSilentMs: nowMs - this.#partnerHeartbeatMs,
       isCutOff: isCutOff(),
       wasStalled: nowMs - this.#stalledAtMs < STALL_MEMORY_MS,
-      hearsPartner: this.#hearsPartner,
+      receivesAdverts: this.#receivesAdverts,
       isOnInterface: this.#options.interface.has(address),
-      ...(this.#move === undefined ? {} : { order: this.#move.id }),
+      ...(this.#move === undefined ? {} : { requestedMoveId: this.#move.id }),
     };
   }
 
@@ -394,7 +394,7 @@ class AddressOwnership {
     else this.#wrongSinceMs ??= nowMs;
     if (this.#wrongSinceMs === undefined || nowMs - this.#wrongSinceMs < REPAIR_MS_MIN) return;
     this.#wrongSinceMs = undefined;
-    const fields = { home: this.address.home, state: this.#state.name, repair: wanted };
+    const fields = { homeNodeId: this.address.homeNodeId, state: this.#state.name, repair: wanted };
     this.#options.log.warn(fields, 'the interface does not match the ownership state; repairing it');
     if (wanted === 'take') this.#take();
     else this.#drop();
@@ -405,7 +405,10 @@ class AddressOwnership {
     this.#work = this.#work
       .then(work)
       .catch((error: unknown) => {
-        this.#options.log.warn({ err: error, home: this.address.home, what }, 'ownership step failed');
+        this.#options.log.warn(
+          { err: error, homeNodeId: this.address.homeNodeId, what },
+          'ownership step failed',
+        );
       })
       .finally(() => (this.#workCount -= 1));
   }
@@ -418,7 +421,7 @@ class AddressOwnership {
     if (this.#isListening) return;
     this.#isListening = true;
     void this.#options.heartbeat
-      .isHeard(this.address.home)
+      .isHeard(this.address.homeNodeId)
       .catch((error: unknown) => {
         this.#options.log.warn({ err: error }, "cannot listen for the partner's VRRP advertisements");
         return false;
@@ -426,7 +429,7 @@ class AddressOwnership {
       .then((isHeard) => {
         this.#isListening = false;
         if (this.#state.name !== 'Yielding') return;
-        this.#hearsPartner = isHeard;
+        this.#receivesAdverts = isHeard;
         this.#judgePath(isHeard);
       });
   }
@@ -436,9 +439,9 @@ class AddressOwnership {
     if (isHeard) this.#isPathLost = false;
     if (this.#isPathLost || this.#missedListens < MISSED_LISTENS_MIN) return;
     this.#isPathLost = true;
-    const { home } = this.address;
+    const { homeNodeId } = this.address;
     this.#options.log.error(
-      { home },
+      { homeNodeId },
       'heartbeat path lost: the partner is alive but its VRRP advertisements are not arriving',
     );
   }
@@ -481,7 +484,7 @@ export class Ownership {
     // Start from a different value than before the restart, so that the partner sees the heartbeat change.
     this.#heartbeat = options.clock.wallMs();
     this.#addresses = new Map(
-      options.addresses.map((address) => [address.home, new AddressOwnership(address, options)]),
+      options.addresses.map((address) => [address.homeNodeId, new AddressOwnership(address, options)]),
     );
   }
 
@@ -523,10 +526,10 @@ export class Ownership {
    * @param isUrgent Set if this node cannot serve calls. Clock skew then does not block the move.
    * @throws NODE_UNKNOWN_ADDRESS, NODE_MOVE_NOT_POSSIBLE
    */
-  async move(home: string, moveId: string, isUrgent = false): Promise<MoveEnd> {
-    const address = this.#addresses.get(home);
+  async move(homeNodeId: string, moveId: string, isUrgent = false): Promise<MoveEnd> {
+    const address = this.#addresses.get(homeNodeId);
     if (address === undefined) {
-      throw clusterErrors.NODE_UNKNOWN_ADDRESS({ home, known: [...this.#addresses.keys()].join(', ') });
+      throw clusterErrors.NODE_UNKNOWN_ADDRESS({ homeNodeId, known: [...this.#addresses.keys()].join(', ') });
     }
     return address.move(moveId, isUrgent);
   }
@@ -553,17 +556,18 @@ export class Ownership {
   async #read(): Promise<void> {
     this.#isReading = true;
     await this.#withLiveState("cannot read the partner's ownership records", async () => {
-      const texts = await this.#options.facts.readPartner();
-      for (const [home, address] of this.#addresses)
-        address.setPartner(parseOwnershipRecord(texts.get(home)));
+      const texts = await this.#options.records.readPartner();
+      for (const [homeNodeId, address] of this.#addresses)
+        address.setPartner(parseOwnershipRecord(texts.get(homeNodeId)));
     });
     this.#isReading = false;
   }
 
   async #remember(): Promise<void> {
     await this.#withLiveState("cannot read this node's ownership records", async () => {
-      const texts = await this.#options.facts.readOwn();
-      for (const [home, address] of this.#addresses) address.remember(parseOwnershipRecord(texts.get(home)));
+      const texts = await this.#options.records.readOwn();
+      for (const [homeNodeId, address] of this.#addresses)
+        address.remember(parseOwnershipRecord(texts.get(homeNodeId)));
       this.#isOwnKnown = true;
     });
   }
@@ -576,17 +580,18 @@ export class Ownership {
       await this.#withLiveState("cannot publish this node's ownership records", () => {
         this.#heartbeat += 1;
         const { clock, whyUnready, isIsolated } = this.#options;
-        const unfit = whyUnready();
+        const unreadyReason = whyUnready();
         const own = {
-          beat: this.#heartbeat,
+          heartbeat: this.#heartbeat,
           wallMs: clock.wallMs(),
-          ...(unfit === undefined ? {} : { unfit }),
+          ...(unreadyReason === undefined ? {} : { unreadyReason }),
           ...(isIsolated() ? { isIsolated: true as const } : {}),
         };
         const texts = [...this.#addresses].map(
-          ([home, address]) => [home, writeOwnershipRecord({ ...address.claim(), ...own })] as const,
+          ([homeNodeId, address]) =>
+            [homeNodeId, writeOwnershipRecord({ ...address.claim(), ...own })] as const,
         );
-        return this.#options.facts.publish(new Map(texts));
+        return this.#options.records.publish(new Map(texts));
       });
     }
     this.#isPublishing = false;

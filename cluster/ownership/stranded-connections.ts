@@ -37,7 +37,7 @@ export interface StrandedConnectionsOptions {
    */
   readonly isHere: (address: string) => boolean;
   /** Connection lists, keyed by service address. */
-  readonly facts: Pick<OwnershipRecordsPort, 'readPartner' | 'publish'>;
+  readonly records: Pick<OwnershipRecordsPort, 'readPartner' | 'publish'>;
   /** Reads /proc/net/tcp. The kernel walks its whole table for this, which takes milliseconds. */
   readonly list: () => Promise<string>;
   readonly probe: (address: string, connections: readonly OpenConnection[]) => Promise<void>;
@@ -104,7 +104,7 @@ export class StrandedConnections {
   }
 
   async #readPartner(address: string): Promise<readonly OpenConnection[]> {
-    return parseConnections((await this.#options.facts.readPartner()).get(address));
+    return parseConnections((await this.#options.records.readPartner()).get(address));
   }
 
   /**
@@ -112,13 +112,13 @@ export class StrandedConnections {
    * never closed.
    */
   async #publish(): Promise<void> {
-    const { addresses, list, facts } = this.#options;
+    const { addresses, list, records } = this.#options;
     const listed = await list();
     const texts = addresses.map((address) => {
       const open = readConnections(listed, address).slice(0, PUBLISHED_MAX);
       return [address, writeConnections(open)] as const;
     });
     // Publish everything every time, because Redis may have lost earlier writes (rule 10).
-    await facts.publish(new Map(texts));
+    await records.publish(new Map(texts));
   }
 }

@@ -9,7 +9,7 @@ import type { HeartbeatPort } from './heartbeat-port.js';
 export interface VrrpListenerOptions {
   /** Advertisements from any other sender are ignored. */
   readonly partnerAddress: string;
-  readonly routerIdOf: (home: string) => number;
+  readonly routerIdOf: (homeNodeId: string) => number;
   readonly clock: Clock;
 }
 
@@ -39,7 +39,7 @@ export class VrrpListener implements HeartbeatPort {
   }
 
   /** @throws Error when socat cannot be started */
-  isHeard(home: string): Promise<boolean> {
+  isHeard(homeNodeId: string): Promise<boolean> {
     const { partnerAddress, routerIdOf, clock } = this.#options;
     const args = ['-u', `${SOURCE},range=${partnerAddress}/32`, 'STDOUT'];
     return new Promise((resolve, reject) => {
@@ -53,7 +53,7 @@ export class VrrpListener implements HeartbeatPort {
       });
       child.on('close', () => {
         timer.cancel();
-        resolve(parseAdverts(Buffer.concat(chunks)).has(routerIdOf(home)));
+        resolve(parseAdverts(Buffer.concat(chunks)).has(routerIdOf(homeNodeId)));
       });
     });
   }

@@ -15,7 +15,7 @@
  *
  * A process that restarts on a running node keeps its previous role.
  */
-export type SiteRole = 'full' | 'island' | 'fenced';
+export type SiteRole = 'full' | 'isolated' | 'fenced';
 
 /** The role that a DR site reports: on standby, or promoted and serving the hospital. */
 export type DrRole = 'waiting' | 'serving';
@@ -38,5 +38,5 @@ export function decideSiteRole(view: SiteRoleView): SiteRole {
   // The DR site's own report overrides the partner and the operators, who may not know of the promotion.
   if (drSite === 'serving') return 'fenced';
   if (drSite === 'waiting' || isConfirmed || !hasDrSite) return 'full';
-  return before === 'island' && isPartnerFull ? 'full' : before;
+  return before === 'isolated' && isPartnerFull ? 'full' : before;
 }

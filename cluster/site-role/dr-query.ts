@@ -28,8 +28,8 @@ function keyOf(siteKey: string): Buffer {
 
 function readAnswer(text: string): DrRole | undefined {
   try {
-    const { standing } = JSON.parse(text) as { readonly standing?: unknown };
-    return standing === 'waiting' || standing === 'serving' ? standing : undefined;
+    const { siteRole } = JSON.parse(text) as { readonly siteRole?: unknown };
+    return siteRole === 'waiting' || siteRole === 'serving' ? siteRole : undefined;
   } catch {
     return undefined;
   }
@@ -37,17 +37,17 @@ function readAnswer(text: string): DrRole | undefined {
 
 /**
  * Starts the query server on a DR node.
- * @param standing Called for each query.
+ * @param siteRole Called for each query.
  * @returns A function that stops the server.
  */
-export function serveDrQueries(options: DrQueryOptions, standing: () => DrRole): () => void {
+export function serveDrQueries(options: DrQueryOptions, siteRole: () => DrRole): () => void {
   const { own, port, siteKey, clock, log } = options;
   const key = keyOf(siteKey);
   const server = createServer({ ...LINK_TLS, pskCallback: () => key });
   let isClosed = false;
   server.on('secureConnection', (socket) => {
     socket.on('error', () => socket.destroy());
-    socket.end(`${JSON.stringify({ standing: standing() })}\n`);
+    socket.end(`${JSON.stringify({ siteRole: siteRole() })}\n`);
   });
   server.on('tlsClientError', (error) => {
     log.debug({ err: error }, 'rejected a DR status query');

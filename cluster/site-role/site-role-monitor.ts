@@ -25,7 +25,7 @@ export interface SiteRoleMonitorOptions {
  * An isolated node polls most often. The interval for `full` is how long both sites may take calls when the link
  * between them recovers after a promotion.
  */
-const POLL_INTERVAL_MS: Readonly<Record<SiteRole, number>> = { island: 500, fenced: 2000, full: 5000 };
+const POLL_INTERVAL_MS: Readonly<Record<SiteRole, number>> = { isolated: 500, fenced: 2000, full: 5000 };
 
 /**
  * When all nodes boot together, each is isolated until the DR site has started, so that is not logged for this long.
@@ -35,7 +35,7 @@ const STARTING_MS = 10_000;
 
 const LOG_MESSAGES: Readonly<Record<SiteRole, string>> = {
   full: 'this node is fully operational',
-  island: 'this node is isolated: neither its partner nor the DR site has confirmed its site role',
+  isolated: 'this node is isolated: neither its partner nor the DR site has confirmed its site role',
   fenced: 'this node is fenced: the DR site reports that it is active',
 };
 
@@ -47,7 +47,7 @@ const LOG_MESSAGES: Readonly<Record<SiteRole, string>> = {
 export function findSiteRole(file: string): SiteRole | undefined {
   try {
     const text = readFileSync(file, 'utf8');
-    return text === 'full' || text === 'fenced' ? text : 'island';
+    return text === 'full' || text === 'fenced' ? text : 'isolated';
   } catch {
     return undefined;
   }
@@ -60,7 +60,7 @@ export function isIsolated(file: string): Promise<boolean> {
 
 export class SiteRoleMonitor {
   readonly #options: SiteRoleMonitorOptions;
-  #role: SiteRole = 'island';
+  #role: SiteRole = 'isolated';
   /** Null if the node is not isolated. */
   #isolatedSinceWallMs: number | null = null;
   /** The role last written to the file. */
@@ -72,7 +72,7 @@ export class SiteRoleMonitor {
     this.#options = options;
   }
 
-  get standing(): SiteRole {
+  get siteRole(): SiteRole {
     return this.#role;
   }
 
@@ -88,7 +88,7 @@ export class SiteRoleMonitor {
   /** Resolves once the other processes can read the role. */
   async start(): Promise<void> {
     const { file, hasReported } = this.#options;
-    this.#role = findSiteRole(file) ?? ((await hasReported()) ? 'full' : 'island');
+    this.#role = findSiteRole(file) ?? ((await hasReported()) ? 'full' : 'isolated');
     this.#decide(undefined);
     await this.#publish();
     void this.#pollLoop();
@@ -121,13 +121,13 @@ export class SiteRoleMonitor {
     while (!signal.aborted) {
       this.#decide(await queryDrSite());
       await this.#publish();
-      const { standing } = this;
-      const isStarting = standing === 'island' && clock.monotonicMs() - startedMs < STARTING_MS;
-      if (standing !== logged && !isStarting) {
-        log[standing === 'full' ? 'info' : 'error']({}, LOG_MESSAGES[standing]);
-        logged = standing;
+      const { siteRole } = this;
+      const isStarting = siteRole === 'isolated' && clock.monotonicMs() - startedMs < STARTING_MS;
+      if (siteRole !== logged && !isStarting) {
+        log[siteRole === 'full' ? 'info' : 'error']({}, LOG_MESSAGES[siteRole]);
+        logged = siteRole;
       }
-      await clock.sleep(POLL_INTERVAL_MS[this.#published ?? 'island'], signal).catch(() => undefined);
+      await clock.sleep(POLL_INTERVAL_MS[this.#published ?? 'isolated'], signal).catch(() => undefined);
     }
   }
 

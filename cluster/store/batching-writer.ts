@@ -196,7 +196,7 @@ export class BatchingWriter {
       const error = await this.#findFailure(statements);
       if (error === undefined) return undefined;
       const failure = decideFailure(error);
-      if (failure === 'away') throw error;
+      if (failure === 'unavailable') throw error;
       if (failure === 'content' || hasMigrated) return describeErrorChain(error);
       await this.#migrate();
       hasMigrated = true;

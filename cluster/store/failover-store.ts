@@ -21,7 +21,7 @@ export interface FailoverStoreOptions {
 const RETURN_MS = 30_000;
 
 function shouldFailOver(error: unknown): boolean {
-  return isOperatingError(error, 'STORE_AWAY') || isOperatingError(error, 'STORE_NO_LEADER');
+  return isOperatingError(error, 'STORE_UNAVAILABLE') || isOperatingError(error, 'STORE_NO_LEADER');
 }
 
 /** Tracks which store is currently in use. */
@@ -67,7 +67,7 @@ export class FailoverStore implements StorePort {
       if (shouldFailOver(error) && index === selection.index) this.#selectNext(selection, error);
       // Unavailable peers are the reason why there is no leader. Report the same error each time, whichever store was
       // tried.
-      const isCause = index > 0 && isOperatingError(error, 'STORE_AWAY');
+      const isCause = index > 0 && isOperatingError(error, 'STORE_UNAVAILABLE');
       if (isCause && selection.withoutLeader !== undefined) throw selection.withoutLeader;
       throw error;
     }

@@ -78,7 +78,7 @@ const QUEUE_ENTRIES = `CREATE TABLE queue_entries (
   changed_wall_ms INTEGER NOT NULL
 )`;
 
-const CONFIGURATION_DOCUMENTS = `CREATE TABLE configuration_documents (
+const CONFIG_VERSIONS = `CREATE TABLE config_versions (
   kind TEXT NOT NULL,
   version INTEGER NOT NULL,
   sha256 TEXT NOT NULL,
@@ -141,8 +141,8 @@ export const MIGRATIONS: readonly Migration[] = [
       'CREATE INDEX trigger_log_time ON trigger_log (wall_ms)',
       QUEUE_ENTRIES,
       'CREATE INDEX queue_entries_state ON queue_entries (state, arrived_wall_ms)',
-      CONFIGURATION_DOCUMENTS,
-      'CREATE UNIQUE INDEX configuration_active ON configuration_documents (kind) WHERE is_active = 1',
+      CONFIG_VERSIONS,
+      'CREATE UNIQUE INDEX config_versions_active ON config_versions (kind) WHERE is_active = 1',
     ],
   },
   { version: 2, statements: IDENTITY },
@@ -151,9 +151,9 @@ export const MIGRATIONS: readonly Migration[] = [
   {
     version: 3,
     statements: [
-      "ALTER TABLE queue_entries ADD COLUMN home TEXT NOT NULL DEFAULT ''",
+      "ALTER TABLE queue_entries ADD COLUMN home_node_id TEXT NOT NULL DEFAULT ''",
       "ALTER TABLE queue_entries ADD COLUMN trunk TEXT NOT NULL DEFAULT ''",
-      "ALTER TABLE queue_entries ADD COLUMN reason TEXT NOT NULL DEFAULT 'asked'",
+      "ALTER TABLE queue_entries ADD COLUMN reason TEXT NOT NULL DEFAULT 'requested'",
       "ALTER TABLE queue_entries ADD COLUMN skills TEXT NOT NULL DEFAULT '[]'",
       'ALTER TABLE queue_entries ADD COLUMN trigger_name TEXT',
     ],
@@ -161,7 +161,7 @@ export const MIGRATIONS: readonly Migration[] = [
   // Marks rolled-back versions, so that a second rollback does not return to the version that the first one left.
   {
     version: 4,
-    statements: ['ALTER TABLE configuration_documents ADD COLUMN rolled_back_wall_ms INTEGER'],
+    statements: ['ALTER TABLE config_versions ADD COLUMN rolled_back_wall_ms INTEGER'],
   },
 ];
 
@@ -185,7 +185,7 @@ function isAlreadyApplied(error: unknown): boolean {
 
 /**
  * Returns the schema version at the leader, or 0 if there is none.
- * @throws STORE_AWAY, STORE_NO_LEADER, STORE_REFUSED
+ * @throws STORE_UNAVAILABLE, STORE_NO_LEADER, STORE_REFUSED
  */
 async function readVersion(store: StorePort, deadlineMs: number): Promise<number> {
   try {
@@ -205,7 +205,7 @@ async function readVersion(store: StorePort, deadlineMs: number): Promise<number
  * Applies all missing migrations.
  * @param options.deadlineMs Timeout for each request.
  * @returns The store's schema version, which may be newer than this release knows.
- * @throws STORE_AWAY or STORE_NO_LEADER, which can be retried.
+ * @throws STORE_UNAVAILABLE or STORE_NO_LEADER, which can be retried.
  * @throws STORE_REFUSED if a migration is invalid.
  */
 export async function applyMigrations(

@@ -49,11 +49,11 @@ export function planBatch(
 
 /**
  * Classes of store failure:
- * - away: the request may have been executed and should be retried later.
+ * - unavailable: the request may have been executed and should be retried later.
  * - schema: tables are missing.
  * - content: the same request will always be rejected.
  */
-export type StoreFailure = 'away' | 'schema' | 'content';
+export type StoreFailure = 'unavailable' | 'schema' | 'content';
 
 /** SQLite and rqlite errors that indicate an unhealthy store rather than a bad statement. */
 const UNHEALTHY_STORE =
@@ -65,6 +65,6 @@ const UNHEALTHY_STORE =
  */
 export function decideFailure(error: unknown): StoreFailure {
   if (isOperatingError(error, 'STORE_NO_TABLES')) return 'schema';
-  if (!isOperatingError(error, 'STORE_REFUSED')) return 'away';
-  return UNHEALTHY_STORE.test(String(error.details['problem'])) ? 'away' : 'content';
+  if (!isOperatingError(error, 'STORE_REFUSED')) return 'unavailable';
+  return UNHEALTHY_STORE.test(String(error.details['problem'])) ? 'unavailable' : 'content';
 }

@@ -20,7 +20,8 @@ export async function retryDuringElection<T>(clock: Clock, work: () => Promise<T
     try {
       return await work();
     } catch (error) {
-      const isTransient = isOperatingError(error, 'STORE_NO_LEADER') || isOperatingError(error, 'STORE_AWAY');
+      const isTransient =
+        isOperatingError(error, 'STORE_NO_LEADER') || isOperatingError(error, 'STORE_UNAVAILABLE');
       if (!isTransient || clock.monotonicMs() + PAUSE_MS >= endMs) throw error;
       await clock.sleep(PAUSE_MS);
     }

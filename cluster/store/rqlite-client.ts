@@ -99,7 +99,7 @@ export class RqliteClient implements StorePort {
     }
   }
 
-  /** @throws STORE_AWAY */
+  /** @throws STORE_UNAVAILABLE */
   async raftStatus(deadlineMs: number): Promise<RaftStatus> {
     const body = fieldsOf(await this.#request({ method: 'GET', path: 'status', deadlineMs }));
     const store = fieldsOf(body['store']);
@@ -185,7 +185,7 @@ export class RqliteClient implements StorePort {
 
   #unavailable(problem: string, cause?: unknown): Error {
     const { host, port } = this.#options;
-    return clusterErrors.STORE_AWAY({ host, port, problem }, cause);
+    return clusterErrors.STORE_UNAVAILABLE({ host, port, problem }, cause);
   }
 
   #noLeader(cause?: unknown): Error {

@@ -13,11 +13,11 @@ export type ReadLevel = 'none' | 'weak' | 'strong';
 
 export interface StorePort {
   /**
-   * Executes all statements in one transaction. After STORE_AWAY or STORE_NO_LEADER, the transaction may still have
+   * Executes all statements in one transaction. After STORE_UNAVAILABLE or STORE_NO_LEADER, the transaction may still have
    * been committed.
-   * @throws STORE_AWAY, STORE_NO_LEADER, STORE_NO_TABLES, STORE_REFUSED
+   * @throws STORE_UNAVAILABLE, STORE_NO_LEADER, STORE_NO_TABLES, STORE_REFUSED
    */
   execute(statements: readonly Statement[], deadlineMs: number): Promise<void>;
-  /** @throws STORE_AWAY, STORE_NO_LEADER, STORE_NO_TABLES, STORE_REFUSED */
+  /** @throws STORE_UNAVAILABLE, STORE_NO_LEADER, STORE_NO_TABLES, STORE_REFUSED */
   query(statement: Statement, level: ReadLevel, deadlineMs: number): Promise<readonly Row[]>;
 }

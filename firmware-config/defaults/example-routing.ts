@@ -31,15 +31,15 @@ export const exampleRouting = {
     { id: 'appointment-line', number: '+861065129114', departmentId: 'appointments' },
     { id: 'complaint-line', number: '+861065129315', departmentId: 'complaints' },
   ],
-  keys: [
+  dtmf: [
     { id: 'key-emergency', key: '1', action: { kind: 'emergency' } },
     { id: 'key-callback', key: '2', action: { kind: 'callback' } },
     { id: 'key-fever', key: '3', action: { kind: 'department', departmentId: 'fever-clinic' } },
   ],
-  words: [
+  keywords: [
     {
       id: 'life-threatening',
-      words: [
+      keywords: [
         '昏迷',
         '胸痛',
         '胸口痛',
@@ -62,12 +62,12 @@ export const exampleRouting = {
     },
     {
       id: 'fever',
-      words: ['发热', '发烧', '高烧', 'fever'],
+      keywords: ['发热', '发烧', '高烧', 'fever'],
       action: { kind: 'department', departmentId: 'fever-clinic' },
     },
     {
       id: 'complaint',
-      words: ['投诉', 'complaint'],
+      keywords: ['投诉', 'complaint'],
       action: { kind: 'department', departmentId: 'complaints' },
     },
   ],

@@ -133,6 +133,6 @@ export function exampleTelephony(): unknown {
       { id: 'main', port: 5060, ...TRUNK },
       { id: 'backup', port: 5070, backupFor: 'main', ...TRUNK },
     ],
-    emergencyOutside: { trunkIds: ['main', 'backup'], number: '120' },
+    emergencyExternal: { trunkIds: ['main', 'backup'], number: '120' },
   });
 }

@@ -18,7 +18,7 @@ export const TELEPHONY_DEFAULTS = {
   dispatch: {
     reserve: 1,
     emergencyRingAllAfterMs: 5000,
-    emergencyOutsideAfterMs: 15_000,
+    emergencyExternalAfterMs: 15_000,
     ageingMs: 60_000,
     unansweredMax: 2,
   },

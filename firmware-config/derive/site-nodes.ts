@@ -26,7 +26,10 @@ export function findPartner(site: Site, nodeId: string): SiteNode | undefined {
   const node = getNode(site, nodeId);
   return site.nodes.find(
     (other) =>
-      other.id !== node.id && other.place === node.place && other.role === 'full' && node.role === 'full',
+      other.id !== node.id &&
+      other.location === node.location &&
+      other.role === 'full' &&
+      node.role === 'full',
   );
 }
 
@@ -42,21 +45,23 @@ export function fullNodeIndex(site: Site, nodeId: string): number {
 }
 
 /** Returns the VRRP router ID of a home node's service address. It is the same on both partners. */
-export function virtualRouterId(site: Site, home: string): number {
-  return site.vrrp.routerIdBase + fullNodeIndex(site, home);
+export function virtualRouterId(site: Site, homeNodeId: string): number {
+  return site.vrrp.routerIdBase + fullNodeIndex(site, homeNodeId);
 }
 
 /** Returns the service addresses of a node and its partner, keyed by home node ID. */
 export function serviceAddressesOf(site: Site, nodeId: string): ReadonlyMap<string, string> {
-  const homes = [getNode(site, nodeId), findPartner(site, nodeId)];
+  const homeNodes = [getNode(site, nodeId), findPartner(site, nodeId)];
   return new Map(
-    homes.flatMap((home) => (home?.serviceAddress === undefined ? [] : [[home.id, home.serviceAddress]])),
+    homeNodes.flatMap((homeNode) =>
+      homeNode?.serviceAddress === undefined ? [] : [[homeNode.id, homeNode.serviceAddress]],
+    ),
   );
 }
 
 /** Returns the name of the rtpengine interface on a home node's service address. Both partners have it. */
-export function relayInterfaceOf(home: string): string {
-  return `v${home}`;
+export function relayInterfaceOf(homeNodeId: string): string {
+  return `v${homeNodeId}`;
 }
 
 /**

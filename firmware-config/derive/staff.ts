@@ -6,7 +6,7 @@ import { createHash } from 'node:crypto';
 import { configErrors } from '../errors.js';
 import type { SeatDuties, StaffChange, Telephony, TelephonyAgent } from '../schema/telephony.js';
 
-export interface People {
+export interface Staff {
   readonly agents: readonly TelephonyAgent[];
   readonly seats: readonly SeatDuties[];
 }
@@ -20,7 +20,7 @@ export function revisionOf(one: TelephonyAgent | SeatDuties): string {
   return createHash('sha256').update(JSON.stringify(fields)).digest('hex').slice(0, 16);
 }
 
-export function peopleOf({ agents, seats }: Telephony): People {
+export function staffOf({ agents, seats }: Telephony): Staff {
   return {
     agents,
     seats: seats.map(({ id, departments, skills, takesEmergencies }) => ({
@@ -36,7 +36,7 @@ export function peopleOf({ agents, seats }: Telephony): People {
  * Applies the staff config to a telephony config. Duties of removed seats are ignored, and new seats keep their
  * installed duties.
  */
-export function withStaff(telephony: Telephony, { agents, seats }: People): Telephony {
+export function withStaff(telephony: Telephony, { agents, seats }: Staff): Telephony {
   const duties = new Map(seats.map((seat) => [seat.id, seat]));
   return {
     ...telephony,
@@ -52,14 +52,13 @@ function replace<T extends { readonly id: string }>(all: readonly T[], one: T): 
     : [...all, one];
 }
 
-/** @throws CONFIG_CHANGED_MEANWHILE if the item has been changed or removed since the user saw it. */
-export function checkNoConflict({ agents, seats }: People, change: StaffChange): void {
+/** @throws CONFIG_CONFLICT if the item has been changed or removed since the user saw it. */
+export function checkNoConflict({ agents, seats }: Staff, change: StaffChange): void {
   if (change.seen === undefined) return;
   const id =
     change.kind === 'putSeat' ? change.seat.id : change.kind === 'putAgent' ? change.agent.id : change.id;
   const now = (change.kind === 'putSeat' ? seats : agents).find((one) => one.id === id);
-  if (now === undefined || revisionOf(now) !== change.seen)
-    throw configErrors.CONFIG_CHANGED_MEANWHILE({ what: id });
+  if (now === undefined || revisionOf(now) !== change.seen) throw configErrors.CONFIG_CONFLICT({ what: id });
 }
 
 /** Lower-cases the account name, so that validation reports names that differ only in case as duplicates. */
@@ -68,8 +67,8 @@ function withLowerCaseAccount<T extends Pick<TelephonyAgent, 'account'>>(agent: 
   return account === undefined ? agent : { ...agent, account: account.toLowerCase() };
 }
 
-export function changeStaff(people: People, change: StaffChange): People {
-  const { agents, seats } = people;
+export function changeStaff(staff: Staff, change: StaffChange): Staff {
+  const { agents, seats } = staff;
   if (change.kind === 'putSeat') return { agents, seats: replace(seats, change.seat) };
   if (change.kind === 'removeAgent') return { agents: agents.filter(({ id }) => id !== change.id), seats };
   const before = agents.find(({ id }) => id === change.agent.id);

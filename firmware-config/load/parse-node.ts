@@ -16,8 +16,8 @@ function checkSipTls({ sipTls = {} }: NodeConfig): readonly Problem[] {
  * @throws CONFIG_INVALID, listing every problem as `parseSite` does.
  */
 export function parseNode(input: unknown): NodeConfig {
-  const { document, problems } = checkAgainstSchema(NodeConfigSchema, input);
-  const node = document as NodeConfig;
+  const { config, problems } = checkAgainstSchema(NodeConfigSchema, input);
+  const node = config as NodeConfig;
   const all = problems.length > 0 ? problems : checkSipTls(node);
   if (all.length > 0) throw invalidConfig('node', all);
   return deepFreeze(node);

@@ -18,11 +18,11 @@ function* references(routing: Routing): Generator<Reference> {
   const at = (list: string, index: number, field: string): string => `${list}[${String(index)}].${field}`;
   for (const [index, { closedTo }] of routing.departments.entries())
     yield { path: at('departments', index, 'closedTo'), departmentId: closedTo };
-  for (const list of ['numbers', 'callers', 'keys'] as const) {
+  for (const list of ['numbers', 'callers', 'dtmf'] as const) {
     for (const [index, { departmentId }] of routing[list].entries())
       yield { path: at(list, index, 'departmentId'), departmentId };
   }
-  for (const list of ['keys', 'words'] as const) {
+  for (const list of ['dtmf', 'keywords'] as const) {
     for (const [index, { action }] of routing[list].entries()) {
       const departmentId = action.kind === 'department' ? action.departmentId : undefined;
       yield { path: at(list, index, 'action.departmentId'), departmentId };
@@ -42,7 +42,7 @@ function checkReferences(routing: Routing): Problem[] {
 
 /** Reports duplicates. The second of two rules for the same number would never match. */
 function checkUnique(routing: Routing): Problem[] {
-  const lists = ['departments', 'numbers', 'callers', 'keys', 'words', 'outbound'] as const;
+  const lists = ['departments', 'numbers', 'callers', 'dtmf', 'keywords', 'outbound'] as const;
   const ids = lists.flatMap((list) =>
     checkDuplicates(
       list,
@@ -59,8 +59,8 @@ function checkUnique(routing: Routing): Problem[] {
       'Remove one of the duplicates; the second would never match.',
     ),
   );
-  const keys = routing.keys.map(({ key, departmentId }) => `${key} ${departmentId ?? 'everywhere'}`);
-  return [...ids, ...numbers, ...checkDuplicates('keys', 'key', keys, 'Remove one of the duplicates.')];
+  const keys = routing.dtmf.map(({ key, departmentId }) => `${key} ${departmentId ?? 'everywhere'}`);
+  return [...ids, ...numbers, ...checkDuplicates('dtmf', 'key', keys, 'Remove one of the duplicates.')];
 }
 
 function checkEmergency(routing: Routing): Problem[] {
@@ -124,9 +124,9 @@ function withNormalNumbers<T extends { readonly number: string }>(
 
 /** @throws CONFIG_INVALID, listing every problem with its path and fix. */
 export function parseRouting(input: unknown): Routing {
-  const { document, problems } = checkAgainstSchema(RoutingConfigSchema, input);
+  const { config, problems } = checkAgainstSchema(RoutingConfigSchema, input);
   if (problems.length > 0) throw invalidConfig('routing', problems);
-  const written = document as Routing;
+  const written = config as Routing;
   const { numberPlan: plan } = written;
   const routing = {
     ...written,

@@ -18,21 +18,21 @@ const LAYOUTS = {
 
 function checkLocations(site: Site): Problem[] {
   const problems: Problem[] = [];
-  for (const [index, place] of site.places.entries()) {
-    const path = `places[${String(index)}]`;
-    const subnet = parseSubnet(place.subnet);
-    if (!isHostIn(subnet, place.gateway)) {
+  for (const [index, location] of site.locations.entries()) {
+    const path = `locations[${String(index)}]`;
+    const subnet = parseSubnet(location.subnet);
+    if (!isHostIn(subnet, location.gateway)) {
       problems.push({
         path: `${path}.gateway`,
-        problem: `${place.gateway} is outside ${place.subnet}`,
+        problem: `${location.gateway} is outside ${location.subnet}`,
         fix: 'Enter an address within the subnet.',
       });
     }
-    for (const other of site.places.slice(0, index)) {
-      if (other.id === place.id) {
+    for (const other of site.locations.slice(0, index)) {
+      if (other.id === location.id) {
         problems.push({
           path: `${path}.id`,
-          problem: `"${place.id}" is listed twice`,
+          problem: `"${location.id}" is listed twice`,
           fix: 'List each location once.',
         });
       }
@@ -49,32 +49,32 @@ function checkLocations(site: Site): Problem[] {
 }
 
 function checkNodeLocation(site: Site, node: SiteNode, path: string): Problem[] {
-  const place = site.places.find((candidate) => candidate.id === node.place);
-  if (place === undefined) {
+  const location = site.locations.find((candidate) => candidate.id === node.location);
+  if (location === undefined) {
     return [
       {
-        path: `${path}.place`,
-        problem: `there is no location "${node.place}"`,
-        fix: 'Add it to "places" or choose another.',
+        path: `${path}.location`,
+        problem: `there is no location "${node.location}"`,
+        fix: 'Add it to "locations" or choose another.',
       },
     ];
   }
   const problems: Problem[] = [];
   for (const field of ['address', 'serviceAddress'] as const) {
     const address = node[field];
-    if (address !== undefined && !isHostIn(parseSubnet(place.subnet), address)) {
+    if (address !== undefined && !isHostIn(parseSubnet(location.subnet), address)) {
       problems.push({
         path: `${path}.${field}`,
-        problem: `${address} is outside ${place.subnet}`,
-        fix: `Enter an address within the subnet of "${place.id}".`,
+        problem: `${address} is outside ${location.subnet}`,
+        fix: `Enter an address within the subnet of "${location.id}".`,
       });
     }
   }
-  const expectedRole = node.place === 'witness' ? 'witness' : 'full';
+  const expectedRole = node.location === 'witness' ? 'witness' : 'full';
   if (node.role !== expectedRole) {
     problems.push({
       path: `${path}.role`,
-      problem: `a node at "${node.place}" must have the role "${expectedRole}"`,
+      problem: `a node at "${node.location}" must have the role "${expectedRole}"`,
       fix: `Set it to "${expectedRole}", or move the node.`,
     });
   }
@@ -100,7 +100,7 @@ function checkUnique(site: Site): Problem[] {
   const problems: Problem[] = [];
   const names = new Map<string, string>();
   const addresses = new Map(
-    site.places.map((place, index) => [place.gateway, `places[${String(index)}].gateway`]),
+    site.locations.map((location, index) => [location.gateway, `locations[${String(index)}].gateway`]),
   );
   for (const [index, node] of site.nodes.entries()) {
     const path = `nodes[${String(index)}]`;
@@ -131,10 +131,10 @@ function checkUnique(site: Site): Problem[] {
 }
 
 function checkLayout(site: Site): Problem[] {
-  return Object.entries(LAYOUTS[site.layout]).flatMap(([place, wanted]) => {
-    const count = site.nodes.filter((node) => node.place === place).length;
+  return Object.entries(LAYOUTS[site.layout]).flatMap(([location, wanted]) => {
+    const count = site.nodes.filter((node) => node.location === location).length;
     if (count === wanted) return [];
-    const problem = `layout "${site.layout}" requires ${String(wanted)} node(s) at "${place}", but the config has ${String(count)}`;
+    const problem = `layout "${site.layout}" requires ${String(wanted)} node(s) at "${location}", but the config has ${String(count)}`;
     return [
       {
         path: 'nodes',
@@ -215,9 +215,9 @@ function checkTimeZone({ timeZone }: Site): Problem[] {
  * @throws CONFIG_INVALID, with every problem in `details.problems` (Problem[]) and as one line of the message.
  */
 export function parseSite(input: unknown): Site {
-  const { document, problems } = checkAgainstSchema(SiteConfigSchema, input);
+  const { config, problems } = checkAgainstSchema(SiteConfigSchema, input);
   if (problems.length > 0) throw invalidConfig('site', problems);
-  const site = document as Site;
+  const site = config as Site;
   const found = [
     ...checkLocations(site),
     ...site.nodes.flatMap((node, index) => checkNodeLocation(site, node, `nodes[${String(index)}]`)),

@@ -13,9 +13,9 @@ import { TelephonyConfigSchema, type Telephony } from '../schema/telephony.js';
  * @throws CONFIG_INVALID, listing every problem with its path and fix.
  */
 export function parseTelephony(input: unknown, context: TelephonyContext): Telephony {
-  const { document, problems } = checkAgainstSchema(TelephonyConfigSchema, input);
+  const { config, problems } = checkAgainstSchema(TelephonyConfigSchema, input);
   if (problems.length > 0) throw invalidConfig('telephony', problems);
-  const telephony = document as Telephony;
+  const telephony = config as Telephony;
   const found = checkTelephony(telephony, context);
   if (found.length > 0) throw invalidConfig('telephony', found);
   return deepFreeze(telephony);

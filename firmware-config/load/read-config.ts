@@ -15,7 +15,7 @@ import type { Routing } from '../schema/routing.js';
 import type { SiteNode } from '../schema/site.js';
 import type { Telephony } from '../schema/telephony.js';
 
-export interface Documents {
+export interface Configs {
   readonly site: Site;
   readonly node: NodeConfig;
   /** This node's entry in the site config. */
@@ -23,7 +23,7 @@ export interface Documents {
 }
 
 /** The configs with which call control starts. */
-export interface ApplianceConfigs extends Documents {
+export interface ApplianceConfigs extends Configs {
   readonly telephony: Telephony;
   readonly routing: Routing;
 }
@@ -54,7 +54,7 @@ async function readJson(kind: ConfigKind, path: string): Promise<unknown> {
   try {
     return JSON.parse(await readFile(path, 'utf8')) as unknown;
   } catch (error) {
-    throw configErrors.CONFIG_UNREADABLE({ document: kind, path, problem: reason(error) }, error);
+    throw configErrors.CONFIG_UNREADABLE({ config: kind, path, problem: reason(error) }, error);
   }
 }
 
@@ -65,9 +65,9 @@ async function readConfig<T>(
   loadParser: () => Promise<(input: unknown) => T>,
 ): Promise<T> {
   const sealed = openSealed(kind, await readJson(kind, path));
-  if (sealed.isSealed) return deepFreeze(sealed.document as T);
+  if (sealed.isSealed) return deepFreeze(sealed.config as T);
   const parse = await loadParser();
-  return parse(sealed.document);
+  return parse(sealed.config);
 }
 
 /** @throws CONFIG_UNREADABLE, CONFIG_INVALID */
@@ -75,7 +75,7 @@ export function readSite(path: string): Promise<Site> {
   return readConfig('site', path, async () => (await import('./parse-site.js')).parseSite);
 }
 
-async function readSiteAndNode(paths: Readonly<Record<'site' | 'node', string>>): Promise<Documents> {
+async function readSiteAndNode(paths: Readonly<Record<'site' | 'node', string>>): Promise<Configs> {
   const site = await readSite(paths.site);
   const node = await readConfig('node', paths.node, async () => (await import('./parse-node.js')).parseNode);
   return { site, node, own: getNode(site, node.nodeId) };
@@ -86,7 +86,7 @@ async function readSiteAndNode(paths: Readonly<Record<'site' | 'node', string>>)
  * @param args The command-line arguments: `--site FILE --node FILE`.
  * @throws CONFIG_BAD_ARGUMENT, CONFIG_UNREADABLE, CONFIG_INVALID
  */
-export async function readConfigs(args: readonly string[]): Promise<Documents> {
+export async function readConfigs(args: readonly string[]): Promise<Configs> {
   return readSiteAndNode(parseArguments(args, ['site', 'node']));
 }
 
@@ -129,6 +129,6 @@ export async function readCallConfigs(
  */
 export async function readApplianceConfigs(args: readonly string[]): Promise<ApplianceConfigs> {
   const paths = parseArguments(args, ['site', 'node', 'telephony', 'routing']);
-  const documents = await readSiteAndNode(paths);
-  return { ...documents, ...(await readCallConfigs(paths, documents.site)) };
+  const configs = await readSiteAndNode(paths);
+  return { ...configs, ...(await readCallConfigs(paths, configs.site)) };
 }

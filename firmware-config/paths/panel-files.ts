@@ -15,7 +15,7 @@ export interface PanelFiles {
   readonly siteTlsKey: string;
   readonly siteTlsCertificate: string;
   /** The last known accounts, including password hashes. */
-  readonly copy: string;
+  readonly accountsCache: string;
   /**
    * Custom recordings that replace built-in prompts, named by content as `<sha256>.wav`. Call control and rtpengine
    * read them.
@@ -45,7 +45,7 @@ export function panelFiles(node: NodeConfig): PanelFiles {
     hospitalCertificate: `${folder}/hospital-certificate.pem`,
     siteTlsKey: `${node.paths.config}/panel-key.pem`,
     siteTlsCertificate: `${node.paths.config}/panel-certificate.pem`,
-    copy: `${folder}/accounts.json`,
+    accountsCache: `${folder}/accounts.json`,
     recordings: `${node.paths.data}/prompts`,
     recordingsIndex: `${node.paths.data}/prompts/index.json`,
     firstCodeKey: `${runFolder}/first-code-key`,

@@ -12,7 +12,7 @@ export interface VrrpFiles {
   /** Holds the reason why keepalived must not start here (services/reject-duplicate-node.ts). Empty if it may start. */
   readonly verdict: string;
   /** The track file of a home node's address. Its number is added to the instance's base priority. */
-  weight(home: string): string;
+  weight(homeNodeId: string): string;
 }
 
 export function vrrpFiles(node: NodeConfig): VrrpFiles {
@@ -24,11 +24,11 @@ export function vrrpFiles(node: NodeConfig): VrrpFiles {
     notifyFifo: `${folder}/notify.fifo`,
     lastStates: `${folder}/last-states`,
     verdict: `${folder}/verdict`,
-    weight: (home) => `${folder}/${home}.weight`,
+    weight: (homeNodeId) => `${folder}/${homeNodeId}.weight`,
   };
 }
 
 /** Returns the name of the keepalived instance for a home node's address. */
-export function vrrpInstance(home: string): string {
-  return `V${home}`;
+export function vrrpInstance(homeNodeId: string): string {
+  return `V${homeNodeId}`;
 }

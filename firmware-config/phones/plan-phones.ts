@@ -27,8 +27,8 @@ export interface PhoneSecret {
   readonly password: string;
 }
 
-function addressesOf(site: Site, place: 'site' | 'dr', first: string | undefined): readonly string[] {
-  const nodes = site.nodes.filter((node) => node.place === place && node.serviceAddress !== undefined);
+function addressesOf(site: Site, location: 'site' | 'dr', first: string | undefined): readonly string[] {
+  const nodes = site.nodes.filter((node) => node.location === location && node.serviceAddress !== undefined);
   const inOrder = nodes.toSorted((a, b) => Number(b.id === first) - Number(a.id === first));
   return inOrder.flatMap(({ serviceAddress }) => (serviceAddress === undefined ? [] : [serviceAddress]));
 }
@@ -64,7 +64,7 @@ export function planPhones(
   const problems = secrets.flatMap((secret) => findProblem(secret, seats, realm) ?? []);
   if (problems.length > 0) throw invalidConfig('telephony', problems);
   const pair = site.nodes
-    .filter(({ place, role }) => place === 'site' && role === 'full')
+    .filter(({ location, role }) => location === 'site' && role === 'full')
     .map(({ id }) => id)
     .toSorted();
   const phoneOf = ({ extension, password }: PhoneSecret, seat: TelephonySeat): Phone => {

@@ -8,14 +8,14 @@ import { readFile } from 'node:fs/promises';
 import { isOperatingError } from '../../cluster/base/errors.js';
 import { checkTogether } from '../validate/check-together.js';
 import { configErrors } from '../errors.js';
-import { peopleOf } from '../derive/staff.js';
+import { staffOf } from '../derive/staff.js';
 import type { ApplianceConfigs } from '../load/read-config.js';
 import { openSealed } from '../load/sealed-config.js';
 import { settingsOf } from '../derive/settings.js';
 
 /** @returns `given` if nothing has been changed in the panel yet. */
 async function readAccepted(
-  kind: 'routing' | 'people' | 'settings',
+  kind: 'routing' | 'staff' | 'settings',
   folder: string,
   given: object,
 ): Promise<unknown> {
@@ -23,23 +23,23 @@ async function readAccepted(
   if (!existsSync(path)) return given;
   const { content } = JSON.parse(await readFile(path, 'utf8')) as { readonly content: string };
   const { json } = JSON.parse(content) as { readonly json: string };
-  return openSealed(kind, JSON.parse(json)).document;
+  return openSealed(kind, JSON.parse(json)).config;
 }
 
-/** @throws CONFIG_FORGETS_CHANGES */
+/** @throws CONFIG_DISCARDS_CHANGES */
 export async function checkPanelChangesSurvive(
   { routing, telephony, site }: Pick<ApplianceConfigs, 'routing' | 'telephony' | 'site'>,
   folder: string,
 ): Promise<void> {
   const changed = {
     routing: await readAccepted('routing', folder, routing),
-    people: await readAccepted('people', folder, peopleOf(telephony)),
+    staff: await readAccepted('staff', folder, staffOf(telephony)),
     settings: await readAccepted('settings', folder, settingsOf(telephony)),
   };
   try {
     checkTogether(changed, telephony, site);
   } catch (error) {
     if (!isOperatingError(error, 'CONFIG_INVALID')) throw error;
-    throw configErrors.CONFIG_FORGETS_CHANGES({ list: error.details['list'] });
+    throw configErrors.CONFIG_DISCARDS_CHANGES({ list: error.details['list'] });
   }
 }

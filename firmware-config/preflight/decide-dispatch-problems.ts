@@ -8,7 +8,7 @@ import type { Site } from '../derive/site-nodes.js';
 
 export function decideDispatchProblems(site: Site, calls: ServingConfigs): readonly Problem[] {
   const nodes = site.nodes
-    .filter(({ place, role }) => place === 'site' && role === 'full')
+    .filter(({ location, role }) => location === 'site' && role === 'full')
     .map(({ id }) => id)
     .toSorted();
   return findOneSided(nodes, calls).map(({ departmentId, node, seatIndex, isOfEmergencies }) => {

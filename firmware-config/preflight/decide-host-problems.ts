@@ -73,8 +73,8 @@ function decideAddressProblems(facts: HostFacts, site: Site, node: NodeConfig): 
   const partnerMacs = facts.arpAnswers.flatMap(({ address, mac }) =>
     address === partner?.address ? [mac] : [],
   );
-  const homes = [getNode(site, node.nodeId), ...(partner === undefined ? [] : [partner])];
-  return homes.flatMap(({ id, serviceAddress }) =>
+  const homeNodes = [getNode(site, node.nodeId), ...(partner === undefined ? [] : [partner])];
+  return homeNodes.flatMap(({ id, serviceAddress }) =>
     facts.arpAnswers
       .filter(({ address, mac }) => address === serviceAddress && !partnerMacs.includes(mac))
       .map(({ address, mac }) => ({

@@ -35,7 +35,7 @@ function wantedPorts(site: Site, node: NodeConfig): readonly WantedPort[] {
   const lan = [own.address];
   const store = [wanted('rqliteHttp', lan), wanted('rqliteRaft', lan)];
   if (own.role === 'witness') return store;
-  const service = [own, partner].flatMap((home) => home?.serviceAddress ?? []);
+  const service = [own, partner].flatMap((homeNode) => homeNode?.serviceAddress ?? []);
   const media = { path: 'site.rtp', protocol: 'udp', first: rtp.portMin, last: rtp.portMax } as const;
   return [
     ...store,

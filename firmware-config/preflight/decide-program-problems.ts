@@ -27,8 +27,8 @@ const PACKAGES: Readonly<Record<string, string>> = {
 export function neededFiles(site: Site, node: NodeConfig): readonly string[] {
   const services = planServices(site, node);
   const isNodejs = services.some(({ needs }) => needs.includes('nodejs'));
-  const started = services.flatMap(({ command: [program, ...words], needs }) =>
-    needs.includes('nodejs') ? [program, ...words.filter((word) => word.endsWith('.js'))] : [program],
+  const started = services.flatMap(({ command: [program, ...args], needs }) =>
+    needs.includes('nodejs') ? [program, ...args.filter((word) => word.endsWith('.js'))] : [program],
   );
   const { wardline } = node.paths;
   // The services spawn these two programs themselves. The two directories hold the prompts and the panel's pages.

@@ -25,7 +25,7 @@ function findLeadingZeros(value: unknown, path: string): Problem[] {
 }
 
 /** @throws CONFIG_INVALID */
-export function refuseLeadingZeros(kind: ConfigKind, document: unknown): void {
-  const problems = findLeadingZeros(document, '');
+export function refuseLeadingZeros(kind: ConfigKind, config: unknown): void {
+  const problems = findLeadingZeros(config, '');
   if (problems.length > 0) throw invalidConfig(kind, problems);
 }

@@ -32,20 +32,20 @@ function globalBlock(node: NodeConfig, startupDelaySeconds: number): string[] {
   ];
 }
 
-function instance(site: Site, node: NodeConfig, home: SiteNode, partner: SiteNode): string[] {
+function instance(site: Site, node: NodeConfig, homeNode: SiteNode, partner: SiteNode): string[] {
   return [
-    `track_file owner_${home.id} {`,
-    `  file ${vrrpFiles(node).weight(home.id)}`,
+    `track_file owner_${homeNode.id} {`,
+    `  file ${vrrpFiles(node).weight(homeNode.id)}`,
     '  # 100: confirmed owner; 0: not the owner; 150: taking over until the partner confirms; -254: releasing.',
     '  weight 1',
     '  init_file 0',
     '}',
-    `vrrp_instance ${vrrpInstance(home.id)} {`,
+    `vrrp_instance ${vrrpInstance(homeNode.id)} {`,
     '  # A node that starts does not preempt the owner; failback is an explicit move.',
     '  state BACKUP',
     '  nopreempt',
     `  interface ${node.interface}`,
-    `  virtual_router_id ${String(virtualRouterId(site, home.id))}`,
+    `  virtual_router_id ${String(virtualRouterId(site, homeNode.id))}`,
     '  priority 100',
     `  advert_int ${String(site.vrrp.advertIntervalMs / 1000)}`,
     `  unicast_src_ip ${getNode(site, node.nodeId).address}`,
@@ -53,10 +53,10 @@ function instance(site: Site, node: NodeConfig, home: SiteNode, partner: SiteNod
     `    ${partner.address}`,
     '  }',
     '  virtual_ipaddress {',
-    `    ${home.serviceAddress ?? ''}/32 dev ${node.interface}`,
+    `    ${homeNode.serviceAddress ?? ''}/32 dev ${node.interface}`,
     '  }',
     '  track_file {',
-    `    owner_${home.id}`,
+    `    owner_${homeNode.id}`,
     '  }',
     '}',
   ];
@@ -66,10 +66,12 @@ function instance(site: Site, node: NodeConfig, home: SiteNode, partner: SiteNod
 export function renderKeepalivedConf(site: Site, node: NodeConfig): string {
   const partner = findPartner(site, node.nodeId);
   if (partner === undefined) throw new RangeError(`node ${node.nodeId} has no partner`);
-  const homes = [getNode(site, node.nodeId), partner].toSorted((one, other) => (one.id < other.id ? -1 : 1));
+  const homeNodes = [getNode(site, node.nodeId), partner].toSorted((one, other) =>
+    one.id < other.id ? -1 : 1,
+  );
   const lines = [
     ...globalBlock(node, site.vrrp.startupDelaySeconds),
-    ...homes.flatMap((home) => instance(site, node, home, partner)),
+    ...homeNodes.flatMap((homeNode) => instance(site, node, homeNode, partner)),
   ];
   return `${lines.join('\n')}\n`;
 }

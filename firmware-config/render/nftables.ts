@@ -20,8 +20,8 @@ function addressSet(name: string, addresses: readonly string[]): string[] {
 
 /** The service addresses that this node holds or may take over. */
 function serviceAddresses(site: Site, node: NodeConfig): string[] {
-  const homes = [getNode(site, node.nodeId), findPartner(site, node.nodeId)];
-  return homes.flatMap((home) => home?.serviceAddress ?? []);
+  const homeNodes = [getNode(site, node.nodeId), findPartner(site, node.nodeId)];
+  return homeNodes.flatMap((homeNode) => homeNode?.serviceAddress ?? []);
 }
 
 /** The addresses of all other nodes in the site config, each of which is a voter. */

@@ -99,11 +99,8 @@ export function renderNode(
     path: `${node.paths.config}/${name}`,
     content,
   });
-  const documents = [
-    file('site.json', sealConfig('site', site)),
-    file('node.json', sealConfig('node', node)),
-  ];
-  if (getNode(site, node.nodeId).role === 'witness') return documents;
+  const configs = [file('site.json', sealConfig('site', site)), file('node.json', sealConfig('node', node))];
+  if (getNode(site, node.nodeId).role === 'witness') return configs;
   if (calls === undefined)
     throw new RangeError(`node ${node.nodeId} handles calls but has no telephony config`);
   const forPair =
@@ -111,7 +108,7 @@ export function renderNode(
       ? []
       : [file('keepalived.conf', renderKeepalivedConf(site, node))];
   return [
-    ...documents,
+    ...configs,
     ...liveStateFilesOf(site, node, calls.telephony),
     ...forPair,
     ...callFiles(site, node, calls),

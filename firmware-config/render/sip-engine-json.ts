@@ -28,10 +28,10 @@ interface ServiceAddress {
  * misdirected request can be matched to its call.
  */
 function serviceAddresses(site: Site, node: NodeConfig): ServiceAddress[] {
-  const homes = [getNode(site, node.nodeId), findPartner(site, node.nodeId)];
-  return homes
-    .flatMap((home) =>
-      home?.serviceAddress === undefined ? [] : [{ id: home.id, address: home.serviceAddress }],
+  const homeNodes = [getNode(site, node.nodeId), findPartner(site, node.nodeId)];
+  return homeNodes
+    .flatMap((homeNode) =>
+      homeNode?.serviceAddress === undefined ? [] : [{ id: homeNode.id, address: homeNode.serviceAddress }],
     )
     .toSorted((one, other) => (one.id < other.id ? -1 : 1));
 }

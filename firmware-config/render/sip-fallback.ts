@@ -11,8 +11,8 @@ import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
 import { trunkUri } from '../derive/trunk-uri.js';
 
 /** Returns the emergency trunks in config order, followed by their backups. */
-function emergencyTrunks({ trunks, emergencyOutside }: Telephony): readonly TelephonyTrunk[] {
-  const named = emergencyOutside.trunkIds.flatMap((id) => trunks.find((trunk) => trunk.id === id) ?? []);
+function emergencyTrunks({ trunks, emergencyExternal }: Telephony): readonly TelephonyTrunk[] {
+  const named = emergencyExternal.trunkIds.flatMap((id) => trunks.find((trunk) => trunk.id === id) ?? []);
   const backups = trunks.filter(({ backupFor }) => named.some(({ id }) => id === backupFor));
   return [...new Set([...named, ...backups])];
 }
@@ -26,7 +26,7 @@ export function sipFallback(site: Site, node: NodeConfig, telephony: Telephony, 
   const externalTargets = emergencyTrunks(telephony).map((trunk) => {
     const write = (number: string): string => writeNumber(number, routing.numberPlan, trunk.numberFormat);
     return {
-      uri: trunkUri(trunk, write(trunk.emergencyOutsideNumber ?? telephony.emergencyOutside.number)),
+      uri: trunkUri(trunk, write(trunk.emergencyExternalNumber ?? telephony.emergencyExternal.number)),
       // Use the hospital's caller ID, because a carrier accepts only the hospital's own numbers and the caller could
       // have any number.
       identity: `<sip:${write(trunk.callerId)}@${ownHost}>`,

@@ -139,7 +139,7 @@ export const RoutingConfigSchema = Type.Object(
       ),
       { default: [], maxItems: 5000, description: 'List at most 5000 callers.' },
     ),
-    keys: Type.Array(
+    dtmf: Type.Array(
       Type.Object(
         {
           id: id('the rule'),
@@ -151,11 +151,11 @@ export const RoutingConfigSchema = Type.Object(
       ),
       { default: [], maxItems: 200, description: 'List at most 200 DTMF options.' },
     ),
-    words: Type.Array(
+    keywords: Type.Array(
       Type.Object(
         {
           id: id('the rule'),
-          words: Type.Array(
+          keywords: Type.Array(
             Type.String({ minLength: 1, maxLength: 40, pattern: '\\S', description: 'Enter a keyword.' }),
             { minItems: 1, maxItems: 200, description: 'List 1 to 200 keywords.' },
           ),

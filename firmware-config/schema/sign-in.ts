@@ -76,7 +76,7 @@ const LdapSchema = Type.Object(
     /** The account that searches for users and groups. It needs no other read access. */
     readerDn: dn('the bind account used to search for users'),
     readerPasswordFile: path(),
-    peopleDn: dn('the search base for users'),
+    userBaseDn: dn('the search base for users'),
     /** The attribute that holds the login name: uid, or sAMAccountName in Active Directory. */
     nameAttribute: attribute('uid'),
     displayNameAttribute: attribute('cn'),

@@ -25,7 +25,7 @@ export const SiteNodeSchema = Type.Object(
       pattern: '^[a-z][a-z0-9]{0,7}$',
       description: 'Use 1 to 8 characters from a-z and 0-9, starting with a letter.',
     }),
-    place: Type.Enum(['site', 'dr', 'witness'], { description: 'Use "site", "dr" or "witness".' }),
+    location: Type.Enum(['site', 'dr', 'witness'], { description: 'Use "site", "dr" or "witness".' }),
     role: Type.Enum(['full', 'witness'], {
       description: 'Use "full", or "witness" for a node that only votes.',
     }),
@@ -43,7 +43,7 @@ export const SiteConfigSchema = Type.Object(
       description: 'Use a short name of a-z, 0-9 and "-".',
     }),
     layout: Type.Enum(['pair+dr', 'two-two-one'], { description: 'Use "pair+dr" or "two-two-one".' }),
-    places: Type.Array(LocationSchema, {
+    locations: Type.Array(LocationSchema, {
       minItems: 2,
       maxItems: 3,
       description: 'List the locations "site" and "dr".',

@@ -64,7 +64,7 @@ export const SeatSchema = Type.Object(
     skills: listOf('skill'),
     takesEmergencies: flag(false),
     /** If false, the phone can call only internal and emergency numbers. Intended for phones in public areas. */
-    callsOutside: flag(true),
+    allowExternalCalls: flag(true),
     /** The only node that offers calls to this seat (continuity rule 16). If absent, call control chooses one. */
     dispatchNode: Type.Optional(
       Type.String({
@@ -152,7 +152,11 @@ const DispatchSchema = Type.Object(
   {
     reserve: count(0, 50, TELEPHONY_DEFAULTS.dispatch.reserve),
     emergencyRingAllAfterMs: milliseconds(1000, 60_000, TELEPHONY_DEFAULTS.dispatch.emergencyRingAllAfterMs),
-    emergencyOutsideAfterMs: milliseconds(2000, 120_000, TELEPHONY_DEFAULTS.dispatch.emergencyOutsideAfterMs),
+    emergencyExternalAfterMs: milliseconds(
+      2000,
+      120_000,
+      TELEPHONY_DEFAULTS.dispatch.emergencyExternalAfterMs,
+    ),
     ageingMs: milliseconds(1000, HOUR_MS, TELEPHONY_DEFAULTS.dispatch.ageingMs),
     unansweredMax: count(1, 20, TELEPHONY_DEFAULTS.dispatch.unansweredMax),
   },
@@ -195,8 +199,8 @@ export const TrunkSchema = Type.Object(
       default: 'e164',
       description: 'Use "e164" for numbers such as +861088880000, "national" for 01088880000.',
     }),
-    /** The external emergency number for this trunk, if it differs from emergencyOutside.number. */
-    emergencyOutsideNumber: Type.Optional(number('120')),
+    /** The external emergency number for this trunk, if it differs from emergencyExternal.number. */
+    emergencyExternalNumber: Type.Optional(number('120')),
     media,
     /** How this trunk's calls reach the DR site after a promotion (continuity rule 24). */
     drWay: Type.Enum(['registers', 'overflow', 'manual'], {
@@ -206,7 +210,7 @@ export const TrunkSchema = Type.Object(
   strict,
 );
 
-const EmergencyOutsideSchema = Type.Object(
+const EmergencyExternalSchema = Type.Object(
   {
     trunkIds: Type.Array(id('the trunk'), {
       minItems: 1,
@@ -288,7 +292,7 @@ export const TelephonyConfigSchema = Type.Object(
       maxItems: 64,
       description: 'List at least one trunk.',
     }),
-    emergencyOutside: EmergencyOutsideSchema,
+    emergencyExternal: EmergencyExternalSchema,
     wrapUpMs: milliseconds(0, HOUR_MS, TELEPHONY_DEFAULTS.wrapUpMs),
     /**
      * If a seat is free, the caller hears ringback for up to this long before being answered and greeted. 0 answers

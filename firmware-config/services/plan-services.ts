@@ -145,8 +145,8 @@ function makeNotifyFifo(node: NodeConfig): Command[] {
  * a reader.
  */
 function notifyStopped(site: Site, node: NodeConfig): Command {
-  const homes = [node.nodeId, findPartner(site, node.nodeId)?.id ?? node.nodeId].toSorted();
-  const lines = homes.map((home) => `INSTANCE "${vrrpInstance(home)}" STOP 0`);
+  const homeNodeIds = [node.nodeId, findPartner(site, node.nodeId)?.id ?? node.nodeId].toSorted();
+  const lines = homeNodeIds.map((homeNodeId) => `INSTANCE "${vrrpInstance(homeNodeId)}" STOP 0`);
   const script = 'fifo="$1"; shift; [ ! -p "$fifo" ] || for line; do echo "$line"; done 1<>"$fifo"';
   return ['sh', '-c', script, 'sh', vrrpFiles(node).notifyFifo, ...lines];
 }

@@ -3,17 +3,17 @@ import { checkStaffChange } from './check-staff-change.js';
 import { checkRoutingChange } from './check-routing-change.js';
 import { checkSettingsChange } from './check-settings-change.js';
 import { checkTogether, type ChangedConfigs } from './check-together.js';
-import type { People } from '../derive/staff.js';
+import type { Staff } from '../derive/staff.js';
 import type { Routing } from '../schema/routing.js';
 import type { Telephony } from '../schema/telephony.js';
 import type { Site } from '../derive/site-nodes.js';
 
 /** A proposed change, with this node's other configs. */
 export type ChangeToCheck = { readonly telephony: Telephony; readonly site: Site } & (
-  | { readonly kind: 'routing'; readonly document: unknown }
-  | { readonly kind: 'people'; readonly document: People; readonly routing: Routing }
-  | { readonly kind: 'settings'; readonly document: unknown; readonly routing: Routing }
-  | { readonly kind: 'together'; readonly documents: ChangedConfigs }
+  | { readonly kind: 'routing'; readonly config: unknown }
+  | { readonly kind: 'staff'; readonly config: Staff; readonly routing: Routing }
+  | { readonly kind: 'settings'; readonly config: unknown; readonly routing: Routing }
+  | { readonly kind: 'together'; readonly configs: ChangedConfigs }
 );
 
 /**
@@ -25,12 +25,12 @@ export function checkConfigChange(change: ChangeToCheck): string {
   const { telephony, site } = change;
   switch (change.kind) {
     case 'routing':
-      return checkRoutingChange(change.document, telephony, site);
-    case 'people':
-      return checkStaffChange(change.document, telephony, { routing: change.routing, site });
+      return checkRoutingChange(change.config, telephony, site);
+    case 'staff':
+      return checkStaffChange(change.config, telephony, { routing: change.routing, site });
     case 'settings':
-      return checkSettingsChange(change.document, telephony, { routing: change.routing, site });
+      return checkSettingsChange(change.config, telephony, { routing: change.routing, site });
     case 'together':
-      return JSON.stringify(checkTogether(change.documents, telephony, site));
+      return JSON.stringify(checkTogether(change.configs, telephony, site));
   }
 }

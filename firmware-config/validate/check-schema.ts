@@ -79,9 +79,9 @@ function toUnion(error: SchemaError): SchemaError {
 }
 
 /** Reports the problems of the variant that `kind` selects, or a general problem if it selects none. */
-function unionProblems(schema: TSchema, document: unknown, error: SchemaError): Problem[] {
+function unionProblems(schema: TSchema, config: unknown, error: SchemaError): Problem[] {
   const forms = at(schema, [...error.schemaPath.split('/').slice(1), 'anyOf']) as TSchema[];
-  const value = at(document, error.instancePath.split('/').slice(1));
+  const value = at(config, error.instancePath.split('/').slice(1));
   const kind = at(value, ['kind']);
   const meant = forms.find(
     (form) => kind !== undefined && at(form, ['properties', 'kind', 'const']) === kind,
@@ -92,7 +92,7 @@ function unionProblems(schema: TSchema, document: unknown, error: SchemaError): 
     : checkAgainstSchema(meant, value).problems.map((one) => ({ ...one, path: `${path}.${one.path}` }));
 }
 
-function toProblems(schema: TSchema, document: unknown, error: SchemaError): Problem[] {
+function toProblems(schema: TSchema, config: unknown, error: SchemaError): Problem[] {
   const here = (key: string): string => fieldPath(`${error.instancePath}/${key}`);
   switch (error.keyword) {
     case 'boolean':
@@ -110,7 +110,7 @@ function toProblems(schema: TSchema, document: unknown, error: SchemaError): Pro
         fix: fixFor(schema, `${error.schemaPath}/properties/${key}`),
       }));
     case 'anyOf':
-      return unionProblems(schema, document, error);
+      return unionProblems(schema, config, error);
     default:
       return [
         {
@@ -129,14 +129,14 @@ function toProblems(schema: TSchema, document: unknown, error: SchemaError): Pro
 export function checkAgainstSchema(
   schema: TSchema,
   input: unknown,
-): { document: unknown; problems: Problem[] } {
-  const document: unknown = Value.Default(schema, structuredClone(input));
-  const errors = Value.Check(schema, document) ? [] : ([...Value.Errors(schema, document)] as SchemaError[]);
+): { config: unknown; problems: Problem[] } {
+  const config: unknown = Value.Default(schema, structuredClone(input));
+  const errors = Value.Check(schema, config) ? [] : ([...Value.Errors(schema, config)] as SchemaError[]);
   const findings = new Map(
     errors.map(toUnion).map((error) => [`${error.instancePath} ${error.keyword}`, error]),
   );
   return {
-    document,
-    problems: [...findings.values()].flatMap((error) => toProblems(schema, document, error)),
+    config,
+    problems: [...findings.values()].flatMap((error) => toProblems(schema, config, error)),
   };
 }

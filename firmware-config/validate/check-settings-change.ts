@@ -13,9 +13,9 @@ import { withSettings } from '../derive/settings.js';
  * @throws CONFIG_INVALID, listing every problem.
  */
 export function checkSettingsChange(input: unknown, telephony: Telephony, context: TelephonyContext): string {
-  const { document, problems } = checkAgainstSchema(SettingsSchema, input);
+  const { config, problems } = checkAgainstSchema(SettingsSchema, input);
   if (problems.length > 0) throw invalidConfig('settings', problems);
-  const settings = document as Settings;
+  const settings = config as Settings;
   const conflicts = checkTelephony(withSettings(telephony, settings), context);
   if (conflicts.length > 0) throw invalidConfig('settings', conflicts);
   return sealConfig('settings', settings);

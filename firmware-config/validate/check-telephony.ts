@@ -81,11 +81,11 @@ function* departmentReferences(telephony: Telephony): Generator<Reference> {
 }
 
 /** Yields every reference to a trunk, including those in the routing config. */
-function* trunkReferences({ trunks, emergencyOutside }: Telephony, routing: Routing): Generator<Reference> {
+function* trunkReferences({ trunks, emergencyExternal }: Telephony, routing: Routing): Generator<Reference> {
   for (const [index, { backupFor }] of trunks.entries())
     yield { path: at('trunks', index, 'backupFor'), id: backupFor };
-  for (const [index, id] of emergencyOutside.trunkIds.entries())
-    yield { path: `emergencyOutside.trunkIds[${String(index)}]`, id };
+  for (const [index, id] of emergencyExternal.trunkIds.entries())
+    yield { path: `emergencyExternal.trunkIds[${String(index)}]`, id };
   for (const [index, { trunkIds }] of routing.outbound.entries()) {
     for (const [position, id] of trunkIds.entries())
       yield { path: `routing.${at('outbound', index, `trunkIds[${String(position)}]`)}`, id };
@@ -228,8 +228,8 @@ function checkTimes({ dispatch, pinRules, queues }: Telephony): Problem[] {
       : [{ path, problem: `is less than ${name}`, fix: `Enter ${String(least)} or more.` }];
   return [
     ...notBelow(
-      'dispatch.emergencyOutsideAfterMs',
-      dispatch.emergencyOutsideAfterMs,
+      'dispatch.emergencyExternalAfterMs',
+      dispatch.emergencyExternalAfterMs,
       'emergencyRingAllAfterMs',
       dispatch.emergencyRingAllAfterMs,
     ),

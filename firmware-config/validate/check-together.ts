@@ -6,7 +6,7 @@
 import { checkAgainstSchema } from './check-schema.js';
 import { parseRouting } from '../load/parse-routing.js';
 import { parseTelephony } from '../load/parse-telephony.js';
-import { peopleOf, withStaff, type People } from '../derive/staff.js';
+import { staffOf, withStaff, type Staff } from '../derive/staff.js';
 import { invalidConfig } from './problems.js';
 import { SettingsSchema, type Settings } from '../schema/settings.js';
 import type { Telephony } from '../schema/telephony.js';
@@ -16,7 +16,7 @@ import type { Site } from '../derive/site-nodes.js';
 
 export interface ChangedConfigs<T = unknown> {
   readonly routing: T;
-  readonly people: T;
+  readonly staff: T;
   readonly settings: T;
 }
 
@@ -25,18 +25,18 @@ export interface ChangedConfigs<T = unknown> {
  * @throws CONFIG_INVALID, listing every problem of the first invalid config.
  */
 export function checkTogether(
-  { routing: input, people, settings }: ChangedConfigs,
+  { routing: input, staff, settings }: ChangedConfigs,
   given: Telephony,
   site: Site,
 ): ChangedConfigs<string> {
   const routing = parseRouting(input);
-  const { document, problems } = checkAgainstSchema(SettingsSchema, settings);
+  const { config, problems } = checkAgainstSchema(SettingsSchema, settings);
   if (problems.length > 0) throw invalidConfig('settings', problems);
-  const served = withSettings(withStaff(given, people as People), document as Settings);
+  const served = withSettings(withStaff(given, staff as Staff), config as Settings);
   const telephony = parseTelephony(withoutOrphanedQueues(served, routing), { routing, site });
   return {
     routing: sealConfig('routing', routing),
-    people: sealConfig('people', peopleOf(telephony)),
-    settings: sealConfig('settings', document as Settings),
+    staff: sealConfig('staff', staffOf(telephony)),
+    settings: sealConfig('settings', config as Settings),
   };
 }

@@ -16,11 +16,11 @@ export function describeProblem({ path, problem, fix }: Problem): string {
 }
 
 /** The kinds of config that a node uses. */
-export type ConfigKind = 'site' | 'node' | 'routing' | 'telephony' | 'people' | 'settings';
+export type ConfigKind = 'site' | 'node' | 'routing' | 'telephony' | 'staff' | 'settings';
 
-export function invalidConfig(document: ConfigKind, problems: readonly Problem[]): OperatingError {
+export function invalidConfig(config: ConfigKind, problems: readonly Problem[]): OperatingError {
   const list = problems.map((problem) => `  ${describeProblem(problem)}`).join('\n');
-  return configErrors.CONFIG_INVALID({ document, count: problems.length, list, problems });
+  return configErrors.CONFIG_INVALID({ config, count: problems.length, list, problems });
 }
 
 export function deepFreeze<T>(value: T): T {

@@ -30,7 +30,7 @@ export interface AttachPlan {
   /** nft ruleset for the hub namespace. */
   readonly filter: string;
   /** Lines for the user that describe the changes and the required phone settings. */
-  readonly sentences: readonly string[];
+  readonly messages: readonly string[];
 }
 
 /** Name of the macvlan inside the hub. */
@@ -80,8 +80,8 @@ function phoneInstructions(
 /** Plans the ip commands, sysctl settings and packet filter that attach a lab site to a host interface. Pure. */
 export function planAttach(plan: BoxPlan, site: Site, options: AttachOptions): AttachPlan {
   const addressesOf = (isOwnLan: boolean): string[] =>
-    site.nodes.flatMap(({ place, serviceAddress }) =>
-      serviceAddress !== undefined && (place === 'site') === isOwnLan ? [serviceAddress] : [],
+    site.nodes.flatMap(({ location, serviceAddress }) =>
+      serviceAddress !== undefined && (location === 'site') === isOwnLan ? [serviceAddress] : [],
     );
   const own = addressesOf(true);
   const net = plan.hub.subnet.split('.').slice(0, 3).join('.');
@@ -116,7 +116,7 @@ export function planAttach(plan: BoxPlan, site: Site, options: AttachOptions): A
       `net.ipv4.neigh.${PORT}.proxy_delay=0`,
     ],
     filter: renderFilter([...own, ...addressesOf(false)]),
-    sentences: [
+    messages: [
       `a macvlan on ${options.interface} in the box's hub; nothing else of this host is changed`,
       `it answers ARP for ${own.join(' and ')} and forwards traffic for the service addresses only`,
       ...phoneInstructions(plan, site, options, own),
@@ -151,7 +151,9 @@ export async function checkAttach(options: AttachOptions, plan: BoxPlan, clock: 
   }
   const { address } = options;
   const lan = address === undefined ? undefined : parseSubnet(address);
-  const taken = [plan.hub, ...plan.farPlaces].find((place) => lan && overlap(lan, parseSubnet(place.subnet)));
+  const taken = [plan.hub, ...plan.remoteLocations].find(
+    (location) => lan && overlap(lan, parseSubnet(location.subnet)),
+  );
   if (taken !== undefined) {
     const problem = `${address ?? ''} overlaps ${taken.subnet} of the box`;
     throw badArgument(

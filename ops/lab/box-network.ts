@@ -28,7 +28,7 @@ export interface BoxNetworkOptions {
   /** Path of the compiled shuttle-main.js. */
   readonly shuttleProgram: string;
   /** Receives a one-line message when a network helper process fails unexpectedly. */
-  readonly say: (sentence: string) => void;
+  readonly report: (message: string) => void;
   /** Seeds the WAN's jitter and loss. */
   readonly seed: string;
 }
@@ -49,10 +49,10 @@ export class BoxNetwork {
   async open(): Promise<void> {
     const { plan } = this.#options;
     for (const namespace of namespacesOf(plan)) await this.#apply(createNamespace(namespace));
-    for (const place of [plan.hub, ...plan.farPlaces]) {
-      await this.#apply(createLan(place));
+    for (const location of [plan.hub, ...plan.remoteLocations]) {
+      await this.#apply(createLan(location));
       // Set inside the hub namespace; the host's setting is unaffected.
-      await this.#in(place.namespace, ['sysctl', '-qw', 'net.ipv4.ip_forward=1']);
+      await this.#in(location.namespace, ['sysctl', '-qw', 'net.ipv4.ip_forward=1']);
     }
     for (const space of plan.spaces) for (const batch of plugIn(plan, space)) await this.#apply(batch);
     for (const wan of plan.wans) await this.#openWan(wan);
@@ -66,17 +66,17 @@ export class BoxNetwork {
   }
 
   /** Returns the current impairment of the WAN link to a location. */
-  impairmentOf(place: string): Impairment {
-    return this.#links.get(place)?.impairment ?? DEFAULT_IMPAIRMENT;
+  impairmentOf(location: string): Impairment {
+    return this.#links.get(location)?.impairment ?? DEFAULT_IMPAIRMENT;
   }
 
   /**
    * Changes the impairment of the WAN link to a location. It applies immediately to subsequent packets.
    * @throws LAB_FAULT_FAILED
    */
-  async impair(place: string, change: Partial<Impairment>): Promise<Impairment> {
-    const link = this.#links.get(place);
-    if (link === undefined) throw new RangeError(`no WAN to "${place}"`);
+  async impair(location: string, change: Partial<Impairment>): Promise<Impairment> {
+    const link = this.#links.get(location);
+    if (link === undefined) throw new RangeError(`no WAN to "${location}"`);
     return link.change(change);
   }
 
@@ -121,16 +121,20 @@ export class BoxNetwork {
       `TUN,tun-name=${name},tun-type=tun,iff-no-pi`,
       `UDP4:127.0.0.1:${String(shuttle)},bind=127.0.0.1:${String(own)}`,
     ];
-    const shuttle = { udpPorts: wan.udpPorts, impairment: DEFAULT_IMPAIRMENT, seed: `${seed}:${wan.place}` };
+    const shuttle = {
+      udpPorts: wan.udpPorts,
+      impairment: DEFAULT_IMPAIRMENT,
+      seed: `${seed}:${wan.location}`,
+    };
     const process = this.#spawn([
       nodeProgram,
       '--enable-source-maps',
       shuttleProgram,
       JSON.stringify(shuttle),
     ]);
-    const link = new ShuttleLink(process, wan.place, this.#options.clock);
+    const link = new ShuttleLink(process, wan.location, this.#options.clock);
     await link.ready();
-    this.#links.set(wan.place, link);
+    this.#links.set(wan.location, link);
     this.#spawn(tun(wan.nearInterface, nearTun, nearShuttle));
     this.#spawn(tun(wan.farInterface, farTun, farShuttle));
     for (const name of [wan.nearInterface, wan.farInterface])
@@ -146,11 +150,11 @@ export class BoxNetwork {
     this.#children.push(child);
     const name = command.slice(0, 4).join(' ');
     child.on('error', (error) => {
-      this.#options.say(`cannot start a network helper of the box: ${name}: ${error.message}`);
+      this.#options.report(`cannot start a network helper of the box: ${name}: ${error.message}`);
     });
     child.on('exit', (code, signal) => {
       if (!this.#children.includes(child)) return;
-      this.#options.say(
+      this.#options.report(
         `a network helper of the box has exited: ${name} ended with ${String(signal ?? code)}`,
       );
     });

@@ -18,7 +18,7 @@ export const BRIDGE = 'lan';
 /** Name of the network interface of every node and client. */
 export const NODE_INTERFACE = 'eth0';
 
-export type PlaceId = SiteConfig['places'][number]['id'];
+export type LocationId = SiteConfig['locations'][number]['id'];
 
 /** A node or client: a namespace with one interface on the LAN of one location. */
 export interface SpacePlan {
@@ -27,7 +27,7 @@ export interface SpacePlan {
   readonly kind: 'node' | 'client';
   /** Name of the network namespace on the host. */
   readonly namespace: string;
-  readonly place: PlaceId;
+  readonly location: LocationId;
   /** Addresses in CIDR notation; the first is the primary address. */
   readonly addresses: readonly string[];
   readonly gateway: string;
@@ -35,8 +35,8 @@ export interface SpacePlan {
   readonly port: string;
 }
 
-export interface PlacePlan {
-  readonly id: PlaceId;
+export interface LocationPlan {
+  readonly id: LocationId;
   /** Namespace that holds this location's bridge and acts as its router. */
   readonly namespace: string;
   readonly subnet: string;
@@ -46,7 +46,7 @@ export interface PlacePlan {
 
 /** An emulated WAN link, carried by the shuttle, from the primary site's router to the router of another location. */
 export interface WanPlan {
-  readonly place: PlaceId;
+  readonly location: LocationId;
   /** TUN interfaces at the primary site's router (near) and at the remote router (far). */
   readonly nearInterface: string;
   readonly farInterface: string;
@@ -63,8 +63,8 @@ export interface WanPlan {
 
 export interface BoxPlan {
   readonly boxId: string;
-  readonly hub: PlacePlan;
-  readonly farPlaces: readonly PlacePlan[];
+  readonly hub: LocationPlan;
+  readonly remoteLocations: readonly LocationPlan[];
   readonly spaces: readonly SpacePlan[];
   readonly wans: readonly WanPlan[];
 }
@@ -92,51 +92,55 @@ export function namespaceName(boxId: string, spaceId: string): string {
   return `${BOX_PREFIX}-${boxId}-${spaceId}`;
 }
 
-function planPlace(boxId: string, place: SiteConfig['places'][number]): PlacePlan {
+function planLocation(boxId: string, location: SiteConfig['locations'][number]): LocationPlan {
   return {
-    id: place.id,
-    namespace: namespaceName(boxId, place.id === 'site' ? 'hub' : `hub-${place.id}`),
-    subnet: place.subnet,
-    gateway: `${place.gateway}/${prefixLength(place.subnet)}`,
+    id: location.id,
+    namespace: namespaceName(boxId, location.id === 'site' ? 'hub' : `hub-${location.id}`),
+    subnet: location.subnet,
+    gateway: `${location.gateway}/${prefixLength(location.subnet)}`,
   };
 }
 
-function planWan(place: PlaceId, index: number): WanPlan {
+function planWan(location: LocationId, index: number): WanPlan {
   const port = WAN_UDP_BASE + index * 4;
   return {
-    place,
-    nearInterface: `wan-${place}`,
-    farInterface: `far-${place}`,
+    location,
+    nearInterface: `wan-${location}`,
+    farInterface: `far-${location}`,
     nearAddress: `10.76.${String(index)}.1/30`,
     farAddress: `10.76.${String(index)}.2/30`,
     udpPorts: { nearTun: port, nearShuttle: port + 1, farTun: port + 2, farShuttle: port + 3 },
   };
 }
 
-function planNodes(boxId: string, site: SiteConfig, places: ReadonlyMap<string, PlacePlan>): SpacePlan[] {
+function planNodes(
+  boxId: string,
+  site: SiteConfig,
+  locations: ReadonlyMap<string, LocationPlan>,
+): SpacePlan[] {
   return site.nodes.flatMap((node) => {
-    const place = places.get(node.place);
-    if (place === undefined) return [];
+    const location = locations.get(node.location);
+    if (location === undefined) return [];
     return [
       {
         id: node.id,
         kind: 'node' as const,
         namespace: namespaceName(boxId, node.id),
-        place: node.place,
-        addresses: [`${node.address}/${prefixLength(place.subnet)}`],
-        gateway: place.gateway.split('/')[0] ?? '',
+        location: node.location,
+        addresses: [`${node.address}/${prefixLength(location.subnet)}`],
+        gateway: location.gateway.split('/')[0] ?? '',
         port: `p-${node.id}`,
       },
     ];
   });
 }
 
-function planClients(boxId: string, site: PlacePlan): SpacePlan[] {
+function planClients(boxId: string, site: LocationPlan): SpacePlan[] {
   return CLIENTS.map((client) => ({
     id: client.id,
     kind: 'client' as const,
     namespace: namespaceName(boxId, client.id),
-    place: site.id,
+    location: site.id,
     addresses: Array.from({ length: client.count }, (_, index) =>
       hostOf(site.subnet, client.firstHost + index),
     ),
@@ -147,20 +151,20 @@ function planClients(boxId: string, site: PlacePlan): SpacePlan[] {
 
 /** Plans the network for a site configuration. The same configuration and ID always give the same plan. */
 export function planBox(boxId: string, site: SiteConfig): BoxPlan {
-  const places = site.places.map((place) => planPlace(boxId, place));
-  const hub = places.find((place) => place.id === 'site');
+  const locations = site.locations.map((location) => planLocation(boxId, location));
+  const hub = locations.find((location) => location.id === 'site');
   if (hub === undefined)
     throw new Error('a site document always has the place "site" (checked by parseSite)');
-  const farPlaces = places.filter((place) => place !== hub);
+  const remoteLocations = locations.filter((location) => location !== hub);
   return {
     boxId,
     hub,
-    farPlaces,
+    remoteLocations,
     spaces: [
-      ...planNodes(boxId, site, new Map(places.map((place) => [place.id, place]))),
+      ...planNodes(boxId, site, new Map(locations.map((location) => [location.id, location]))),
       ...planClients(boxId, hub),
     ],
-    wans: farPlaces.map((place, index) => planWan(place.id, index)),
+    wans: remoteLocations.map((location, index) => planWan(location.id, index)),
   };
 }
 
@@ -168,7 +172,7 @@ export function planBox(boxId: string, site: SiteConfig): BoxPlan {
 export function namespacesOf(plan: BoxPlan): string[] {
   return [
     plan.hub.namespace,
-    ...plan.farPlaces.map((place) => place.namespace),
+    ...plan.remoteLocations.map((location) => location.namespace),
     ...plan.spaces.map((space) => space.namespace),
   ];
 }
@@ -180,6 +184,6 @@ export function getSpace(plan: BoxPlan, id: string): SpacePlan {
 }
 
 /** Returns the hub (bridge and router) that a node or client is connected to. */
-export function hubOf(plan: BoxPlan, space: SpacePlan): PlacePlan {
-  return [plan.hub, ...plan.farPlaces].find((place) => place.id === space.place) ?? plan.hub;
+export function hubOf(plan: BoxPlan, space: SpacePlan): LocationPlan {
+  return [plan.hub, ...plan.remoteLocations].find((location) => location.id === space.location) ?? plan.hub;
 }

@@ -7,7 +7,7 @@ import type { NetworkFaultStatus } from './network-faults.js';
 
 export interface NodeStatus {
   readonly id: string;
-  readonly place: SiteNode['place'];
+  readonly location: SiteNode['location'];
   readonly address: string;
   /** `no answer`: the node is powered on, but its supervisor does not respond because it is frozen or overloaded. */
   readonly power: 'on' | 'off' | 'starting' | 'no answer';
@@ -25,7 +25,7 @@ export interface BoxStatus {
 }
 
 async function inspectNode(box: Box, node: SiteNode): Promise<NodeStatus> {
-  const known = { id: node.id, place: node.place, address: node.address };
+  const known = { id: node.id, location: node.location, address: node.address };
   if (!box.isOn(node.id)) return { ...known, power: 'off' };
   try {
     return { ...known, power: 'on', inspection: await box.inspect(node.id) };
@@ -39,4 +39,20 @@ async function inspectNode(box: Box, node: SiteNode): Promise<NodeStatus> {
 export async function inspectBox(box: Box, site: SiteConfig, panel: readonly string[]): Promise<BoxStatus> {
   const nodes = await Promise.all(site.nodes.map((node) => inspectNode(box, node)));
   return { box: box.plan.boxId, layout: site.layout, panel, nodes, network: box.networkFaults() };
+}
+
+/** Scripts outside this repository read these keys, so they keep the lab's own names (`--place`). */
+const JSON_KEYS: ReadonlyMap<string, string> = new Map([
+  ['location', 'place'],
+  ['homeNodeId', 'home'],
+]);
+
+function withJsonKeys(_key: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
+  return Object.fromEntries(Object.entries(value).map(([key, item]) => [JSON_KEYS.get(key) ?? key, item]));
+}
+
+/** Formats the output of `npm run lab -- status --json`. */
+export function formatStatusJson(status: BoxStatus): string {
+  return JSON.stringify(status, withJsonKeys, 2);
 }

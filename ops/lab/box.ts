@@ -57,7 +57,7 @@ export interface BoxOptions {
   /** If set, `stop` copies each node's logs to `<logArchive>/<boxId>/<node>` before it deletes them. */
   readonly logArchive?: string | undefined;
   /** Receives one-line messages for the user. */
-  readonly say: (sentence: string) => void;
+  readonly report: (message: string) => void;
 }
 
 /** Two keepalived instances that start together need their one-second start-up delay plus a master-down interval. */
@@ -99,7 +99,7 @@ export class Box {
       plan: this.plan,
       clock: options.clock,
       nodeProgram: options.nodeProgram,
-      say: options.say,
+      report: options.report,
       shuttleProgram: program('./wan/shuttle-main.js'),
       seed: options.boxId,
     });
@@ -210,31 +210,31 @@ export class Box {
    */
   async failBackAll(): Promise<boolean> {
     const { site } = this.#options;
-    let areAllHome = true;
+    let areAllOnHomeNode = true;
     for (const { id, serviceAddress } of site.nodes) {
       const partner = findPartner(site, id);
       if (serviceAddress === undefined || partner === undefined) continue;
       if (!this.isOn(id) || !this.isOn(partner.id)) {
-        areAllHome = false;
+        areAllOnHomeNode = false;
         continue;
       }
       await this.#failBack(id, [id, partner.id]);
     }
-    return areAllHome;
+    return areAllOnHomeNode;
   }
 
   /**
    * Fails one address back. A node that has just started runs a self-test call first; until then its address may move
    * back and forth.
    */
-  async #failBack(home: string, nodes: readonly string[]): Promise<void> {
+  async #failBack(homeNodeId: string, nodes: readonly string[]): Promise<void> {
     const { clock } = this.#options;
     const endMs = clock.monotonicMs() + SETTLE_TIMEOUT_MS;
     for (;;) {
-      const owner = await this.#waitForSettledOwner(home, nodes);
-      if (owner === home) return;
+      const owner = await this.#waitForSettledOwner(homeNodeId, nodes);
+      if (owner === homeNodeId) return;
       try {
-        await this.move(home, owner);
+        await this.move(homeNodeId, owner);
         return;
       } catch (error) {
         const isTooEarly = isOperatingError(error, 'NODE_MOVE_NOT_POSSIBLE');
@@ -246,11 +246,11 @@ export class Box {
 
   /**
    * Moves a service address from its owner to the partner, as an operator would for maintenance.
-   * @param home ID of the address's home node.
+   * @param homeNodeId ID of the address's home node.
    * @throws NODE_MOVE_NOT_POSSIBLE, NODE_MOVE_FAILED, LAB_NODE_OFF
    */
-  async move(home: string, owner: string): Promise<void> {
-    await this.#getOn(owner).requestNodeService('move', { home });
+  async move(homeNodeId: string, owner: string): Promise<void> {
+    await this.#getOn(owner).requestNodeService('move', { homeNodeId });
   }
 
   /** Returns the address ownership that a node's node service reports. Empty for a node without a partner. */
@@ -341,8 +341,8 @@ export class Box {
    * @param change Omitted fields keep their values.
    * @returns The resulting impairment.
    */
-  wan(place: string, change: Partial<Impairment>): Promise<Impairment> {
-    return this.#faults.wan(place, change);
+  wan(location: string, change: Partial<Impairment>): Promise<Impairment> {
+    return this.#faults.wan(location, change);
   }
 
   networkFaults(): NetworkFaultStatus {
@@ -364,7 +364,7 @@ export class Box {
 
   /**
    * Returns the state of those components of a node that respond.
-   * @throws LAB_NODE_OFF, or RPC_NO_ANSWER if the node is frozen.
+   * @throws LAB_NODE_OFF, or RPC_TIMEOUT if the node is frozen.
    */
   inspect(nodeId: string): Promise<MachineInspection> {
     return this.#getOn(nodeId).inspect();
@@ -372,7 +372,7 @@ export class Box {
 
   /**
    * Returns the status that the node's supervisor reports.
-   * @throws LAB_NODE_OFF, or RPC_NO_ANSWER if the node is frozen.
+   * @throws LAB_NODE_OFF, or RPC_TIMEOUT if the node is frozen.
    */
   status(nodeId: string): Promise<MachineStatus> {
     return this.#getOn(nodeId).status();
@@ -387,16 +387,16 @@ export class Box {
    * @returns Its standard output.
    */
   runIn(spaceId: string, command: readonly string[], deadlineMs?: number): Promise<string> {
-    const words = diesWithParent(inNamespace(getSpace(this.plan, spaceId).namespace, command));
+    const args = diesWithParent(inNamespace(getSpace(this.plan, spaceId).namespace, command));
     const { clock } = this.#options;
-    return run(words, deadlineMs === undefined ? { clock } : { clock, deadlineMs });
+    return run(args, deadlineMs === undefined ? { clock } : { clock, deadlineMs });
   }
 
   /**
    * Waits until a node owns the address and its partner has confirmed that, and returns the owner's ID.
    * @throws LAB_NO_OWNER on timeout.
    */
-  async #waitForSettledOwner(home: string, nodes: readonly string[]): Promise<string> {
+  async #waitForSettledOwner(homeNodeId: string, nodes: readonly string[]): Promise<string> {
     const { clock } = this.#options;
     const endMs = clock.monotonicMs() + SETTLE_TIMEOUT_MS;
     let seen = 'nothing';
@@ -404,7 +404,7 @@ export class Box {
       const states = await Promise.all(
         nodes.map(async (id) => {
           const known = await this.ownership(id).catch(() => []);
-          return { id, state: known.find((entry) => entry.home === home)?.state ?? 'no answer' };
+          return { id, state: known.find((entry) => entry.homeNodeId === homeNodeId)?.state ?? 'no answer' };
         }),
       );
       const owner = states.find(({ state }) => state === 'Settled');
@@ -412,11 +412,11 @@ export class Box {
       seen = states.map(({ id, state }) => `${id} ${state}`).join(', ');
       await clock.sleep(50);
     }
-    throw opsErrors.LAB_NO_OWNER({ home, seconds: SETTLE_TIMEOUT_MS / 1000, seen });
+    throw opsErrors.LAB_NO_OWNER({ homeNodeId, seconds: SETTLE_TIMEOUT_MS / 1000, seen });
   }
 
   async #archiveLogs(): Promise<void> {
-    const { boxId, logArchive, say } = this.#options;
+    const { boxId, logArchive, report } = this.#options;
     if (logArchive === undefined) return;
     try {
       for (const name of await readdir(this.stateFolder)) {
@@ -424,7 +424,7 @@ export class Box {
         if (existsSync(logs)) await cp(logs, `${logArchive}/${boxId}/${name}`, { recursive: true });
       }
     } catch (error) {
-      say(`could not copy the logs to ${logArchive}: ${describeErrorChain(error)}`);
+      report(`could not copy the logs to ${logArchive}: ${describeErrorChain(error)}`);
     }
   }
 
@@ -443,7 +443,7 @@ export class Box {
   }
 
   #makeMachine(nodeId: string, spaceId: string): Machine {
-    const { clock, rqlited, rqlitedMajor, nodeProgram, projectRoot, site, say } = this.#options;
+    const { clock, rqlited, rqlitedMajor, nodeProgram, projectRoot, site, report: print } = this.#options;
     const major = rqlitedMajor === undefined ? {} : { rqlitedMajor };
     const paths = { rqlited, node: nodeProgram, wardline: projectRoot };
     return new Machine({
@@ -452,7 +452,7 @@ export class Box {
       stateFolder: `${this.stateFolder}/${spaceId}`,
       supervisorProgram: program('./machine/machine-main.js'),
       nodeProgram,
-      documents: {
+      configs: {
         site,
         node: parseNode({ version: 1, nodeId, paths, ...major, ...this.#options.node }),
         calls: this.#calls,
@@ -460,11 +460,11 @@ export class Box {
       },
       clock,
       onReport: (machine, report) => {
-        const sentence = describeReport(machine, report);
-        if (sentence !== undefined) say(sentence);
+        const message = describeReport(machine, report);
+        if (message !== undefined) print(message);
       },
       onUnexpectedEnd: (machine) => {
-        say(
+        print(
           `node ${machine}: its supervisor exited unexpectedly; see ${this.stateFolder}/${machine}/log/supervisor.log`,
         );
       },
@@ -490,6 +490,6 @@ export function describeReport(machine: string, report: ServiceReport): string |
 }
 
 function describeNetwork(plan: BoxPlan): string {
-  const lans = [plan.hub, ...plan.farPlaces].map(({ id, subnet }) => `${id} ${subnet}`);
+  const lans = [plan.hub, ...plan.remoteLocations].map(({ id, subnet }) => `${id} ${subnet}`);
   return `${lans.join(', ')}; ${String(plan.spaces.length)} machines and clients`;
 }

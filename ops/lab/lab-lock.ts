@@ -16,8 +16,8 @@ const LOCK_TIMEOUT_SECONDS = 30;
 export async function withLabLock<T>(work: () => Promise<T>): Promise<T> {
   const file = await open(LOCK_PATH, 'w', 0o600);
   try {
-    const words = ['-x', '-w', String(LOCK_TIMEOUT_SECONDS), '3'];
-    const flock = spawn('flock', words, { stdio: ['ignore', 'ignore', 'ignore', file.fd] });
+    const args = ['-x', '-w', String(LOCK_TIMEOUT_SECONDS), '3'];
+    const flock = spawn('flock', args, { stdio: ['ignore', 'ignore', 'ignore', file.fd] });
     const [code] = (await once(flock, 'exit')) as [number | null];
     if (code !== 0) throw opsErrors.LAB_LOCKED({ path: LOCK_PATH, seconds: LOCK_TIMEOUT_SECONDS });
     return await work();

@@ -35,8 +35,8 @@ function listenForStop(): void {
   process.stderr.on('error', stop.ask);
 }
 
-async function start(words: readonly string[]): Promise<void> {
-  const args = parseStartArguments(words);
+async function start(argv: readonly string[]): Promise<void> {
+  const args = parseStartArguments(argv);
   if (args.isHelp) {
     process.stdout.write(START_HELP);
     return;
@@ -70,8 +70,8 @@ async function start(words: readonly string[]): Promise<void> {
 }
 
 async function main(argv: readonly string[]): Promise<void> {
-  const [command, ...words] = argv;
-  if (command === 'start') await start(words);
+  const [command, ...args] = argv;
+  if (command === 'start') await start(args);
   else if (argv.includes('--help') || command === 'help') process.stdout.write(labHelp());
   else print(await runLabCommand(parseLabArguments(argv), clock));
 }

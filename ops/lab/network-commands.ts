@@ -7,7 +7,7 @@ import {
   NODE_INTERFACE,
   hubOf,
   type BoxPlan,
-  type PlacePlan,
+  type LocationPlan,
   type SpacePlan,
   type WanPlan,
 } from './box-plan.js';
@@ -23,14 +23,14 @@ export function createNamespace(namespace: string): IpBatch {
 }
 
 /** Creates a location's LAN: a bridge that is also the router interface through which hosts reach other locations. */
-export function createLan(place: PlacePlan): IpBatch {
+export function createLan(location: LocationPlan): IpBatch {
   return {
-    namespace: place.namespace,
+    namespace: location.namespace,
     lines: [
       'link set lo up',
       // No spanning tree and no multicast snooping: a port forwards from its first frame, as an edge port does.
       `link add ${BRIDGE} type bridge stp_state 0 forward_delay 0 mcast_snooping 0`,
-      `address add ${place.gateway} dev ${BRIDGE}`,
+      `address add ${location.gateway} dev ${BRIDGE}`,
       `link set ${BRIDGE} up`,
     ],
   };
@@ -73,8 +73,8 @@ export function removePort(plan: BoxPlan, space: SpacePlan): IpBatch {
  * MTU stays at 1500, as on a leased line.
  */
 export function connectWan(plan: BoxPlan, wan: WanPlan): readonly IpBatch[] {
-  const far = plan.farPlaces.find((place) => place.id === wan.place);
-  if (far === undefined) throw new Error(`no place "${wan.place}" in the plan`);
+  const far = plan.remoteLocations.find((location) => location.id === wan.location);
+  if (far === undefined) throw new Error(`no place "${wan.location}" in the plan`);
   const nearHost = wan.nearAddress.split('/')[0] ?? '';
   const farHost = wan.farAddress.split('/')[0] ?? '';
   return [
@@ -122,7 +122,7 @@ function cutMatch(plan: BoxPlan, cut: Cut, table: 'bridge' | 'inet'): string | u
   const to = plan.spaces.find((space) => space.id === cut.to);
   if (from === undefined || to === undefined) return undefined;
   // Within one LAN the traffic is bridged, and only bridge ports identify the two ends, because service addresses move.
-  if (from.place === to.place) {
+  if (from.location === to.location) {
     return table === 'bridge' ? `iifname "${from.port}" oifname "${to.port}"` : undefined;
   }
   if (table === 'bridge') return undefined;

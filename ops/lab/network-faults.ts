@@ -16,7 +16,7 @@ export interface PartitionOptions {
 }
 
 export interface WanStatus {
-  readonly place: string;
+  readonly location: string;
   readonly impairment: Impairment;
 }
 
@@ -46,7 +46,10 @@ export class NetworkFaults {
     return {
       cuts: this.#cuts,
       unplugged: [...this.#unplugged],
-      wans: this.#plan.wans.map(({ place }) => ({ place, impairment: this.#network.impairmentOf(place) })),
+      wans: this.#plan.wans.map(({ location }) => ({
+        location,
+        impairment: this.#network.impairmentOf(location),
+      })),
     };
   }
 
@@ -81,23 +84,23 @@ export class NetworkFaults {
    * Changes the impairment of a WAN link. Omitted fields keep their values.
    * @throws LAB_BAD_ARGUMENT if the location has no WAN link.
    */
-  wan(place: string, change: Partial<Impairment>): Promise<Impairment> {
-    const places = this.#plan.wans.map((wan) => wan.place);
-    if (!places.some((known) => known === place)) {
+  wan(location: string, change: Partial<Impairment>): Promise<Impairment> {
+    const locations = this.#plan.wans.map((wan) => wan.location);
+    if (!locations.some((known) => known === location)) {
       throw opsErrors.LAB_BAD_ARGUMENT({
         argument: '--place',
-        problem: `there is no WAN to "${place}"`,
-        fix: `Name one of: ${places.join(', ')}.`,
+        problem: `there is no WAN to "${location}"`,
+        fix: `Name one of: ${locations.join(', ')}.`,
       });
     }
-    return this.#network.impair(place, change);
+    return this.#network.impair(location, change);
   }
 
   /** Removes all partitions, reconnects cables and resets the WAN links. */
   async heal(): Promise<void> {
     await this.#setCuts([]);
     for (const spaceId of [...this.#unplugged]) await this.plug(spaceId);
-    for (const { place } of this.#plan.wans) await this.#network.impair(place, DEFAULT_IMPAIRMENT);
+    for (const { location } of this.#plan.wans) await this.#network.impair(location, DEFAULT_IMPAIRMENT);
   }
 
   async #setCuts(cuts: readonly Cut[]): Promise<void> {

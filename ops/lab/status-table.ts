@@ -87,13 +87,14 @@ function heldRows(nodes: readonly NodeStatus[]): Row[] {
 
 /** One row per service address shared by two nodes: the VRRP state, then the ownership state from the node service. */
 function roleRows(nodes: readonly NodeStatus[]): Row[] {
-  const homes = new Map<string, string>();
+  const homeNodeIds = new Map<string, string>();
   for (const { inspection } of nodes)
-    for (const { home, address } of inspection?.serviceAddresses ?? []) homes.set(home, address);
-  return [...homes].map(([home, address]): Row => {
+    for (const { homeNodeId, address } of inspection?.serviceAddresses ?? [])
+      homeNodeIds.set(homeNodeId, address);
+  return [...homeNodeIds].map(([homeNodeId, address]): Row => {
     const describe = (inspection: MachineInspection): string =>
       answer(inspection, 'keepalived', inspection.serviceAddresses, (known) => {
-        const found = known.find((entry) => entry.home === home);
+        const found = known.find((entry) => entry.homeNodeId === homeNodeId);
         return found === undefined ? '-' : `${found.vrrp ?? 'unknown'} ${found.state.toLowerCase()}`;
       });
     return [`  ${address}`, nodes.map((node) => cell(node, describe))];
@@ -140,7 +141,7 @@ function nodeRows(status: BoxStatus): Row[] {
   const power = (node: NodeStatus): string =>
     network.unplugged.includes(node.id) && node.power !== 'off' ? `${node.power}, unplugged` : node.power;
   return [
-    ['node', nodes.map(({ id, place }) => `${id} (${place})`)],
+    ['node', nodes.map(({ id, location }) => `${id} (${location})`)],
     ['power', nodes.map(power)],
     ['address', nodes.map(({ address }) => address)],
     ...heldRows(nodes),
@@ -150,11 +151,11 @@ function nodeRows(status: BoxStatus): Row[] {
   ];
 }
 
-export function describeWan({ place, impairment }: WanStatus): string {
+export function describeWan({ location, impairment }: WanStatus): string {
   const { delayMs, jitterMs, lossPercent, cut } = impairment;
   const jitter = jitterMs === 0 ? '' : `, up to ${String(jitterMs)} ms jitter`;
   const link = `${String(delayMs)} ms one way${jitter}, ${String(lossPercent)} % loss`;
-  return cut ? `wan to ${place}: cut` : `wan to ${place}: ${link}`;
+  return cut ? `wan to ${location}: cut` : `wan to ${location}: ${link}`;
 }
 
 export function describeCut({ from, to, only }: Cut): string {

@@ -33,7 +33,7 @@ async function speak(language: keyof typeof VOICES, text: string, path: string):
     deadlineMs: DEADLINE_MS,
   });
   const made = `${path}.new.wav`;
-  const words = [
+  const args = [
     'sox',
     '-q',
     raw,
@@ -50,7 +50,7 @@ async function speak(language: keyof typeof VOICES, text: string, path: string):
     '0',
     '0.2',
   ] as const;
-  await runCommand([...words], { clock, deadlineMs: DEADLINE_MS });
+  await runCommand([...args], { clock, deadlineMs: DEADLINE_MS });
   await rename(made, path);
   await runCommand(['rm', '-f', raw], { clock });
 }

@@ -6,13 +6,13 @@
 
 export interface HeldAddress {
   /** ID of the address's home node. */
-  readonly home: string;
+  readonly homeNodeId: string;
   /** ID of the current holder; null if unknown. */
   readonly holder: string | null;
 }
 
 /** Returns the ID of the node that runs the tasks, or undefined if no address of the site has a holder. */
 export function findTaskRunner(addresses: readonly HeldAddress[]): string | undefined {
-  const inOrder = addresses.toSorted((one, other) => (one.home < other.home ? -1 : 1));
+  const inOrder = addresses.toSorted((one, other) => (one.homeNodeId < other.homeNodeId ? -1 : 1));
   return inOrder.find(({ holder }) => holder !== null)?.holder ?? undefined;
 }

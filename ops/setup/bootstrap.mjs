@@ -34,7 +34,7 @@ const NPM_CHECK_MS = 500;
 /** @typedef {import('./runner.mjs').Run} Run */
 
 /** @param {string} line */
-function say(line) {
+function report(line) {
   process.stderr.write(`${line}\n`);
 }
 
@@ -48,8 +48,8 @@ async function step(command, action) {
   const { line, hasWorked } = await action();
   const seconds = ((performance.now() - startMs) / 1000).toFixed(1).padStart(6);
   // Other commands write machine-readable output, so their steps go to standard error.
-  if (command.tellsSteps) process.stdout.write(`${seconds} s  ${line}\n`);
-  else if (hasWorked) say(`${seconds} s  ${line}`);
+  if (command.printsAllSteps) process.stdout.write(`${seconds} s  ${line}\n`);
+  else if (hasWorked) report(`${seconds} s  ${line}`);
 }
 
 /**
@@ -97,7 +97,7 @@ async function ensureBuilt(run, command) {
   await step(command, async () => {
     const plan = planBuild(FOLDER);
     if (!plan.isDue) return { line: 'build: up to date', hasWorked: false };
-    await runBuild({ run, folder: FOLDER, plan, logPath: logFile('build'), show: say });
+    await runBuild({ run, folder: FOLDER, plan, logPath: logFile('build'), show: report });
     return { line: `build: ${String(plan.sources.length)} sources`, hasWorked: true };
   });
   await step(command, async () => {
@@ -161,8 +161,8 @@ async function main() {
   });
   stopWithNpm(signals);
   const lock = new SetupLock(LOCK_PATH);
-  const run = createRun({ signals, folder: FOLDER, env: process.env, lockFd: () => lock.fd, report: say });
-  await lock.take(run, say);
+  const run = createRun({ signals, folder: FOLDER, env: process.env, lockFd: () => lock.fd, report });
+  await lock.take(run, report);
   await ensureInstalled(run, command);
   await ensureBuilt(run, command);
   await ensurePrompts(run, command);
@@ -179,7 +179,7 @@ main().then(
   (/** @type {unknown} */ error) => {
     const isExpected = error instanceof SetupProblem || error instanceof Stopped;
     if (!(error instanceof Stopped))
-      say(isExpected ? error.message : String(error instanceof Error ? error.stack : error));
+      report(isExpected ? error.message : String(error instanceof Error ? error.stack : error));
     process.exitCode = isExpected ? error.exitCode : 1;
   },
 );

@@ -8,7 +8,7 @@ import { SetupProblem } from './problem.mjs';
  * @property {readonly string[]} args
  * @property {boolean} startsBox false for commands to a running lab site, which must also work on a full disk
  * @property {boolean} isTest whether the test-only packages are needed too
- * @property {boolean} tellsSteps whether to print every step, or only those that changed something
+ * @property {boolean} printsAllSteps whether to print every step, or only those that changed something
  */
 
 const TEST_RUNNER = 'dist/test/support/run.js';
@@ -22,37 +22,37 @@ const COMMANDS = {
     args: ['start', ...args],
     startsBox: true,
     isTest: false,
-    tellsSteps: true,
+    printsAllSteps: true,
   }),
   test: (args) => ({
     main: TEST_RUNNER,
     args,
     startsBox: true,
     isTest: true,
-    tellsSteps: true,
+    printsAllSteps: true,
   }),
   'test:faults': (args) => ({
     main: TEST_RUNNER,
     args: ['--faults', ...args],
     startsBox: true,
     isTest: true,
-    tellsSteps: true,
+    printsAllSteps: true,
   }),
-  lab: (args) => ({ main: LAB, args, startsBox: false, isTest: false, tellsSteps: false }),
+  lab: (args) => ({ main: LAB, args, startsBox: false, isTest: false, printsAllSteps: false }),
   'sip-engine': (args) => ({
     main: 'dist/appliance/sip-engine/main.js',
     args,
     startsBox: false,
     isTest: false,
-    tellsSteps: false,
+    printsAllSteps: false,
   }),
-  bench: (args) => ({ main: BENCH, args, startsBox: true, isTest: true, tellsSteps: false }),
+  bench: (args) => ({ main: BENCH, args, startsBox: true, isTest: true, printsAllSteps: false }),
   soak: (args) => ({
     main: BENCH,
     args: ['--soak', ...args],
     startsBox: true,
     isTest: true,
-    tellsSteps: false,
+    printsAllSteps: false,
   }),
 };
 

@@ -73,8 +73,8 @@ export async function makePages({ run, folder, logPath }) {
   const stamp = pagesFingerprint(folder);
   const stampPath = join(folder, STAMP);
   if (fs.existsSync(stampPath) && fs.readFileSync(stampPath, 'utf8') === stamp) return false;
-  const words = ['node_modules/vite/bin/vite.js', 'build', '--config', 'vite.config.mjs'];
-  const { code } = await run(process.execPath, words, { logPath });
+  const args = ['node_modules/vite/bin/vite.js', 'build', '--config', 'vite.config.mjs'];
+  const { code } = await run(process.execPath, args, { logPath });
   if (code !== 0)
     throw new SetupProblem(
       `The panel pages could not be built: fix the error at the end of the log and start again (log: ${logPath}).`,

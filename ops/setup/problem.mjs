@@ -6,11 +6,11 @@
 /** A set-up failure, with a one-sentence message that states the problem and the fix. */
 export class SetupProblem extends Error {
   /**
-   * @param {string} sentence
+   * @param {string} message
    * @param {number} [exitCode] 2 for a problem with the host, 1 for a problem with the sources
    */
-  constructor(sentence, exitCode = 2) {
-    super(sentence);
+  constructor(message, exitCode = 2) {
+    super(message);
     this.name = 'SetupProblem';
     this.exitCode = exitCode;
   }

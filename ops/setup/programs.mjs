@@ -23,8 +23,8 @@ export async function makePrograms({ run, folder, built, logPath }) {
   const stampPath = join(folder, STAMP);
   if (fs.existsSync(stampPath) && fs.readFileSync(stampPath, 'utf8') === stamp) return false;
   fs.rmSync(stampPath, { force: true });
-  const words = ['node_modules/rolldown/bin/cli.mjs', '--config', CONFIG];
-  const { code } = await run(process.execPath, words, { logPath });
+  const args = ['node_modules/rolldown/bin/cli.mjs', '--config', CONFIG];
+  const { code } = await run(process.execPath, args, { logPath });
   if (code !== 0)
     throw new SetupProblem(
       `The node programs could not be bundled: fix the error at the end of the log and start again (log: ${logPath}).`,

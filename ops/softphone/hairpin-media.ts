@@ -14,7 +14,7 @@ class HairpinMedia extends UaMedia {
   #isOpen = false;
   #other: HairpinMedia | undefined;
   /** The SDP received on this leg. */
-  said = '';
+  output = '';
   isDeaf = false;
 
   constructor(options: MediaOptions) {
@@ -51,7 +51,7 @@ class HairpinMedia extends UaMedia {
   }
 
   override acceptOffer(sdp: string): boolean {
-    this.said = sdp;
+    this.output = sdp;
     return true;
   }
 
@@ -61,15 +61,15 @@ class HairpinMedia extends UaMedia {
 
   /** Returns the other leg's SDP with the local address and port substituted. */
   #write(): string {
-    return (this.#other?.said ?? '')
+    return (this.#other?.output ?? '')
       .replace(/^c=IN IP4 .*$/gm, `c=IN IP4 ${this.#options.address}`)
       .replace(/^m=audio \d+/gm, `m=audio ${String(this.#socket.address().port)}`)
       .replace(/^a=rtcp:.*\r\n/gm, '');
   }
 
   pass(packet: Buffer): void {
-    const address = /^c=IN IP4 (\S+)/m.exec(this.said)?.[1];
-    const port = Number(/^m=audio (\d+) /m.exec(this.said)?.[1] ?? 0);
+    const address = /^c=IN IP4 (\S+)/m.exec(this.output)?.[1];
+    const port = Number(/^m=audio (\d+) /m.exec(this.output)?.[1] ?? 0);
     if (!this.#isOpen || this.isDeaf || address === undefined || port === 0) return;
     this.#socket.send(packet, port, address, () => undefined);
   }

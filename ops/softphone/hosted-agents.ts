@@ -140,7 +140,7 @@ function agentOptions({ agent: name, user = name, password, ...command }: OpenUa
     rtpEvery: 1,
     firstSequence: undefined,
     loseEvery: 0,
-    rtcpEveryMs: 0,
+    rtcpIntervalMs: 0,
     subscriber: undefined,
     isSecure: false,
     instance: undefined,

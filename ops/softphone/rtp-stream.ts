@@ -63,7 +63,7 @@ export interface RtpOptions {
   /** Drops one in this many packets; 0 drops none. */
   readonly loseEvery: number;
   /** Interval between RTCP reports; 0 disables RTCP. */
-  readonly rtcpEveryMs: number;
+  readonly rtcpIntervalMs: number;
   readonly clock: Clock;
   readonly rng: Rng;
   /** Called at the end of each received DTMF digit. */
@@ -141,8 +141,9 @@ export class RtpStream {
     this.#ssrc = rng.integer(1, 2 ** 31);
     this.#sequence = options.firstSequence ?? rng.integer(0, 65_535);
     this.#timestamp = rng.integer(0, 2 ** 31);
-    const { rtcpEveryMs, clock } = options;
-    if (rtcpEveryMs > 0) this.#rtcp = new RtcpStream(this.#ssrc, rtcpEveryMs, () => clock.monotonicMs());
+    const { rtcpIntervalMs, clock } = options;
+    if (rtcpIntervalMs > 0)
+      this.#rtcp = new RtcpStream(this.#ssrc, rtcpIntervalMs, () => clock.monotonicMs());
     this.#socket.on('message', (packet) => {
       this.#receive(packet);
     });

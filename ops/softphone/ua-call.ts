@@ -214,7 +214,7 @@ export class UaCall {
     return new UaTransfer({
       agent: this.#agent,
       exchange: this.#exchange,
-      tell: (event) => {
+      emit: (event) => {
         this.#emit(event);
       },
       isOver: () => this.isOver,

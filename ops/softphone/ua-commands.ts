@@ -35,7 +35,7 @@ export interface OpenUaCommand {
   /** Drops one in this many outgoing packets. Default: no loss. */
   readonly loseEvery?: number;
   /** Interval between RTCP reports. Default: no RTCP. */
-  readonly rtcpEveryMs?: number;
+  readonly rtcpIntervalMs?: number;
   /** In order of preference. Default: PCMA, PCMU. */
   readonly codecs?: readonly OfferedCodec[];
   /** For a carrier: the account that may register with it, and the granted expiry. */

@@ -35,8 +35,8 @@ export class UaFarm {
    */
   static async start(namespace: string | undefined, clock: Clock): Promise<UaFarm> {
     const program = fileURLToPath(new URL('ua-main.js', import.meta.url));
-    const words = diesWithParent(withHighPriority([process.execPath, ...NODE_FLAGS, program]));
-    const [command, ...args] = namespace === undefined ? words : inNamespace(namespace, words);
+    const argv = diesWithParent(withHighPriority([process.execPath, ...NODE_FLAGS, program]));
+    const [command, ...args] = namespace === undefined ? argv : inNamespace(namespace, argv);
     const child = spawn(command, args, { stdio: ['pipe', 'pipe', 'inherit'], detached: true });
     const farm = new UaFarm(child, clock);
     child.stdin.on('error', () => undefined);

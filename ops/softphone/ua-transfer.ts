@@ -9,7 +9,7 @@ import type { UserAgent } from './user-agent.js';
 export interface TransferOptions {
   readonly agent: UserAgent;
   readonly exchange: DialogExchange;
-  readonly tell: (event: CallEvent) => void;
+  readonly emit: (event: CallEvent) => void;
   /** Whether the call has ended, after which no NOTIFY is sent. */
   readonly isOver: () => boolean;
 }
@@ -37,12 +37,12 @@ export class UaTransfer {
 
   /** Accepts a REFER, calls the target and reports progress by NOTIFY. The transferor ends the original call. */
   onRefer(request: SipMessage, from: HostPort): void {
-    const { agent, exchange, tell } = this.#options;
+    const { agent, exchange, emit } = this.#options;
     const target = parseReferTo(headerOf(request, 'refer-to'));
     exchange.respond(request, from, target === undefined ? 400 : 202);
     if (target === undefined) return;
     this.#notify(100);
-    tell({ event: 'referredTo', uri: target.uri });
+    emit({ event: 'referredTo', uri: target.uri });
     agent.attempt(() => this.#call(target));
   }
 
@@ -50,7 +50,7 @@ export class UaTransfer {
     const status = Number(/^SIP\/2\.0 (\d{3})/.exec(request.body)?.[1] ?? 0);
     if (status === 0) return;
     this.referred.push(status);
-    this.#options.tell({ event: 'referred', status });
+    this.#options.emit({ event: 'referred', status });
   }
 
   async #call({ uri, replaces }: ReferTarget): Promise<void> {

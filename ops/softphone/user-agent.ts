@@ -72,7 +72,7 @@ export interface UserAgentOptions {
   readonly rtpEvery: number;
   readonly firstSequence: number | undefined;
   readonly loseEvery: number;
-  readonly rtcpEveryMs: number;
+  readonly rtcpIntervalMs: number;
   readonly codecs: readonly OfferedCodec[];
   readonly isSecure: boolean;
   /** For a carrier: the account that may register with it. */
@@ -175,7 +175,7 @@ export class UserAgent {
 
   get mediaOptions(): Omit<MediaOptions, 'onKey'> {
     const { hz, clock, rng, address, codecs, isSecure, firstSequence, rtpEvery } = this.options;
-    const { loseEvery, rtcpEveryMs } = this.options;
+    const { loseEvery, rtcpIntervalMs } = this.options;
     return {
       hz,
       clock,
@@ -186,7 +186,7 @@ export class UserAgent {
       firstSequence,
       rtpEvery,
       loseEvery,
-      rtcpEveryMs,
+      rtcpIntervalMs,
     };
   }
 

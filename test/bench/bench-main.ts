@@ -87,7 +87,7 @@ async function main(): Promise<number> {
   const args = parseBenchArguments(process.argv.slice(2));
   const bench = await load(args);
   const stop = stopOnSignal();
-  const environment = { nowMs: () => performance.now(), say: printer(args.json), stop };
+  const environment = { nowMs: () => performance.now(), log: printer(args.json), stop };
   const end = await runBench(bench, planBench(bench, args), environment);
   report(bench, args, end);
   if (stop.aborted) return EXIT_STOPPED;

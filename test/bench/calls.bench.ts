@@ -43,12 +43,12 @@ export async function run(context: BenchContext): Promise<void> {
   await withBenchBox(largeHospital(SEATS, EMERGENCY_SEATS), async (box, phones, trunk) => {
     const hospital = new BenchHospital(phones, trunk);
     await hospital.open(SEATS);
-    context.say(`${String(SEATS)} seats are ready`);
+    context.log(`${String(SEATS)} seats are ready`);
     for (let trial = 1; trial <= context.trials; trial += 1) {
       if (context.signal.aborted || context.remainingMs() < TRIAL_MS_MAX) return;
       await measureSteady(context, hospital);
       await measure(context, hospital, (id) => readNodeUsage(getSpace(box.plan, id).namespace));
-      context.say(`run ${String(trial)} of ${String(context.trials)}`);
+      context.log(`run ${String(trial)} of ${String(context.trials)}`);
     }
   });
 }
@@ -69,7 +69,7 @@ function addCalls(context: BenchContext, { trunk, seats }: Reports, metrics: Cal
     const metric = call.dialled.endsWith('120') ? emergencyMetric : seatMetric;
     context.add(metric, rang - (call.times.invite ?? rang));
   }
-  for (const [how, count] of failures) context.say(`${String(count)} failed: ${how}`);
+  for (const [how, count] of failures) context.log(`${String(count)} failed: ${how}`);
   context.add(
     failedMetric,
     [...failures.values()].reduce((sum, count) => sum + count, 0),

@@ -48,7 +48,7 @@ export async function run(context: BenchContext): Promise<void> {
       lost += await whileHung(box, ['a'], () => measure(context, trunk, 'hungRingMs'));
       lost += await whileHung(box, SITE_NODES, () => measure(context, trunk, 'outsideRingMs'));
       context.add('lostCalls', lost);
-      context.say(`trial ${String(trial)} of ${String(context.trials)}`);
+      context.log(`trial ${String(trial)} of ${String(context.trials)}`);
     }
   });
 }
@@ -59,7 +59,8 @@ export async function run(context: BenchContext): Promise<void> {
  */
 async function failBack(box: Box): Promise<void> {
   const holders = await findHolders(box);
-  for (const [index, home] of SITE_NODES.entries()) if (holders[index] !== home) await box.move(home, home);
+  for (const [index, homeNodeId] of SITE_NODES.entries())
+    if (holders[index] !== homeNodeId) await box.move(homeNodeId, homeNodeId);
 }
 
 async function whileHung(box: Box, nodes: readonly string[], act: () => Promise<number>): Promise<number> {

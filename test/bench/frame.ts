@@ -17,7 +17,7 @@ export interface BenchContext {
    */
   readonly add: (metric: string, value: number) => void;
   /** Prints a progress line. */
-  readonly say: (line: string) => void;
+  readonly log: (line: string) => void;
   /**
    * Aborted at the deadline or when the user stops the run. The benchmark should then finish its trial, clean up and
    * return.
@@ -83,7 +83,7 @@ export interface BenchEnd {
 /** The dependencies of a run. `nowMs` uses the same time origin as the plan. */
 export interface BenchEnvironment {
   readonly nowMs: () => number;
-  readonly say: (line: string) => void;
+  readonly log: (line: string) => void;
   /** Aborted when the user stops the run. */
   readonly stop: AbortSignal;
 }
@@ -149,7 +149,7 @@ export async function runBench(
   plan: BenchPlan,
   environment: BenchEnvironment,
 ): Promise<BenchEnd> {
-  const { nowMs, say, stop } = environment;
+  const { nowMs, log, stop } = environment;
   const samples = new SampleCollector(bench.metrics);
   const deadline = new Deadline(plan, environment);
   const context: BenchContext = {
@@ -158,17 +158,17 @@ export async function runBench(
     add: (metric, value) => {
       samples.add(metric, value);
     },
-    say,
+    log,
     signal: deadline.signal,
     remainingMs: () => Math.max(0, plan.abortAtMs - nowMs()),
   };
   if (plan.quick)
-    say(
+    log(
       `quick: ${String(plan.trials)} trials, ends within ${String((bench.quickMs ?? QUICK_MS) / 1000)} s; rough figures`,
     );
   const problems = await problemsOfRun(bench, context, deadline);
   deadline.cancel();
-  if (deadline.isTimeUp) say('its time was up: the figures are of fewer trials');
+  if (deadline.isTimeUp) log('its time was up: the figures are of fewer trials');
   if (stop.aborted) problems.push('it was stopped');
   problems.push(...samples.missing().map((metric) => `no sample for the declared metric "${metric}"`));
   return { figures: samples.figures(), problems };

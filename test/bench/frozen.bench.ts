@@ -85,7 +85,7 @@ async function freezeRepeatedly(
   for (let time = 0; time < context.trials; time += 1) {
     await clock.sleep(Math.max(0, startMs + time * STALL_INTERVAL_MS - clock.monotonicMs()));
     if (!(await waitsForPartner(box))) {
-      context.say('a does not wait for b: nothing to measure this time');
+      context.log('a does not wait for b: nothing to measure this time');
       continue;
     }
     frozenMs.push(await phones.nowMs());
@@ -129,7 +129,7 @@ function addCalls(context: BenchContext, { trunk, seats }: Reports, frozenMs: re
     for (const ms of samples[time]) context.add(time, ms);
   context.add('silentCalls', silent.length);
   for (const how of new Set(silent))
-    context.say(`no seat rang for ${String(silent.filter((one) => one === how).length)}: ${how}`);
+    context.log(`no seat rang for ${String(silent.filter((one) => one === how).length)}: ${how}`);
   context.add('firstAddedMs', p99('firstMs') - p99('beforeMs'));
   context.add('laterAddedMs', p99('laterMs') - p99('beforeMs'));
 }
@@ -139,7 +139,7 @@ export async function run(context: BenchContext): Promise<void> {
   await withBenchBox(largeHospital(seats, 1), async (box, phones, trunk) => {
     const hospital = new BenchHospital(phones, trunk);
     await hospital.open(seats);
-    context.say(`${String(seats)} seats are ready`);
+    context.log(`${String(seats)} seats are ready`);
     const firstMs = WARM_UP_MS + beforeMs;
     const [reports, frozenMs] = await Promise.all([
       hospital.run(load, Math.ceil((firstMs + context.trials * STALL_INTERVAL_MS) / 1000)),

@@ -142,7 +142,7 @@ export async function run(context: BenchContext): Promise<void> {
     for (let trial = 1; trial <= context.trials; trial += 1) {
       if (context.signal.aborted || context.remainingMs() < TRIAL_MS_MAX) return;
       await killLeader(box, context);
-      context.say(`death ${String(trial)} of ${String(context.trials)}`);
+      context.log(`death ${String(trial)} of ${String(context.trials)}`);
     }
   });
 }

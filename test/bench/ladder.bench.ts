@@ -50,7 +50,7 @@ interface Rung {
   /** The service on that node that is frozen during the calls. */
   readonly frozen?: string;
   /** True if the carrier's external line answers instead of a seat. */
-  readonly isOutside?: boolean;
+  readonly isExternal?: boolean;
 }
 
 class LadderBench {
@@ -67,7 +67,7 @@ class LadderBench {
   }
 
   async climb(rung: Rung): Promise<void> {
-    const { trials: times, signal, say } = this.#context;
+    const { trials: times, signal, log } = this.#context;
     for (let trial = 0; trial < times && !signal.aborted; trial += 1) {
       const { node, frozen } = rung;
       const stall = frozen === undefined ? undefined : this.#box.freezeService(node, frozen, STALL_MS);
@@ -78,16 +78,16 @@ class LadderBench {
       await until('the node has recovered', () => this.#hasRecovered(node), RECOVERY_TIMEOUT_MS);
       for (const farm of [this.#phones, this.#trunk]) await farm.takeEnded();
     }
-    say(rung.metric);
+    log(rung.metric);
   }
 
-  async #call({ metric, node, isOutside = false }: Rung): Promise<void> {
+  async #call({ metric, node, isExternal = false }: Rung): Promise<void> {
     const ids: string[] = [];
     for (let count = 0; count < CALLS; count += 1) {
       ids.push(await this.#trunk.call(`carrier-${node}`, EMERGENCY, `1390000${String(1000 + count)}`));
       await clock.sleep(CALL_INTERVAL_MS);
     }
-    const [takers, takerHz] = isOutside ? [this.#trunk, CARRIER_HZ] : [this.#phones, SEAT_HZ];
+    const [takers, takerHz] = isExternal ? [this.#trunk, CARRIER_HZ] : [this.#phones, SEAT_HZ];
     const patients = async (): Promise<readonly CallReport[]> =>
       (await this.#trunk.allCalls()).filter(({ id }) => ids.includes(id));
     const taken = async (): Promise<readonly CallReport[]> =>
@@ -102,7 +102,7 @@ class LadderBench {
     );
     const withoutAudio = CALLS - (await countHeard());
     this.#context.add('unheardCalls', withoutAudio);
-    if (withoutAudio > 0) this.#context.say(`${metric}: ${String(withoutAudio)} unheard`);
+    if (withoutAudio > 0) this.#context.log(`${metric}: ${String(withoutAudio)} unheard`);
     // The caller gets ringback before any phone rings. Phones answer immediately, so the answer time stands in for the
     // ring time.
     for (const { times } of await patients())
@@ -143,7 +143,7 @@ export async function run(context: BenchContext): Promise<void> {
     await bench.climb({ metric: 'partnerSeatRingMs', node: 'b' });
     await bench.climb({ metric: 'noRelayRingMs', node: 'a', frozen: 'rtpengine' });
     await bench.climb({ metric: 'noLiveStateRingMs', node: 'a', frozen: 'redis-own' });
-    await bench.climb({ metric: 'drOutsideRingMs', node: 'd', isOutside: true });
+    await bench.climb({ metric: 'drOutsideRingMs', node: 'd', isExternal: true });
     await staff('b', DR_ADDRESS);
     await bench.climb({ metric: 'drSeatRingMs', node: 'd' });
   });

@@ -123,7 +123,7 @@ export async function run(context: BenchContext): Promise<void> {
     const load = new MediaLoad(phones, trunk);
     await load.open(calls);
     await load.dial(calls);
-    context.say(`${String(calls)} calls talk for ${String(seconds)} s`);
+    context.log(`${String(calls)} calls talk for ${String(seconds)} s`);
     await clock.sleep(seconds * 1000);
     const talking = await load.calls();
     context.add('heldCalls', calls);

@@ -90,7 +90,7 @@ export async function run(context: BenchContext): Promise<void> {
       ({ seat, index }) => plugIn(phones, seat, index),
     );
     for (const failure of failures) throw new Error(failure);
-    context.say(`${String(PHONES)} phones are registered`);
+    context.log(`${String(PHONES)} phones are registered`);
     let registered = 0;
     phones.onEvent(({ event }) => {
       if (event === 'registered') registered += 1;
@@ -108,7 +108,7 @@ export async function run(context: BenchContext): Promise<void> {
       context.add('registerRatio', registered / usual);
       await box.powerOn('a');
       await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 60_000 });
-      context.say(`death ${String(trial)} of ${String(context.trials)}`);
+      context.log(`death ${String(trial)} of ${String(context.trials)}`);
     }
   });
 }

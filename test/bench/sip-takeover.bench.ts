@@ -51,6 +51,6 @@ export async function run(context: BenchContext): Promise<void> {
     } finally {
       for (const cleanUp of cleanUps.reverse()) await cleanUp();
     }
-    context.say(`takeover ${String(trial)} of ${String(context.trials)}`);
+    context.log(`takeover ${String(trial)} of ${String(context.trials)}`);
   }
 }

@@ -162,7 +162,7 @@ async function measure(plan: Plan, context: BenchContext): Promise<void> {
     const rate = `${plan.kind} ${String(plan.callsPerSecond)}/s x ${String(plan.seconds)} s`;
     const cost = `${totalMsPerCall.toFixed(2)} ms CPU a call (engine ${report.engineMsPerCall.toFixed(2)})`;
     const ends = `${String(sipp.successful)} of ${String(calls)} calls, ${String(sipp.retransmissions)} retransmissions`;
-    context.say(`${rate}: ${cost}, ${ends}`);
+    context.log(`${rate}: ${cost}, ${ends}`);
   });
 }
 

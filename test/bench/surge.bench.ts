@@ -51,7 +51,7 @@ const LAST_MS = 3000;
 const dispatch = {
   reserve: RULES.reserve,
   emergencyRingAllAfterMs: 60_000,
-  emergencyOutsideAfterMs: 120_000,
+  emergencyExternalAfterMs: 120_000,
 };
 
 class Surge {
@@ -145,7 +145,7 @@ export async function run(context: BenchContext): Promise<void> {
   await withBenchBox(largeHospital(RULES.seats, seats, { dispatch }), async (_box, phones, trunk) => {
     await staffSeats(phones, RULES.seats);
     await openCarriers(trunk);
-    context.say(`${String(RULES.seats)} seats are ready`);
+    context.log(`${String(RULES.seats)} seats are ready`);
     const surge = new Surge(phones, trunk);
     const emergencies = context.quick ? EMERGENCIES.quick : EMERGENCIES.full;
     const waitsMs = (await surge.run(emergencies, context.signal)).map((ms) => ms * SCALE);

@@ -127,12 +127,12 @@ function hasMusic(call: CallReport | undefined): boolean {
  * Computes Kendall's tau: concordant minus discordant pairs, divided by all pairs. 1 means that the order is unchanged.
  */
 export function kendallTau(before: readonly string[], after: readonly string[]): number {
-  const place = new Map(after.map((one, index) => [one, index]));
-  const kept = before.filter((one) => place.has(one));
+  const position = new Map(after.map((one, index) => [one, index]));
+  const kept = before.filter((one) => position.has(one));
   let sum = 0;
   for (const [index, one] of kept.entries())
     for (const other of kept.slice(index + 1))
-      sum += (place.get(one) ?? 0) < (place.get(other) ?? 0) ? 1 : -1;
+      sum += (position.get(one) ?? 0) < (position.get(other) ?? 0) ? 1 : -1;
   const pairs = (kept.length * (kept.length - 1)) / 2;
   return pairs === 0 ? 1 : sum / pairs;
 }
@@ -211,7 +211,7 @@ class TakeoverBench {
     const rang = (number: string): boolean => before.seats.get(number)?.progress === 'ringing';
     const held = scene.held.map((one) => (hasMusic(before.patients.get(one)) ? one : ''));
     const missing = held.filter((one) => one === '').length;
-    if (missing > 0) this.#context.say(`${String(missing)} were not on hold yet when the node died`);
+    if (missing > 0) this.#context.log(`${String(missing)} were not on hold yet when the node died`);
     const expected = { ...scene, held, ringing: scene.ringing.map((one) => (rang(one) ? one : '')) };
     this.#judge(expected, await this.#snapshot(), rung, queue, await this.#ward.queue('b'));
     this.#judgeMedia(scene, before, gap);
@@ -266,7 +266,7 @@ class TakeoverBench {
       },
       { intervalMs: POLL_INTERVAL_MS },
     ).catch((error: unknown) => {
-      this.#context.say(String(error));
+      this.#context.log(String(error));
     });
   }
 
@@ -288,11 +288,11 @@ class TakeoverBench {
     count('lostEstablished', scene.talking, isHeard);
     count('lostHeld', scene.held, (one) => hasMusic(after.patients.get(one)));
     count('lostRinging', scene.ringing, (one) => rung.get(one)?.progress === 'ringing');
-    const places = new Map(queueAfter.map((entry) => [entry.callId, entry.arrivedWallMs]));
+    const positions = new Map(queueAfter.map((entry) => [entry.callId, entry.arrivedWallMs]));
     const ours = queue.filter(({ mediaNode }) => mediaNode === 'a');
     add(
       'lostQueued',
-      ours.filter(({ callId, arrivedWallMs }) => places.get(callId) !== arrivedWallMs).length,
+      ours.filter(({ callId, arrivedWallMs }) => positions.get(callId) !== arrivedWallMs).length,
     );
     const order = (entries: readonly Waiting[]): readonly string[] => entries.map(({ callId }) => callId);
     add('queueTau', kendallTau(order(queue), order(queueAfter)));
@@ -316,7 +316,7 @@ class TakeoverBench {
         .slice(-5)
         .join(' ')}`;
     });
-    this.#context.say(`${what}: ${number} with ${this.#ward.describe(seat?.agent)}: ${heard.join(' and ')}`);
+    this.#context.log(`${what}: ${number} with ${this.#ward.describe(seat?.agent)}: ${heard.join(' and ')}`);
   }
 
   #judgeMedia({ talking }: Scene, before: CallSnapshot, after: CallSnapshot): void {
@@ -342,7 +342,7 @@ class TakeoverBench {
     const { add } = this.#context;
     for (const { protocol, sentMs, tookMs } of asked) {
       if (tookMs === undefined) {
-        this.#context.say(
+        this.#context.log(
           `no answer: ${protocol}, sent ${(sentMs - failedMs).toFixed(0)} ms after the death`,
         );
         continue;
@@ -368,7 +368,7 @@ class TakeoverBench {
     const { failures } = await inGroups(work, AT_ONCE, ({ number, pair }) =>
       this.#ward.operate(number, pair),
     );
-    for (const failure of failures.slice(0, 3)) this.#context.say(failure);
+    for (const failure of failures.slice(0, 3)) this.#context.log(failure);
     return failures.length;
   }
 
@@ -401,13 +401,13 @@ export async function run(context: BenchContext): Promise<void> {
   await withBenchBox(Ward.hospital(size), async (box, phones, trunk) => {
     const ward = new Ward(box, phones, trunk, size);
     await ward.open();
-    context.say('everybody is logged in');
+    context.log('everybody is logged in');
     const bench = new TakeoverBench(context, box, ward);
     for (let count = 1; count <= context.trials; count += 1) {
       if (context.signal.aborted || context.remainingMs() < TRIAL_MS_MAX) return;
       const failure = FAILURE_MODES[(count - 1) % FAILURE_MODES.length] ?? 'power';
       await bench.trial(failure);
-      context.say(`death ${String(count)} of ${String(context.trials)}: ${failure}`);
+      context.log(`death ${String(count)} of ${String(context.trials)}: ${failure}`);
     }
   });
 }

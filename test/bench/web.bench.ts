@@ -83,7 +83,7 @@ async function measureLag(context: BenchContext, browser: PanelBrowser, trunk: U
       (caller) =>
         new Promise<number>((resolve) => {
           const stream = new EventSource('/api/stream');
-          stream.addEventListener('picture', (event) => {
+          stream.addEventListener('snapshot', (event) => {
             if (!String((event as MessageEvent).data).includes(caller)) return;
             stream.close();
             resolve(Date.now());
@@ -141,11 +141,11 @@ export async function run(context: BenchContext): Promise<void> {
       await measurePaint(context, browser, 'firstPaintMs');
       await callIn(trunk, '136', CONCURRENT_CALLS, CALLS_PER_SECOND);
       await clock.sleep(3000);
-      context.say(`${String(CONCURRENT_CALLS)} calls stand`);
+      context.log(`${String(CONCURRENT_CALLS)} calls stand`);
       await measurePaint(context, browser, 'firstPaintBusyMs');
       await measureLag(context, browser, trunk);
       await hangUpAll(trunk, phones);
-      context.say('they have hung up');
+      context.log('they have hung up');
       const cookies = await browser.page.context().cookies();
       // Close the browser first: in production it would not share a machine with call processing.
       await browser.close();

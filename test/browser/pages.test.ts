@@ -86,7 +86,7 @@ spec('wall board', { deadlineMs: 60_000 }, (it, before) => {
 
   it('shows an alarm whose code only a newer release knows', async () => {
     const [alarm] = exampleAlarms(1, Date.now());
-    await pages.show({ alarms: [{ ...alarm!, code: 'meteorite' as 'alone' }] });
+    await pages.show({ alarms: [{ ...alarm!, code: 'meteorite' as 'noRedundancy' }] });
     assert.match(await pages.page.locator('.wall-alarm').innerText(), /meteorite/);
   });
 
@@ -187,7 +187,7 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
       isMoved: false,
       callback: 'givenUp' as const,
       caller: { kind: 'trunk' as const, number: '13800138000', trunkId: 'main', seatId: '' },
-      emergency: { trigger: 'lost', sinceWallMs, isOutside: false },
+      emergency: { trigger: 'lost', sinceWallMs, isExternal: false },
     };
     await pages.goTo('calls', { calls: [call] });
     await page.getByText('来电中断，回拨未接通').waitFor();
@@ -227,7 +227,7 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
 
   it('keep incomplete JSON in the routing editor across a background refresh', async () => {
     const { page, panel } = pages;
-    panel.answers.set('routing', { document: exampleRouting, version: 1 });
+    panel.answers.set('routing', { config: exampleRouting, version: 1 });
     panel.answers.set('routingVersions', []);
     await pages.goTo('routing');
     await page.getByRole('tab', { name: 'JSON' }).click();

@@ -26,7 +26,7 @@ import {
   changesPieceByPiece,
   keepsTheFirst,
   keepsVersions,
-} from '../support/store/documents-contract.js';
+} from '../support/store/config-versions-contract.js';
 import { openCdrs, type CdrParts } from '../support/store/open-call-records.js';
 import { makeFolder } from '../support/store/make-folder.js';
 import { Rqlited, startRqlited, startRqlitedGroup } from '../support/store/rqlited-group.js';
@@ -200,11 +200,17 @@ function describeCallbacks(name: string, open: OpenSubject): void {
         skills: ['english'],
         trigger: undefined,
         trunkId: 'carrier',
-        home: 'a',
-        reason: 'asked',
+        homeNodeId: 'a',
+        reason: 'requested',
       };
       const request = { ...base, arrivedWallMs: openedWallMs, state: 'waiting', attempts: 0 } as const;
-      const cut: CallbackRecord = { ...request, entryId: 'e2', reason: 'lost', trigger: 'lost', home: 'b' };
+      const cut: CallbackRecord = {
+        ...request,
+        entryId: 'e2',
+        reason: 'lost',
+        trigger: 'lost',
+        homeNodeId: 'b',
+      };
       for (const one of [request, cut, { ...request, entryId: 'e3' }]) records.callback(one);
       records.callback({ ...request, entryId: 'e3', state: 'done', attempts: 1 });
       records.callback({ ...request, generation: request.generation - 1, state: 'done' });
@@ -391,10 +397,10 @@ spec('store tables', { deadlineMs: 60_000 }, (it) => {
   it('hold config versions with one active, and support rollback', async (t) => {
     const { client } = await startRqlited(t);
     await applyMigrations(client, { nowWallMs: 5, deadlineMs: DEADLINE_MS });
-    const documents = new RqliteConfigVersions({ store: client, clock, deadlineMs: DEADLINE_MS });
-    await keepsVersions(documents);
-    await changesPieceByPiece(documents);
-    await activatesInsteadOf(documents);
+    const configVersions = new RqliteConfigVersions({ store: client, clock, deadlineMs: DEADLINE_MS });
+    await keepsVersions(configVersions);
+    await changesPieceByPiece(configVersions);
+    await activatesInsteadOf(configVersions);
   });
 
   it('keep the first version of a config when another node adds one too', async (t) => {

@@ -15,7 +15,7 @@ import {
   openFakes,
   TestRedis,
   openRedis,
-  placesOf,
+  queuePositionsOf,
   whenState,
   readAsObject,
   whenPartnerReads,
@@ -92,7 +92,7 @@ for (const [name, open] of IMPLEMENTATIONS) {
       assert.is(await a.whenHeld(5_000), 'ack');
       await endOwnOfA();
       assert.equal(await readAsObject(b.readPartner('a1')), { 'dialog-1': 'kept' });
-      await whenState(a, 'away');
+      await whenState(a, 'unavailable');
       a.put('a1', 'dialog-2', 'cannot be written');
       assert.is(await a.whenHeld(5_000), 'alone');
       await assertRejects(a.readOwn('a1'), /live state/);
@@ -143,7 +143,7 @@ spec('continuity: changes that no call waits for', { deadlineMs: 30_000 }, (it) 
 
   it('flushes pending writes on close', async (t) => {
     const { b, ownOfA, replicaOfA } = await openRedis(t);
-    const a = new RedisContinuity({ ...placesOf(ownOfA.port, replicaOfA.port), clock, log });
+    const a = new RedisContinuity({ ...queuePositionsOf(ownOfA.port, replicaOfA.port), clock, log });
     await a.open();
     await whenState(a, 'paired');
     a.put('a1', 'dialog-1', 'kept');
@@ -165,7 +165,7 @@ spec('continuity: restarted local Redis', { deadlineMs: 30_000 }, (it) => {
     a.put('a2', 'all end', 'once');
     assert.is(await a.whenHeld(5_000), 'ack');
     await ownOfA.end();
-    await whenState(a, 'away');
+    await whenState(a, 'unavailable');
     a.remove('a1', 'ends meanwhile');
     a.remove('a2', 'all end');
     ownOfA.begin();
@@ -208,8 +208,8 @@ spec('continuity: secured Redis', { deadlineMs: 30_000 }, (it) => {
     execFileSync('openssl', [...newCert, ...names, '-keyout', key, '-out', cert], { stdio: 'ignore' });
     const files = ['--tls-cert-file', cert, '--tls-key-file', key, '--tls-ca-cert-file', cert];
     const port = await findFreePortRange(1);
-    const words = [...files, '--tls-port', String(port), '--tls-auth-clients', 'no'];
-    const redis = new TestRedis(0, folder, words);
+    const args = [...files, '--tls-port', String(port), '--tls-auth-clients', 'no'];
+    const redis = new TestRedis(0, folder, args);
     redis.begin();
     t.defer(() => redis.end());
     const access = { tls: { ca: await readFile(cert, 'utf8') } };
@@ -243,11 +243,11 @@ spec('replica of a failed partner', { deadlineMs: 30_000 }, (it) => {
       await connection.open();
       return connection;
     };
-    const [own, copy] = [await connect(ownOfB.port), await connect(pair.replicaOfA.port)];
-    const kept = new ReplicaGuard({ own, copy, password, clock, log });
-    const held = { home: 'a', generation: 2 };
+    const [own, replicaClient] = [await connect(ownOfB.port), await connect(pair.replicaOfA.port)];
+    const kept = new ReplicaGuard({ own, replica: replicaClient, password, clock, log });
+    const held = { homeNodeId: 'a', generation: 2 };
     const recordTakeover = (generation: number): Promise<unknown> =>
-      own.request('tell', (client) => client.hSet('facts/takeover', 'a', JSON.stringify({ generation })));
+      own.request('tell', (client) => client.hSet('records/takeover', 'a', JSON.stringify({ generation })));
     const records = async (): Promise<unknown> => readAsObject(pair.b.readPartner('a1'));
 
     // Write directly, so that no port rewrites the record after the restart.

@@ -7,7 +7,7 @@ import { openLog } from '../../cluster/base/log.js';
 import { LIVE_RECORDS_VERSION, type LiveRecordsPort } from '../../cluster/live-state/live-records-port.js';
 import { RedisConnection } from '../../cluster/live-state/redis-connection.js';
 import { RedisLiveRecords } from '../../cluster/live-state/redis-live-records.js';
-import { FakeLiveRecords } from '../support/fakes/fake-live-facts.js';
+import { FakeLiveRecords } from '../support/fakes/fake-live-records.js';
 import { cpuTimeMs } from '../support/cpu-time.js';
 import { assert, spec, type TestContext } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
@@ -27,8 +27,8 @@ class Redis {
   }
 
   start(): void {
-    const words = ['--port', String(this.port), '--bind', '127.0.0.1', '--save', '', '--appendonly', 'no'];
-    this.#child = archiveOutput(spawn('redis-server', words), 'redis');
+    const args = ['--port', String(this.port), '--bind', '127.0.0.1', '--save', '', '--appendonly', 'no'];
+    this.#child = archiveOutput(spawn('redis-server', args), 'redis');
   }
 
   signal(signal: NodeJS.Signals): void {
@@ -44,14 +44,14 @@ class Redis {
   }
 }
 
-async function openReal(t: TestContext): Promise<{ facts: RedisLiveRecords; redis: Redis }> {
+async function openReal(t: TestContext): Promise<{ liveRecords: RedisLiveRecords; redis: Redis }> {
   const redis = new Redis(t, await findFreePortRange(1));
   redis.start();
   const records = new RedisLiveRecords({ host: '127.0.0.1', port: redis.port, clock, log });
   t.defer(() => records.close());
   await records.open();
   await waitFor('Redis is reachable', () => records.status().isReachable);
-  return { facts: records, redis };
+  return { liveRecords: records, redis };
 }
 
 const arrived = (records: LiveRecordsPort): Promise<unknown> =>
@@ -59,7 +59,7 @@ const arrived = (records: LiveRecordsPort): Promise<unknown> =>
 
 const KINDS = {
   'in memory': (): Promise<LiveRecordsPort> => Promise.resolve(new FakeLiveRecords()),
-  'in Redis': async (t: TestContext): Promise<LiveRecordsPort> => (await openReal(t)).facts,
+  'in Redis': async (t: TestContext): Promise<LiveRecordsPort> => (await openReal(t)).liveRecords,
 };
 
 for (const [name, open] of Object.entries(KINDS)) {
@@ -84,7 +84,7 @@ for (const [name, open] of Object.entries(KINDS)) {
 
 spec('live-state records in a healthy Redis', (it) => {
   it('are flushed for the next process on a clean shutdown', async (t) => {
-    const { facts: records, redis } = await openReal(t);
+    const { liveRecords: records, redis } = await openReal(t);
     records.put('call', 'c1', { isAnswered: true });
     await records.close();
     const next = new RedisLiveRecords({ host: '127.0.0.1', port: redis.port, clock, log });
@@ -94,7 +94,7 @@ spec('live-state records in a healthy Redis', (it) => {
   });
 
   it('are batched, including those that change during a write', async (t) => {
-    const { facts: records, redis } = await openReal(t);
+    const { liveRecords: records, redis } = await openReal(t);
     const startMs = clock.monotonicMs();
     for (let count = 0; count < 1000; count += 1) {
       records.put('call', String(count), { count });
@@ -113,7 +113,7 @@ spec('live-state records in a healthy Redis', (it) => {
 
 spec('live-state records in an unhealthy Redis', (it) => {
   it('are buffered while Redis hangs and written when it resumes', async (t) => {
-    const { facts: records, redis } = await openReal(t);
+    const { liveRecords: records, redis } = await openReal(t);
     redis.signal('SIGSTOP');
     const startMs = cpuTimeMs();
     for (let count = 0; count < 10_000; count += 1) records.put('call', String(count % 50), { count });
@@ -125,7 +125,7 @@ spec('live-state records in an unhealthy Redis', (it) => {
   });
 
   it('are rewritten after Redis restarts empty', async (t) => {
-    const { facts: records, redis } = await openReal(t);
+    const { liveRecords: records, redis } = await openReal(t);
     records.put('seat', 's1', { state: 'ready' });
     await arrived(records);
     await redis.kill();
@@ -136,12 +136,12 @@ spec('live-state records in an unhealthy Redis', (it) => {
   });
 
   it('are skipped when corrupt', async (t) => {
-    const { facts: records, redis } = await openReal(t);
+    const { liveRecords: records, redis } = await openReal(t);
     records.put('seat', 's1', { state: 'ready' });
     await arrived(records);
     const other = new RedisConnection({ host: '127.0.0.1', port: redis.port, deadlineMs: 1000, clock, log });
     await other.open();
-    await other.request('store', (client) => client.hSet('facts/seat', 's2', '{"half'));
+    await other.request('store', (client) => client.hSet('records/seat', 's2', '{"half'));
     other.close();
     assert.equal([...(await records.all('seat')).keys()], ['s1']);
   });

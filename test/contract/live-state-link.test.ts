@@ -55,8 +55,8 @@ function overTls(key: string, certificate: string): string[] {
 
 async function startRedis(id: 'a' | 'b', which: 'own' | 'partner'): Promise<ChildProcess> {
   await mkdir(`${folder}/${id}/live-state/${which}`, { recursive: true });
-  const words = diesWithParent(inNamespace(space, ['redis-server', `${folder}/${id}/redis-${which}.conf`]));
-  return archiveOutput(spawn(words[0], words.slice(1)), 'redis');
+  const args = diesWithParent(inNamespace(space, ['redis-server', `${folder}/${id}/redis-${which}.conf`]));
+  return archiveOutput(spawn(args[0], args.slice(1)), 'redis');
 }
 
 async function end(redis: ChildProcess): Promise<void> {
@@ -115,10 +115,10 @@ spec('live state of a pair', { deadlineMs: 20_000 }, (it, before) => {
   it('rejects LAN clients with a wrong or missing certificate', async () => {
     const { key, certificate } = liveStateFiles(nodeOf('b'));
     assert.match(await ask(overTls(key, certificate), redisLink, 'get', 'srtp'), /a key/);
-    const stranger = deriveCertificate(Buffer.alloc(32, 1), 'wardline live state');
+    const untrusted = deriveCertificate(Buffer.alloc(32, 1), 'wardline live state');
     const [otherKey, other] = [`${folder}/key.pem`, `${folder}/certificate.pem`];
-    await writeFile(otherKey, stranger.key);
-    await writeFile(other, stranger.certificate);
+    await writeFile(otherKey, untrusted.key);
+    await writeFile(other, untrusted.certificate);
     await assertRejects(ask(overTls(otherKey, other), redisLink, 'get', 'srtp'));
     await assertRejects(ask(['-h', NODE_A, '--tls', '--cacert', certificate], redisLink, 'get', 'srtp'));
   });

@@ -8,7 +8,7 @@ import { RealClock } from '../../cluster/base/clock.js';
 import { openLog } from '../../cluster/base/log.js';
 import { RedisOwnershipRecords } from '../../cluster/live-state/redis-ownership-records.js';
 import type { OwnershipRecordsPort } from '../../cluster/ownership/ownership-records-port.js';
-import { FakeOwnershipRecords } from '../support/fakes/fake-ownership-facts.js';
+import { FakeOwnershipRecords } from '../support/fakes/fake-ownership-records.js';
 import { assert, assertRejects, spec, type TestContext } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
 import { archiveOutput } from '../support/daemon-logs.js';
@@ -28,11 +28,11 @@ function openFakes(): Promise<Pair> {
     a,
     b,
     endOwnOfA: () => {
-      a.setAway(true);
+      a.setUnavailable(true);
       return Promise.resolve();
     },
     beginOwnOfA: () => {
-      a.setAway(false);
+      a.setUnavailable(false);
       a.restartEmpty();
       return Promise.resolve();
     },
@@ -52,9 +52,9 @@ async function openRedis(
   const children = new Map<number, ChildProcess>();
   const begin = (port: number, of?: number): (() => Promise<void>) => {
     const replica = of === undefined ? [] : ['--replicaof', '127.0.0.1', String(of)];
-    const words = ['--port', String(port), '--bind', '127.0.0.1', '--save', '', '--dir', folder];
+    const args = ['--port', String(port), '--bind', '127.0.0.1', '--save', '', '--dir', folder];
     const child = archiveOutput(
-      spawn('redis-server', [...words, '--repl-diskless-sync-delay', '0', ...replica]),
+      spawn('redis-server', [...args, '--repl-diskless-sync-delay', '0', ...replica]),
       'redis',
     );
     const end = async (): Promise<void> => {
@@ -67,11 +67,11 @@ async function openRedis(
     children.set(port, child);
     return end;
   };
-  const [ownA, ownB, copyAtA, copyAtB] = [base, base + 1, base + 2, base + 3];
+  const [ownA, ownB, replicaAtA, replicaAtB] = [base, base + 1, base + 2, base + 3];
   let endOwnOfA = begin(ownA);
   begin(ownB);
-  begin(copyAtA, ownB);
-  begin(copyAtB, ownA);
+  begin(replicaAtA, ownB);
+  begin(replicaAtB, ownA);
   const open = async (ownPort: number, partnerPort: number): Promise<RedisOwnershipRecords> => {
     const host = '127.0.0.1';
     const endpoints = { own: { host, port: ownPort }, partner: { host, port: partnerPort } };
@@ -83,8 +83,8 @@ async function openRedis(
     return records;
   };
   return {
-    a: await open(ownA, copyAtA),
-    b: await open(ownB, copyAtB),
+    a: await open(ownA, replicaAtA),
+    b: await open(ownB, replicaAtB),
     hangOwnOfA: () => {
       children.get(ownA)?.kill('SIGSTOP');
       return () => children.get(ownA)?.kill('SIGCONT');

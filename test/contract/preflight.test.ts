@@ -58,8 +58,8 @@ async function check(t: TestContext, ...more: string[]): Promise<Outcome & { rea
   await writeFile(node, JSON.stringify({ version: 1, nodeId: 'a', paths }));
   // Print the exit status as the last line, because the tests check it.
   const script = 'umask 077; "$@"; echo "status $?"';
-  const words = more.map((word) => word.replace('FOLDER', folder));
-  const output = await inNode('sh', '-c', script, 'sh', process.execPath, PROGRAM, site, node, ...words);
+  const args = more.map((word) => word.replace('FOLDER', folder));
+  const output = await inNode('sh', '-c', script, 'sh', process.execPath, PROGRAM, site, node, ...args);
   const lines = output.trimEnd().split('\n');
   return { folder, status: lines.pop() ?? '', lines };
 }
@@ -177,8 +177,8 @@ spec('preflight check on a real host', { deadlineMs: 30_000 }, (it, before) => {
 
   it('leaves nothing behind in the data directory', async (t) => {
     const { folder } = await check(t);
-    const documents = ['node.json', 'routing.json', 'site.json', 'telephony.json'];
-    assert.equal((await readdir(folder)).toSorted(), documents);
+    const configs = ['node.json', 'routing.json', 'site.json', 'telephony.json'];
+    assert.equal((await readdir(folder)).toSorted(), configs);
   });
 
   it("writes all of the node's files below the --render directory", async (t) => {
@@ -196,10 +196,10 @@ spec('preflight check on a real host', { deadlineMs: 30_000 }, (it, before) => {
   it('writes nothing on a host that lacks the node address', async (t) => {
     const { folder } = await check(t);
     const calls = ['--telephony', `${folder}/telephony.json`, '--routing', `${folder}/routing.json`];
-    const words = [PROGRAM, `${folder}/site.json`, `${folder}/node.json`, ...calls, '--render', '/'];
+    const args = [PROGRAM, `${folder}/site.json`, `${folder}/node.json`, ...calls, '--render', '/'];
     // ip-netns gives each command its own mount namespace.
     const script = 'mount -t tmpfs none /etc; "$@" >/dev/null; ls /etc';
-    const written = (): Promise<string> => inNode('sh', '-c', script, 'sh', process.execPath, ...words);
+    const written = (): Promise<string> => inNode('sh', '-c', script, 'sh', process.execPath, ...args);
     assert.match(await written(), /wardline/);
     await inNode('ip', 'address', 'flush', 'dev', 'eth0');
     t.defer(() => inNode('ip', 'address', 'add', '10.77.0.1/24', 'dev', 'eth0').then(() => undefined));

@@ -1,5 +1,5 @@
 /**
- * Reads live state written by other releases. `facts-of-main` holds node a's records at the moment of its failure in
+ * Reads live state written by other releases. `records-of-main` holds node a's records at the moment of its failure in
  * test/system/takeover, captured before records had versions. After a format change, these tests show whether a partner
  * on the previous release can still be taken over. The next release is simulated.
  */
@@ -19,26 +19,26 @@ import { assert, spec } from '../support/spec.js';
 type LiveRecord = Record<string, unknown>;
 
 function recorded(name: string): [string, LiveRecord][] {
-  const path = join(projectRoot, 'test/contract/facts-of-main', `${name}.json`);
+  const path = join(projectRoot, 'test/contract/records-of-main', `${name}.json`);
   const texts = JSON.parse(readFileSync(path, 'utf8')) as Record<string, string>;
   return Object.entries(texts).map(([id, text]) => [id, JSON.parse(text) as LiveRecord]);
 }
 
 /** Rewrites a record as a future release might write it. */
-function ofNext(fact: LiveRecord): LiveRecord {
-  const name = fact['name'] === 'talking' ? { name: 'talkingWithAssistant' } : {};
-  return { ...fact, ...name, v: 99, assistant: { model: 'x', heard: [1, 2] } };
+function ofNext(record: LiveRecord): LiveRecord {
+  const name = record['name'] === 'talking' ? { name: 'talkingWithAssistant' } : {};
+  return { ...record, ...name, v: 99, assistant: { model: 'x', heard: [1, 2] } };
 }
 
 const RELEASES = {
-  'the release before': (fact: LiveRecord): LiveRecord => fact,
+  'the release before': (record: LiveRecord): LiveRecord => record,
   'an invented next one': ofNext,
 };
 
 /** Describes a connected call by its two legs, and a waiting call by its arrival time. */
-function describe({ caller, other, place }: CallState): string {
+function describe({ caller, other, queuePosition }: CallState): string {
   if (other !== undefined) return `${caller.legId} talks to ${other.legId}`;
-  return `${caller.legId} waits since ${String(place?.arrivedWallMs)}`;
+  return `${caller.legId} waits since ${String(queuePosition?.arrivedWallMs)}`;
 }
 
 function legsOf({ calls }: PastCalls): ReadonlySet<string> {
@@ -46,27 +46,27 @@ function legsOf({ calls }: PastCalls): ReadonlySet<string> {
 }
 
 for (const [release, write] of Object.entries(RELEASES)) {
-  const facts = {
+  const attributes = {
     all: (kind: LiveRecordKind) =>
-      Promise.resolve(new Map(recorded(`facts-${kind}`).map(([id, fact]) => [id, write(fact)]))),
+      Promise.resolve(new Map(recorded(`records-${kind}`).map(([id, record]) => [id, write(record)]))),
   };
 
   spec(`live-state records of ${release}`, (it) => {
     it('restore every call in its previous state', async () => {
-      const past = await readPastCalls(facts);
-      const before = recorded('facts-call').map(([, fact]) => describe(fact as unknown as CallState));
+      const past = await readPastCalls(attributes);
+      const before = recorded('records-call').map(([, record]) => describe(record as unknown as CallState));
       assert.equal(past.calls.map(describe), before);
       const after = past.calls.map((call) => adoptCall(call, legsOf(past), call.openedWallMs + 1000).state);
       assert.equal(after.map(describe), before);
       assert.equal(
         after.map(({ name }) => name),
-        after.map(({ other }) => (other === undefined ? 'seeking' : 'talking')),
+        after.map(({ other }) => (other === undefined ? 'waiting' : 'talking')),
       );
     });
 
     it('restore every queue entry with its arrival time', async () => {
-      const { entries } = await readPastCalls(facts);
-      const clocks = recorded('facts-queueEntry').map(([id, fact]) => [id, fact['arrivedWallMs']]);
+      const { entries } = await readPastCalls(attributes);
+      const clocks = recorded('records-queueEntry').map(([id, record]) => [id, record['arrivedWallMs']]);
       assert.equal(
         [...entries].map(([id, { arrivedWallMs }]) => [id, arrivedWallMs]),
         clocks,
@@ -74,27 +74,28 @@ for (const [release, write] of Object.entries(RELEASES)) {
     });
 
     it('restore the agent at each seat', async () => {
-      const seats = [...(await facts.all('seat'))].map(([id, fact]) => readSeat(id, fact));
-      const people = seats.flatMap(({ state }) => state.agentId ?? []);
-      assert.equal(people.toSorted(), ['1001', '1005']);
+      const seats = [...(await attributes.all('seat'))].map(([id, record]) => readSeat(id, record));
+      const agents = seats.flatMap(({ state }) => state.agentId ?? []);
+      assert.equal(agents.toSorted(), ['1001', '1005']);
       assert.ok(seats.every(({ bindings }) => bindings.length === 1));
     });
 
     it("restore the SIP engine's dialogs, INVITE transactions and bindings", () => {
       const kinds = new Set<string>();
       for (const [key, record] of recorded('sip-a')) {
-        const fact = write(record);
+        const liveRecord = write(record);
         kinds.add(key.slice(0, 2));
-        if (key.startsWith('d/')) assert.match(parseDialogSnapshot(JSON.stringify(fact)).dialog.callId, /./);
-        else parseFlow(fact['flow']);
-        if (key.startsWith('t/')) assert.match(parseTransactionRecord(fact['record']).kind, /Invite/);
+        if (key.startsWith('d/'))
+          assert.match(parseDialogSnapshot(JSON.stringify(liveRecord)).dialog.callId, /./);
+        else parseFlow(liveRecord['flow']);
+        if (key.startsWith('t/')) assert.match(parseTransactionRecord(liveRecord['record']).kind, /Invite/);
       }
       assert.equal([...kinds].toSorted(), ['b/', 'd/', 't/']);
     });
 
     it('identify the holder of each address', () => {
       const holders = recorded('ownership').map(
-        ([, fact]) => parseOwnershipRecord(JSON.stringify(write(fact)))?.holder,
+        ([, record]) => parseOwnershipRecord(JSON.stringify(write(record)))?.holder,
       );
       assert.equal(holders.toSorted(), ['a', 'b']);
     });

@@ -23,8 +23,8 @@ interface Fixture {
 
 async function open(t: TestContext): Promise<Fixture> {
   const port = await findFreePortRange(1);
-  const words = ['--port', String(port), '--bind', '127.0.0.1', '--save', '', '--notify-keyspace-events'];
-  const redis = archiveOutput(spawn('redis-server', [...words, 'KEA']), 'redis');
+  const args = ['--port', String(port), '--bind', '127.0.0.1', '--save', '', '--notify-keyspace-events'];
+  const redis = archiveOutput(spawn('redis-server', [...args, 'KEA']), 'redis');
   t.defer(async () => {
     redis.kill('SIGKILL');
     await once(redis, 'exit');

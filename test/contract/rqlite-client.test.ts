@@ -103,7 +103,7 @@ spec('rqlite client', { deadlineMs: 30_000 }, (it) => {
       response.end(JSON.stringify({ results: [], error: 'node failed to process Execute on remote node' }));
     });
     await assertRejects(cut.execute([['INSERT INTO x VALUES (1)']], 2000), (error) =>
-      isOperatingError(error, 'STORE_AWAY'),
+      isOperatingError(error, 'STORE_UNAVAILABLE'),
     );
   });
 

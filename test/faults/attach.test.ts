@@ -83,9 +83,9 @@ class Softphone {
     const account = `<sip:${extension}@${REGISTRAR}${transport}>;auth_pass=${examplePassword(extension)}`;
     file('accounts', [`${account};answermode=auto;regint=60;audio_codecs=${codec}${more}`]);
     for (const name of ['contacts', 'uuid']) file(name, ['']);
-    const words = ['netns', 'exec', lan, 'baresip', '-f', this.#folder];
+    const args = ['netns', 'exec', lan, 'baresip', '-f', this.#folder];
     // On SIGTERM, Baresip exits once its last request has been answered.
-    this.program = new RunningProgram('ip', words).endWith(t, 'SIGTERM');
+    this.program = new RunningProgram('ip', args).endWith(t, 'SIGTERM');
   }
 
   async sendCommand(command: string, params = ''): Promise<void> {
@@ -120,8 +120,8 @@ spec('a third-party softphone on an attached LAN', { deadlineMs: 120_000 }, (it,
 
   before(async (t) => {
     await openOffice(t, clock, lan, [OURS, THEIRS]);
-    const words = [LAB, 'start', '--box', box, '--calls', '0', '--attach', lan];
-    const lab = new RunningProgram(process.execPath, words).endWith(t, 'SIGINT');
+    const args = [LAB, 'start', '--box', box, '--calls', '0', '--attach', lan];
+    const lab = new RunningProgram(process.execPath, args).endWith(t, 'SIGINT');
     await lab.shows(/Ctrl-C takes everything down/, 40_000);
     farm = await UaFarm.start(lan, clock);
     t.defer(() => farm.stop());
@@ -145,7 +145,7 @@ spec('a third-party softphone on an attached LAN', { deadlineMs: 120_000 }, (it,
       async () => {
         const { audio, status } = (await report()) ?? {};
         const isRight = audio?.heard.some(({ hz }) => Math.abs(hz - OURS_HZ) <= STEP_HZ);
-        return isRight === true || notYet({ status, audio, said: phone.program.output.slice(-600) });
+        return isRight === true || notYet({ status, audio, output: phone.program.output.slice(-600) });
       },
       { deadlineMs: 15_000 },
     );

@@ -4,8 +4,8 @@
  */
 import { seededRng } from '../../cluster/base/rng.js';
 import { assert, spec, type TestContext } from '../support/spec.js';
-import { MediaLab } from '../support/talks/media-lab.js';
-import { PATIENT, placeOf, CallWalk } from '../support/talks/call-walk.js';
+import { MediaLab } from '../support/media-lab/media-lab.js';
+import { PATIENT, queuePositionOf, CallWalk } from '../support/media-lab/call-walk.js';
 import { notYet, waitFor } from '../support/wait.js';
 
 const WALKS = 16;
@@ -54,7 +54,7 @@ spec('audio paths through rtpengine', (it) => {
       PATIENT,
       0,
     );
-    line.call?.apply({ kind: 'queued', place: placeOf() });
+    line.call?.apply({ kind: 'queued', queuePosition: queuePositionOf() });
     await waitFor('the caller is answered', () => line.call?.state.caller.isAnswered);
     await lab.untilDtmfReported(line, '1', 'he waits');
     lab.add({ ...kind, name: 'seat', hz: 550 });
@@ -74,7 +74,7 @@ spec('audio paths through rtpengine', (it) => {
         PATIENT,
         0,
       );
-      patient.call?.apply({ kind: 'queued', place: placeOf() });
+      patient.call?.apply({ kind: 'queued', queuePosition: queuePositionOf() });
       lab.add({ ...kind, name: 'seat', hz: 550 });
       patient.call?.apply({ kind: 'seatOffered', offerId: 'offer', seatId: 'seat' });
       const seat = await lab.ringsAt('seat');
@@ -82,11 +82,11 @@ spec('audio paths through rtpengine', (it) => {
       await waitFor('they talk', () => patient.call?.state.name === 'talking');
       lab.add({ ...kind, name: 'colleague', hz: 650, isSecure: true });
       const to = { kind: 'seat', seatId: 'colleague' } as const;
-      patient.call?.apply({ kind: 'transferAsked', legId: seat.legId, isReferred: true, to });
+      patient.call?.apply({ kind: 'transferRequested', legId: seat.legId, isReferred: true, to });
       const colleague = await lab.ringsAt('colleague');
-      assert.match(colleague.told ?? '', /a=crypto:\d+ AES_CM_128_HMAC_SHA1_80 /);
+      assert.match(colleague.remoteSdp ?? '', /a=crypto:\d+ AES_CM_128_HMAC_SHA1_80 /);
       assert.not.match(
-        colleague.told ?? '',
+        colleague.remoteSdp ?? '',
         /NULL_|F8_|a=fingerprint/,
         'no weak cipher and no DTLS is offered',
       );

@@ -25,8 +25,8 @@ spec('a primary site that boots without its DR site', { deadlineMs: 90_000 }, (i
   let lab: CallLab;
 
   const areIsolated = async (): Promise<readonly boolean[]> => {
-    const said = await Promise.all(SITE_NODES.map((id) => box.nodeStatus(id)));
-    return said.map(({ isolatedSinceWallMs }) => isolatedSinceWallMs !== null);
+    const output = await Promise.all(SITE_NODES.map((id) => box.nodeStatus(id)));
+    return output.map(({ isolatedSinceWallMs }) => isolatedSinceWallMs !== null);
   };
 
   const countRecords = async (): Promise<unknown> =>
@@ -81,8 +81,8 @@ spec('a primary site that boots without its DR site', { deadlineMs: 90_000 }, (i
     await box.kill('d');
     await box.network.plug('d');
     const there = inNamespace(getSpace(box.plan, 'd').namespace, [process.execPath, SERVING_DR]);
-    const [command, ...words] = diesWithParent(there);
-    new RunningProgram(command, words).endWith(t, 'SIGKILL');
+    const [command, ...args] = diesWithParent(there);
+    new RunningProgram(command, args).endWith(t, 'SIGKILL');
     await waitFor('both are fenced', async () => !(await areIsolated()).includes(false), DR_POLL_WAIT);
 
     const refused = await lab.trunk.call('carrier', MAIN, '13800139001');

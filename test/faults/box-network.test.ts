@@ -13,14 +13,14 @@ const clock = new RealClock();
 const boxId = `t${String(systemRng().integer(0, 999_999))}`;
 const plan = planBox(boxId, parseSite(exampleSite()));
 const shuttleProgram = fileURLToPath(new URL('../../ops/lab/wan/shuttle-main.js', import.meta.url));
-const said: string[] = [];
+const lines: string[] = [];
 const network = new BoxNetwork({
   plan,
   clock,
   shuttleProgram,
   seed: boxId,
   nodeProgram: process.execPath,
-  say: (sentence) => said.push(sentence),
+  report: (message) => lines.push(message),
 });
 
 /**

@@ -12,7 +12,7 @@ import { BoxTraces } from '../support/box/box-traces.js';
 import { assert, spec } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
 
-const { box, said } = makeTestBox();
+const { box, warnings } = makeTestBox();
 const { boxId } = box.plan;
 const traces = new BoxTraces(boxId);
 /** Traces of node a only, whose namespace contains its ID. */
@@ -48,7 +48,7 @@ spec('lab site', { deadlineMs: 90_000 }, (it, before) => {
 
   it('starts every service on every node without a crash', async () => {
     for (const id of ['a', 'b', 'd']) await waitForServices(id);
-    assert.equal(said, []);
+    assert.equal(warnings, []);
   });
 
   it('brings up each service address on its home node', async () => {
@@ -99,9 +99,9 @@ spec('lab site', { deadlineMs: 90_000 }, (it, before) => {
       const rtpengine = services.find(({ name }) => name === 'rtpengine');
       return (rtpengine?.state === 'Up' && rtpengine.restarts === 1) || notYet(JSON.stringify(rtpengine));
     });
-    assert.is(said.length, 1);
-    assert.match(said[0] ?? '', /^node a: rtpengine ended and is being restarted: signal SIGKILL/);
-    said.length = 0;
+    assert.is(warnings.length, 1);
+    assert.match(warnings[0] ?? '', /^node a: rtpengine ended and is being restarted: signal SIGKILL/);
+    warnings.length = 0;
   });
 
   it('leaves no process of a killed node and answers on both addresses from its partner', async () => {
@@ -126,7 +126,7 @@ spec('lab site', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('reports no warnings and leaves nothing behind when stopped', async () => {
-    assert.equal(said, []);
+    assert.equal(warnings, []);
     await traces.remember();
     await box.stop();
     assert.equal(await traces.find(), []);

@@ -94,8 +94,8 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
 
   /** Asserts that the browsers logged no console errors other than 4xx responses. */
   const isClean = (...browsers: readonly PanelBrowser[]): void => {
-    const said = browsers.flatMap(({ errors }) => errors.splice(0)).filter((error) => !REFUSED.test(error));
-    assert.equal(said, []);
+    const output = browsers.flatMap(({ errors }) => errors.splice(0)).filter((error) => !REFUSED.test(error));
+    assert.equal(output, []);
   };
 
   const askFor = async ({ page }: PanelBrowser, what: string): Promise<void> => {
@@ -259,7 +259,7 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
       revision: 1,
       kind: 'general',
       details: {},
-      sentence: '昨夜的申请',
+      summary: '昨夜的申请',
       reason: '无人处理',
       requestedBy: 'somebody',
       state: 'pending',
@@ -277,8 +277,8 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
       JSON.stringify(record),
     ];
     const url = `http://${NODE_ADDRESSES['a'] ?? ''}:4001/db/execute`;
-    const words = ['curl', '-s', '-H', 'Content-Type: application/json', '-d', JSON.stringify([statement])];
-    assert.match(await box.runIn('his', [...words, url]), /rows_affected/);
+    const args = ['curl', '-s', '-H', 'Content-Type: application/json', '-d', JSON.stringify([statement])];
+    assert.match(await box.runIn('his', [...args, url]), /rows_affected/);
     const card = cardOf(first(), '昨夜的申请');
     await card.getByRole('button', { name: /同\s*意/ }).waitFor({ timeout: LEFT_MS });
     await card.getByText('已过期').waitFor({ timeout: LEFT_MS + AT_ONCE_MS });

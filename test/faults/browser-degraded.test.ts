@@ -73,7 +73,7 @@ spec('panel during node failures', { deadlineMs: 240_000 }, (it, before) => {
 
   it('accepts operations that need no quorum and reports that other changes cannot be saved', async () => {
     const { page } = browser;
-    await browser.goTo('people');
+    await browser.goTo('agents');
     await page.getByRole('button', { name: '编辑 吴昊' }).click();
     await page.getByLabel('后台账号').fill('li.na');
     await page.getByRole('button', { name: '保存' }).click();
@@ -113,10 +113,10 @@ spec('panel during node failures', { deadlineMs: 240_000 }, (it, before) => {
     });
     await box.kill('a');
     await page.locator('.strip-bad').waitFor();
-    await browser.screenshot('house-dark-lost');
+    await browser.screenshot('primary-site-dark-lost');
     await page.locator('.strip', { hasText: '灾备站点（节点 D）提供' }).waitFor();
     await page.getByText('院内节点全部离线', { exact: false }).waitFor();
-    await browser.screenshot('house-dark');
+    await browser.screenshot('primary-site-dark');
     const mark = await page.evaluate(() => (globalThis as unknown as { mark?: number }).mark);
     assert.is(mark, 7, 'the page was not reloaded');
     const errors = browser.errors.splice(0).filter((error) => !LOST.test(error));
@@ -128,13 +128,13 @@ spec('panel during node failures', { deadlineMs: 240_000 }, (it, before) => {
     t.defer(() => fresh.close());
     await fresh.page.goto(PANEL);
     await fresh.page.locator('#name').waitFor();
-    await fresh.screenshot('house-dark-login');
+    await fresh.screenshot('primary-site-dark-login');
     await logIn(fresh);
     assert.match(await fresh.page.locator('.served').innerText(), /节点 D/);
     await fresh.page.locator('.strip', { hasText: `${UNSAVED}：节点 A, B 离线` }).waitFor();
     await fresh.goTo('approvals');
     await fresh.page.getByText('启用灾备站点').waitFor();
-    await fresh.screenshot('house-dark-approvals');
+    await fresh.screenshot('primary-site-dark-approvals');
     assert.equal(fresh.errors, []);
   });
 });

@@ -27,7 +27,7 @@ const WINDOWS = [
 const ROUTES = [
   'overview',
   'calls',
-  'people',
+  'agents',
   'nodes',
   'routing',
   'trunks',
@@ -263,7 +263,7 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
 
   it('lets an agent with a linked account log in at a seat, see an incoming call and enter symptoms', async () => {
     const { page } = browser;
-    await browser.goTo('people');
+    await browser.goTo('agents');
     await page.getByRole('button', { name: '编辑 吴昊' }).click();
     await page.getByLabel('后台账号').fill('li.na');
     await page.getByLabel('新密码', { exact: false }).fill('471147');
@@ -349,8 +349,8 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     const move = async (name: string, from: string, to: string): Promise<void> => {
       const isDue = async (): Promise<boolean> =>
         (await box.ownership(from)).some(
-          ({ home, state, partnerUnreadyReason }) =>
-            home === 'b' && state === 'Settled' && partnerUnreadyReason === undefined,
+          ({ homeNodeId, state, partnerUnreadyReason }) =>
+            homeNodeId === 'b' && state === 'Settled' && partnerUnreadyReason === undefined,
         );
       await waitFor(`${to} is ready to take the address`, isDue, { deadlineMs: 20_000 });
       await page.locator('.held', { hasText: SERVICE_ADDRESSES.b }).getByRole('button', { name }).click();

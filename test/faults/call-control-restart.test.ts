@@ -8,7 +8,7 @@ const { box } = makeTestBox({ isAllDay: true });
 const MAIN = '01065129000';
 const EMERGENCY = '01065129120';
 /** Longer than a process takes to start (one or two seconds) plus the time it then waits for live state. */
-const LIVE_STATE_AWAY_MS = 7000;
+const LIVE_STATE_OUTAGE_MS = 7000;
 
 interface Waiting {
   readonly mediaNode?: string;
@@ -91,7 +91,7 @@ spec('call recovery after a call-control restart', { deadlineMs: 120_000 }, (it,
   it('keeps a connected call when live state is unavailable for longer than the start-up timeout', async (t) => {
     t.defer(reset);
     const { patient, phone, seat } = await talk();
-    const isBack = box.freezeService('a', 'redis-own', LIVE_STATE_AWAY_MS);
+    const isBack = box.freezeService('a', 'redis-own', LIVE_STATE_OUTAGE_MS);
     await killCallControl();
     await isBack;
     await waitFor('the call is recovered', async () => {

@@ -9,7 +9,7 @@ const { box } = makeTestBox({ isAllDay: true });
 const MAIN = '01065129000';
 const COMPLAINTS = '01065129315';
 /** rtpengine accepts one report per second from each side. */
-const REPORTS: Partial<OpenUaCommand> = { rtcpEveryMs: 1100 };
+const REPORTS: Partial<OpenUaCommand> = { rtcpIntervalMs: 1100 };
 /**
  * 6 s of audio, or five reports from each side. rtpengine can rate a call after the second report, when it knows the
  * path to both sides.

@@ -367,10 +367,10 @@ spec('calls during component failures', { deadlineMs: 90_000 }, (it, before) => 
     await lab.trunk.command({ do: 'policy', agent: 'carrier', policy: { kind: 'refuse', status: 503 } });
     t.defer(() => lab.trunk.command({ do: 'policy', agent: 'carrier', policy: { kind: 'ring' } }));
     await lab.openCarrier({ agent: 'backup', port: 5070, hz: 850 });
-    const outside = await lab.phones.call(first.extension, '01088880000');
+    const external = await lab.phones.call(first.extension, '01088880000');
     const there = await lab.until(lab.trunk, 'backup', undefined, rings, 'the backup trunk rings');
     await lab.trunk.command({ do: 'answer', call: there.id });
-    await lab.waitForTwoWayAudio(party(first, outside), [lab.trunk, 'backup', there.id, 850]);
+    await lab.waitForTwoWayAudio(party(first, external), [lab.trunk, 'backup', there.id, 850]);
   });
 
   it('sends emergency calls from trunks and phones to the partner while call control is stalled', async (t) => {
@@ -435,11 +435,11 @@ spec('calls during component failures', { deadlineMs: 90_000 }, (it, before) => 
       party(first, await lab.phones.call(first.extension, '120')),
       carrier(await lab.trunk.call('carrier', '01065129120', PATIENT)),
     ];
-    const outside = await waitFor('the external line rings for both calls', async () => {
+    const external = await waitFor('the external line rings for both calls', async () => {
       const ringing = (await lab.trunk.calls('carrier')).filter(rings);
       return ringing.length === 2 ? ringing : notYet(ringing);
     });
-    for (const { id, caller, dialled } of outside) {
+    for (const { id, caller, dialled } of external) {
       assert.is(dialled, '120');
       await lab.trunk.command({ do: 'answer', call: id });
       await lab.hears(lab.trunk, 'carrier', id, caller === PATIENT ? CARRIER_HZ : first.hz);
@@ -448,7 +448,7 @@ spec('calls during component failures', { deadlineMs: 90_000 }, (it, before) => 
       await lab.hears(farm, agent, id, CARRIER_HZ);
       await farm.command({ do: 'hangUp', call: id });
     }
-    for (const { id } of outside)
+    for (const { id } of external)
       await lab.until(lab.trunk, 'carrier', id, isOver, 'the external call has ended');
     await waitForResume();
   });
@@ -462,7 +462,7 @@ spec('calls during component failures', { deadlineMs: 90_000 }, (it, before) => 
     const isRefused = ({ status }: { status: number }): boolean => status === 503;
     await lab.until(lab.trunk, 'carrier-d', refused, isRefused, 'an ordinary caller is rejected');
     const urgent = await call('01065129120');
-    const outside = await lab.until(
+    const external = await lab.until(
       lab.trunk,
       'carrier',
       undefined,
@@ -470,8 +470,8 @@ spec('calls during component failures', { deadlineMs: 90_000 }, (it, before) => 
       'the external line rings',
       25_000,
     );
-    await lab.trunk.command({ do: 'answer', call: outside.id });
-    await lab.waitForTwoWayAudio([lab.trunk, 'carrier-d', urgent, CARRIER_HZ], carrier(outside.id));
+    await lab.trunk.command({ do: 'answer', call: external.id });
+    await lab.waitForTwoWayAudio([lab.trunk, 'carrier-d', urgent, CARRIER_HZ], carrier(external.id));
     await lab.trunk.command({ do: 'hangUp', call: urgent });
     // At the primary site, this seat is dispatched by node a.
     const seat = await lab.plugIn('8003', { server });

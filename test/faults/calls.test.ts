@@ -46,10 +46,10 @@ spec('calls', { deadlineMs: 60_000 }, (it, before) => {
     await lab.logIn(second, '1005');
   });
 
-  const carrierCall = (id: string, fits: (call: CallReport) => boolean, sentence: string) =>
-    lab.until(lab.trunk, 'carrier', id, fits, sentence);
-  const phoneCall = (phone: Phone, fits: (call: CallReport) => boolean, sentence: string) =>
-    lab.until(lab.phones, phone.extension, undefined, fits, sentence);
+  const carrierCall = (id: string, fits: (call: CallReport) => boolean, description: string) =>
+    lab.until(lab.trunk, 'carrier', id, fits, description);
+  const phoneCall = (phone: Phone, fits: (call: CallReport) => boolean, description: string) =>
+    lab.until(lab.phones, phone.extension, undefined, fits, description);
   const carrier = (id: string): Party => [lab.trunk, 'carrier', id, CARRIER_HZ];
   const party = (phone: Phone, id: string): Party => [lab.phones, phone.extension, id, phone.hz];
   const isUp = ({ progress }: CallReport): boolean => progress === 'up';
@@ -159,8 +159,8 @@ spec('calls', { deadlineMs: 60_000 }, (it, before) => {
     const { patient, seat } = await talkTo(second);
     const ringing = async (): Promise<string> =>
       (await phoneCall(first, rings, 'the emergency seat rings')).id;
-    const order = { seat: 'seat-8005', command: 'emergency', numbers: [] };
-    assert.equal(await lab.request('a', 'commandSeat', order), { outcome: 'emergencyRaised' });
+    const request = { seat: 'seat-8005', command: 'emergency', numbers: [] };
+    assert.equal(await lab.request('a', 'commandSeat', request), { outcome: 'emergencyRaised' });
     const rung = await ringing();
     await lab.waitForTwoWayAudio(carrier(patient), party(second, seat));
     const [call] = await lab.request<readonly { callId: string }[]>('a', 'calls');
@@ -273,8 +273,8 @@ spec('calls', { deadlineMs: 60_000 }, (it, before) => {
     const { id } = await phoneCall(third, rings, 'the colleague rings');
     await lab.phones.command({ do: 'answer', call: id });
     await lab.waitForTwoWayAudio(party(second, consultation), party(third, id));
-    const order = { do: 'refer', call: seat, to: third.extension, replaced: consultation } as const;
-    assert.is(await lab.phones.command(order), 202);
+    const request = { do: 'refer', call: seat, to: third.extension, replaced: consultation } as const;
+    assert.is(await lab.phones.command(request), 202);
     await lab.waitForTwoWayAudio(carrier(patient), party(third, id));
     await lab.until(lab.phones, second.extension, seat, isOver, 'the transferor is released');
     await lab.until(lab.phones, second.extension, consultation, isOver, 'the consultation call ends');
@@ -294,12 +294,12 @@ spec('calls', { deadlineMs: 60_000 }, (it, before) => {
     await lab.waitForTwoWayAudio(party(second, inside), party(third, id));
     await lab.phones.command({ do: 'hangUp', call: inside });
     await lab.waitUntilIdle();
-    const outside = await lab.phones.call(second.extension, '01088880000');
+    const external = await lab.phones.call(second.extension, '01088880000');
     const there = await lab.until(lab.trunk, 'carrier', undefined, rings, 'the carrier receives the call');
     assert.is(there.dialled, '+861088880000');
     await lab.trunk.command({ do: 'answer', call: there.id });
-    await lab.waitForTwoWayAudio(party(second, outside), carrier(there.id));
-    await lab.phones.command({ do: 'hangUp', call: outside });
+    await lab.waitForTwoWayAudio(party(second, external), carrier(there.id));
+    await lab.phones.command({ do: 'hangUp', call: external });
     await carrierCall(there.id, isOver, 'the call ends at the carrier');
   });
 
@@ -343,14 +343,14 @@ spec('calls', { deadlineMs: 60_000 }, (it, before) => {
     await lab.phones.command({ do: 'answer', call: id });
     await lab.waitForTwoWayAudio(carrier(patient), party(second, id));
     assert.is(await lab.phones.command({ do: 'refer', call: id, to: '01088880000' }), 202);
-    const outside = await lab.until(
+    const external = await lab.until(
       lab.trunk,
       'carrier',
       undefined,
       rings,
       'the call is transferred to the external number',
     );
-    const text = await inviteText(lab.trunk, outside.id);
+    const text = await inviteText(lab.trunk, external.id);
     assert.not.match(text, PATIENT);
     assert.match(text, '"privacy":["id"]');
   });
@@ -378,8 +378,8 @@ spec('calls', { deadlineMs: 60_000 }, (it, before) => {
   it('leaves nothing behind when callers hang up at the moment of answer', async (t) => {
     t.defer(reset);
     for (let count = 0; count < 30; count += 1) {
-      const order = { agent: 'carrier', to: '01065129114', from: PATIENT, hangUpAfterMs: 0 };
-      await lab.trunk.command({ do: 'call', ...order });
+      const request = { agent: 'carrier', to: '01065129114', from: PATIENT, hangUpAfterMs: 0 };
+      await lab.trunk.command({ do: 'call', ...request });
     }
     await waitFor('all calls have ended', async () => {
       const calls = await lab.trunk.allCalls();
@@ -408,15 +408,15 @@ spec('calls', { deadlineMs: 60_000 }, (it, before) => {
   });
 
   it("executes seat commands regardless of the seat's dispatch node", async () => {
-    const order = (extension: string, command: string, ...numbers: string[]) =>
+    const request = (extension: string, command: string, ...numbers: string[]) =>
       lab.request<{ outcome: string }>('a', 'commandSeat', { seat: `seat-${extension}`, command, numbers });
-    assert.equal(await order('8005', 'notReady', '2'), { outcome: 'notReadyOk' });
+    assert.equal(await request('8005', 'notReady', '2'), { outcome: 'notReadyOk' });
     assert.is(await stateOf(second), 'notReady');
-    assert.equal(await order('8005', 'ready'), { outcome: 'readyOk' });
-    assert.equal(await order('8002', 'login', '1002', '4002'), { outcome: 'loginOk' });
-    assert.equal(await order('8002', 'logout'), { outcome: 'loggedOut' });
-    await assertRejects(order('8002', 'login', '1002'), /command/);
-    await assertRejects(order('9999', 'ready'), /unknown seat "seat-9999"/);
+    assert.equal(await request('8005', 'ready'), { outcome: 'readyOk' });
+    assert.equal(await request('8002', 'login', '1002', '4002'), { outcome: 'loginOk' });
+    assert.equal(await request('8002', 'logout'), { outcome: 'loggedOut' });
+    await assertRejects(request('8002', 'login', '1002'), /command/);
+    await assertRejects(request('9999', 'ready'), /unknown seat "seat-9999"/);
   });
 
   it('rings a phone with two flows once and falls back to the second flow when the first fails', async (t) => {
@@ -504,7 +504,7 @@ spec('calls', { deadlineMs: 60_000 }, (it, before) => {
       'answered',
       'held',
       'resumed',
-      'transferAsked',
+      'transferRequested',
       'ended',
       'emergencyRaised',
     ])

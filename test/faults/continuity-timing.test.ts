@@ -6,7 +6,7 @@ import { notYet, waitFor } from '../support/wait.js';
 import {
   clock,
   log,
-  placesOf,
+  queuePositionsOf,
   openSlowLine,
   openRedis,
   whenState,
@@ -96,7 +96,7 @@ spec('continuity: hung local Redis', { deadlineMs: 30_000 }, (it) => {
     }
     for (const tookMs of waits.slice(0, 2)) assert.ok(tookMs < 30 + SLACK_MS, `waited ${String(tookMs)} ms`);
     for (const tookMs of waits.slice(2)) assert.ok(tookMs < UNASKED_MS_MAX, `waited ${String(tookMs)} ms`);
-    await whenState(a, 'away');
+    await whenState(a, 'unavailable');
     ownOfA.goOn();
     await whenState(a, 'paired');
     await whenPartnerReads(b, { 'dialog-1': 'revision 39' });
@@ -107,7 +107,7 @@ spec('continuity: hung local Redis', { deadlineMs: 30_000 }, (it) => {
     const { a: direct, b, ownOfA, replicaOfA } = await openRedis(t);
     await whenState(direct, 'paired');
     const line = await openSlowLine(t, ownOfA.port);
-    const ports = placesOf(line.port, replicaOfA.port);
+    const ports = queuePositionsOf(line.port, replicaOfA.port);
     const a = new RedisContinuity({ ...ports, clock, log });
     t.defer(() => a.close());
     await a.open();
@@ -115,7 +115,7 @@ spec('continuity: hung local Redis', { deadlineMs: 30_000 }, (it) => {
     line.hold();
     a.put('a1', 'dialog-1', 'old');
     // The connection is recreated after three timeouts of 500 ms.
-    await whenState(a, 'away');
+    await whenState(a, 'unavailable');
     a.put('a1', 'dialog-1', 'new');
     await whenPartnerReads(b, { 'dialog-1': 'new' });
     await line.release();
@@ -134,7 +134,7 @@ spec('continuity: hung local Redis', { deadlineMs: 30_000 }, (it) => {
     assert.is(await a.whenHeld(5_000), 'ack');
     ownOfA.hang();
     a.put('a1', 'dialog-1', 'twice');
-    await whenState(a, 'away');
+    await whenState(a, 'unavailable');
     a.remove('a1', 'ends meanwhile');
     a.put('a1', 'dialog-2', 'x'.repeat(3_000));
     a.put('a1', 'dialog-3', 'ignored');

@@ -10,7 +10,7 @@ import { clock, findHolders, makeTestBox, SERVICE_ADDRESSES } from '../support/b
 import { assert, spec } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
 
-const { box, said } = makeTestBox({ isAllDay: true });
+const { box, warnings } = makeTestBox({ isAllDay: true });
 /** Several times as long as keepalived needs to start and take an address. */
 const OBSERVE_MS = 8000;
 const REASON = /another machine is node a/;
@@ -54,7 +54,7 @@ spec('a duplicate of node a', { deadlineMs: 90_000 }, (it, before) => {
     // more and exited.
     await waitFor(
       'its log has the reason',
-      () => said.find((sentence) => REASON.test(sentence)) ?? notYet(said),
+      () => warnings.find((message) => REASON.test(message)) ?? notYet(warnings),
       { deadlineMs: 15_000 },
     );
   });

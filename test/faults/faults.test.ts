@@ -24,7 +24,7 @@ import { projectRoot } from '../support/project-files.js';
 import { assert, spec } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
 
-const { box, said } = makeTestBox();
+const { box, warnings } = makeTestBox();
 
 /** Warnings and errors that are expected in the surviving node's logs after its partner fails. */
 const EXPECTED: readonly RegExp[] = [
@@ -45,11 +45,11 @@ const EXPECTED: readonly RegExp[] = [
   // The SIP engine logs when the partner stops and resumes acknowledging its records.
   /^sip-engine\.log: .*"msg":"(dialog replication state changed|the partner did not acknowledge replicated records in time)/,
   // The panel queries the panel of every node, and the failed one does not respond.
-  /^admin\.log: .*"PANEL_NODE_AWAY"/,
+  /^admin\.log: .*"PANEL_NODE_UNAVAILABLE"/,
   // Call control loses and regains the link to its partner.
   /^calls\.log: .*"msg":"(node link is down|seat dispatch moved to the holder of the service address)"/,
   // Booting a whole node on two cores delays replies. The requests are retried at the next heartbeat.
-  /"LIVE_STATE_AWAY".* within 500 ms/,
+  /"LIVE_STATE_UNAVAILABLE".* within 500 ms/,
   /"message":"Connection timeout".*"msg":"redis is unavailable; further failures are not logged"/,
   /"msg":"redis is not responding; reconnecting"/,
 ];
@@ -81,7 +81,7 @@ spec('component failures', { deadlineMs: 90_000 }, (it, before) => {
     await box.powerOn('a');
     await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 20_000 });
     assert.equal(await findUnexpectedErrors('b'), []);
-    assert.equal(said, []);
+    assert.equal(warnings, []);
   });
 
   it('keeps b working while the disk of a is full, and a recovers once space is freed', async (t) => {
@@ -118,7 +118,7 @@ spec('component failures', { deadlineMs: 90_000 }, (it, before) => {
     const leader = await findLeader(box);
     if (leader !== undefined) await box.killService(leader.id, 'rqlited');
     await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 30_000 });
-    said.length = 0;
+    warnings.length = 0;
   });
 
   it('gives up on a daemon whose port is in use and reports it in one line with the tail of its log', async (t) => {
@@ -126,10 +126,10 @@ spec('component failures', { deadlineMs: 90_000 }, (it, before) => {
     const squat =
       `const net = require('node:net'); const take = () => net.createServer()` +
       `.on('error', () => setTimeout(take, 5)).listen(${String(port)}, '127.0.0.1', () => console.log('taken')); take();`;
-    const words = diesWithParent(
+    const args = diesWithParent(
       inNamespace(getSpace(box.plan, 'a').namespace, [process.execPath, '-e', squat]),
     );
-    const squatter = spawn(words[0], words.slice(1), { stdio: ['ignore', 'pipe', 'ignore'] });
+    const squatter = spawn(args[0], args.slice(1), { stdio: ['ignore', 'pipe', 'ignore'] });
     const heard: unknown[] = [];
     squatter.stdout.on('data', (word) => heard.push(word));
     const isTaken = (): boolean => heard.length > 0;
@@ -146,17 +146,17 @@ spec('component failures', { deadlineMs: 90_000 }, (it, before) => {
       await box.killService('a', 'rtpengine');
       await taken().catch(() => undefined);
     }
-    const sentence = await waitFor(
+    const description = await waitFor(
       'the supervisor gives up on rtpengine',
-      () => said.find((text) => text.includes('will not be restarted')) ?? notYet(said),
+      () => warnings.find((text) => text.includes('will not be restarted')) ?? notYet(warnings),
       { deadlineMs: 30_000 },
     );
     assert.match(
-      sentence,
+      description,
       /^node a: rtpengine keeps failing and will not be restarted: .*the end of its log: .*\S/,
     );
-    assert.match(sentence, /ort|bind|listen|ddress/);
-    assert.not.match(sentence, /\n/);
+    assert.match(description, /ort|bind|listen|ddress/);
+    assert.not.match(description, /\n/);
     const { services } = await box.status('b');
     assert.ok(services.every(({ state }) => state === 'Up'));
   });
@@ -164,7 +164,7 @@ spec('component failures', { deadlineMs: 90_000 }, (it, before) => {
 
 spec('a program that cannot be started', { deadlineMs: 60_000 }, (it) => {
   it('is reported in one line while the rest of the lab site starts', async (t) => {
-    const sentences: string[] = [];
+    const messages: string[] = [];
     const broken = new Box({
       boxId: `t${String(t.rng.integer(0, 999_999))}`,
       site: parseSite(exampleSite()),
@@ -173,11 +173,11 @@ spec('a program that cannot be started', { deadlineMs: 60_000 }, (it) => {
       nodeProgram: process.execPath,
       projectRoot,
       logArchive,
-      say: (sentence) => sentences.push(sentence),
+      report: (message) => messages.push(message),
     });
     t.defer(() => broken.stop());
     await broken.start();
-    const givenUp = sentences.filter((sentence) => sentence.includes('will not be restarted'));
+    const givenUp = messages.filter((description) => description.includes('will not be restarted'));
     assert.is(givenUp.length, 3);
     assert.match(givenUp[0] ?? '', /^node [abd]: rqlited .*\/nonexistent\/rqlited/);
     const { services } = await broken.status('a');

@@ -7,7 +7,7 @@ import { clock, findHolders, makeTestBox, SERVICE_ADDRESSES } from '../support/b
 import { countArpResponders } from '../support/box/arp-responders.js';
 import { assert, spec } from '../support/spec.js';
 
-const { box, said } = makeTestBox();
+const { box, warnings } = makeTestBox();
 const FREEZES_MS = [50, 150, 400, 2000];
 const AFTER_THAW_MS = 200;
 
@@ -16,7 +16,7 @@ async function ownersOf(): Promise<string[]> {
   const known = await Promise.all(['a', 'b'].map((id) => box.ownership(id)));
   return known
     .flat()
-    .map(({ home, generation, holder }) => `${home} ${String(generation)} ${holder}`)
+    .map(({ homeNodeId, generation, holder }) => `${homeNodeId} ${String(generation)} ${holder}`)
     .toSorted();
 }
 
@@ -54,6 +54,6 @@ spec('address ownership after a stall', { deadlineMs: 60_000 }, (it, before) => 
   }
 
   it('crashes no service', () => {
-    assert.equal(said, []);
+    assert.equal(warnings, []);
   });
 });

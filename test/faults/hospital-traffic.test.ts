@@ -22,7 +22,7 @@ spec('simulated hospital traffic', { deadlineMs: 120_000 }, (it) => {
       rng: t.rng,
       addresses: SERVICE_ADDRESSES,
       hasGuests: false,
-      say: () => undefined,
+      report: () => undefined,
       settings: { callsPerMinute: 60, talkMsMean: 2000, nodes: SITE_NODES },
     });
     t.defer(() => traffic.stop());

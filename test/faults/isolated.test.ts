@@ -17,9 +17,11 @@ const AFTER_HEAL_MS = 12_000;
 spec('a temporarily partitioned node', { deadlineMs: 90_000 }, (it, before) => {
   let calls: LastingCalls;
 
-  async function holdersOf(home: string): Promise<readonly string[]> {
-    const said = await Promise.all([box.ownership('a'), box.ownership('b')]);
-    return said.flatMap((all) => all.filter((one) => one.home === home).map(({ holder }) => holder));
+  async function holdersOf(homeNodeId: string): Promise<readonly string[]> {
+    const output = await Promise.all([box.ownership('a'), box.ownership('b')]);
+    return output.flatMap((all) =>
+      all.filter((one) => one.homeNodeId === homeNodeId).map(({ holder }) => holder),
+    );
   }
 
   before({ deadlineMs: 60_000 }, async (t) => {

@@ -20,13 +20,13 @@ const id = (letter: string): string => `t${letter}${String(systemRng().integer(0
 const [first, second, killed] = [id('a'), id('b'), id('k')];
 const lan = `t${String(systemRng().integer(0, 99_999))}`;
 
-const program = (...words: string[]): RunningProgram => new RunningProgram(process.execPath, [LAB, ...words]);
+const program = (...args: string[]): RunningProgram => new RunningProgram(process.execPath, [LAB, ...args]);
 
 /** Starts a lab site that is stopped when the test ends, even if it fails. */
-const start = (t: TestContext, ...words: string[]): RunningProgram =>
-  program('start', ...words).endWith(t, 'SIGINT');
+const start = (t: TestContext, ...args: string[]): RunningProgram =>
+  program('start', ...args).endWith(t, 'SIGINT');
 
-const lab = (...words: string[]): Promise<Ended> => program(...words).ended();
+const lab = (...args: string[]): Promise<Ended> => program(...args).ended();
 
 /** Tracks what each lab site leaves on the host. */
 const traces = new Map([first, second, killed].map((boxId) => [boxId, new BoxTraces(boxId)]));
@@ -75,9 +75,9 @@ function requestSession(url: string, cookie?: string): Promise<{ text: string; c
   });
 }
 
-async function untilStatus(sentence: string, box: string, pattern: RegExp): Promise<void> {
+async function untilStatus(description: string, box: string, pattern: RegExp): Promise<void> {
   await waitFor(
-    sentence,
+    description,
     async () => {
       const { output } = await lab('status', '--box', box);
       return pattern.test(output) || notYet(output);
@@ -93,13 +93,13 @@ function hostNetwork(): Promise<string> {
   return run(['sh', '-c', commands], { clock });
 }
 
-const inOffice = (...words: string[]): Promise<string> =>
-  run(['ip', 'netns', 'exec', lan, ...words], { clock }).then(
+const inOffice = (...args: string[]): Promise<string> =>
+  run(['ip', 'netns', 'exec', lan, ...args], { clock }).then(
     () => 'answered',
     () => 'no answer',
   );
 
-const REFUSED: readonly (readonly [words: readonly string[], said: RegExp])[] = [
+const REFUSED: readonly (readonly [words: readonly string[], output: RegExp])[] = [
   [['explode'], /^command: there is no command "explode"\. Use one of: status, kill/],
   [['kill', 'z'], /^there is no node "z" in this box; it has a, b, d\. Specify one of the listed nodes\.\n$/],
   [['kill'], /^NODE: it is missing\. Usage: /],
@@ -137,16 +137,16 @@ spec('lab command line', { deadlineMs: 300_000 }, (it) => {
     assert.is((await two.ended()).code, 0);
     assert.is(await leftOf(second), '');
 
-    const answers = await Promise.all(REFUSED.map(([words]) => lab(...words, '--box', first)));
-    for (const [index, [, said]] of REFUSED.entries()) {
+    const answers = await Promise.all(REFUSED.map(([args]) => lab(...args, '--box', first)));
+    for (const [index, [, output]] of REFUSED.entries()) {
       assert.is(answers[index]?.code, 1);
-      assert.match(answers[index]?.output ?? '', said);
+      assert.match(answers[index]?.output ?? '', output);
     }
 
-    const does = async (said: RegExp, ...words: string[]): Promise<void> => {
-      const { code, output } = await lab(...words, '--box', first);
+    const does = async (lines: RegExp, ...args: string[]): Promise<void> => {
+      const { code, output } = await lab(...args, '--box', first);
       assert.is(code, 0, output);
-      assert.match(output, said);
+      assert.match(output, lines);
     };
     await does(
       /^no vrrp traffic passes from a to b\nundo: .* heal/,

@@ -150,19 +150,22 @@ spec('moving a service address', { deadlineMs: 120_000 }, (it, before) => {
 
   it('keeps an unanswered emergency call ringing through a move and a failback', async () => {
     const id = await lab.trunk.call('carrier', EMERGENCY, '13800137103');
-    const ringsAgain = (sinceMs: number, sentence: string): Promise<CallReport> =>
+    const ringsAgain = (sinceMs: number, description: string): Promise<CallReport> =>
       lab.until(
         lab.phones,
         other.extension,
         undefined,
         (call) => rings(call) && (call.times.invite ?? 0) > sinceMs,
-        sentence,
+        description,
       );
     /** Moves the address away from `owner` and returns the time of the move. */
     const moveFrom = async (owner: SiteNodeId): Promise<number> => {
       await waitFor(`ownership is settled on ${owner}`, async () => {
         const addresses = await box.ownership(owner);
-        return addresses.some(({ home, state }) => home === 'a' && state === 'Settled') || notYet(addresses);
+        return (
+          addresses.some(({ homeNodeId, state }) => homeNodeId === 'a' && state === 'Settled') ||
+          notYet(addresses)
+        );
       });
       const nowMs = await lab.phones.nowMs();
       await box.move('a', owner);

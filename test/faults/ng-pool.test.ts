@@ -8,7 +8,7 @@ import { openLog } from '../../cluster/base/log.js';
 import { probeDaemon, rtpengineProbe } from '../../cluster/health/daemon-probe.js';
 import { findFreePort } from '../support/free-port.js';
 import { assert, spec, type TestContext } from '../support/spec.js';
-import { LocalRtpengine } from '../support/talks/local-rtpengine.js';
+import { LocalRtpengine } from '../support/media-lab/local-rtpengine.js';
 import { notYet, waitFor } from '../support/wait.js';
 
 const clock = new RealClock();
@@ -29,8 +29,8 @@ async function open(t: TestContext): Promise<{ readonly pool: NgPool; readonly r
 }
 
 /** @returns The error code, or 'answered' on success. */
-function outcomeOf(order: Promise<unknown>): Promise<string> {
-  return order.then(
+function outcomeOf(request: Promise<unknown>): Promise<string> {
+  return request.then(
     () => 'answered',
     (error: unknown) => (isOperatingError(error) ? error.code : String(error)),
   );
@@ -62,7 +62,7 @@ spec('rtpengine commands', { deadlineMs: 40_000 }, (it) => {
     let late = 'waits';
     void outcomeOf(pool.send('list', {})).then((outcome) => (late = outcome));
     await waitFor('rtpengine counts as hung', () => pool.isHung);
-    assert.equal([await first, late], ['MEDIA_NO_ANSWER', 'MEDIA_NO_ANSWER']);
+    assert.equal([await first, late], ['MEDIA_TIMEOUT', 'MEDIA_TIMEOUT']);
     relay.setStalled(false);
     await waitFor('rtpengine responds again', () => !pool.isHung);
     assert.is(await outcomeOf(pool.send('list', {})), 'answered');
@@ -77,7 +77,7 @@ spec('rtpengine commands', { deadlineMs: 40_000 }, (it) => {
       dtmfPort: 0,
       clock,
       log,
-      readCopy: () => Promise.resolve(false),
+      readReplica: () => Promise.resolve(false),
       onEvent: () => undefined,
     });
     const probe = rtpengineProbe(Number(new URL(relay.url).port));

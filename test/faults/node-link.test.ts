@@ -189,17 +189,17 @@ spec('node link', (it) => {
   it('rejects a peer with the wrong site key or node ID', async (t) => {
     const [port, key] = [await findFreePort(B.address), randomBytes(32)];
     const b = new End(B, A, port, key);
-    const stranger = new End(A, B, port, randomBytes(32));
+    const untrusted = new End(A, B, port, randomBytes(32));
     const third = new End({ id: 'X', address: '127.0.0.5' }, B, port, key);
     t.defer(() => {
-      for (const { link } of [b, stranger, third]) link.stop();
+      for (const { link } of [b, untrusted, third]) link.stop();
     });
     const rubbish = connect(port, B.address);
     rubbish.on('error', () => undefined);
     rubbish.write(randomBytes(4096));
     await clock.sleep(600);
     rubbish.destroy();
-    assert.equal([b.ups, stranger.ups, third.ups], [0, 0, 0]);
+    assert.equal([b.ups, untrusted.ups, third.ups], [0, 0, 0]);
     const a = new End(A, B, port, key);
     t.defer(() => {
       a.link.stop();

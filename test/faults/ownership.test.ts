@@ -16,15 +16,15 @@ import { PingMonitor } from '../support/box/ping-watch.js';
 import { assert, spec } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
 
-const { box, said } = makeTestBox();
+const { box, warnings } = makeTestBox();
 
 /** Returns, for each address, its state on a, its state on b and its generation. */
 async function ownershipOf(target: Box): Promise<Record<string, string>> {
   const [atA = [], atB = []] = await Promise.all(SITE_NODES.map((id) => target.ownership(id)));
   return Object.fromEntries(
     atA.map((entry) => {
-      const other = atB.find(({ home }) => home === entry.home);
-      return [entry.home, `${entry.state} ${other?.state ?? '?'} ${String(entry.generation)}`];
+      const other = atB.find(({ homeNodeId }) => homeNodeId === entry.homeNodeId);
+      return [entry.homeNodeId, `${entry.state} ${other?.state ?? '?'} ${String(entry.generation)}`];
     }),
   );
 }
@@ -47,7 +47,7 @@ async function waitUntilSettled(pattern = /^(Settled Other|Other Settled) /): Pr
 }
 
 /** Moves every address back to its home node and waits until the site has settled. */
-async function waitUntilHome(): Promise<void> {
+async function waitForFailback(): Promise<void> {
   await waitUntilSettled();
   await box.failBackAll();
   await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 20_000 });
@@ -61,7 +61,7 @@ spec('address ownership under component failures', { deadlineMs: 60_000 }, (it, 
   });
 
   it('moves no address and reports the lost heartbeat path when only VRRP advertisements are lost', async () => {
-    await waitUntilHome();
+    await waitForFailback();
     const before = await ownershipOf(box);
     await box.partition('a', 'b', { only: 'vrrp' });
     await waitFor('each node yields the address that its partner holds', async () => {
@@ -73,10 +73,10 @@ spec('address ownership under component failures', { deadlineMs: 60_000 }, (it, 
     await clock.sleep(2000);
     assert.equal(await findHolders(box), ['a', 'b']);
     await assertOneAnswererEach('adverts are lost');
-    const { sentence } = await box.nodeStatus('a');
-    assert.match(sentence, /heartbeat path lost: the partner holds 10\.77\.0\.12/);
+    const { summary } = await box.nodeStatus('a');
+    assert.match(summary, /heartbeat path lost: the partner holds 10\.77\.0\.12/);
     await box.heal();
-    await waitUntilHome();
+    await waitForFailback();
     assert.equal(await ownershipOf(box), before, 'no generation was raised');
     await assertOneAnswererEach('after the heal');
   });
@@ -84,9 +84,9 @@ spec('address ownership under component failures', { deadlineMs: 60_000 }, (it, 
   it('moves an address at most once when VRRP is lost between overloaded nodes', async (t) => {
     t.defer(async () => {
       await box.heal();
-      await waitUntilHome();
+      await waitForFailback();
     });
-    await waitUntilHome();
+    await waitForFailback();
     const generations = async (): Promise<readonly number[]> =>
       Object.values(await ownershipOf(box)).map((text) => Number(text.split(' ').at(-1)));
     const before = await generations();
@@ -110,9 +110,12 @@ spec('address ownership under component failures', { deadlineMs: 60_000 }, (it, 
       });
       await waitUntilSettled();
       await assertOneAnswererEach(`${service} has crashed`);
-      assert.is(said.length, 1, said.join(' / '));
-      assert.match(said.splice(0)[0] ?? '', new RegExp(`^node a: ${service} ended and is being restarted`));
-      await waitUntilHome();
+      assert.is(warnings.length, 1, warnings.join(' / '));
+      assert.match(
+        warnings.splice(0)[0] ?? '',
+        new RegExp(`^node a: ${service} ended and is being restarted`),
+      );
+      await waitForFailback();
     });
   }
 

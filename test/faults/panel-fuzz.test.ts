@@ -116,14 +116,14 @@ const VERSION_METHODS = [
 /** Sends random requests and returns the number of responses per status code. */
 async function fuzz(
   rng: Rng,
-  { count, isStoreAway }: { readonly count: number; readonly isStoreAway: boolean },
+  { count, isStoreUnavailable }: { readonly count: number; readonly isStoreUnavailable: boolean },
   isRight: (answer: LightAnswer) => boolean,
 ): Promise<ReadonlyMap<number, number>> {
   const panel = await openPanel();
   for (const method of VERSION_METHODS) panel.answers.set(method, { version: 1 });
   const cookies: string[] = [];
   for (const role of ROLES) cookies.push(await panel.logIn([role], ['reception']));
-  panel.store.isAway = isStoreAway;
+  panel.store.isUnavailable = isStoreUnavailable;
   const keys = (Object.keys(CONTRACT) as ContractKey[]).filter((key) => !LEFT_OUT.has(key));
   const counts = new Map<number, number>();
   for (let index = 0; index < count; index += 1) {
@@ -142,7 +142,7 @@ spec('panel API fuzzing', { deadlineMs: 120_000 }, (it) => {
     const rng = seededRng(`panel fuzz ${t.seed}`);
     const counts = await fuzz(
       rng,
-      { count: 10_000, isStoreAway: false },
+      { count: 10_000, isStoreUnavailable: false },
       ({ statusCode }) => statusCode < 500,
     );
     // The test proves nothing unless many requests get past authentication.
@@ -154,7 +154,7 @@ spec('panel API fuzzing', { deadlineMs: 120_000 }, (it) => {
     const rng = seededRng(`panel fuzz without a store ${t.seed}`);
     const counts = await fuzz(
       rng,
-      { count: 3000, isStoreAway: true },
+      { count: 3000, isStoreUnavailable: true },
       ({ statusCode, body }) =>
         statusCode < 500 || (statusCode === 503 && body.includes('"code":"STORE_NO_LEADER"')),
     );

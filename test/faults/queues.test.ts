@@ -46,7 +46,7 @@ const PROMPTS = new Map(Object.entries(TONES).map(([prompt, hz]) => [hz, prompt 
 const WAIT_MS = 10_000;
 
 /** The example hospital with shorter waits. Departments are assigned by seat rather than by agent. */
-function documents() {
+function configs() {
   const site = parseSite(exampleSite());
   const names = { zh: '门诊', en: 'Clinic' };
   const never = { weekly: [], exceptions: [] };
@@ -111,7 +111,7 @@ function promptsHeard({ audio }: CallReport): readonly Prompt[] {
   return prompts.filter((prompt, at) => prompt !== prompts[at - 1]);
 }
 
-const { box } = makeTestBox({ calls: documents() });
+const { box } = makeTestBox({ calls: configs() });
 
 spec('queues', { deadlineMs: 60_000 }, (it, before) => {
   let lab: CallLab;
@@ -127,13 +127,13 @@ spec('queues', { deadlineMs: 60_000 }, (it, before) => {
   let phones: readonly Phone[] = [];
   let callers = 0;
 
-  const order = (phone: Phone, command: string, ...numbers: string[]): Promise<unknown> =>
+  const request = (phone: Phone, command: string, ...numbers: string[]): Promise<unknown> =>
     lab.request('a', 'commandSeat', { seat: `seat-${phone.extension}`, command, numbers });
 
   async function logIn(extension: string, node: SiteNodeId): Promise<Phone> {
     const phone = await lab.plugIn(extension, {}, node);
     const agent = extension.replace(/^8/, '1');
-    assert.equal(await order(phone, 'login', agent, examplePin(agent)), { outcome: 'loginOk' });
+    assert.equal(await request(phone, 'login', agent, examplePin(agent)), { outcome: 'loginOk' });
     return phone;
   }
 
@@ -162,7 +162,7 @@ spec('queues', { deadlineMs: 60_000 }, (it, before) => {
 
   /** Makes these seats ready and all others not ready. */
   async function atWork(...some: readonly Phone[]): Promise<void> {
-    for (const phone of phones) await order(phone, some.includes(phone) ? 'ready' : 'notReady');
+    for (const phone of phones) await request(phone, some.includes(phone) ? 'ready' : 'notReady');
   }
 
   /** Places a call from a new caller number. */
@@ -184,8 +184,8 @@ spec('queues', { deadlineMs: 60_000 }, (it, before) => {
   /** Waits for the seat to ring for this caller, answers and checks two-way audio. */
   async function serve({ extension, hz }: Phone, { agent, id, number }: Caller, afterMs = 0): Promise<void> {
     const isForCaller = (call: CallReport): boolean => rings(call) && call.caller === number;
-    const sentence = `${extension} rings for ${number}`;
-    const call = await lab.until(lab.phones, extension, undefined, isForCaller, sentence, afterMs + 8000);
+    const description = `${extension} rings for ${number}`;
+    const call = await lab.until(lab.phones, extension, undefined, isForCaller, description, afterMs + 8000);
     await lab.phones.command({ do: 'answer', call: call.id });
     await lab.waitForTwoWayAudio([lab.trunk, agent, id, CARRIER_HZ], [lab.phones, extension, call.id, hz]);
   }
@@ -198,7 +198,7 @@ spec('queues', { deadlineMs: 60_000 }, (it, before) => {
       const seat = seats.find(({ extension }) => extension === phone.extension);
       return seat?.state === 'wrapUp' || notYet(seat);
     });
-    await order(phone, 'ready');
+    await request(phone, 'ready');
   }
 
   async function waitForPrompts({ agent, id }: Caller, ...prompts: readonly Prompt[]): Promise<void> {
@@ -314,8 +314,8 @@ spec('queues', { deadlineMs: 60_000 }, (it, before) => {
   it('serve callers from both nodes and warn when a seat change leaves a department on only one node', async (t) => {
     t.defer(reset);
     const duties = { departments: ['appointments'], skills: [] };
-    await panel.post('people/seats/seat-8004', { ...duties, takesEmergencies: true });
-    await panel.post('people/seats/seat-8010', { ...duties, takesEmergencies: false });
+    await panel.post('staff/seats/seat-8004', { ...duties, takesEmergencies: true });
+    await panel.post('staff/seats/seat-8010', { ...duties, takesEmergencies: false });
     for (const node of SITE_NODES)
       await waitFor(`${node} has applied the change`, async () => {
         const { oneSided } = await lab.request<{ readonly oneSided: readonly object[] }>(node, 'directory');

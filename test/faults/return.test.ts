@@ -36,10 +36,10 @@ spec('a node that returns with an empty disk', { deadlineMs: 120_000 }, (it, bef
   });
 
   async function allowBreak(reason: (typeof BREAKS)[number]): Promise<void> {
-    const { document } = await lab.request<{ document: Settings }>('b', 'settings');
-    const notReadyReasons = [...document.notReadyReasons, reason];
-    const order = { document: { ...document, notReadyReasons }, by: 'li' };
-    const { version } = await lab.request<Status>('b', 'proposeSettings', order);
+    const { config } = await lab.request<{ config: Settings }>('b', 'settings');
+    const notReadyReasons = [...config.notReadyReasons, reason];
+    const request = { config: { ...config, notReadyReasons }, by: 'li' };
+    const { version } = await lab.request<Status>('b', 'proposeSettings', request);
     await lab.request('b', 'activateSettings', { version, by: 'li' });
   }
 

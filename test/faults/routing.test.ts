@@ -11,12 +11,12 @@ const PATIENT = '13800138000';
 
 interface Status {
   readonly version: number;
-  readonly document: { readonly numbers: readonly { readonly id: string }[] };
+  readonly config: { readonly numbers: readonly { readonly id: string }[] };
 }
 
 interface Rules {
   readonly departments: readonly { readonly id: string }[];
-  readonly keys: readonly object[];
+  readonly dtmf: readonly object[];
 }
 
 interface Entry {
@@ -48,11 +48,11 @@ spec('routing rules', { deadlineMs: 90_000 }, (it, before) => {
 
   /** Proposes rules that route the main line to the complaints department. */
   async function propose(): Promise<number> {
-    const { document } = await statusOf('a');
-    const numbers = document.numbers.map((rule) =>
+    const { config } = await statusOf('a');
+    const numbers = config.numbers.map((rule) =>
       rule.id === 'main-line' ? { ...rule, departmentId: 'complaints' } : rule,
     );
-    const params = { document: { ...document, numbers }, by: 'wang' };
+    const params = { config: { ...config, numbers }, by: 'wang' };
     return (await lab.request<{ version: number }>('a', 'proposeRouting', params)).version;
   }
 
@@ -60,10 +60,10 @@ spec('routing rules', { deadlineMs: 90_000 }, (it, before) => {
     const node = agent === 'carrier' ? 'a' : 'b';
     const id = await lab.trunk.call(agent, MAIN, PATIENT);
     await lab.until(lab.trunk, agent, id, ({ progress }) => progress === 'up', 'the caller is answered');
-    const calls = await lab.request<readonly { place?: { departmentId: string } }[]>(node, 'calls');
+    const calls = await lab.request<readonly { queuePosition?: { departmentId: string } }[]>(node, 'calls');
     await lab.trunk.command({ do: 'hangUp', call: id });
     await lab.waitUntilIdle(node);
-    return calls[0]?.place?.departmentId;
+    return calls[0]?.queuePosition?.departmentId;
   }
 
   it('start as version 1 with the initial configuration', async () => {
@@ -95,24 +95,24 @@ spec('routing rules', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('are rejected with the field name if they refer to an unknown department', async () => {
-    const { document } = await statusOf('a');
-    const wrong = { ...document, otherwise: { departmentId: 'nowhere', priority: 0, skills: [] } };
-    const order = lab.request('a', 'proposeRouting', { document: wrong, by: 'li' });
-    await assertRejects(order, /otherwise\.departmentId/);
+    const { config } = await statusOf('a');
+    const wrong = { ...config, otherwise: { departmentId: 'nowhere', priority: 0, skills: [] } };
+    const request = lab.request('a', 'proposeRouting', { config: wrong, by: 'li' });
+    await assertRejects(request, /otherwise\.departmentId/);
     assert.is((await statusOf('a')).version, 1);
   });
 
   it('keep a queued caller whose department is removed', async (t) => {
-    const { document } = await lab.request<{ document: Rules }>('a', 'routing');
+    const { config } = await lab.request<{ config: Rules }>('a', 'routing');
     const travel = { id: 'travel', names: { zh: '旅行门诊', en: 'Travel clinic' } };
     const action = { kind: 'department', departmentId: travel.id };
     const more = {
-      ...document,
-      departments: [...document.departments, travel],
-      keys: [...document.keys, { id: 'key-travel', key: '4', action }],
+      ...config,
+      departments: [...config.departments, travel],
+      dtmf: [...config.dtmf, { id: 'key-travel', key: '4', action }],
     };
     const { version } = await lab.request<{ version: number }>('a', 'proposeRouting', {
-      document: more,
+      config: more,
       by: 'li',
     });
     await lab.request('a', 'activateRouting', { version, by: 'li' });
@@ -133,12 +133,12 @@ spec('routing rules', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('can close a department, whose callers hear an announcement and are disconnected', async () => {
-    const { document } = await lab.request<{ document: Rules }>('a', 'routing');
-    const departments = document.departments.map((one) =>
+    const { config } = await lab.request<{ config: Rules }>('a', 'routing');
+    const departments = config.departments.map((one) =>
       one.id === 'complaints' ? { ...one, hours: { weekly: [], exceptions: [] } } : one,
     );
     const { version } = await lab.request<{ version: number }>('a', 'proposeRouting', {
-      document: { ...document, departments },
+      config: { ...config, departments },
       by: 'li',
     });
     await lab.request('a', 'activateRouting', { version, by: 'li' });

@@ -73,10 +73,10 @@ spec('consecutive failures', { deadlineMs: 120_000 }, (it, before) => {
       async () => (await box.requestEngine('b', 'status').catch(() => undefined)) !== undefined,
     );
     await waitFor('a sees its partner as ready', async () => {
-      const [unfit] = (await box.ownership('a')).flatMap(
+      const [unreadyReason] = (await box.ownership('a')).flatMap(
         ({ partnerUnreadyReason = [] }) => partnerUnreadyReason,
       );
-      return unfit === undefined || notYet(unfit);
+      return unreadyReason === undefined || notYet(unreadyReason);
     });
     await box.move('a', 'a');
     await calls.assertIntact();

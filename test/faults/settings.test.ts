@@ -13,7 +13,7 @@ const HURRIED = { departmentId: 'reception', strategy: 'longestIdle', ringMs: 30
 
 interface Status {
   readonly version: number;
-  readonly document: Settings;
+  readonly config: Settings;
 }
 
 spec('hospital settings', { deadlineMs: 90_000 }, (it, before) => {
@@ -37,20 +37,20 @@ spec('hospital settings', { deadlineMs: 90_000 }, (it, before) => {
 
   /** Sends the not-ready command to both nodes and returns the outcome from the one that dispatches the seat. */
   const takeBreak = async (): Promise<string> => {
-    const order = { seat: `seat-${seat.extension}`, command: 'notReady', numbers: [BREAK.code] };
+    const request = { seat: `seat-${seat.extension}`, command: 'notReady', numbers: [BREAK.code] };
     const heard = await Promise.all(
-      SITE_NODES.map((node) => lab.request<{ outcome: string }>(node, 'commandSeat', order)),
+      SITE_NODES.map((node) => lab.request<{ outcome: string }>(node, 'commandSeat', request)),
     );
     return heard.find(({ outcome }) => outcome !== 'notNow')?.outcome ?? 'notNow';
   };
 
   it('take effect on both nodes without a restart, as does a rollback', async () => {
     await isServedBy(1);
-    const { document } = await lab.request<Status>('a', 'settings');
+    const { config } = await lab.request<Status>('a', 'settings');
     assert.is(await takeBreak(), 'unknownCode');
-    const queues = [...document.queues.filter(({ departmentId }) => departmentId !== 'reception'), HURRIED];
-    const wanted = { ...document, queues, notReadyReasons: [...document.notReadyReasons, BREAK] };
-    const { version } = await lab.request<Status>('b', 'proposeSettings', { document: wanted, by: 'li' });
+    const queues = [...config.queues.filter(({ departmentId }) => departmentId !== 'reception'), HURRIED];
+    const wanted = { ...config, queues, notReadyReasons: [...config.notReadyReasons, BREAK] };
+    const { version } = await lab.request<Status>('b', 'proposeSettings', { config: wanted, by: 'li' });
     await lab.request('b', 'activateSettings', { version, by: 'li' });
     await isServedBy(version);
     assert.is(await takeBreak(), 'notReadyOk');

@@ -197,8 +197,8 @@ spec('graceful engine shutdown', { deadlineMs: 15_000 }, (it) => {
 spec('planned engine restart', { deadlineMs: 20_000 }, (it) => {
   it('leaves a ringing call to the next engine process, which gets it answered', async (t) => {
     const storePort = String(await findFreePort());
-    const words = ['--port', storePort, '--bind', '127.0.0.1', '127.0.0.2', '--save', '', '--dir', tmpdir()];
-    const store = new LineProcess({ command: ['redis-server', ...words] });
+    const args = ['--port', storePort, '--bind', '127.0.0.1', '127.0.0.2', '--save', '', '--dir', tmpdir()];
+    const store = new LineProcess({ command: ['redis-server', ...args] });
     t.defer(() => store.kill());
     const config = {
       // This test does not use the partner's live state.

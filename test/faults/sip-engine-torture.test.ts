@@ -121,7 +121,7 @@ async function checkMessages(
   );
   const wrong = results.map((one) => (one.status === 'rejected' ? String(one.reason) : one.value));
   assert.equal(
-    wrong.filter((sentence) => sentence !== undefined),
+    wrong.filter((description) => description !== undefined),
     [],
   );
   await assertAlive(t, protocol);

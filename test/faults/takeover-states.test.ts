@@ -7,7 +7,7 @@ const { box } = makeTestBox({ isAllDay: true });
 const MAIN = '01065129000';
 const PATIENTS = '138001374';
 const APPOINTMENTS = '01065129114';
-const OUTSIDE = '01088880000';
+const EXTERNAL = '01088880000';
 
 spec('takeover of calls in intermediate states', { deadlineMs: 120_000 }, (it, before) => {
   let lab: CallLab;
@@ -74,7 +74,7 @@ spec('takeover of calls in intermediate states', { deadlineMs: 120_000 }, (it, b
     assert.is(await lab.phones.command({ do: 'refer', call: passed.seat, to: '8009' }), 202);
     await lab.until(lab.phones, '8009', undefined, rings, 'the transfer target rings');
 
-    ids.outgoing = await lab.phones.call('8010', OUTSIDE);
+    ids.outgoing = await lab.phones.call('8010', EXTERNAL);
     await lab.until(lab.trunk, 'carrier', undefined, rings, 'the external number rings');
     await box.kill('a');
   });
@@ -95,8 +95,8 @@ spec('takeover of calls in intermediate states', { deadlineMs: 120_000 }, (it, b
     );
     await lab.waitForTwoWayAudio(party('8005', ids.consultation), party('8006', id));
     await lab.hears(lab.trunk, 'carrier', ids.consulted, 'music');
-    const order = { do: 'refer', call: ids.asked, to: '8006', replaced: ids.consultation } as const;
-    assert.is(await lab.phones.command(order), 202);
+    const request = { do: 'refer', call: ids.asked, to: '8006', replaced: ids.consultation } as const;
+    assert.is(await lab.phones.command(request), 202);
     await lab.waitForTwoWayAudio(carrier(ids.consulted), party('8006', id));
   });
 

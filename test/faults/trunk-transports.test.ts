@@ -32,7 +32,7 @@ const WAYS = {
 type TrunkId = keyof typeof WAYS;
 const TRUNK_IDS = Object.keys(WAYS) as TrunkId[];
 
-function documents(passwordFile: string): CallConfigs {
+function configs(passwordFile: string): CallConfigs {
   const site = parseSite(exampleSite());
   const example = parseExampleCalls(site, true);
   const outbound = TRUNK_IDS.map((id) => ({
@@ -79,7 +79,7 @@ spec('carriers over TCP and TLS', { deadlineMs: 90_000 }, (it, before) => {
     await writeFile(passwordFile, ACCOUNT.password, { mode: 0o644 });
     await writeFile(caFile, certificate.cert, { mode: 0o644 });
     test = makeTestBox({
-      calls: documents(passwordFile),
+      calls: configs(passwordFile),
       mediaTimeoutSeconds: 10,
       node: { sipTls: { caFile } },
     });
@@ -101,7 +101,7 @@ spec('carriers over TCP and TLS', { deadlineMs: 90_000 }, (it, before) => {
     await lab.logIn(seat, '1005');
   });
 
-  const outside = (agent: string, id: string): Party => [lab.trunk, agent, id, CARRIER_HZ];
+  const external = (agent: string, id: string): Party => [lab.trunk, agent, id, CARRIER_HZ];
   const ours = (id: string): Party => [lab.phones, seat.extension, id, seat.hz];
 
   /** Returns the trunk to which call control attributes the only active call. */
@@ -112,11 +112,11 @@ spec('carriers over TCP and TLS', { deadlineMs: 90_000 }, (it, before) => {
 
   function untilSeen(
     trunkId: TrunkId,
-    sentence: string,
+    description: string,
     fits: (trunk: TrunkSeen) => boolean,
   ): Promise<unknown> {
     return waitFor(
-      `${trunkId} ${sentence}`,
+      `${trunkId} ${description}`,
       async () => {
         const trunks = await lab.request<readonly TrunkSeen[]>('a', 'trunks');
         return trunks.some((trunk) => trunk.trunkId === trunkId && fits(trunk)) || notYet(trunks);
@@ -134,11 +134,11 @@ spec('carriers over TCP and TLS', { deadlineMs: 90_000 }, (it, before) => {
       const { id } = await lab.until(lab.phones, seat.extension, undefined, rings, 'the seat rings');
       assert.is(await trunkOfCall(), agent);
       await lab.phones.command({ do: 'answer', call: id });
-      await lab.waitForTwoWayAudio(outside(agent, patient), ours(id));
+      await lab.waitForTwoWayAudio(external(agent, patient), ours(id));
       assert.is(await lab.phones.command({ do: 'hold', call: id, isHolding: true }), 200);
       await lab.hears(lab.trunk, agent, patient, 'music');
       assert.is(await lab.phones.command({ do: 'hold', call: id, isHolding: false }), 200);
-      await lab.waitForTwoWayAudio(outside(agent, patient), ours(id));
+      await lab.waitForTwoWayAudio(external(agent, patient), ours(id));
       await lab.trunk.command({ do: 'hangUp', call: patient });
       await lab.until(lab.phones, seat.extension, id, isOver, 'the call ends at the seat');
     });
@@ -148,7 +148,7 @@ spec('carriers over TCP and TLS', { deadlineMs: 90_000 }, (it, before) => {
       const id = await lab.phones.call(seat.extension, `0${WAYS[agent].areaCode}88880000`);
       const there = await lab.until(lab.trunk, agent, undefined, rings, 'the external number rings');
       await lab.trunk.command({ do: 'answer', call: there.id });
-      await lab.waitForTwoWayAudio(ours(id), outside(agent, there.id));
+      await lab.waitForTwoWayAudio(ours(id), external(agent, there.id));
       assert.is(await lab.trunk.command({ do: 'hold', call: there.id, isHolding: true }), 200);
       await lab.hears(lab.phones, seat.extension, id, 'music');
       await lab.phones.command({ do: 'hangUp', call: id });
@@ -185,7 +185,7 @@ spec('carriers over TCP and TLS', { deadlineMs: 90_000 }, (it, before) => {
     await lab.phones.command({ do: 'answer', call: id });
     const there = await lab.until(lab.trunk, 'main', undefined, rings, 'the patient is called');
     await lab.trunk.command({ do: 'answer', call: there.id });
-    await lab.waitForTwoWayAudio(ours(id), outside('main', there.id));
+    await lab.waitForTwoWayAudio(ours(id), external('main', there.id));
     for (const call of [there.id, later]) await lab.trunk.command({ do: 'hangUp', call });
     await lab.waitUntilIdle();
   });
@@ -197,8 +197,8 @@ spec('carriers over TCP and TLS', { deadlineMs: 90_000 }, (it, before) => {
     );
     const to = `sip:${ACCOUNT.username}@${SERVICE_ADDRESSES.a}:5061;transport=tls`;
     // Send from another socket of the same carrier.
-    const order = { agent: 'backup', to, dialled: MAIN, from: PATIENT };
-    const patient = (await lab.trunk.command({ do: 'call', ...order })) as string;
+    const request = { agent: 'backup', to, dialled: MAIN, from: PATIENT };
+    const patient = (await lab.trunk.command({ do: 'call', ...request })) as string;
     await lab.until(lab.phones, seat.extension, undefined, rings, 'the seat rings');
     assert.is(await trunkOfCall(), 'registered');
     await lab.trunk.command({ do: 'hangUp', call: patient });

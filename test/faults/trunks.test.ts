@@ -23,7 +23,7 @@ const CONTACTS = ['10.77.0.11', '10.77.0.12'].map((address) => `sip:${USER}@${ad
 interface Trunk {
   readonly trunkId: string;
   readonly registrations: readonly {
-    readonly home: string;
+    readonly homeNodeId: string;
     readonly isRegistered: boolean;
     readonly lastStatus: number;
   }[];
@@ -43,18 +43,18 @@ const CALLS = { before: 6, after: 2 };
  * The example hospital, modified: the main carrier requires a password and has few lines, the backup expects numbers in
  * national format, and emergency calls escalate quickly.
  */
-function documents(passwordFile: string) {
+function configs(passwordFile: string) {
   const site = parseSite(exampleSite());
   const { routing } = parseExampleCalls(site, true);
   const telephony = exampleTelephony() as { readonly trunks: readonly object[] };
   const [main, backup] = telephony.trunks;
   const trunks = [
     { ...main, kind: 'registering', user: USER, passwordFile, callsMax: LINES },
-    { ...backup, numberFormat: 'national', emergencyOutsideNumber: '999' },
+    { ...backup, numberFormat: 'national', emergencyExternalNumber: '999' },
   ];
-  const dispatch = { emergencyRingAllAfterMs: 1000, emergencyOutsideAfterMs: 2000 };
-  const emergencyOutside = { trunkIds: ['backup'], number: '120' };
-  const changed = { ...telephony, trunks, dispatch, emergencyOutside, testCallsEverySeconds: 0 };
+  const dispatch = { emergencyRingAllAfterMs: 1000, emergencyExternalAfterMs: 2000 };
+  const emergencyExternal = { trunkIds: ['backup'], number: '120' };
+  const changed = { ...telephony, trunks, dispatch, emergencyExternal, testCallsEverySeconds: 0 };
   return { routing, telephony: parseTelephony(changed, { routing, site }) };
 }
 
@@ -67,7 +67,7 @@ spec('trunks', { deadlineMs: 90_000 }, (it, before) => {
     const folder = makeFolder(t);
     await chmod(folder, 0o755);
     await writeFile(`${folder}/carrier.password`, `${PASSWORD}\n`, { mode: 0o644 });
-    test = makeTestBox({ calls: documents(`${folder}/carrier.password`) });
+    test = makeTestBox({ calls: configs(`${folder}/carrier.password`) });
     const { box } = test;
     lab = await CallLab.start(t, box);
     // The carrier grants a shorter lifetime than requested, so the registration is refreshed every ten seconds.
@@ -78,22 +78,22 @@ spec('trunks', { deadlineMs: 90_000 }, (it, before) => {
 
   const registrations = (): Promise<readonly CarrierRegistration[]> =>
     lab.trunk.command({ do: 'registrations', agent: 'carrier' }) as Promise<readonly CarrierRegistration[]>;
-  const areRegistered = (node: 'a' | 'b', homes: readonly string[]): Promise<unknown> =>
+  const areRegistered = (node: 'a' | 'b', homeNodeIds: readonly string[]): Promise<unknown> =>
     waitFor(
-      `${node} has registered ${homes.join(' and ')}`,
+      `${node} has registered ${homeNodeIds.join(' and ')}`,
       async () => {
         const trunks = await lab.request<readonly Trunk[]>(node, 'trunks');
         const main = trunks.find(({ trunkId }) => trunkId === 'main')?.registrations ?? [];
-        const done = main.filter(({ isRegistered }) => isRegistered).map(({ home }) => home);
-        return done.join() === homes.join() || notYet(main);
+        const done = main.filter(({ isRegistered }) => isRegistered).map(({ homeNodeId }) => homeNodeId);
+        return done.join() === homeNodeIds.join() || notYet(main);
       },
       { deadlineMs: 15_000 },
     );
 
   /** Calls one of the registered Contacts from the carrier, with the dialled number in the To header. */
   async function callContact(contact: string): Promise<void> {
-    const order = { agent: 'carrier', to: contact, dialled: '01065129000', from: PATIENT };
-    const id = (await lab.trunk.command({ do: 'call', ...order })) as string;
+    const request = { agent: 'carrier', to: contact, dialled: '01065129000', from: PATIENT };
+    const id = (await lab.trunk.command({ do: 'call', ...request })) as string;
     const { id: there, caller } = await lab.until(lab.phones, '8005', undefined, rings, 'the seat rings');
     assert.is(caller, PATIENT);
     await lab.phones.command({ do: 'answer', call: there });
@@ -141,10 +141,10 @@ spec('trunks', { deadlineMs: 90_000 }, (it, before) => {
       ...([lab.trunk, 'carrier', await callIn('01065129000'), isOver, 'one more is refused'] as const),
     );
     assert.is(status, 503);
-    const outside = await lab.phones.call('8005', '01088880000');
+    const external = await lab.phones.call('8005', '01088880000');
     const there = await lab.until(lab.trunk, 'backup', undefined, rings, 'the backup trunk rings');
     assert.equal([there.dialled, there.caller], ['01088880000', '01065129000']);
-    await lab.phones.command({ do: 'hangUp', call: outside });
+    await lab.phones.command({ do: 'hangUp', call: external });
     const urgent = await callIn('01065129120');
     const isRinging = ({ progress }: CallReport): boolean => progress === 'ringing';
     await lab.until(lab.trunk, 'carrier', urgent, isRinging, 'an emergency call is accepted');
@@ -157,12 +157,12 @@ spec('trunks', { deadlineMs: 90_000 }, (it, before) => {
     const patient = await lab.trunk.call('carrier', '01065129120', PATIENT);
     for (const extension of ['8001', '8005'])
       await lab.until(lab.phones, extension, undefined, rings, `${extension} rings`);
-    const outside = await lab.until(lab.trunk, 'backup', undefined, rings, 'the external line rings');
-    assert.equal([outside.dialled, outside.caller], ['999', PATIENT]);
-    await lab.trunk.command({ do: 'answer', call: outside.id });
+    const external = await lab.until(lab.trunk, 'backup', undefined, rings, 'the external line rings');
+    assert.equal([external.dialled, external.caller], ['999', PATIENT]);
+    await lab.trunk.command({ do: 'answer', call: external.id });
     await lab.waitForTwoWayAudio(
       [lab.trunk, 'carrier', patient, CARRIER_HZ],
-      [lab.trunk, 'backup', outside.id, BACKUP_HZ],
+      [lab.trunk, 'backup', external.id, BACKUP_HZ],
     );
     for (const extension of ['8001', '8005'])
       await lab.until(lab.phones, extension, undefined, isOver, `${extension} stops ringing`);

@@ -126,8 +126,8 @@ spec('two nodes', { deadlineMs: 90_000 }, (it, before) => {
       );
       await lab.phones.command({ do: 'answer', call: id });
       await lab.waitForTwoWayAudio([lab.phones, seat.extension, consultation, phone.hz], party(third, id));
-      const order = { do: 'refer', call: own.id, to: colleague.extension, replaced: consultation } as const;
-      assert.is(await lab.phones.command(order), 202);
+      const request = { do: 'refer', call: own.id, to: colleague.extension, replaced: consultation } as const;
+      assert.is(await lab.phones.command(request), 202);
       await lab.waitForTwoWayAudio([lab.trunk, `carrier-${node}`, patient, CARRIER_HZ], party(third, id));
       for (const call of [own.id, consultation])
         await lab.until(lab.phones, seat.extension, call, isOver, 'the transferor is released');

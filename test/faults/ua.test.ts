@@ -62,21 +62,21 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
     t: TestContext,
     farm: UaFarm,
     more: Partial<OpenUaCommand> = {},
-  ): Promise<{ agent: string; place: HostPort }> {
+  ): Promise<{ agent: string; endpoint: HostPort }> {
     const agent = `agent-${String((names += 1))}`;
-    const place = await farm.open({ agent, address: HOST, server: { address: HOST, port: 9 }, ...more });
+    const endpoint = await farm.open({ agent, address: HOST, server: { address: HOST, port: 9 }, ...more });
     t.defer(() => farm.command({ do: 'close', agent }));
-    return { agent, place };
+    return { agent, endpoint };
   }
 
   async function until(
     farm: UaFarm,
     agent: string,
-    sentence: string,
+    description: string,
     fits: (call: CallReport) => boolean,
     id?: string,
   ): Promise<CallReport> {
-    return waitFor(sentence, async () => {
+    return waitFor(description, async () => {
       const calls = await farm.calls(agent);
       const call = id === undefined ? calls.at(-1) : calls.find((one) => one.id === id);
       return call !== undefined && fits(call) ? call : notYet(call ?? 'no call');
@@ -119,7 +119,7 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
     bobs: Partial<OpenUaCommand> = {},
   ): Promise<ConnectedCall> {
     const policy = { kind: 'answer', afterMs: 100 } as const;
-    const { agent: bob, place: bobAt } = await open(t, there, { hz: BOB_HZ, policy, ...bobs });
+    const { agent: bob, endpoint: bobAt } = await open(t, there, { hz: BOB_HZ, policy, ...bobs });
     const { agent: alice } = await open(t, here, { hz: ALICE_HZ, server: bobAt, ...alices });
     const ours = await here.call(alice, '8002', '13800138000');
     await until(here, alice, 'Bob has answered', is('up'), ours);
@@ -170,8 +170,8 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
 
   for (const isSecure of [false, true]) {
     it(`report reception quality over ${isSecure ? 'SRTCP' : 'RTCP'}`, async (t) => {
-      const rtcpEveryMs = 400;
-      const call = await talk(t, { rtcpEveryMs, isSecure, loseEvery: 5 }, { rtcpEveryMs });
+      const rtcpIntervalMs = 400;
+      const call = await talk(t, { rtcpIntervalMs, isSecure, loseEvery: 5 }, { rtcpIntervalMs });
       const waitForLossReport = (farm: UaFarm, agent: string, id: string, loss: number): Promise<unknown> =>
         until(
           farm,
@@ -190,7 +190,7 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
   }
 
   it('reject a call with 488 when there is no common codec', async (t) => {
-    const { agent: bob, place: server } = await open(t, there, {
+    const { agent: bob, endpoint: server } = await open(t, there, {
       codecs: ['PCMU'],
       policy: { kind: 'answer', afterMs: 0 },
     });
@@ -225,7 +225,7 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
   }
 
   it('end a cancelled call with 487', async (t) => {
-    const { agent: bob, place: server } = await open(t, there);
+    const { agent: bob, endpoint: server } = await open(t, there);
     const { agent: alice } = await open(t, here, { server });
     const id = await here.call(alice, '8002');
     await until(here, alice, 'it rings', is('ringing'), id);
@@ -236,7 +236,7 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
   });
 
   it('report the status code of a rejection', async (t) => {
-    const { agent: bob, place: server } = await open(t, there);
+    const { agent: bob, endpoint: server } = await open(t, there);
     const { agent: alice } = await open(t, here, { server });
     for (const status of [486, 603, 404]) {
       await there.command({ do: 'policy', agent: bob, policy: { kind: 'refuse', status } });
@@ -262,8 +262,8 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
   it('call the target of a blind transfer and notify the transferor', async (t) => {
     const call = await talk(t);
     const policy = { kind: 'answer', afterMs: 50 } as const;
-    const { agent: carol, place } = await open(t, here, { hz: CAROL_HZ, policy });
-    const to = `sip:8003@${HOST}:${String(place.port)}`;
+    const { agent: carol, endpoint } = await open(t, here, { hz: CAROL_HZ, policy });
+    const to = `sip:8003@${HOST}:${String(endpoint.port)}`;
     assert.is(await here.command({ do: 'refer', call: call.ours, to }), 202);
     const { referred } = await until(
       here,
@@ -282,8 +282,8 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
   it('replace the consultation call in an attended transfer', async (t) => {
     const policy = { kind: 'answer', afterMs: 0 } as const;
     const call = await talk(t);
-    const { agent: carol, place } = await open(t, there, { hz: CAROL_HZ, policy });
-    const to = `sip:8003@${HOST}:${String(place.port)}`;
+    const { agent: carol, endpoint } = await open(t, there, { hz: CAROL_HZ, policy });
+    const to = `sip:8003@${HOST}:${String(endpoint.port)}`;
     await here.command({ do: 'hold', call: call.ours, isHolding: true });
     const consultation = await here.call(call.alice, to);
     const { id: first } = await until(there, carol, 'Carol answers', is('up'));
@@ -303,7 +303,7 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
   });
 
   it('reject an INVITE that replaces an unknown dialog', async (t) => {
-    const { place: server } = await open(t, there, { policy: { kind: 'answer', afterMs: 0 } });
+    const { endpoint: server } = await open(t, there, { policy: { kind: 'answer', afterMs: 0 } });
     const { agent: alice } = await open(t, here, { server });
     const headers = [['Replaces', 'nothing;to-tag=1;from-tag=2']] as const;
     await here.call(alice, '8002', undefined, { headers });
@@ -311,7 +311,7 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
   });
 
   it('accept any number and expose the received INVITE', async (t) => {
-    const { agent: trunk, place: server } = await open(t, there);
+    const { agent: trunk, endpoint: server } = await open(t, there);
     const { agent: alice } = await open(t, here, { server });
     const headers = [['P-Asserted-Identity', '<sip:01065129000@hospital.example>']] as const;
     await here.call(alice, '13911112222', '8001', { headers });
@@ -336,7 +336,7 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
   });
 
   it('hang up after the requested time', async (t) => {
-    const { place: server } = await open(t, there, { policy: { kind: 'answer', afterMs: 0 } });
+    const { endpoint: server } = await open(t, there, { policy: { kind: 'answer', afterMs: 0 } });
     const { agent: alice } = await open(t, here, { server });
     await here.call(alice, '8002', undefined, { hangUpAfterMs: 200 });
     const { times, endedBy } = await until(here, alice, 'it ends', is('over'));
@@ -380,12 +380,12 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
   });
 
   it('reject an invalid command with the reason', async (t) => {
-    const { agent, place } = await open(t, here);
+    const { agent, endpoint } = await open(t, here);
     await assertRejects(here.command({ do: 'answer', call: 'none' }), /there is no call "none"/);
     await assertRejects(here.command({ do: 'dance' } as never), /unknown command "dance"/);
     await assertRejects(here.calls('nobody'), /there is no agent "nobody"/);
-    await assertRejects(here.open({ agent, address: HOST, server: place }), /already/);
-    const taken = { agent: 'second', address: HOST, port: place.port, server: place };
+    await assertRejects(here.open({ agent, address: HOST, server: endpoint }), /already/);
+    const taken = { agent: 'second', address: HOST, port: endpoint.port, server: endpoint };
     await assertRejects(here.open(taken), /EADDRINUSE/);
     assert.equal(await here.calls(agent), []);
   });
@@ -457,10 +457,10 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
 
   it('retransmit a lost ACK, 200 or error response', async (t) => {
     const peer = await openPeer(t);
-    const { agent, place } = await open(t, here, { server: { address: HOST, port: peer.port } });
+    const { agent, endpoint } = await open(t, here, { server: { address: HOST, port: peer.port } });
     await here.call(agent, 'service');
     const invite = await peer.expectRequest('INVITE');
-    const called = RawDialog.called({ peer, engine: { protocol: 'udp', ...place } }, invite);
+    const called = RawDialog.called({ peer, engine: { protocol: 'udp', ...endpoint } }, invite);
     for (const round of ['first', 'second']) {
       called.answer(invite, 200, { body: sdp() });
       assert.is((await peer.expectRequest('ACK')).uri, peer.uri(), round);
@@ -470,7 +470,7 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
       [{ kind: 'refuse', status: 486 }, 486],
     ] as const) {
       await here.command({ do: 'policy', agent, policy: kind });
-      const calling = RawDialog.calling({ peer, engine: { protocol: 'udp', ...place } });
+      const calling = RawDialog.calling({ peer, engine: { protocol: 'udp', ...endpoint } });
       const sent = calling.invite();
       calling.learn(await peer.expectResponse(status, 'INVITE'));
       const again = await peer.expectResponse(status, 'INVITE');
@@ -481,8 +481,8 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
 
   it('answer an INVITE without SDP with an offer', async (t) => {
     const peer = await openPeer(t);
-    const { agent, place } = await open(t, here, { policy: { kind: 'answer', afterMs: 0 } });
-    const calling = RawDialog.calling({ peer, engine: { protocol: 'udp', ...place } });
+    const { agent, endpoint } = await open(t, here, { policy: { kind: 'answer', afterMs: 0 } });
+    const calling = RawDialog.calling({ peer, engine: { protocol: 'udp', ...endpoint } });
     const invite = calling.request('INVITE', { headers: [calling.contact] });
     const ok = await peer.expectResponse(200, 'INVITE');
     assert.match(ok.body, 'RTP/AVP 8 0 101');
@@ -496,10 +496,10 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
 
   it('answer OPTIONS and reject an unsupported required extension with 420', async (t) => {
     const peer = await openPeer(t);
-    const { place } = await open(t, here);
-    RawDialog.calling({ peer, engine: { protocol: 'udp', ...place } }).request('OPTIONS');
+    const { endpoint } = await open(t, here);
+    RawDialog.calling({ peer, engine: { protocol: 'udp', ...endpoint } }).request('OPTIONS');
     assert.match(headerOf(await peer.expectResponse(200, 'OPTIONS'), 'Allow'), 'REFER');
-    const calling = RawDialog.calling({ peer, engine: { protocol: 'udp', ...place } });
+    const calling = RawDialog.calling({ peer, engine: { protocol: 'udp', ...endpoint } });
     const invite = calling.invite({ headers: [['Require', '100rel, replaces']] });
     const refused = await peer.expectResponse(420, 'INVITE');
     assert.is(headerOf(refused, 'Unsupported'), '100rel');

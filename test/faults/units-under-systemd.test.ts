@@ -180,7 +180,7 @@ spec('node units under systemd', { deadlineMs: 60_000 }, (it, before) => {
 
   it('restart a service at the request of the node service', async () => {
     await systemd.run('systemctl', 'start', 'wardline-restart.path');
-    const order = async (service: string): Promise<void> => {
+    const request = async (service: string): Promise<void> => {
       const file = `/run/wardline/restart/${service}`;
       await systemd.run(
         'setpriv',
@@ -192,8 +192,8 @@ spec('node units under systemd', { deadlineMs: 60_000 }, (it, before) => {
       );
     };
     const before = await property('wardline-rtpengine', 'MainPID');
-    await order('no-such-service');
-    await order('rtpengine');
+    await request('no-such-service');
+    await request('rtpengine');
     await waitFor('rtpengine has a new PID', async () => {
       const [state, pid] = [
         await property('wardline-rtpengine', 'ActiveState'),

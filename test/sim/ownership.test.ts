@@ -14,7 +14,7 @@ import { assert, spec } from '../support/spec.js';
 const STEP_MS = 10;
 
 type Fault =
-  'kill' | 'boot' | 'freeze' | 'cut' | 'cutVrrp' | 'cutFacts' | 'forget' | 'restart' | 'move' | 'wait';
+  'kill' | 'boot' | 'freeze' | 'cut' | 'cutVrrp' | 'cutRecords' | 'forget' | 'restart' | 'move' | 'wait';
 const FAULTS: readonly Fault[] = [
   'kill',
   'boot',
@@ -22,7 +22,7 @@ const FAULTS: readonly Fault[] = [
   'freeze',
   'cut',
   'cutVrrp',
-  'cutFacts',
+  'cutRecords',
   'forget',
   'restart',
   'move',
@@ -35,7 +35,7 @@ class Simulation {
   readonly #rng: Rng;
   nowMs = 0;
   vrrpCutUntilMs = 0;
-  factsCutUntilMs = 0;
+  recordsCutUntilMs = 0;
 
   constructor(rng: Rng) {
     this.#rng = rng;
@@ -46,7 +46,7 @@ class Simulation {
     const endMs = this.nowMs + forMs;
     for (; this.nowMs < endMs; this.nowMs += STEP_MS) {
       const hears = (): boolean => this.nowMs >= this.vrrpCutUntilMs;
-      const isLiveStateLinked = this.nowMs >= this.factsCutUntilMs;
+      const isLiveStateLinked = this.nowMs >= this.recordsCutUntilMs;
       stepPair(this.nodes, { hears, isLiveStateLinked }, this.nowMs, this.#rng);
     }
   }
@@ -68,22 +68,22 @@ class Simulation {
       case 'cut':
         for (const one of this.nodes) one.reachesDr = this.#rng.integer(0, 1) === 0;
         this.vrrpCutUntilMs = this.nowMs + this.#rng.integer(20, 9000);
-        this.factsCutUntilMs = this.vrrpCutUntilMs;
+        this.recordsCutUntilMs = this.vrrpCutUntilMs;
         break;
       case 'cutVrrp':
         this.vrrpCutUntilMs = this.nowMs + this.#rng.integer(20, 2500);
         break;
-      case 'cutFacts':
-        this.factsCutUntilMs = this.nowMs + this.#rng.integer(20, 2500);
+      case 'cutRecords':
+        this.recordsCutUntilMs = this.nowMs + this.#rng.integer(20, 2500);
         break;
       case 'forget':
         if (node.isOn) node.restartService(undefined);
         break;
       case 'restart':
-        if (node.isOn) node.restartService(node.fact);
+        if (node.isOn) node.restartService(node.record);
         break;
       case 'move':
-        if (node.state.name === 'Settled') node.order = `m${String(this.nowMs)}`;
+        if (node.state.name === 'Settled') node.requestedMoveId = `m${String(this.nowMs)}`;
         break;
       case 'wait':
         break;
@@ -92,7 +92,7 @@ class Simulation {
 
   heal(): void {
     this.vrrpCutUntilMs = this.nowMs;
-    this.factsCutUntilMs = this.nowMs;
+    this.recordsCutUntilMs = this.nowMs;
     for (const node of this.nodes) {
       node.frozenUntilMs = this.nowMs;
       node.reachesDr = true;
@@ -157,7 +157,7 @@ spec('address ownership under random faults', { deadlineMs: 60_000 }, (it) => {
       const [before = 0] = simulation.nodes.map(({ state }) => state.generation);
       simulation.vrrpCutUntilMs = Infinity;
       // As on nodes with no idle core, live state is late at the very moment keepalived declares the partner down.
-      simulation.factsCutUntilMs = simulation.nowMs + t.rng.integer(0, 250);
+      simulation.recordsCutUntilMs = simulation.nowMs + t.rng.integer(0, 250);
       simulation.run(t.rng.integer(1000, 5000));
       const generations = simulation.nodes.map(({ state }) => state.generation);
       const what = JSON.stringify(simulation.nodes.map(({ state }) => state));
@@ -179,7 +179,7 @@ spec('address ownership under random faults', { deadlineMs: 60_000 }, (it) => {
       simulation.run(t.rng.integer(100, 2000));
       other.boot(simulation.nowMs);
       simulation.vrrpCutUntilMs = Infinity;
-      simulation.factsCutUntilMs = Infinity;
+      simulation.recordsCutUntilMs = Infinity;
       for (let times = t.rng.integer(1, 3); times > 0; times -= 1) {
         simulation.run(3000);
         assert.ok(other.isMaster, 'the disconnected node becomes master');
@@ -189,7 +189,7 @@ spec('address ownership under random faults', { deadlineMs: 60_000 }, (it) => {
       }
       simulation.run(3000);
       simulation.vrrpCutUntilMs = simulation.nowMs;
-      simulation.factsCutUntilMs = simulation.nowMs + t.rng.integer(0, 1000);
+      simulation.recordsCutUntilMs = simulation.nowMs + t.rng.integer(0, 1000);
       for (let steps = 0; steps < 300; steps += 1) {
         simulation.run(STEP_MS);
         assert.ok(
@@ -213,7 +213,7 @@ spec('address ownership under random faults', { deadlineMs: 60_000 }, (it) => {
       owner.reachesDr = round % 3 > 0;
       other.reachesDr = false;
       simulation.vrrpCutUntilMs = simulation.nowMs + t.rng.integer(3500, 20_000);
-      simulation.factsCutUntilMs = simulation.vrrpCutUntilMs + t.rng.integer(0, 1000);
+      simulation.recordsCutUntilMs = simulation.vrrpCutUntilMs + t.rng.integer(0, 1000);
       simulation.run(simulation.vrrpCutUntilMs - simulation.nowMs);
       assert.ok(other.isMaster, 'the disconnected node becomes master');
       for (let steps = 0; steps < 300; steps += 1) {
@@ -226,7 +226,7 @@ spec('address ownership under random faults', { deadlineMs: 60_000 }, (it) => {
       const what = JSON.stringify([owner.state, other.state]);
       assert.equal([owner.state.name, other.state.name], ['Settled', 'Other'], what);
       assert.equal([other.state.holder, other.state.generation], [owner.id, owner.state.generation], what);
-      assert.is(owner.fact?.ownedFrom, generation, 'the owner has held its calls without interruption');
+      assert.is(owner.record?.ownedFrom, generation, 'the owner has held its calls without interruption');
     }
   });
 

@@ -15,7 +15,7 @@ const KNOWN_FAILURES = [
     name: 'a call that has ended is adopted again when a node fails within 3 s of two planned moves',
     seed: 'd04d7cce773f',
     isHard: false,
-    broken: ['16510 b has calls: a4 seeking', '16510 b has facts: a4'],
+    broken: ['16510 b has calls: a4 waiting', '16510 b has records: a4'],
   },
   {
     name: 'a caller is offered to a second agent when Redis restarts, its node freezes and the partner fails within one second',

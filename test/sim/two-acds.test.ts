@@ -160,8 +160,8 @@ class Pair {
   }
 
   #run(node: NodeId, effect: DispatchEffect): void {
-    if (effect.kind === 'askPartner') this.#send(node, { ...effect, kind: 'partnerAsks' });
-    else if (effect.kind === 'turnDown') this.#send(node, { ...effect, kind: 'partnerTurnedDown' });
+    if (effect.kind === 'offerSeatToPartner') this.#send(node, { ...effect, kind: 'partnerAsks' });
+    else if (effect.kind === 'declinePartnerSeat') this.#send(node, { ...effect, kind: 'partnerDeclined' });
     else if (effect.kind === 'connect') this.served.push(effect.callId);
     else if (effect.kind === 'withdraw' && this.phones.get(effect.seatId) === effect.callId)
       this.phones.delete(effect.seatId);
@@ -268,13 +268,13 @@ spec('ACD across two nodes: one department, 30 seats', (it) => {
       let arrived = 0;
       for (let step = 0; step < 400; step += 1) {
         const node = t.rng.pick(NODES);
-        const [home, seatId] = seatOf(t.rng.integer(0, 5));
+        const [homeNodeId, seatId] = seatOf(t.rng.integer(0, 5));
         const callId = pair.phones.get(seatId);
         const act = t.rng.integer(0, 9);
         if (act < 3) pair.arrive(node, `${node}${String((arrived += 1))}`, t.rng.integer(0, 9) === 0);
         else if (act < 6) pair.answer(seatId);
         else if (act === 6 && callId !== undefined) pair.refuse(seatId, callId);
-        else if (act < 9 && callId === undefined) pair.seat(home, seatId);
+        else if (act < 9 && callId === undefined) pair.seat(homeNodeId, seatId);
         else if (act === 9 && t.rng.integer(0, 4) === 0) {
           if (pair.isCut) pair.heal();
           else pair.cut();
@@ -283,9 +283,9 @@ spec('ACD across two nodes: one department, 30 seats', (it) => {
       }
       if (pair.isCut) pair.heal();
       for (let round = 0; round < 5000 && pair.waiting().length > 0; round += 1) {
-        const [home, seatId] = seatOf(round % 6);
+        const [homeNodeId, seatId] = seatOf(round % 6);
         if (pair.phones.has(seatId)) pair.answer(seatId);
-        else pair.seat(home, seatId);
+        else pair.seat(homeNodeId, seatId);
         pair.pass(20);
       }
       assert.equal(pair.waiting(), []);

@@ -138,7 +138,7 @@ async function injectFault(box: Box, ward: Ward, scene: Scene, fault: Fault): Pr
 
 export async function run(context: BenchContext): Promise<void> {
   const seed = process.env['WARDLINE_SEED'] ?? randomBytes(4).toString('hex');
-  context.say(`WARDLINE_SEED=${seed}`);
+  context.log(`WARDLINE_SEED=${seed}`);
   const rng = seededRng(seed);
   await withBenchBox(Ward.hospital(SIZE), async (box, phones, trunk) => {
     const ward = new Ward(box, phones, trunk, SIZE);
@@ -150,7 +150,7 @@ export async function run(context: BenchContext): Promise<void> {
       const healedMs = await injectFault(box, ward, scene, fault);
       context.add('healedMs', healedMs);
       context.add('faults', SIZE.talking + SIZE.held + SIZE.queued);
-      context.say(`${String(count)}: ${fault.words}: ${(healedMs / 1000).toFixed(1)} s`);
+      context.log(`${String(count)}: ${fault.words}: ${(healedMs / 1000).toFixed(1)} s`);
     }
   });
 }

@@ -33,7 +33,7 @@ const WATCH_MS = { full: 600_000, quick: 30_000 };
 const POLL_INTERVAL_MS = 2000;
 
 async function cycle(context: BenchContext): Promise<void> {
-  const { box, said } = makeTestBox();
+  const { box, warnings } = makeTestBox();
   const traces = new BoxTraces(box.plan.boxId);
   const startMs = clock.monotonicMs();
   try {
@@ -48,7 +48,7 @@ async function cycle(context: BenchContext): Promise<void> {
   }
   const left = await traces.find();
   if (left.length > 0) throw new Error(`the box has left: ${left.join('; ')}`);
-  if (said.length > 0) throw new Error(`the box said: ${said.join('; ')}`);
+  if (warnings.length > 0) throw new Error(`the box said: ${warnings.join('; ')}`);
 }
 
 function startHogs(): ChildProcess[] {
@@ -70,9 +70,9 @@ async function poll(box: Box): Promise<Seen | undefined> {
     const leader = await findLeader(box);
     const known = (await Promise.all(SITE_NODES.map((id) => box.ownership(id)))).flat();
     if (leader === undefined) return undefined;
-    const owners = SITE_NODES.map((home) => {
-      const both = known.filter((entry) => entry.home === home);
-      return `${home}: ${both.map(({ generation, holder }) => `${String(generation)} ${holder}`).join(', ')}`;
+    const owners = SITE_NODES.map((homeNodeId) => {
+      const both = known.filter((entry) => entry.homeNodeId === homeNodeId);
+      return `${homeNodeId}: ${both.map(({ generation, holder }) => `${String(generation)} ${holder}`).join(', ')}`;
     });
     return { term: leader.term, owners: owners.join('; ') };
   } catch {
@@ -84,7 +84,7 @@ async function poll(box: Box): Promise<Seen | undefined> {
 const ANSWERED_MIN = 0.8;
 
 async function watch(context: BenchContext, watchMs: number): Promise<void> {
-  const { box, said } = makeTestBox();
+  const { box, warnings } = makeTestBox();
   const hogs: ChildProcess[] = [];
   try {
     await box.start();
@@ -110,7 +110,7 @@ async function watch(context: BenchContext, watchMs: number): Promise<void> {
     if (moved !== undefined)
       throw new Error(`something moved under load: ${JSON.stringify({ first, moved })}`);
     if (answered.length < ANSWERED_MIN * polls.length) throw new Error('the box was seldom seen');
-    if (said.length > 0) throw new Error(`the box said: ${said.join('; ')}`);
+    if (warnings.length > 0) throw new Error(`the box said: ${warnings.join('; ')}`);
   } finally {
     for (const hog of hogs) hog.kill('SIGKILL');
     await box.stop();
@@ -120,7 +120,7 @@ async function watch(context: BenchContext, watchMs: number): Promise<void> {
 export async function run(context: BenchContext): Promise<void> {
   for (let number = 1; number <= context.trials && !context.signal.aborted; number += 1) {
     await cycle(context);
-    context.say(`cycle ${String(number)} of ${String(context.trials)} left nothing`);
+    context.log(`cycle ${String(number)} of ${String(context.trials)} left nothing`);
   }
   await watch(context, context.quick ? WATCH_MS.quick : WATCH_MS.full);
 }

@@ -33,7 +33,7 @@ export const quickMs = 8 * 60_000;
 const SIZE = { talking: 12, held: 4, ringing: 2, queued: 4 };
 const TRIAL_MS_MAX = 90_000;
 const CLEANUP_TIMEOUT_MS = 100_000;
-const RECORD_KEYS = ['facts/call', 'facts/queueEntry'] as const;
+const RECORD_KEYS = ['records/call', 'records/queueEntry'] as const;
 
 async function countRecords(box: Box): Promise<{ readonly all: number; readonly open: number }> {
   const sql = "SELECT count(*), count(*) - count(ended_wall_ms) FROM calls WHERE caller LIKE '%1390%'";
@@ -45,14 +45,14 @@ async function countRecords(box: Box): Promise<{ readonly all: number; readonly 
 async function leftAt(box: Box, node: SiteNodeId): Promise<Readonly<Record<string, number>>> {
   const { dialogs } = await box.requestEngine(node, 'status');
   const redis = (...words: readonly string[]): Promise<string> => runRedisCommand(box, node, 6379, ...words);
-  const facts = await Promise.all(RECORD_KEYS.map(async (key) => Number(await redis('HLEN', key))));
+  const liveRecords = await Promise.all(RECORD_KEYS.map(async (key) => Number(await redis('HLEN', key))));
   // rtpengine stores its sessions in separate Redis databases.
   const keyspace = await redis('INFO', 'keyspace');
   const sessions = [...keyspace.matchAll(/^db([1-9]\d*):keys=(\d+)/gm)].map((match) => Number(match[2]));
   const sum = (some: readonly number[]): number => some.reduce((total, one) => total + one, 0);
   return {
     dialogs: sum(Object.values(dialogs)),
-    facts: sum(facts),
+    liveRecords: sum(liveRecords),
     sessions: sum(sessions),
   };
 }
@@ -91,7 +91,7 @@ export async function run(context: BenchContext): Promise<void> {
       await box.kill(victim);
       await ward.bringBack(victim);
       await ward.clear();
-      context.say(`death ${String(count)} of ${String(context.trials)}: ${victim}`);
+      context.log(`death ${String(count)} of ${String(context.trials)}: ${victim}`);
     }
     await judge(context, box, ward);
   });

@@ -26,7 +26,7 @@ story(
 
     for (const route of [
       'calls',
-      'people',
+      'agents',
       'nodes',
       'routing',
       'trunks',

@@ -26,7 +26,7 @@ export interface Pair {
   readonly restartOwnOfAEmpty: () => Promise<void>;
 }
 
-export function placesOf(ownPort: number, partnerPort: number) {
+export function queuePositionsOf(ownPort: number, partnerPort: number) {
   const host = '127.0.0.1';
   return { own: { host, port: ownPort }, partner: { host, port: partnerPort } };
 }
@@ -36,7 +36,7 @@ export async function openFakes(): Promise<Pair> {
   return {
     a,
     b,
-    endOwnOfA: async () => a.setState('away'),
+    endOwnOfA: async () => a.setState('unavailable'),
     restartOwnOfAEmpty: async () => a.restartEmpty(),
   };
 }
@@ -50,8 +50,8 @@ export class TestRedis {
   constructor(port: number, folder: string, words: readonly string[]) {
     this.port = port;
     const common = ['--bind', '127.0.0.1', '--dir', folder, '--save', '', '--repl-diskless-sync-delay', '0'];
-    const copy = ['--repl-diskless-load', 'swapdb', '--repl-ping-replica-period', '1'];
-    this.#words = ['--port', String(port), ...common, ...copy, ...words];
+    const replica = ['--repl-diskless-load', 'swapdb', '--repl-ping-replica-period', '1'];
+    this.#words = ['--port', String(port), ...common, ...replica, ...words];
   }
 
   begin(): void {
@@ -140,7 +140,7 @@ export async function openRedis(t: TestContext, options: RigOptions = {}): Promi
   const replica = ['--replicaof', '127.0.0.1', String(base), ...(options.replica ?? [])];
   const replicaOfA = await begin(base + 1, replica);
   const open = async (ownPort: number, partnerPort: number): Promise<RedisContinuity> => {
-    const common = { ...placesOf(ownPort, partnerPort), clock, log };
+    const common = { ...queuePositionsOf(ownPort, partnerPort), clock, log };
     const continuity = new RedisContinuity({ ...common, ...options.continuity });
     t.defer(() => continuity.close());
     await continuity.open();

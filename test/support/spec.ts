@@ -32,8 +32,8 @@ export interface SpecOptions {
 }
 
 export interface Define {
-  (sentence: string, body: TestBody): void;
-  (sentence: string, options: SpecOptions, body: TestBody): void;
+  (name: string, body: TestBody): void;
+  (name: string, options: SpecOptions, body: TestBody): void;
 }
 
 export interface DefineBefore {
@@ -76,7 +76,7 @@ function newCase(suite: string, name: string, deadlineMs: number): SpecCase {
 }
 
 interface Registered {
-  readonly sentence: string;
+  readonly name: string;
   readonly deadlineMs: number;
   readonly body: TestBody;
 }
@@ -94,12 +94,12 @@ class SpecBuilder {
     this.#deadlineMs = deadlineMs;
   }
 
-  readonly it: Define = (sentence: string, second: SpecOptions | TestBody, third?: TestBody): void => {
-    this.#refuseLate(`the test "${sentence}"`);
-    if (this.tests.some((test) => test.sentence === sentence)) {
-      failFile(this.title, sentence, 'two tests of this spec have the same name');
+  readonly it: Define = (name: string, second: SpecOptions | TestBody, third?: TestBody): void => {
+    this.#refuseLate(`the test "${name}"`);
+    if (this.tests.some((test) => test.name === name)) {
+      failFile(this.title, name, 'two tests of this spec have the same name');
     }
-    this.tests.push(this.#registered(sentence, second, third));
+    this.tests.push(this.#registered(name, second, third));
   };
 
   readonly before: DefineBefore = (first: SpecOptions | TestBody, second?: TestBody): void => {
@@ -119,10 +119,10 @@ class SpecBuilder {
     if (this.tests.length === 0) failFile(this.title, 'no tests', 'this spec has no tests');
   }
 
-  #registered(sentence: string, second: SpecOptions | TestBody, third?: TestBody): Registered {
+  #registered(name: string, second: SpecOptions | TestBody, third?: TestBody): Registered {
     const [options, body] = typeof second === 'function' ? [{}, second] : [second, third];
-    if (typeof body !== 'function') throw new TypeError(`"${sentence}" has no body`);
-    return { sentence, deadlineMs: options.deadlineMs ?? this.#deadlineMs, body };
+    if (typeof body !== 'function') throw new TypeError(`"${name}" has no body`);
+    return { name, deadlineMs: options.deadlineMs ?? this.#deadlineMs, body };
   }
 
   #refuseLate(what: string): void {
@@ -153,7 +153,7 @@ class SpecFrame {
   async open(): Promise<void> {
     if (stopReason !== undefined) return;
     for (const before of this.#builder.befores) {
-      const hook = newCase(this.#builder.title, before.sentence, before.deadlineMs);
+      const hook = newCase(this.#builder.title, before.name, before.deadlineMs);
       running = hook;
       await hook.runBody((t) => before.body(this.#hookContext(t)));
       running = undefined;
@@ -171,17 +171,17 @@ class SpecFrame {
    * Returns the result for a test that must not run because a `before` hook did not pass or the process is stopping.
    * Returns undefined if it may run.
    */
-  verdictOn(sentence: string): CaseResult | undefined {
+  verdictOn(name: string): CaseResult | undefined {
     if (stopReason !== undefined) {
       const text = stopReason.message;
-      return { suite: this.#builder.title, name: sentence, status: 'failed', durationMs: 0, text };
+      return { suite: this.#builder.title, name, status: 'failed', durationMs: 0, text };
     }
     if (this.#outcome === undefined || this.#outcome.status === 'passed') return undefined;
     const text =
       this.#outcome.status === 'failed'
         ? `the before hook failed: ${this.#outcome.text}`
         : this.#outcome.text;
-    return { ...this.#outcome, name: sentence, text };
+    return { ...this.#outcome, name, text };
   }
 
   async close(): Promise<void> {
@@ -195,14 +195,14 @@ function collect(builder: SpecBuilder): void {
   const frame = new SpecFrame(builder);
   const suite = uvuSuite(builder.title);
   suite.before(() => frame.open());
-  for (const { sentence, deadlineMs, body } of builder.tests) {
-    suite(sentence, async () => {
-      const verdict = frame.verdictOn(sentence);
+  for (const { name, deadlineMs, body } of builder.tests) {
+    suite(name, async () => {
+      const verdict = frame.verdictOn(name);
       if (verdict !== undefined) {
         noteResult(verdict);
         return;
       }
-      const specCase = newCase(builder.title, sentence, deadlineMs);
+      const specCase = newCase(builder.title, name, deadlineMs);
       running = specCase;
       const result = await runCase(specCase, body);
       running = undefined;
@@ -288,8 +288,8 @@ function onStop(signal: NodeJS.Signals): void {
 
 function writeResult(): void {
   if (resultPath === undefined) return;
-  const document = { seed, durationMs: Math.round(performance.now() - startMs), cases: results };
-  writeFileSync(resultPath, `${JSON.stringify(document)}\n`);
+  const config = { seed, durationMs: Math.round(performance.now() - startMs), cases: results };
+  writeFileSync(resultPath, `${JSON.stringify(config)}\n`);
 }
 
 function summarise(): void {

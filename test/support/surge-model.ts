@@ -42,7 +42,7 @@ const LOG = openLog({ name: 'surge', level: 'silent' });
 
 /** Only the reserve is under test, so escalation to ring-all and to the external line is disabled. */
 function settingsOf(reserve: number): DispatchSettings {
-  const never = { emergencyRingAllAfterMs: FOREVER_MS, emergencyOutsideAfterMs: FOREVER_MS };
+  const never = { emergencyRingAllAfterMs: FOREVER_MS, emergencyExternalAfterMs: FOREVER_MS };
   const department: DepartmentSettings = {
     departmentId: DEPARTMENT,
     strategy: 'longestIdle',
@@ -92,10 +92,14 @@ export class SurgeModel {
       settings: settingsOf(this.#rules.reserve),
       clock: this.#clock,
       log: LOG,
-      facts: { put: () => undefined, remove: () => undefined },
+      liveRecords: { put: () => undefined, remove: () => undefined },
       onPublish: (message) => partner()?.apply(eventOf(message)),
       onEffect: (effect) => {
-        if (effect.kind === 'askPartner' || effect.kind === 'turnDown' || effect.kind === 'rang')
+        if (
+          effect.kind === 'offerSeatToPartner' ||
+          effect.kind === 'declinePartnerSeat' ||
+          effect.kind === 'rang'
+        )
           partner()?.apply(eventOf(effect));
         else this.#run(node, effect);
       },

@@ -87,21 +87,21 @@ interface Seen {
   readonly cause?: unknown;
 }
 
-function timeoutError(sentence: string, why: string, polls: number, last: Seen): Error {
+function timeoutError(description: string, why: string, polls: number, last: Seen): Error {
   const times = polls === 1 ? '1 look' : `${String(polls)} looks`;
-  const message = `waited for: ${sentence}; ${why} (${times}); last seen: ${last.seen}`;
+  const message = `waited for: ${description}; ${why} (${times}); last seen: ${last.seen}`;
   return new Error(message, last.cause === undefined ? undefined : { cause: last.cause });
 }
 
 /**
  * Polls until the probe returns a truthy value.
- * @param sentence The awaited condition, such as "node b owns the address of node a".
+ * @param description The awaited condition, such as "node b owns the address of node a".
  * @param probe A falsy value, `notYet(seen)` or a thrown error means that the condition does not hold yet.
  * @returns The probe's result.
  * @throws Error with the condition and the last observed value, at the deadline or when `signal` is aborted.
  */
 export async function waitFor<T>(
-  sentence: string,
+  description: string,
   probe: (signal: AbortSignal) => T | Promise<T>,
   options: WaitOptions = {},
 ): Promise<Arrived<T>> {
@@ -124,7 +124,7 @@ export async function waitFor<T>(
         const why = over.signal.aborted
           ? `it did not happen within ${String(deadlineMs)} ms`
           : 'it was stopped';
-        throw timeoutError(sentence, why, polls, last);
+        throw timeoutError(description, why, polls, last);
       }
     }
   } finally {

@@ -18,11 +18,11 @@ import type { TidyCheck } from '../support/tidy/tidy-check.js';
 type Sample = Readonly<Record<string, string>>;
 
 interface Check {
-  readonly sentence: string;
+  readonly title: string;
   readonly check: TidyCheck;
   readonly clean: Sample;
   /** Samples that each break the rule once, with the expected message. */
-  readonly broken: readonly (readonly [said: RegExp, sample: Sample])[];
+  readonly broken: readonly (readonly [expected: RegExp, sample: Sample])[];
 }
 
 function filesOf(sample: Sample): ProjectFiles {
@@ -42,7 +42,7 @@ const ADR = '# Title\n\n## Context\n\n## Decision\n\n## Consequences\n';
 
 const CHECKS: readonly Check[] = [
   {
-    sentence: 'every error code has a row in docs/errors.md, and every row a code',
+    title: 'every error code has a row in docs/errors.md, and every row a code',
     check: findErrorCodeProblems,
     clean: {
       'ops/errors.ts': CATALOGUE,
@@ -58,7 +58,7 @@ const CHECKS: readonly Check[] = [
     ],
   },
   {
-    sentence: 'every state machine has a drawing and a matrix test',
+    title: 'every state machine has a drawing and a matrix test',
     check: findStateMachineProblems,
     clean: {
       'appliance/call-control/calls/model/call-state.ts': DRAWING,
@@ -83,7 +83,7 @@ const CHECKS: readonly Check[] = [
     ],
   },
   {
-    sentence: 'no note of unfinished work is without an ADR or issue',
+    title: 'no note of unfinished work is without an ADR or issue',
     check: findUntrackedNotes,
     clean: { 'ops/a.ts': `// ${NOTE} (#12): later\n// ${NOTE}: see ADR-0004\n` },
     broken: [
@@ -92,7 +92,7 @@ const CHECKS: readonly Check[] = [
     ],
   },
   {
-    sentence: 'the decisions are numbered without gaps and have their three headings',
+    title: 'the decisions are numbered without gaps and have their three headings',
     check: findDecisionProblems,
     clean: { 'docs/adr/0001-one.md': ADR, 'docs/adr/0002-two.md': ADR, 'docs/adr/README.md': '# Index' },
     broken: [
@@ -103,7 +103,7 @@ const CHECKS: readonly Check[] = [
     ],
   },
   {
-    sentence: 'no file names a path of one machine',
+    title: 'no file names a path of one machine',
     check: findMachinePaths,
     clean: {
       'README.md': 'see ops/home/x and /etc/wardline, $HOME/root/x, https://a.example/home/x',
@@ -115,7 +115,7 @@ const CHECKS: readonly Check[] = [
     ],
   },
   {
-    sentence: 'every npm command that is named exists',
+    title: 'every npm command that is named exists',
     check: findUnknownCommands,
     clean: {
       'package.json': '{"scripts":{"start":"x","lab":"x","test:unit":"x"}}',
@@ -128,7 +128,7 @@ const CHECKS: readonly Check[] = [
     ],
   },
   {
-    sentence: 'every program that the documents name is there',
+    title: 'every program that the documents name is there',
     check: findMissingPrograms,
     clean: { 'README.md': 'node /opt/wardline/dist/ops/a-main.js --to DIR', 'ops/a-main.ts': '' },
     broken: [[/^README\.md:2: there is no dist\/ops\/gone\.js/, { 'README.md': '\nnode dist/ops/gone.js' }]],
@@ -138,21 +138,21 @@ const CHECKS: readonly Check[] = [
 spec('repository checks', (it) => {
   const project = readProjectFiles();
 
-  for (const { sentence, check, clean, broken } of CHECKS) {
-    it(`the check "${sentence}" can fail`, () => {
+  for (const { title, check, clean, broken } of CHECKS) {
+    it(`the check "${title}" can fail`, () => {
       assert.equal(check(filesOf(clean)), []);
-      for (const [said, sample] of broken) {
+      for (const [output, sample] of broken) {
         const problems = check(filesOf(sample));
         assert.ok(
-          problems.some((problem) => said.test(problem)),
-          `${String(said)} was not reported for ${JSON.stringify(sample)}; got: ${problems.join('; ')}`,
+          problems.some((problem) => output.test(problem)),
+          `${String(output)} was not reported for ${JSON.stringify(sample)}; got: ${problems.join('; ')}`,
         );
       }
     });
   }
 
-  for (const { sentence, check } of CHECKS) {
-    it(sentence, () => {
+  for (const { title, check } of CHECKS) {
+    it(title, () => {
       assert.equal(check(project), []);
     });
   }

@@ -26,12 +26,12 @@ export function hashApiKey(key: string): string {
  * @returns Undefined if the key is unknown or no longer valid.
  */
 export function findApiClient(
-  book: Pick<IdentityCache, 'accounts'>,
+  cache: Pick<IdentityCache, 'accounts'>,
   key: string,
   nowMs: number,
 ): Session | undefined {
   const keyHash = hashApiKey(key);
-  const account = book.accounts.find((one) => one.keyHash === keyHash);
+  const account = cache.accounts.find((one) => one.keyHash === keyHash);
   if (account === undefined || account.isDisabled || !isApiClient(account.roles)) return undefined;
   const { accountId } = account;
   // The session ID is the account ID. Removing the key revokes the account's sessions, which also ends its open

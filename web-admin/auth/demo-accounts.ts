@@ -38,7 +38,7 @@ function accountIdOf(role: DemoRole): string {
 }
 
 async function addDemoAccount(identity: Identity, role: DemoRole): Promise<void> {
-  const { store, book } = identity.options;
+  const { store, cache } = identity.options;
   const { name, displayName, departments = [] } = DEMO_ACCOUNTS[role];
   const account = {
     ...identity.newRecord({ name, displayName, roles: [role], departments, by: 'demo' }),
@@ -46,7 +46,7 @@ async function addDemoAccount(identity: Identity, role: DemoRole): Promise<void>
   };
   // Another node may have added the account first.
   const stored = (await store.add(account)) ? account : await store.findAccount(account.accountId);
-  if (stored !== undefined) book.merge({ accounts: [stored] });
+  if (stored !== undefined) cache.merge({ accounts: [stored] });
 }
 
 /**
@@ -56,7 +56,7 @@ async function addDemoAccount(identity: Identity, role: DemoRole): Promise<void>
  */
 export async function ensureDemoAccount(identity: Identity, role: DemoRole): Promise<AccountRecord> {
   const find = (one: DemoRole): AccountRecord | undefined =>
-    identity.options.book.findAccount(accountIdOf(one));
+    identity.options.cache.findAccount(accountIdOf(one));
   if (find(role) === undefined) {
     const missing = DEMO_ROLES.filter((one) => find(one) === undefined);
     await Promise.all(missing.map((one) => addDemoAccount(identity, one)));

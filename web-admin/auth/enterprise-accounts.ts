@@ -31,10 +31,10 @@ async function addAccount(
   rights: GroupRights,
 ): Promise<AccountRecord> {
   const { from, subject, name, displayName } = person;
-  const { store, book } = identity.options;
+  const { store, cache } = identity.options;
   const account = identity.newRecord({ name, displayName, ...rights, origin: { from, subject }, by: from });
   if (!(await store.add(account))) throw panelErrors.PANEL_NAME_TAKEN({ name });
-  book.merge({ accounts: [account] });
+  cache.merge({ accounts: [account] });
   identity.audit(account.accountId, 'accountAdded', name, 'done', { from, roles: rights.roles.join(' ') });
   return account;
 }
@@ -50,7 +50,7 @@ export async function ensureExternalAccount(
 ): Promise<AccountRecord> {
   const { from, subject, displayName } = person;
   const rights = getRights(person, groups);
-  const account = identity.options.book.accounts.find(
+  const account = identity.options.cache.accounts.find(
     ({ origin }) => origin?.from === from && origin.subject === subject,
   );
   if (account === undefined) return addAccount(identity, person, rights);

@@ -19,7 +19,7 @@ export interface EnterpriseDirectoryPort {
   /**
    * Authenticates a user.
    * @returns Undefined for an unknown user or a wrong password.
-   * @throws PANEL_DIRECTORY_AWAY within a few seconds if the directory is unavailable.
+   * @throws PANEL_DIRECTORY_UNAVAILABLE within a few seconds if the directory is unavailable.
    */
   authenticateUser(name: string, password: string): Promise<ExternalUser | undefined>;
 }
@@ -36,14 +36,14 @@ export interface SsoPort {
   /**
    * Starts a login.
    * @param backUrl The redirect URI.
-   * @throws PANEL_DIRECTORY_AWAY
+   * @throws PANEL_DIRECTORY_UNAVAILABLE
    */
   begin(backUrl: string): Promise<{ readonly url: string; readonly pending: SignInPending }>;
   /**
    * Completes a login.
    * @param url The redirect URI with the query that the provider added.
    * @throws PANEL_SIGN_IN_REFUSED if no user was authenticated.
-   * @throws PANEL_DIRECTORY_AWAY
+   * @throws PANEL_DIRECTORY_UNAVAILABLE
    */
   finish(url: string, pending: SignInPending): Promise<ExternalUser>;
 }

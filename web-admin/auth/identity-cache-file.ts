@@ -21,8 +21,8 @@ export class IdentityCacheFile implements CacheFilePort {
   }
 
   /** Writes are serialised because they share one temporary file. */
-  write(copy: IdentitySnapshot): Promise<void> {
-    const next = this.#last.then(() => this.#replace(JSON.stringify(copy)));
+  write(snapshot: IdentitySnapshot): Promise<void> {
+    const next = this.#last.then(() => this.#replace(JSON.stringify(snapshot)));
     this.#last = next.catch(() => undefined);
     return next;
   }

@@ -24,7 +24,7 @@ import { ABSOLUTE_MS } from './session-tokens.js';
 export interface CacheFilePort {
   /** Returns undefined if there is no readable file. */
   read(): Promise<IdentitySnapshot | undefined>;
-  write(copy: IdentitySnapshot): Promise<void>;
+  write(snapshot: IdentitySnapshot): Promise<void>;
 }
 
 export interface IdentityCacheOptions {
@@ -235,12 +235,12 @@ export class IdentityCache {
     this.#timer = this.#options.clock.schedule(POLL_INTERVAL_MS, () => void this.#poll());
   }
 
-  #update(copy: IdentitySnapshot): void {
-    this.#data = copy;
-    const text = JSON.stringify(copy);
+  #update(snapshot: IdentitySnapshot): void {
+    this.#data = snapshot;
+    const text = JSON.stringify(snapshot);
     if (text === this.#written) return;
     this.#written = text;
-    this.#options.file.write(copy).catch((error: unknown) => {
+    this.#options.file.write(snapshot).catch((error: unknown) => {
       this.#written = '';
       this.#options.log.warn({ err: error }, 'cannot write the account cache');
     });

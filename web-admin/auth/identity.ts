@@ -46,14 +46,14 @@ export interface IdentityProviders {
 export interface IdentityOptions {
   readonly node: string;
   readonly siteId: string;
-  readonly book: IdentityCache;
+  readonly cache: IdentityCache;
   readonly store: IdentityPort;
   readonly journal: IdentityJournalPort;
   readonly tokens: SessionTokens;
   readonly passwords: PasswordsPort;
   readonly passkeys: PasskeysPort;
   readonly firstCode: FirstCodePort;
-  readonly house: IdentityProviders;
+  readonly providers: IdentityProviders;
   /** Enables one-click demo accounts. Only the lab sets it (cluster/contracts/demo-login.ts). */
   readonly hasDemoLogin?: boolean;
   readonly nextId: () => string;
@@ -105,13 +105,13 @@ export class Identity {
   }
 
   get isFirst(): boolean {
-    return this.options.book.accounts.length === 0;
+    return this.options.cache.accounts.length === 0;
   }
 
   /**
    * Verifies a user name and password.
    * @returns The token for the 2FA step.
-   * @throws PANEL_LOCKED, PANEL_WRONG_LOGIN; for a directory account also PANEL_DIRECTORY_AWAY, PANEL_NO_ROLE,
+   * @throws PANEL_LOCKED, PANEL_WRONG_LOGIN; for a directory account also PANEL_DIRECTORY_UNAVAILABLE, PANEL_NO_ROLE,
    *   STORE_...
    */
   async verifyPassword(name: string, password: string, address: string): Promise<string> {
@@ -130,7 +130,7 @@ export class Identity {
   /**
    * Starts single sign-on.
    * @returns The provider's login URL, and the state that the browser must send back.
-   * @throws PANEL_NOT_FOUND, PANEL_DIRECTORY_AWAY
+   * @throws PANEL_NOT_FOUND, PANEL_DIRECTORY_UNAVAILABLE
    */
   beginSso(backUrl: string): Promise<{ readonly url: string; readonly pending: SignInPending }> {
     return this.#getSso().begin(backUrl);
@@ -139,12 +139,12 @@ export class Identity {
   /**
    * Completes single sign-on.
    * @returns A session token if the provider has performed 2FA, otherwise a token for the 2FA step.
-   * @throws PANEL_SIGN_IN_REFUSED, PANEL_DIRECTORY_AWAY, PANEL_NO_ROLE, PANEL_ROLES_SEPARATED, PANEL_NAME_TAKEN,
+   * @throws PANEL_SIGN_IN_REFUSED, PANEL_DIRECTORY_UNAVAILABLE, PANEL_NO_ROLE, PANEL_ROLES_SEPARATED, PANEL_NAME_TAKEN,
    *   STORE_...
    */
   async finishSso(url: string, pending: SignInPending): Promise<IssuedToken> {
     const person = await this.#getSso().finish(url, pending);
-    const groups = this.options.house.settings.oidc?.groups ?? [];
+    const groups = this.options.providers.settings.oidc?.groups ?? [];
     const account = await ensureExternalAccount(this, person, groups);
     if (account.isDisabled) {
       this.audit(account.accountId, 'login', account.name, 'refused', { factor: 'oidc' });
@@ -152,13 +152,13 @@ export class Identity {
     }
     return person.hasSecondFactor
       ? { kind: 'session', token: await this.#issueSession(account, 'oidc') }
-      : { kind: 'second', token: await this.#issuePendingToken(account) };
+      : { kind: 'twoFactor', token: await this.#issuePendingToken(account) };
   }
 
   /**
    * Creates the site's first account with the one-time code.
    * @returns The token for the 2FA step.
-   * @throws PANEL_LOCKED, PANEL_WRONG_FIRST_CODE, PANEL_NOT_FIRST, PANEL_WEAK_PASSWORD, STORE_...
+   * @throws PANEL_LOCKED, PANEL_WRONG_SETUP_CODE, PANEL_ALREADY_SET_UP, PANEL_WEAK_PASSWORD, STORE_...
    */
   async createFirstAccount(
     input: {
@@ -169,15 +169,15 @@ export class Identity {
     },
     address: string,
   ): Promise<string> {
-    const { book, store, firstCode } = this.options;
+    const { cache, store, firstCode } = this.options;
     // Lock out per client address only. A 100-bit code cannot be guessed, and a global lockout would only block the
     // installer.
     const subjects = this.#subjectsAt('first account', address);
     this.#refuseLocked(subjects);
-    if (!this.isFirst) throw panelErrors.PANEL_NOT_FIRST();
+    if (!this.isFirst) throw panelErrors.PANEL_ALREADY_SET_UP();
     if (!firstCode.matches(input.code)) {
       this.#recordFailure(subjects);
-      throw panelErrors.PANEL_WRONG_FIRST_CODE();
+      throw panelErrors.PANEL_WRONG_SETUP_CODE();
     }
     const account = this.newRecord({
       name: input.name,
@@ -187,8 +187,8 @@ export class Identity {
       passwordHash: await this.hashNewPassword(input.password, input),
       by: 'first code',
     });
-    if (!(await store.addFirst(account))) throw panelErrors.PANEL_NOT_FIRST();
-    book.merge({ accounts: [account] });
+    if (!(await store.addFirst(account))) throw panelErrors.PANEL_ALREADY_SET_UP();
+    cache.merge({ accounts: [account] });
     this.audit(account.accountId, 'firstAccount', account.name, 'done', {});
     return this.#issuePendingToken(account);
   }
@@ -234,7 +234,7 @@ export class Identity {
 
   /** Resolves the token of a login whose password was verified and whose 2FA is pending. */
   async findPendingLogin(token: string): Promise<Session | undefined> {
-    return this.#find('second', token);
+    return this.#find('twoFactor', token);
   }
 
   /**
@@ -249,14 +249,14 @@ export class Identity {
    * Returns true if the session was revoked or its account is disabled or unknown, regardless of the token's expiry.
    */
   isEnded({ accountId, sessionId, validSinceWallMs }: SessionClaims): boolean {
-    const { book } = this.options;
-    const isClosed = book.findAccount(accountId)?.isDisabled ?? true;
-    return isClosed || book.isRevoked([sessionId, accountId], validSinceWallMs);
+    const { cache } = this.options;
+    const isClosed = cache.findAccount(accountId)?.isDisabled ?? true;
+    return isClosed || cache.isRevoked([sessionId, accountId], validSinceWallMs);
   }
 
   /** Resolves an API key. Returns undefined if it is not valid. */
   findApiClient(key: string): Session | undefined {
-    return findApiClient(this.options.book, key, this.options.clock.wallMs());
+    return findApiClient(this.options.cache, key, this.options.clock.wallMs());
   }
 
   /** Cancels a pending 2FA step, so that another user can log in. */
@@ -373,7 +373,7 @@ export class Identity {
 
   /**
    * Removes a passkey from the user's own account.
-   * @throws PANEL_LOGIN_TOO_OLD, PANEL_NOT_FOUND, PANEL_LAST_FACTOR, PANEL_CHANGED_MEANWHILE, STORE_...
+   * @throws PANEL_LOGIN_TOO_OLD, PANEL_NOT_FOUND, PANEL_LAST_FACTOR, PANEL_CONFLICT, STORE_...
    */
   async removePasskey({ account, claims }: Session, id: string): Promise<void> {
     this.#refuseOldLogin(claims);
@@ -408,7 +408,7 @@ export class Identity {
   async changePassword(session: Session, old: string, password: string, address: string): Promise<string> {
     const { passwords } = this.options;
     const { account } = session;
-    if (account.origin !== undefined) throw panelErrors.PANEL_KEPT_ELSEWHERE({ name: account.name });
+    if (account.origin !== undefined) throw panelErrors.PANEL_MANAGED_EXTERNALLY({ name: account.name });
     const subjects = this.#subjectsAt(account.name, address);
     if (!(await this.#attempt(subjects, () => passwords.verify(account.passwordHash, old)))) {
       this.#recordFailure(subjects);
@@ -461,7 +461,7 @@ export class Identity {
 
   /**
    * Writes the account's next revision with `fields` changed, and updates the cache.
-   * @throws PANEL_CHANGED_MEANWHILE, STORE_...
+   * @throws PANEL_CONFLICT, STORE_...
    */
   change(account: AccountRecord, fields: Partial<AccountRecord>, by: string): Promise<AccountRecord> {
     return this.replace({ ...account, ...fields }, by);
@@ -472,15 +472,15 @@ export class Identity {
    * @param account The new content, still with the current revision number.
    */
   async replace(account: AccountRecord, by: string): Promise<AccountRecord> {
-    const { store, book, clock } = this.options;
+    const { store, cache, clock } = this.options;
     const next: AccountRecord = {
       ...account,
       revision: account.revision + 1,
       changedBy: by,
       changedWallMs: Math.floor(clock.wallMs()),
     };
-    if (!(await store.replace(next))) throw panelErrors.PANEL_CHANGED_MEANWHILE({ what: account.name });
-    book.merge({ accounts: [next] });
+    if (!(await store.replace(next))) throw panelErrors.PANEL_CONFLICT({ what: account.name });
+    cache.merge({ accounts: [next] });
     return next;
   }
 
@@ -506,16 +506,16 @@ export class Identity {
 
   /** Authenticates by password. The directory is never queried for a local account. */
   async #findByPassword(name: string, password: string): Promise<AccountRecord | undefined> {
-    const { book, passwords, house } = this.options;
-    const account = book.findByName(name);
+    const { cache, passwords, providers } = this.options;
+    const account = cache.findByName(name);
     // Verify even for unknown names, so that response times do not reveal which accounts exist.
     const isRight = await passwords.verify(account?.passwordHash, password);
     const isLocal = account !== undefined && account.origin === undefined;
-    if (isLocal || house.directory === undefined || this.isFirst) return isRight ? account : undefined;
+    if (isLocal || providers.directory === undefined || this.isFirst) return isRight ? account : undefined;
     try {
-      const person = await house.directory.authenticateUser(name.trim(), password);
+      const person = await providers.directory.authenticateUser(name.trim(), password);
       if (person === undefined) return undefined;
-      return await ensureExternalAccount(this, person, house.settings.ldap?.groups ?? []);
+      return await ensureExternalAccount(this, person, providers.settings.ldap?.groups ?? []);
     } catch (error) {
       const why = isOperatingError(error) ? error.code : 'fault';
       this.audit(account?.accountId ?? '', 'login', account?.name ?? '', 'failed', {
@@ -527,7 +527,7 @@ export class Identity {
   }
 
   #getSso(): SsoPort {
-    const { signIn } = this.options.house;
+    const { signIn } = this.options.providers;
     // Require a local account first, so that the panel stays accessible during a directory outage.
     if (signIn === undefined || this.isFirst)
       throw panelErrors.PANEL_NOT_FOUND({ what: 'sign-in page', id: 'oidc' });
@@ -555,7 +555,7 @@ export class Identity {
 
   #issuePendingToken(account: AccountRecord): Promise<string> {
     const { tokens, nextId, clock } = this.options;
-    return tokens.issue('second', {
+    return tokens.issue('twoFactor', {
       accountId: account.accountId,
       revision: account.revision,
       sessionId: nextId(),
@@ -586,11 +586,11 @@ export class Identity {
     });
   }
 
-  async #find(audience: 'second' | 'session', token: string): Promise<Session | undefined> {
-    const { tokens, book } = this.options;
+  async #find(audience: 'twoFactor' | 'session', token: string): Promise<Session | undefined> {
+    const { tokens, cache } = this.options;
     const claims = await tokens.find(audience, token);
     if (claims === undefined) return undefined;
-    const account = await book.findRevision(claims.accountId, claims.revision);
+    const account = await cache.findRevision(claims.accountId, claims.revision);
     return account === undefined || this.isEnded(claims) ? undefined : { account, claims };
   }
 
@@ -604,7 +604,7 @@ export class Identity {
 
   #revoke(subject: string, beforeWallMs: number): void {
     const revocation = { subject, beforeWallMs };
-    this.options.book.merge({ revocations: [revocation] });
+    this.options.cache.merge({ revocations: [revocation] });
     this.options.journal.revoke(revocation);
   }
 
@@ -661,7 +661,7 @@ interface PasskeyAnswer {
 }
 
 export interface IssuedToken {
-  readonly kind: 'session' | 'second';
+  readonly kind: 'session' | 'twoFactor';
   readonly token: string;
 }
 

@@ -61,7 +61,7 @@ export class LdapDirectory implements EnterpriseDirectoryPort {
         log.warn({ err: error, server }, 'a directory server request failed');
       }
     }
-    throw panelErrors.PANEL_DIRECTORY_AWAY();
+    throw panelErrors.PANEL_DIRECTORY_UNAVAILABLE();
   }
 
   async #queryServer(server: string, name: string, password: string): Promise<ExternalUser | undefined> {
@@ -110,8 +110,8 @@ export class LdapDirectory implements EnterpriseDirectoryPort {
 
   /** Finds the user's entry. Returns undefined if there is none or the name is ambiguous. */
   async #find(client: Client, name: string): Promise<Found | undefined> {
-    const { peopleDn, nameAttribute, displayNameAttribute } = this.#options.settings;
-    const { searchEntries } = await client.search(peopleDn, {
+    const { userBaseDn, nameAttribute, displayNameAttribute } = this.#options.settings;
+    const { searchEntries } = await client.search(userBaseDn, {
       scope: 'sub',
       filter: new EqualityFilter({ attribute: nameAttribute, value: name }),
       attributes: [nameAttribute, displayNameAttribute],

@@ -179,6 +179,6 @@ export class OidcSignIn implements SsoPort {
   #unavailable(error: unknown): Error {
     const { log, settings } = this.#options;
     log.warn({ err: error, issuer: settings.issuer }, 'the single sign-on provider is unavailable');
-    return panelErrors.PANEL_DIRECTORY_AWAY();
+    return panelErrors.PANEL_DIRECTORY_UNAVAILABLE();
   }
 }

@@ -29,7 +29,7 @@ const ACTOR = 'root';
 /**
  * Clears an account's 2FA, sets a temporary password and revokes its sessions.
  * @param password Must be changed at the next login. It is ignored for directory accounts, which keep their password.
- * @throws PANEL_NOT_FOUND, PANEL_CHANGED_MEANWHILE, STORE_...
+ * @throws PANEL_NOT_FOUND, PANEL_CONFLICT, STORE_...
  */
 export async function resetAccount(
   name: string,
@@ -52,7 +52,7 @@ export async function resetAccount(
       ? {}
       : { passwordHash: await passwords.hash(password), isPasswordGiven: true }),
   };
-  if (!(await store.replace(after))) throw panelErrors.PANEL_CHANGED_MEANWHILE({ what: before.name });
+  if (!(await store.replace(after))) throw panelErrors.PANEL_CONFLICT({ what: before.name });
   journal.revoke({ subject: before.accountId, beforeWallMs: wallMs });
   journal.audit({
     entryId: nextId(),

@@ -28,7 +28,7 @@ const SKEW_SECONDS = 10;
 const VERIFIED_MS = 5000;
 const VERIFIED_MAX = 1000;
 
-export type Audience = 'second' | 'step' | 'session' | 'peer';
+export type Audience = 'twoFactor' | 'step' | 'session' | 'peer';
 
 export interface SessionClaims {
   readonly accountId: string;
@@ -83,10 +83,10 @@ export class SessionTokens {
     this.#clock = options.clock;
   }
 
-  issue(audience: 'second' | 'session', subject: Subject): Promise<string> {
+  issue(audience: 'twoFactor' | 'session', subject: Subject): Promise<string> {
     const nowMs = this.#clock.wallMs();
     const lastMs = subject.endsWhenIdleOnly === true ? Infinity : subject.startedWallMs + ABSOLUTE_MS;
-    const endMs = audience === 'second' ? nowMs + STEP_MS : Math.min(nowMs + IDLE_MS, lastMs);
+    const endMs = audience === 'twoFactor' ? nowMs + STEP_MS : Math.min(nowMs + IDLE_MS, lastMs);
     return this.#sign(audience, endMs, {
       sub: subject.accountId,
       sid: subject.sessionId,
@@ -121,7 +121,7 @@ export class SessionTokens {
   }
 
   /** Verifies a token and returns its claims, or undefined if it is not valid for this audience. */
-  async find(audience: 'second' | 'session', token: string): Promise<SessionClaims | undefined> {
+  async find(audience: 'twoFactor' | 'session', token: string): Promise<SessionClaims | undefined> {
     const payload = await this.#verify(audience, token);
     // Tokens from the previous release have no revision.
     const { sub, sid, ims, sms, exp, rev = 0 } = payload ?? {};

@@ -9,8 +9,8 @@ import type { SessionTokens } from '../auth/session-tokens.js';
 /** The `__Host-` prefix restricts a cookie to TLS and this exact host, for all paths (RFC 6265bis section 4.1.3.2). */
 const COOKIES = {
   session: '__Host-wardline',
-  second: '__Host-wardline-second',
-  house: '__Host-wardline-house',
+  twoFactor: '__Host-wardline-two-factor',
+  sso: '__Host-wardline-sso',
   step: '__Host-wardline-step',
 } as const;
 const COOKIE = { path: '/', secure: true, httpOnly: true, sameSite: 'strict' } as const;
@@ -60,10 +60,10 @@ export const SECURITY_SCHEMES = {
     name: COOKIES.session,
     description: 'Session cookie of a logged-in user.',
   },
-  second: {
+  twoFactor: {
     type: 'apiKey',
     in: 'cookie',
-    name: COOKIES.second,
+    name: COOKIES.twoFactor,
     description: 'Temporary cookie issued after the password check, until 2FA is completed.',
   },
   key: { type: 'http', scheme: 'bearer', description: 'API key.' },
@@ -73,7 +73,7 @@ export const SECURITY_SCHEMES = {
 /** Returns the OpenAPI security requirements of an access rule. Any one of them is sufficient. Pure. */
 export function securityOf(access: Access): readonly Partial<Record<keyof typeof SECURITY_SCHEMES, []>>[] {
   if (access === 'public') return [];
-  if (access === 'second' || access === 'peer') return [{ [access]: [] }];
+  if (access === 'twoFactor' || access === 'peer') return [{ [access]: [] }];
   const acceptsApiKey = typeof access !== 'string' && access.includes('integration');
   return acceptsApiKey ? [{ session: [] }, { key: [] }] : [{ session: [] }];
 }
@@ -107,7 +107,7 @@ async function authenticate(
   request: FastifyRequest,
   { identity }: AccessOptions,
 ): Promise<Session | undefined> {
-  if (access === 'second') return identity.findPendingLogin(findCookie(request, 'second'));
+  if (access === 'twoFactor') return identity.findPendingLogin(findCookie(request, 'twoFactor'));
   const key = findApiKey(access, request);
   if (key !== undefined) return identity.findApiClient(key);
   return identity.findSession(findCookie(request, 'session'));
@@ -120,7 +120,7 @@ async function findPeer(request: FastifyRequest, { tokens }: AccessOptions): Pro
 
 /**
  * Enforces the route's access rule and sets `request.session` or `request.peer`.
- * @throws PANEL_FOREIGN_REQUEST, PANEL_NOT_LOGGED_IN, PANEL_PASSWORD_GIVEN, PANEL_NOT_ALLOWED
+ * @throws PANEL_FOREIGN_REQUEST, PANEL_NOT_LOGGED_IN, PANEL_PASSWORD_CHANGE_REQUIRED, PANEL_NOT_ALLOWED
  */
 async function authorize(request: FastifyRequest, options: AccessOptions): Promise<void> {
   const { access } = request.routeOptions.config;
@@ -136,11 +136,11 @@ async function authorize(request: FastifyRequest, options: AccessOptions): Promi
   }
   request.session = await authenticate(access, request, options);
   if (request.session === undefined) throw panelErrors.PANEL_NOT_LOGGED_IN();
-  if (access === 'second') return;
+  if (access === 'twoFactor') return;
   // An assigned password need not be changed when the request was authenticated by an API key.
   const isByPassword = findApiKey(access, request) === undefined;
   if (access !== 'anyone' && isByPassword && request.session.account.isPasswordGiven === true)
-    throw panelErrors.PANEL_PASSWORD_GIVEN();
+    throw panelErrors.PANEL_PASSWORD_CHANGE_REQUIRED();
   if (isAllowed(access, request.session.account.roles)) return;
   const { accountId } = request.session.account;
   const route = `${request.method} ${request.routeOptions.url ?? ''}`;

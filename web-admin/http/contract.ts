@@ -2,7 +2,7 @@
 import { ACCOUNTS_API } from '../features/accounts/api.js';
 import { CALLS_API } from '../features/calls/api.js';
 import type { PartOf } from './endpoint.js';
-import { PEOPLE_API } from '../features/agents/api.js';
+import { STAFF_API } from '../features/agents/api.js';
 import { PROMPTS_API } from '../features/prompts/api.js';
 import { ROUTING_API } from '../features/routing/api.js';
 import { SESSION_API } from '../features/login/api.js';
@@ -17,7 +17,7 @@ export const CONTRACT = {
   ...ROUTING_API,
   ...SETTINGS_API,
   ...PROMPTS_API,
-  ...PEOPLE_API,
+  ...STAFF_API,
 } as const;
 
 export type Contract = typeof CONTRACT;

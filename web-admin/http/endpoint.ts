@@ -8,13 +8,13 @@ import type { Role } from '../../firmware-config/schema/roles.js';
 /**
  * The access rule of a route:
  * - `public`: no authentication.
- * - `second`: the password was verified and 2FA is pending.
+ * - `twoFactor`: the password was verified and 2FA is pending.
  * - `anyone`: any logged-in user.
  * - `owner`: a logged-in user who has replaced any password assigned by an administrator.
  * - `peer`: the panel of another node.
  * - A list of roles: a user with at least one of them.
  */
-export type Access = 'public' | 'second' | 'anyone' | 'owner' | 'peer' | readonly Role[];
+export type Access = 'public' | 'twoFactor' | 'anyone' | 'owner' | 'peer' | readonly Role[];
 
 export interface Endpoint {
   readonly summary: string;
@@ -45,7 +45,7 @@ export type PartOf<
 > = E[Part] extends TSchema ? Static<E[Part]> : undefined;
 
 /** Size limit of a configuration upload. The routing or settings of a large hospital need about a tenth of it. */
-export const DOCUMENT_BYTES_MAX = 512 * 1024;
+export const CONFIG_BYTES_MAX = 512 * 1024;
 
 export const strict = { additionalProperties: false } as const;
 

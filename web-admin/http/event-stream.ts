@@ -59,15 +59,15 @@ export class EventStream {
     this.#writer = writer;
   }
 
-  send(picture: SiteSnapshot): void {
+  send(snapshot: SiteSnapshot): void {
     for (const topic of TOPICS) {
-      const value = picture[topic];
+      const value = snapshot[topic];
       const text = typeof value === 'object' ? jsonTextOf(value) : JSON.stringify(value);
       if (this.#known.get(topic) === text) continue;
       this.#known.set(topic, text);
       this.#dirty.add(topic);
     }
-    this.#flush(picture.atWallMs);
+    this.#flush(snapshot.atWallMs);
   }
 
   /** Heartbeats skipped since the connection last drained. */

@@ -15,38 +15,38 @@ export function decideExecutingNode(
   { nodes }: Pick<SiteSnapshot, 'nodes'>,
   asked: string,
 ): SnapshotNode | undefined {
-  const isHere = nodes.some(({ nodeId, place }) => nodeId === asked && place === 'site');
+  const isHere = nodes.some(({ nodeId, location }) => nodeId === asked && location === 'site');
   return isHere
     ? undefined
-    : nodes.find(({ place, isControlReachable }) => place === 'site' && isControlReachable);
+    : nodes.find(({ location, isControlReachable }) => location === 'site' && isControlReachable);
 }
 
 /**
  * Sends a command to call control at the primary site, or to the local one if none is reachable there.
- * @throws Call control's error, or PANEL_NODE_AWAY.
+ * @throws Call control's error, or PANEL_NODE_UNAVAILABLE.
  */
 export function commandPrimarySite<Name extends MethodName<CallControlContract>>(
-  { live, orders, peers, settings }: RouteParts,
+  { live, commands, peers, settings }: RouteParts,
   method: Name,
   ...args: ArgsOf<CallControlContract[Name]>
 ): Promise<ResultOf<CallControlContract[Name]>> {
-  const other = decideExecutingNode(live.picture(), settings.node);
+  const other = decideExecutingNode(live.siteSnapshot(), settings.node);
   return other === undefined
-    ? orders.ask('calls', method, ...args)
+    ? commands.ask('calls', method, ...args)
     : peers.command(other.nodeId, 'calls', method, ...args);
 }
 
 /** Queries call control on every reachable node. A remote node that fails yields undefined. */
 export async function queryAllNodes<Name extends MethodName<CallControlContract>>(
-  { live, orders, peers, settings }: RouteParts,
+  { live, commands, peers, settings }: RouteParts,
   method: Name,
   ...args: ArgsOf<CallControlContract[Name]>
 ): Promise<readonly (ResultOf<CallControlContract[Name]> | undefined)[]> {
   const others = live
-    .picture()
+    .siteSnapshot()
     .nodes.filter(({ nodeId, isControlReachable }) => nodeId !== settings.node && isControlReachable);
   const asked = others.map(({ nodeId }) =>
     peers.command(nodeId, 'calls', method, ...args).catch(() => undefined),
   );
-  return Promise.all([orders.ask('calls', method, ...args), ...asked]);
+  return Promise.all([commands.ask('calls', method, ...args), ...asked]);
 }

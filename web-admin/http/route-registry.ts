@@ -25,7 +25,7 @@ import type { PromptsPort } from '../features/prompts/prompt-port.js';
 export interface RouteParts {
   readonly identity: Identity;
   readonly live: LiveMonitor;
-  readonly orders: CommandsPort;
+  readonly commands: CommandsPort;
   readonly peers: PeersPort;
   readonly records: CdrReadPort;
   readonly prompts: PromptsPort;

@@ -28,7 +28,7 @@ export function escapeHtml(text: string): string {
 
 const STYLE = `
 :root { color-scheme: light dark; --paper: #f4f6f5; --card: #ffffff; --ink: #1d2b2a; --soft: #687876; --line: #e3e9e7;
-  --home: #2f9e77; --away: #d9902f; --direct: #5b8db8; --unknown: #9aa5a3; --bad: #c4553f; }
+  --home: #2f9e77; --warn: #d9902f; --direct: #5b8db8; --unknown: #9aa5a3; --bad: #c4553f; }
 @media (prefers-color-scheme: dark) { :root { --paper: #131918; --card: #1b2322; --ink: #e4ecea; --soft: #90a09d; --line: #2a3533; } }
 * { box-sizing: border-box; }
 body { margin: 0; min-height: 100vh; display: grid; place-items: center; padding: 1.5rem; background: var(--paper);
@@ -38,12 +38,12 @@ header { display: flex; align-items: center; gap: 1.3rem; }
 #light { --glow: var(--unknown); flex: none; width: 3.4rem; height: 3.4rem; border-radius: 50%; background: var(--glow);
   box-shadow: 0 0 0 .5rem color-mix(in srgb, var(--glow) 18%, transparent); transition: background .4s, box-shadow .4s; }
 #light[data-light="home"] { --glow: var(--home); }
-#light[data-light="away"] { --glow: var(--away); }
+#light[data-light="failedOver"] { --glow: var(--warn); }
 #light[data-light="direct"] { --glow: var(--direct); }
 h1 { margin: 0; font-size: 1.5rem; font-weight: 600; line-height: 1.3; }
 .en { color: var(--soft); font-size: .875rem; }
-#said:empty { display: none; }
-#said { margin: 1.4rem 0 0; }
+#summary:empty { display: none; }
+#summary { margin: 1.4rem 0 0; }
 dl { display: grid; grid-template-columns: auto 1fr; gap: .35rem 1.4rem; margin: 1.6rem 0; padding: 1.1rem 0;
   border-block: 1px solid var(--line); }
 dt { color: var(--soft); }
@@ -51,9 +51,9 @@ dd { margin: 0; font-variant-numeric: tabular-nums; overflow-wrap: anywhere; }
 ul { list-style: none; margin: .6rem 0 0; padding: 0; }
 li { display: flex; align-items: baseline; gap: .7rem; padding: .25rem 0; overflow-wrap: anywhere; }
 li::before { content: ""; flex: none; width: .55rem; height: .55rem; border-radius: 50%; background: var(--unknown); }
-li[data-mood="good"]::before { background: var(--home); }
-li[data-mood="soon"]::before { background: var(--away); }
-li[data-mood="bad"]::before { background: var(--bad); }
+li[data-severity="good"]::before { background: var(--home); }
+li[data-severity="soon"]::before { background: var(--warn); }
+li[data-severity="bad"]::before { background: var(--bad); }
 li span:last-child { margin-left: auto; color: var(--soft); text-align: right; }
 `;
 
@@ -61,20 +61,20 @@ li span:last-child { margin-left: auto; color: var(--soft); text-align: right; }
 const SCRIPT = `
 'use strict';
 const $ = (id) => document.getElementById(id);
-const say = (id, text) => { $(id).textContent = text; };
+const setText = (id, text) => { $(id).textContent = text; };
 const clock = (iso) => iso ? new Date(iso).toLocaleString('zh-CN', { hour12: false }) : '—';
-const moods = { up: 'good', starting: 'soon', waiting: 'soon', stopping: 'soon', failed: 'bad' };
+const severities = { up: 'good', starting: 'soon', waiting: 'soon', stopping: 'soon', failed: 'bad' };
 const words = { up: '运行中', starting: '启动中', waiting: '等待重启', stopping: '停止中', stopped: '已停止', failed: '失败' };
 const titles = {
   home: (s) => ['节点 ' + s.node.id + ' 运行中', 'Node ' + s.node.id + ' is active'],
-  away: (s) => ['节点 ' + s.node.id + ' 已接管节点 ' + s.home + ' 的虚拟IP', 'Node ' + s.node.id + ' has taken over the service address of node ' + s.home],
+  failedOver: (s) => ['节点 ' + s.node.id + ' 已接管节点 ' + s.homeNodeId + ' 的虚拟IP', 'Node ' + s.node.id + ' has taken over the service address of node ' + s.homeNodeId],
   direct: (s) => ['已直连节点 ' + s.node.id, 'Connected directly to node ' + s.node.id],
   unknown: (s) => ['节点 ' + s.node.id + ' 未上报状态', 'Node ' + s.node.id + ' is not reporting'],
 };
-function light(name, zh, en) { $('light').dataset.light = name; say('zh', zh); say('en', en); }
-function line(name, state, detail, mood) {
+function light(name, zh, en) { $('light').dataset.light = name; setText('zh', zh); setText('en', en); }
+function line(name, state, detail, severity) {
   const item = document.createElement('li');
-  item.dataset.mood = mood;
+  item.dataset.severity = severity;
   for (const text of [name, detail ? state + ' · ' + detail : state]) {
     const part = document.createElement('span');
     part.textContent = text;
@@ -91,15 +91,15 @@ function show(s) {
   const [zh, en] = titles[s.light](s);
   light(s.light, zh, en);
   document.title = zh;
-  say('node', s.node.id + ' · ' + s.node.place);
-  say('address', s.node.address);
-  say('service', s.node.serviceAddress || '—');
-  say('held', s.report.serviceAddresses.filter((a) => a.isHeld).map((a) => a.address).join('  ') || '—');
-  say('time', clock(s.time));
-  say('said', s.report.sentence || '');
+  setText('node', s.node.id + ' · ' + s.node.location);
+  setText('address', s.node.address);
+  setText('service', s.node.serviceAddress || '—');
+  setText('held', s.report.serviceAddresses.filter((a) => a.isHeld).map((a) => a.address).join('  ') || '—');
+  setText('time', clock(s.time));
+  setText('summary', s.report.summary || '');
   const daemons = s.report.daemons.map((d) => {
     const key = d.state.toLowerCase();
-    return line(d.name, Object.hasOwn(words, key) ? words[key] + ' ' + d.state : d.state, d.detail, Object.hasOwn(moods, key) ? moods[key] : 'unknown');
+    return line(d.name, Object.hasOwn(words, key) ? words[key] + ' ' + d.state : d.state, d.detail, Object.hasOwn(severities, key) ? severities[key] : 'unknown');
   });
   $('daemons').replaceChildren(...(s.report.state === 'fresh' ? daemons : [noReport(s.report)]));
 }
@@ -151,7 +151,7 @@ export function renderPage(status: PanelStatus, nonce: string): string {
 <main>
 <header><div id="light" data-light="${status.light}" aria-hidden="true"></div>
 <div role="status"><h1 id="zh">节点 ${escapeHtml(status.node.id)}</h1><div id="en" class="en" lang="en">Node ${escapeHtml(status.node.id)}</div></div></header>
-<p id="said"></p>
+<p id="summary"></p>
 <dl>${fields.join('')}</dl>
 <section><div>服务 <span class="en" lang="en">Services</span></div><ul id="daemons"></ul></section>
 <noscript><p>请启用 JavaScript，或访问 /api/status 查看状态。<br><span class="en" lang="en">Enable JavaScript, or get the status from /api/status.</span></p></noscript>

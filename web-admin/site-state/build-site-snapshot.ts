@@ -86,7 +86,7 @@ function daemonsOf({ report, control }: NodeSnapshot): readonly DaemonStatus[] {
 }
 
 function nodeOf(site: SiteConfig['nodes'][number], all: SnapshotInput['seen']): SnapshotNode {
-  const { id, place, role, address, serviceAddress = null } = site;
+  const { id, location, role, address, serviceAddress = null } = site;
   const seen = all.get(id);
   const known = seen?.isAnswering === true ? seen.snapshot : undefined;
   const report = known?.report;
@@ -95,13 +95,13 @@ function nodeOf(site: SiteConfig['nodes'][number], all: SnapshotInput['seen']): 
   const fresh = report?.state === 'fresh' ? report.report : undefined;
   return {
     nodeId: id,
-    place,
+    location,
     role,
     address,
     serviceAddress,
     state: role === 'witness' ? stateOfVoter(id, all) : (report?.state ?? 'silent'),
     seenWallMs: seen?.seenWallMs ?? null,
-    sentence: fresh?.sentence ?? '',
+    summary: fresh?.summary ?? '',
     daemons: known === undefined ? [] : daemonsOf(known),
     serviceAddresses: fresh?.serviceAddresses ?? [],
     isControlReachable: status !== undefined,
@@ -114,7 +114,7 @@ function nodeOf(site: SiteConfig['nodes'][number], all: SnapshotInput['seen']): 
     isStoreReachable: backlog?.isStoreReachable ?? false,
     isLinked: status?.partner?.isLinked === true,
     aloneSinceWallMs: status?.partner?.isLinked === false ? status.partner.sinceWallMs : null,
-    unheldSinceWallMs: status?.copies?.isHeld === false ? status.copies.sinceWallMs : null,
+    unheldSinceWallMs: status?.replicas?.isHeld === false ? status.replicas.sinceWallMs : null,
     isolatedSinceWallMs: fresh?.isolatedSinceWallMs ?? null,
     isFenced: fresh?.isFenced ?? false,
     clockAheadMs: seen === undefined || known === undefined ? null : known.atWallMs - seen.seenWallMs,
@@ -130,7 +130,7 @@ function nodeOf(site: SiteConfig['nodes'][number], all: SnapshotInput['seen']): 
 }
 
 function addressesOf(nodes: readonly SnapshotNode[]): readonly SnapshotAddress[] {
-  return nodes.flatMap(({ nodeId, place, serviceAddress }) => {
+  return nodes.flatMap(({ nodeId, location, serviceAddress }) => {
     if (serviceAddress === null) return [];
     // If two nodes claim the address, prefer the newer report: the older may be the last one from a node that has since
     // failed.
@@ -140,12 +140,12 @@ function addressesOf(nodes: readonly SnapshotNode[]): readonly SnapshotAddress[]
     const generations = nodes
       .flatMap(({ serviceAddresses }) => serviceAddresses)
       .flatMap(({ address, generation }) => (address === serviceAddress ? (generation ?? []) : []));
-    const stale = nodes.filter((node) => node.place === place && node.state === 'stale');
+    const stale = nodes.filter((node) => node.location === location && node.state === 'stale');
     const staleNode = stale.find((node) => node.nodeId === nodeId) ?? stale[0];
-    const nodeWithoutPanel = place === 'site' ? findNodeWithoutPanel(nodes) : undefined;
+    const nodeWithoutPanel = location === 'site' ? findNodeWithoutPanel(nodes) : undefined;
     return [
       {
-        home: nodeId,
+        homeNodeId: nodeId,
         address: serviceAddress,
         // A node service crash does not move addresses, so an address that no other node claims is still where it was.
         holder: (holder ?? nodeWithoutPanel ?? staleNode)?.nodeId ?? null,
@@ -161,7 +161,10 @@ function takeoversOf(
 ): readonly SnapshotTakeover[] {
   return lists
     .flat()
-    .map((one) => ({ ...one, address: addresses.find(({ home }) => home === one.home)?.address ?? one.home }))
+    .map((one) => ({
+      ...one,
+      address: addresses.find(({ homeNodeId }) => homeNodeId === one.homeNodeId)?.address ?? one.homeNodeId,
+    }))
     .sort((a, b) => b.atWallMs - a.atWallMs);
 }
 
@@ -190,7 +193,7 @@ function positionsOf(queue: readonly ControlEntry[]): ReadonlyMap<string, Queued
 
 function callOf(node: string, call: ControlCall, queued: Queued | undefined): SnapshotCall {
   const { entry, position = null } = queued ?? {};
-  const { place } = call;
+  const { queuePosition } = call;
   const mark = entry?.emergency;
   return {
     callId: call.callId,
@@ -198,23 +201,23 @@ function callOf(node: string, call: ControlCall, queued: Queued | undefined): Sn
     state: call.name,
     direction: call.direction,
     dialled: call.dialled,
-    ...(call.home === undefined ? {} : { home: call.home }),
-    departmentId: entry?.departmentId ?? place?.departmentId ?? call.departmentId ?? null,
-    priority: entry?.priority ?? place?.priority ?? 0,
+    ...(call.homeNodeId === undefined ? {} : { homeNodeId: call.homeNodeId }),
+    departmentId: entry?.departmentId ?? queuePosition?.departmentId ?? call.departmentId ?? null,
+    priority: entry?.priority ?? queuePosition?.priority ?? 0,
     caller: partyOf(call.caller),
     other: call.other === undefined ? null : partyOf(call.other),
     openedWallMs: call.openedWallMs,
     waitingSinceWallMs: entry?.arrivedWallMs ?? null,
     position,
     ringingSeatIds: entry?.offer?.seatIds ?? call.ringingSeatIds ?? [],
-    isMoved: place?.movedFrom !== undefined,
+    isMoved: queuePosition?.movedFrom !== undefined,
     emergency:
       mark !== undefined
-        ? { trigger: mark.trigger, sinceWallMs: mark.sinceWallMs, isOutside: mark.isExternalRinging }
-        : place?.trigger !== undefined
-          ? { trigger: place.trigger, sinceWallMs: place.arrivedWallMs, isOutside: false }
+        ? { trigger: mark.trigger, sinceWallMs: mark.sinceWallMs, isExternal: mark.isExternalRinging }
+        : queuePosition?.trigger !== undefined
+          ? { trigger: queuePosition.trigger, sinceWallMs: queuePosition.arrivedWallMs, isExternal: false }
           : call.isEmergency === true
-            ? { trigger: '', sinceWallMs: call.openedWallMs, isOutside: false }
+            ? { trigger: '', sinceWallMs: call.openedWallMs, isExternal: false }
             : null,
   };
 }
@@ -247,7 +250,7 @@ function callbacksOf(node: string, queued: Iterable<Queued>): readonly SnapshotC
         emergency:
           emergency === undefined
             ? null
-            : { trigger: emergency.trigger, sinceWallMs: arrivedWallMs, isOutside: false },
+            : { trigger: emergency.trigger, sinceWallMs: arrivedWallMs, isExternal: false },
       },
     ];
   });
@@ -260,7 +263,9 @@ type SeatLists = readonly (readonly [node: string, seats: readonly ControlSeat[]
  * cannot reach the primary site, so its view counts only when that site is down.
  */
 function withoutDrSeats(lists: SeatLists, site: SiteConfig): SeatLists {
-  const primaryNodeIds = new Set(site.nodes.filter(({ place }) => place === 'site').map(({ id }) => id));
+  const primaryNodeIds = new Set(
+    site.nodes.filter(({ location }) => location === 'site').map(({ id }) => id),
+  );
   const primarySeatIds = new Set(
     lists
       .flatMap(([node, seats]) => (primaryNodeIds.has(node) ? seats : []))
@@ -277,7 +282,7 @@ function withoutDrSeats(lists: SeatLists, site: SiteConfig): SeatLists {
  * responds.
  */
 function mergeSeats(lists: SeatLists, { site, seatsBefore, nowWallMs }: SnapshotInput): SnapshotSeat[] {
-  const awaySince = new Map(seatsBefore.map((seat) => [seat.seatId, seat.awaySinceWallMs]));
+  const unavailableSince = new Map(seatsBefore.map((seat) => [seat.seatId, seat.unavailableSinceWallMs]));
   const merged = new Map<string, SnapshotSeat>();
   for (const [node, seats] of withoutDrSeats(lists, site))
     for (const { seatId, extension, agentId, reason, ...seat } of seats) {
@@ -294,7 +299,7 @@ function mergeSeats(lists: SeatLists, { site, seatsBefore, nowWallMs }: Snapshot
         reason: reason ?? null,
         isLeaving: seat.isLeaving ?? false,
         hasCallToNote: seat.hasCallToNote ?? state === 'wrapUp',
-        awaySinceWallMs: isReachable ? null : (awaySince.get(seatId) ?? nowWallMs),
+        unavailableSinceWallMs: isReachable ? null : (unavailableSince.get(seatId) ?? nowWallMs),
         node: isReachable ? (dispatchNode ?? node) : null,
       });
     }
@@ -363,7 +368,7 @@ function capacityOf({ site, trunkLines }: SnapshotInput, nodes: readonly Snapsho
     { bound: 'trunkLines', aloneCalls: trunkLines ?? Infinity },
   ] as const;
   const narrowest = bounds.reduce((least, one) => (one.aloneCalls < least.aloneCalls ? one : least));
-  const pair = nodes.filter(({ place }) => place === 'site');
+  const pair = nodes.filter(({ location }) => location === 'site');
   return { ...narrowest, nowCalls: pair.reduce((sum, { calls }) => sum + calls, 0) };
 }
 
@@ -393,12 +398,14 @@ export function describeSite(input: SnapshotInput): SiteSnapshot {
       sinceWallMs: trunk.sinceWallMs,
       isUntrusted: trunk.isUntrusted ?? false,
       fullSinceWallMs: trunk.fullSinceWallMs ?? null,
-      registrations: registrations.map(({ home, isRegistered, lastStatus: answer, sinceWallMs: since }) => ({
-        home,
-        isRegistered,
-        lastStatus: answer,
-        sinceWallMs: since,
-      })),
+      registrations: registrations.map(
+        ({ homeNodeId, isRegistered, lastStatus: answer, sinceWallMs: since }) => ({
+          homeNodeId,
+          isRegistered,
+          lastStatus: answer,
+          sinceWallMs: since,
+        }),
+      ),
     })),
   );
   const addresses = addressesOf(nodes);
@@ -467,25 +474,25 @@ export function approvalsFor(
  * agents and seats, and the call at its own seat. Call counts are not restricted.
  */
 export function snapshotFor(
-  picture: SiteSnapshot,
+  snapshot: SiteSnapshot,
   scope: CallerScope,
   directory: Directory,
   ownSeatId?: string,
 ): SiteSnapshot {
-  if (scope.kind === 'all') return picture;
+  if (scope.kind === 'all') return snapshot;
   const { agents, seats } = handlersOf(directory, scope);
-  const own = picture.seats.filter(
+  const own = snapshot.seats.filter(
     ({ seatId, agentId }) => seats.includes(seatId) || agents.includes(agentId ?? ''),
   );
   const isSeen = (call: SnapshotCall): boolean =>
     isInScope(scope, call.departmentId) ||
     isAtSeat(call, ownSeatId) ||
     (call.departmentId === null && own.some(({ seatId }) => isAtSeat(call, seatId)));
-  return { ...picture, calls: picture.calls.filter(isSeen) };
+  return { ...snapshot, calls: snapshot.calls.filter(isSeen) };
 }
 
 /** Removes agent identities and approvals, for a wall board that passers-by can see. */
-export function withoutStaff(picture: SiteSnapshot): SiteSnapshot {
-  const seats = picture.seats.map((seat) => (seat.agentId === null ? seat : { ...seat, agentId: '' }));
-  return { ...picture, seats, approvals: [] };
+export function withoutStaff(snapshot: SiteSnapshot): SiteSnapshot {
+  const seats = snapshot.seats.map((seat) => (seat.agentId === null ? seat : { ...seat, agentId: '' }));
+  return { ...snapshot, seats, approvals: [] };
 }

@@ -16,7 +16,7 @@ export type Service = keyof Contracts;
 export interface CommandsPort {
   /**
    * Calls an RPC method of a local process.
-   * @throws The process's OperatingError, RPC_UNREACHABLE or RPC_NO_ANSWER.
+   * @throws The process's OperatingError, RPC_UNREACHABLE or RPC_TIMEOUT.
    */
   ask<S extends Service, Name extends MethodName<Contracts[S]>>(
     service: S,
@@ -30,7 +30,7 @@ export interface CommandsPort {
 export interface PeerCommandsPort {
   /**
    * Calls an RPC method of a process on another node, through that node's panel.
-   * @throws The process's OperatingError, or PANEL_NODE_AWAY.
+   * @throws The process's OperatingError, or PANEL_NODE_UNAVAILABLE.
    */
   command<S extends Service, Name extends MethodName<Contracts[S]>>(
     nodeId: string,

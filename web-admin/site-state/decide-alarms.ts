@@ -11,35 +11,35 @@ import type {
 } from './site-snapshot.js';
 
 export type AlarmCode =
-  | 'emergencyWaits'
+  | 'emergencyWaiting'
   | 'emergencyUnreached'
   | 'emergencyUnstaffed'
-  | 'phonesAway'
-  | 'addressUnheld'
-  | 'houseSilent'
-  | 'nodeSilent'
-  | 'drSilent'
-  | 'panelAway'
+  | 'phonesUnreachable'
+  | 'addressUnassigned'
+  | 'primarySiteDown'
+  | 'nodeOffline'
+  | 'drOffline'
+  | 'panelUnreachable'
   | 'callsDown'
   | 'engineDown'
   | 'mediaDown'
-  | 'alone'
-  | 'island'
+  | 'noRedundancy'
+  | 'isolated'
   | 'fenced'
   | 'noQuorum'
-  | 'storesAway'
+  | 'storeUnavailable'
   | 'notReplicated'
   | 'notHeld'
   | 'heartbeatLost'
-  | 'clocksApart'
+  | 'clockSkew'
   | 'routingRefused'
   | 'draining'
   | 'overloaded'
-  | 'addressAway'
+  | 'addressFailedOver'
   | 'takenOver'
-  | 'voterSilent'
+  | 'witnessOffline'
   | 'daemonDown'
-  | 'cutOff'
+  | 'allTrunksDown'
   | 'trunkDown'
   | 'trunkUntrusted'
   | 'trunkUnregistered'
@@ -48,7 +48,7 @@ export type AlarmCode =
   | 'testsOverdue'
   | 'storeBehind'
   | 'diskFull'
-  | 'certificateEnds';
+  | 'certificateExpiring';
 
 export interface AlarmInput {
   /** The node that builds the snapshot. */
@@ -106,7 +106,7 @@ function hasLasted(sinceWallMs: number, nowWallMs: number, minMs: number): boole
  */
 export function findNodeWithoutPanel(nodes: readonly SnapshotNode[]): SnapshotNode | undefined {
   const isHeard = nodes.some(({ isLinked }) => isLinked);
-  return isHeard ? nodes.find(({ state, place }) => state === 'silent' && place === 'site') : undefined;
+  return isHeard ? nodes.find(({ state, location }) => state === 'silent' && location === 'site') : undefined;
 }
 
 function alarm(
@@ -125,7 +125,7 @@ function pairAlarms(node: SnapshotNode, nowWallMs: number): readonly Alarm[] {
   const params = { node: nodeId };
   if (aloneSinceWallMs !== null)
     return hasLasted(aloneSinceWallMs, nowWallMs, PARTNER_LINK_GRACE_MS)
-      ? [alarm('alone', 'critical', params, aloneSinceWallMs)]
+      ? [alarm('noRedundancy', 'critical', params, aloneSinceWallMs)]
       : [];
   const replica = daemons.find(({ name }) => name === 'redis-partner');
   // Without a partner link, confirmations are not expected.
@@ -151,7 +151,7 @@ function clockAlarms({ nodeId, clockAheadMs }: SnapshotNode, own: string): reado
   if (apartMs <= CLOCK_SKEW_MS_MAX) return [];
   const seconds = String(Math.round(apartMs / 1000));
   const params = { node: nodeId, from: own, seconds };
-  return [{ ...alarm('clocksApart', 'warning', params), alarmId: `clocksApart ${nodeId}` }];
+  return [{ ...alarm('clockSkew', 'warning', params), alarmId: `clockSkew ${nodeId}` }];
 }
 
 /** Returns test call alarms. A single failure may be chance, so the alarm needs two in a row. */
@@ -173,8 +173,8 @@ function storeAlarms(nodes: readonly SnapshotNode[], nowWallMs: number): readonl
   const since = stores.map(({ sinceWallMs }) => sinceWallMs).filter((one) => one !== undefined);
   const sinceWallMs = since.length === 0 ? undefined : Math.max(...since);
   const isLasting = hasLasted(sinceWallMs ?? 0, nowWallMs, NO_QUORUM_GRACE_MS);
-  const away = nodes.filter(({ state }) => state === 'silent');
-  const code = 2 * away.length > nodes.length ? 'noQuorum' : 'storesAway';
+  const offline = nodes.filter(({ state }) => state === 'silent');
+  const code = 2 * offline.length > nodes.length ? 'noQuorum' : 'storeUnavailable';
   return isLasting ? [alarm(code, 'warning', {}, sinceWallMs)] : [];
 }
 
@@ -182,7 +182,7 @@ function storeAlarms(nodes: readonly SnapshotNode[], nowWallMs: number): readonl
  * Returns the nodes of a location if none of them responds, so that one alarm replaces those of each node and address.
  */
 function findSilentLocation(nodes: readonly SnapshotNode[], wanted: string): readonly SnapshotNode[] {
-  const there = nodes.filter(({ place }) => place === wanted);
+  const there = nodes.filter(({ location }) => location === wanted);
   return there.every(({ state }) => state === 'silent') ? there : [];
 }
 
@@ -190,7 +190,7 @@ function findSilentLocation(nodes: readonly SnapshotNode[], wanted: string): rea
 function primarySiteAlarms(silent: readonly SnapshotNode[]): readonly Alarm[] {
   const seen = silent.map(({ seenWallMs }) => seenWallMs).filter((one) => one !== null);
   const sinceWallMs = seen.length === 0 ? undefined : Math.max(...seen);
-  return silent.length === 0 ? [] : [alarm('houseSilent', 'critical', {}, sinceWallMs)];
+  return silent.length === 0 ? [] : [alarm('primarySiteDown', 'critical', {}, sinceWallMs)];
 }
 
 function siteRoleAlarms(
@@ -200,7 +200,7 @@ function siteRoleAlarms(
   if (isFenced) return [alarm('fenced', 'critical', { node: nodeId }, isolatedSinceWallMs)];
   const isIsolated =
     isolatedSinceWallMs !== null && hasLasted(isolatedSinceWallMs, nowWallMs, ISOLATED_GRACE_MS);
-  return isIsolated ? [alarm('island', 'critical', { node: nodeId }, isolatedSinceWallMs)] : [];
+  return isIsolated ? [alarm('isolated', 'critical', { node: nodeId }, isolatedSinceWallMs)] : [];
 }
 
 function hostAlarms({ nodeId, disk, certificates }: SnapshotNode, nowWallMs: number): readonly Alarm[] {
@@ -217,8 +217,8 @@ function hostAlarms({ nodeId, disk, certificates }: SnapshotNode, nowWallMs: num
         // Critical once expired: browsers that have trusted the panel before refuse to connect, and phones cannot
         // register.
         return expiresWallMs <= nowWallMs
-          ? alarm('certificateEnds', 'critical', { node: nodeId, of, days }, expiresWallMs)
-          : alarm('certificateEnds', 'warning', { node: nodeId, of, days });
+          ? alarm('certificateExpiring', 'critical', { node: nodeId, of, days }, expiresWallMs)
+          : alarm('certificateExpiring', 'warning', { node: nodeId, of, days });
       }),
   ];
 }
@@ -249,10 +249,10 @@ function daemonAlarms({ nodeId, daemons }: SnapshotNode): readonly Alarm[] {
 }
 
 function silentNodeAlarm({ nodeId, role, seenWallMs }: SnapshotNode, isPanelOnly: boolean): Alarm {
-  if (role === 'witness') return alarm('voterSilent', 'warning', { node: nodeId });
+  if (role === 'witness') return alarm('witnessOffline', 'warning', { node: nodeId });
   return isPanelOnly
-    ? alarm('panelAway', 'warning', { node: nodeId })
-    : alarm('nodeSilent', 'critical', { node: nodeId }, seenWallMs);
+    ? alarm('panelUnreachable', 'warning', { node: nodeId })
+    : alarm('nodeOffline', 'critical', { node: nodeId }, seenWallMs);
 }
 
 function nodeAlarms(node: SnapshotNode, isPanelOnly: boolean, nowWallMs: number): readonly Alarm[] {
@@ -275,9 +275,11 @@ function nodeAlarms(node: SnapshotNode, isPanelOnly: boolean, nowWallMs: number)
   ];
 }
 
-function addressAlarms({ home, holder, address }: SnapshotAddress): readonly Alarm[] {
-  if (holder === null) return [alarm('addressUnheld', 'critical', { address, home })];
-  return holder === home ? [] : [alarm('addressAway', 'warning', { address, home, holder })];
+function addressAlarms({ homeNodeId, holder, address }: SnapshotAddress): readonly Alarm[] {
+  if (holder === null) return [alarm('addressUnassigned', 'critical', { address, homeNodeId })];
+  return holder === homeNodeId
+    ? []
+    : [alarm('addressFailedOver', 'warning', { address, homeNodeId, holder })];
 }
 
 /**
@@ -309,7 +311,7 @@ function trunkAlarms(trunks: readonly SnapshotTrunk[]): readonly Alarm[] {
   });
   return isCutOff
     ? [
-        alarm('cutOff', 'critical', { trunks: ids.join(', ') }),
+        alarm('allTrunksDown', 'critical', { trunks: ids.join(', ') }),
         ...each.filter(({ code }) => code === 'trunkUntrusted'),
       ]
     : each;
@@ -326,10 +328,10 @@ function registrationAlarms(trunks: readonly SnapshotTrunk[], nowWallMs: number)
       registrations
         .filter(({ isRegistered, lastStatus }) => !isRegistered && lastStatus !== 0)
         .filter(({ sinceWallMs }) => hasLasted(sinceWallMs, nowWallMs, UNREGISTERED_GRACE_MS))
-        .map(({ home, lastStatus }) =>
+        .map(({ homeNodeId, lastStatus }) =>
           alarm('trunkUnregistered', 'critical', {
             trunk: trunkId,
-            home: home.toUpperCase(),
+            homeNodeId: homeNodeId.toUpperCase(),
             status: String(lastStatus),
           }),
         ),
@@ -362,12 +364,12 @@ function emergencyAlarms({
   );
   const since = waiting.map(({ emergency }) => emergency?.sinceWallMs ?? nowWallMs);
   // Agent logins are unknown unless call control at the primary site is reachable.
-  const isKnown = nodes.some(({ place, isControlReachable }) => place === 'site' && isControlReachable);
+  const isKnown = nodes.some(({ location, isControlReachable }) => location === 'site' && isControlReachable);
   const unstaffed = emergencyDepartmentIds.filter(
     (id) => !seats.some(({ agentId, departmentIds }) => agentId !== null && departmentIds.includes(id)),
   );
   return [
-    ...(waiting.length > 0 ? [alarm('emergencyWaits', 'critical', {}, Math.min(...since))] : []),
+    ...(waiting.length > 0 ? [alarm('emergencyWaiting', 'critical', {}, Math.min(...since))] : []),
     ...(isKnown ? unstaffed : []).map((department) =>
       alarm('emergencyUnstaffed', 'critical', { department }),
     ),
@@ -377,18 +379,24 @@ function emergencyAlarms({
 /** Returns an alarm for logged-in agents whose phones are unreachable and so cannot receive calls. */
 function phoneAlarms({ seats, emergencyDepartmentIds, nowWallMs }: AlarmInput): readonly Alarm[] {
   const staffed = seats.filter(({ agentId, isLeaving }) => agentId !== null && !isLeaving);
-  const away = staffed.filter(
-    ({ awaySinceWallMs }) =>
-      awaySinceWallMs !== null && hasLasted(awaySinceWallMs, nowWallMs, PHONE_UNREACHABLE_GRACE_MS),
+  const offline = staffed.filter(
+    ({ unavailableSinceWallMs }) =>
+      unavailableSinceWallMs !== null &&
+      hasLasted(unavailableSinceWallMs, nowWallMs, PHONE_UNREACHABLE_GRACE_MS),
   );
-  if (away.length === 0) return [];
+  if (offline.length === 0) return [];
   const isCutOff = (id: string): boolean => {
     const own = staffed.filter(({ departmentIds }) => departmentIds.includes(id));
-    return own.length > 0 && own.every((seat) => away.includes(seat));
+    return own.length > 0 && own.every((seat) => offline.includes(seat));
   };
-  const isCritical = 2 * away.length >= staffed.length || emergencyDepartmentIds.some(isCutOff);
-  const params = { phones: String(away.length), all: String(staffed.length) };
-  return [{ ...alarm('phonesAway', isCritical ? 'critical' : 'warning', params), alarmId: 'phonesAway' }];
+  const isCritical = 2 * offline.length >= staffed.length || emergencyDepartmentIds.some(isCutOff);
+  const params = { phones: String(offline.length), all: String(staffed.length) };
+  return [
+    {
+      ...alarm('phonesUnreachable', isCritical ? 'critical' : 'warning', params),
+      alarmId: 'phonesUnreachable',
+    },
+  ];
 }
 
 /**
@@ -413,10 +421,10 @@ export function decideAlarms(input: AlarmInput): readonly Alarm[] {
     ...emergencyAlarms(input),
     ...unreachedCallerAlarms(calls),
     ...phoneAlarms(input),
-    ...addresses.filter(({ home }) => !covered.has(home)).flatMap(addressAlarms),
+    ...addresses.filter(({ homeNodeId }) => !covered.has(homeNodeId)).flatMap(addressAlarms),
     ...others.flatMap((node) => nodeAlarms(node, node === nodeWithoutPanel, nowWallMs)),
     ...others.flatMap((node) => clockAlarms(node, input.node)),
-    ...drSite.map(({ nodeId, seenWallMs }) => alarm('drSilent', 'warning', { node: nodeId }, seenWallMs)),
+    ...drSite.map(({ nodeId, seenWallMs }) => alarm('drOffline', 'warning', { node: nodeId }, seenWallMs)),
     ...takeoverAlarms(takeovers, nowWallMs),
     ...storeAlarms(nodes, nowWallMs),
     ...trunkAlarms(trunks),

@@ -19,7 +19,7 @@ import type { NodeSnapshot } from './node-snapshot.js';
 
 export interface HttpsPeersOptions {
   readonly site: SiteConfig;
-  readonly book: Pick<IdentityCache, 'findNode'>;
+  readonly cache: Pick<IdentityCache, 'findNode'>;
   readonly tokens: Pick<SessionTokens, 'issuePeer'>;
 }
 
@@ -103,7 +103,7 @@ export class HttpsPeers implements PeersPort {
     const answer = await this.#request({
       nodeId,
       method: 'POST',
-      path: '/api/peer/order',
+      path: '/api/peer/command',
       body,
       timeoutMs: COMMAND_TIMEOUT_MS,
     });
@@ -125,7 +125,7 @@ export class HttpsPeers implements PeersPort {
     const host = site.nodes.find(({ id }) => id === peerRequest.nodeId)?.address;
     const agent = this.#agentFor(peerRequest.nodeId);
     if (host === undefined || agent === undefined)
-      throw panelErrors.PANEL_NODE_AWAY({
+      throw panelErrors.PANEL_NODE_UNAVAILABLE({
         node: peerRequest.nodeId,
         problem: 'it has not published its identity yet',
       });
@@ -137,7 +137,7 @@ export class HttpsPeers implements PeersPort {
         reject(
           isOurs
             ? error
-            : panelErrors.PANEL_NODE_AWAY({ node: peerRequest.nodeId, problem: error.message }, error),
+            : panelErrors.PANEL_NODE_UNAVAILABLE({ node: peerRequest.nodeId, problem: error.message }, error),
         );
       };
       const outgoing = request(
@@ -181,7 +181,7 @@ export class HttpsPeers implements PeersPort {
   }
 
   #agentFor(nodeId: string): Agent | undefined {
-    const certificate = this.#options.book.findNode(nodeId)?.certificate;
+    const certificate = this.#options.cache.findNode(nodeId)?.certificate;
     if (certificate === undefined) return undefined;
     const known = this.#agents.get(nodeId);
     if (known?.certificate === certificate) return known.agent;

@@ -36,10 +36,10 @@ export interface PeersPort extends PeerCommandsPort {
 export interface LiveMonitorOptions {
   readonly site: SiteConfig;
   readonly node: string;
-  readonly orders: CommandsPort;
+  readonly commands: CommandsPort;
   readonly peers: PeersPort;
   readonly status: StatusSourcePort;
-  readonly book: IdentityCache;
+  readonly cache: IdentityCache;
   readonly prompts: Pick<PromptsPort, 'awaited'>;
   readonly machine: Pick<MachineMonitor, 'facts'>;
   readonly clock: Clock;
@@ -67,13 +67,13 @@ export class LiveMonitor {
   readonly #options: LiveMonitorOptions;
   readonly #seen = new Map<string, SeenNode>();
   readonly #misses = new Map<string, number>();
-  readonly #listeners = new Set<(picture: SiteSnapshot) => void>();
+  readonly #listeners = new Set<(snapshot: SiteSnapshot) => void>();
   readonly #timers = new Map<string, Timer>();
   #directory = NO_DIRECTORY;
   #directoryAtMs = -Infinity;
   #isStopped = false;
   /** The cached snapshot; undefined if its inputs have changed. */
-  #cached: { readonly picture: SiteSnapshot; readonly atMs: number } | undefined;
+  #cached: { readonly snapshot: SiteSnapshot; readonly atMs: number } | undefined;
   /** The seats of the last snapshot, which carry forward since when each phone has been unreachable. */
   #seats: SiteSnapshot['seats'] = [];
 
@@ -97,18 +97,18 @@ export class LiveMonitor {
     return this.#directory;
   }
 
-  picture(): SiteSnapshot {
+  siteSnapshot(): SiteSnapshot {
     const atMs = this.#options.clock.monotonicMs();
     if (this.#cached === undefined || atMs - this.#cached.atMs >= SNAPSHOT_CACHE_MS)
-      this.#cached = { picture: this.#describe(), atMs };
-    return this.#cached.picture;
+      this.#cached = { snapshot: this.#describe(), atMs };
+    return this.#cached.snapshot;
   }
 
   #describe(): SiteSnapshot {
-    const { site, node, clock, book } = this.#options;
+    const { site, node, clock, cache } = this.#options;
     const { departments, trunks } = this.#directory;
     const lines = trunks.reduce((sum, { callsMax }) => sum + callsMax, 0);
-    const picture = describeSite({
+    const snapshot = describeSite({
       site,
       node,
       seen: this.#seen,
@@ -118,22 +118,22 @@ export class LiveMonitor {
         .filter(({ isEmergency }) => isEmergency === true)
         .map(({ id }) => id),
       trunkLines: trunks.length === 0 ? undefined : lines,
-      approvals: book.approvals,
+      approvals: cache.approvals,
       seatsBefore: this.#seats,
     });
-    this.#seats = picture.seats;
-    return picture;
+    this.#seats = snapshot.seats;
+    return snapshot;
   }
 
   /** Returns the part of the snapshot that an account may see. */
-  snapshotOf(account: AccountRecord, picture = this.picture()): SiteSnapshot {
+  snapshotOf(account: AccountRecord, snapshot = this.siteSnapshot()): SiteSnapshot {
     // Require an agent role. Otherwise a user who manages agents could link the own account to a seat and see its
     // callers.
     const maySit = AGENT_ROLES.some((role) => account.roles.includes(role));
-    const seat = maySit ? findOwnSeat(this.#directory, picture, account.name) : undefined;
-    const seen = snapshotFor(picture, callerScopeOf(account), this.#directory, seat?.seatId);
+    const seat = maySit ? findOwnSeat(this.#directory, snapshot, account.name) : undefined;
+    const seen = snapshotFor(snapshot, callerScopeOf(account), this.#directory, seat?.seatId);
     if (isWallBoard(account.roles)) return withoutStaff(seen);
-    const approvals = approvalsFor(picture, account);
+    const approvals = approvalsFor(snapshot, account);
     // Reuse the object where possible, so that it is serialised only once for all such clients (json-text.ts).
     return approvals.length === seen.approvals.length ? seen : { ...seen, approvals };
   }
@@ -142,7 +142,7 @@ export class LiveMonitor {
    * Subscribes to snapshot updates.
    * @returns A function that unsubscribes.
    */
-  onChange(listener: (picture: SiteSnapshot) => void): () => void {
+  onChange(listener: (snapshot: SiteSnapshot) => void): () => void {
     this.#listeners.add(listener);
     if (this.#listeners.size === 1) this.#pollNow();
     return () => this.#listeners.delete(listener);
@@ -150,9 +150,9 @@ export class LiveMonitor {
 
   /** Returns the snapshot of this node only. Never rejects. */
   async snapshot(): Promise<NodeSnapshot> {
-    const { node, status, book, prompts, machine, clock } = this.#options;
+    const { node, status, cache, prompts, machine, clock } = this.#options;
     const [report, control] = await Promise.all([status.read(), this.#findControl()]);
-    const { approvals, revocations } = book;
+    const { approvals, revocations } = cache;
     return {
       nodeId: node,
       atWallMs: clock.wallMs(),
@@ -166,11 +166,11 @@ export class LiveMonitor {
   }
 
   async #findControl(): Promise<ControlSnapshot | null> {
-    const { orders, clock } = this.#options;
+    const { commands, clock } = this.#options;
     try {
-      const picture = await orders.ask('calls', 'picture');
+      const snapshot = await commands.ask('calls', 'snapshot');
       if (clock.monotonicMs() - this.#directoryAtMs > DIRECTORY_INTERVAL_MS) await this.#readDirectory();
-      return picture;
+      return snapshot;
     } catch {
       // Call control is restarting or down. The snapshot shows that, and the node service logs the reason.
       return null;
@@ -191,9 +191,9 @@ export class LiveMonitor {
   }
 
   async #readDirectory(): Promise<void> {
-    const { orders, clock } = this.#options;
+    const { commands, clock } = this.#options;
     // Call control of another release may omit some fields.
-    this.#directory = { ...NO_DIRECTORY, ...(await orders.ask('calls', 'directory')) };
+    this.#directory = { ...NO_DIRECTORY, ...(await commands.ask('calls', 'directory')) };
     this.#directoryAtMs = clock.monotonicMs();
     this.#cached = undefined;
   }
@@ -213,12 +213,12 @@ export class LiveMonitor {
   }
 
   async #poll(id: string, ask: () => Promise<NodeSnapshot>): Promise<void> {
-    const { clock, book } = this.#options;
+    const { clock, cache } = this.#options;
     try {
       const snapshot = await ask();
       this.#seen.set(id, { snapshot, seenWallMs: clock.wallMs(), isAnswering: true });
       this.#misses.set(id, 0);
-      if (id !== this.#options.node) book.merge(snapshot);
+      if (id !== this.#options.node) cache.merge(snapshot);
     } catch (error) {
       this.#noteMiss(id, error);
     }
@@ -238,8 +238,8 @@ export class LiveMonitor {
   #publish(): void {
     this.#cached = undefined;
     if (this.#listeners.size === 0) return;
-    const picture = this.picture();
-    for (const listener of this.#listeners) listener(picture);
+    const snapshot = this.siteSnapshot();
+    for (const listener of this.#listeners) listener(snapshot);
   }
 
   /** Runs the scheduled slow polls immediately, because a page has just connected. */

@@ -7,7 +7,7 @@ import type { CommandsPort, Contracts } from './commands-port.js';
 const QUERY_TIMEOUT_MS = 800;
 /** Timeout for commands such as moving an address or activating a configuration. */
 const COMMAND_TIMEOUT_MS = 10_000;
-const QUERIES: ReadonlySet<string> = new Set(['picture', 'directory']);
+const QUERIES: ReadonlySet<string> = new Set(['snapshot', 'directory']);
 
 /** Adds typed calls to a transport. */
 export function commandsOver(forward: CommandsPort['forward']): CommandsPort {

@@ -6,7 +6,7 @@ import type { NodeStatus } from './status-source.js';
 
 const PanelNodeView = Type.Object({
   id: Type.String(),
-  place: Type.String(),
+  location: Type.String(),
   address: Type.String({ description: "The node's fixed address." }),
   serviceAddress: Type.Optional(Type.String()),
 });
@@ -15,21 +15,21 @@ export const PanelStatusView = frozen(
   Type.Object({
     node: PanelNodeView,
     time: Type.String({ description: 'When this status was generated, ISO 8601.' }),
-    home: Type.Optional(
+    homeNodeId: Type.Optional(
       Type.String({
         description: 'Home node of the requested service address; absent for a fixed address.',
       }),
     ),
-    light: Type.Enum(['home', 'away', 'direct', 'unknown'], {
+    light: Type.Enum(['home', 'failedOver', 'direct', 'unknown'], {
       description:
-        'home: the address is served by its home node. away: the partner has taken it over. direct: the request used a fixed address. unknown: the node has not reported.',
+        'home: the address is served by its home node. failedOver: the partner has taken it over. direct: the request used a fixed address. unknown: the node has not reported.',
     }),
     report: Type.Object({
       state: Type.Enum(['fresh', 'stale', 'absent']),
       since: Type.Optional(
         Type.String({ description: 'Time of the last report, ISO 8601; absent if there has been none.' }),
       ),
-      sentence: Type.Optional(Type.String()),
+      summary: Type.Optional(Type.String()),
       daemons: Type.Array(DaemonView),
       serviceAddresses: Type.Array(ServiceAddressView),
     }),
@@ -46,14 +46,14 @@ export interface PanelSituation {
   /** The address on which the request arrived. */
   readonly askedAddress: string | undefined;
   /** Home node IDs, keyed by service address. */
-  readonly homes: ReadonlyMap<string, string>;
+  readonly homeNodeIds: ReadonlyMap<string, string>;
   readonly nowMs: number;
 }
 
-function decideLight(situation: PanelSituation, home: string | undefined): PanelStatus['light'] {
+function decideLight(situation: PanelSituation, homeNodeId: string | undefined): PanelStatus['light'] {
   if (situation.status.state !== 'fresh') return 'unknown';
-  if (home === undefined) return 'direct';
-  return home === situation.node.id ? 'home' : 'away';
+  if (homeNodeId === undefined) return 'direct';
+  return homeNodeId === situation.node.id ? 'home' : 'failedOver';
 }
 
 function describeReport(status: NodeStatus): PanelStatus['report'] {
@@ -64,13 +64,13 @@ function describeReport(status: NodeStatus): PanelStatus['report'] {
 }
 
 export function describePanel(situation: PanelSituation): PanelStatus {
-  const { node, askedAddress, homes, nowMs } = situation;
-  const home = askedAddress === undefined ? undefined : homes.get(askedAddress);
+  const { node, askedAddress, homeNodeIds, nowMs } = situation;
+  const homeNodeId = askedAddress === undefined ? undefined : homeNodeIds.get(askedAddress);
   return {
     node,
     time: new Date(nowMs).toISOString(),
-    ...(home === undefined ? {} : { home }),
-    light: decideLight(situation, home),
+    ...(homeNodeId === undefined ? {} : { homeNodeId }),
+    light: decideLight(situation, homeNodeId),
     report: describeReport(situation.status),
   };
 }

@@ -41,7 +41,7 @@ const FindingView = Type.Object({
 
 const NodeView = Type.Object({
   nodeId: Type.String(),
-  place: Type.String(),
+  location: Type.String(),
   role: Type.String(),
   address: Type.String(),
   serviceAddress: orNull(Type.String()),
@@ -50,7 +50,7 @@ const NodeView = Type.Object({
       "silent: the node's panel is unreachable from this node, or its store from all other nodes. voter: the node runs only a store, which is responding.",
   }),
   seenWallMs: orNull(wallMs('Time of the last response')),
-  sentence: text('Human-readable status summary.'),
+  summary: text('Human-readable status summary.'),
   daemons: Type.Array(DaemonView),
   serviceAddresses: Type.Array(ServiceAddressView),
   isControlReachable: Type.Boolean(),
@@ -95,7 +95,7 @@ const NodeView = Type.Object({
 });
 
 const AddressView = Type.Object({
-  home: id('Home node of the address.'),
+  homeNodeId: id('Home node of the address.'),
   address: Type.String(),
   holder: orNull(id('Node that holds the address; null if unknown.')),
   generation: orNull(
@@ -106,7 +106,7 @@ const AddressView = Type.Object({
 });
 
 const TakeoverView = Type.Object({
-  home: id('Home node of the address.'),
+  homeNodeId: id('Home node of the address.'),
   address: Type.String(),
   from: Type.String(),
   to: Type.String(),
@@ -130,7 +130,7 @@ const CallView = Type.Object({
   node: id('Node that is handling the call.'),
   state: Type.String(),
   callback: Type.Optional(
-    Type.Enum(['asked', 'lost', 'givenUp'], {
+    Type.Enum(['requested', 'lost', 'givenUp'], {
       description:
         'Present for a callback request, absent for a live call. The caller requested a callback, was disconnected, or abandoned an emergency call before it was answered. givenUp: an emergency caller could not be reached.',
     }),
@@ -146,7 +146,7 @@ const CallView = Type.Object({
   position: orNull(
     Type.Integer({ description: "Position in the department's queue, starting at 1; null if not queued." }),
   ),
-  home: Type.Optional(
+  homeNodeId: Type.Optional(
     id('Home node of the service address that received the call. The call moves with that address.'),
   ),
   ringingSeatIds: Type.Array(Type.String()),
@@ -155,7 +155,7 @@ const CallView = Type.Object({
     Type.Object({
       trigger: text('What escalated the call; empty if it arrived as an emergency call.'),
       sinceWallMs: wallMs('When the call became an emergency call'),
-      isOutside: flag('The call is ringing an external number.'),
+      isExternal: flag('The call is ringing an external number.'),
     }),
   ),
 });
@@ -171,14 +171,14 @@ const SeatView = Type.Object({
   isReachable: Type.Boolean(),
   isLeaving: flag('The agent will be logged out when the call ends, and may already be logged in elsewhere.'),
   hasCallToNote: flag("The seat's last queue call has no disposition code yet and can still be given one."),
-  awaySinceWallMs: orNull(
+  unavailableSinceWallMs: orNull(
     wallMs('When this panel first saw the phone unregistered; null if it is registered'),
   ),
   node: orNull(id('Node that dispatches calls to the seat; null if the phone is not registered.')),
 });
 
 const RegistrationView = Type.Object({
-  home: id('Home node of the service address.'),
+  homeNodeId: id('Home node of the service address.'),
   isRegistered: Type.Boolean(),
   lastStatus: Type.Number({
     description: 'SIP status of the last response; 0 before the first attempt, 408 on timeout.',

@@ -30,7 +30,7 @@ export interface VoterStatus {
 
 export interface NodeReport {
   /** A human-readable summary. */
-  readonly sentence?: string;
+  readonly summary?: string;
   readonly daemons: readonly DaemonStatus[];
   readonly serviceAddresses: readonly ServiceAddressStatus[];
   readonly voters?: readonly VoterStatus[];
@@ -108,7 +108,7 @@ function parseVoter(fields: Fields): VoterStatus | undefined {
  */
 export function parseNodeReport(input: unknown): NodeReport {
   const fields = asFields(input);
-  const sentence = asText(fields['sentence']);
+  const summary = asText(fields['summary']);
   const { isolatedSinceWallMs, isFenced } = fields;
   const lists = {
     daemons: asList(fields['daemons'], parseDaemon),
@@ -117,5 +117,5 @@ export function parseNodeReport(input: unknown): NodeReport {
     ...(typeof isolatedSinceWallMs === 'number' ? { isolatedSinceWallMs } : {}),
     ...(isFenced === true ? { isFenced: true as const } : {}),
   };
-  return sentence === undefined ? lists : { sentence, ...lists };
+  return summary === undefined ? lists : { summary, ...lists };
 }

@@ -26,7 +26,7 @@ export function FormRows(props: {
               <Button
                 type="text"
                 icon={<DeleteOutlined />}
-                aria-label={t('people.remove')}
+                aria-label={t('staff.remove')}
                 onClick={() => {
                   remove(name);
                 }}

@@ -84,8 +84,8 @@ const PAGES: readonly Page[] = [
     isLive: true,
   },
   {
-    route: 'people',
-    title: 'nav.people',
+    route: 'agents',
+    title: 'nav.staff',
     icon: <CustomerServiceOutlined />,
     component: lazyPage(() => import('../features/agents/ui/agents-page.tsx')),
     isLive: true,
@@ -142,9 +142,9 @@ const PAGES: readonly Page[] = [
 /** Warns in advance that changes cannot be saved, and why. */
 function ReadOnlyStrip(): ReactNode {
   const t = useTexts();
-  const { link, picture } = useLive();
-  if (link === 'lost' || picture === undefined) return null;
-  const unsaved = decideReadOnly(picture);
+  const { link, snapshot } = useLive();
+  if (link === 'lost' || snapshot === undefined) return null;
+  const unsaved = decideReadOnly(snapshot);
   if (unsaved === undefined) return null;
   return (
     <div className="strip strip-warn" role="status">
@@ -156,23 +156,23 @@ function ReadOnlyStrip(): ReactNode {
 /** The status light on every page, which shows the site's most severe condition. */
 function SiteLight(): ReactNode {
   const t = useTexts();
-  const { picture, link } = useLive();
+  const { snapshot, link } = useLive();
   const nowMs = useNow();
   const [, navigate] = useLocation();
-  const light = decideLight(link === 'open' ? picture : undefined);
-  const { mood } = light;
+  const light = decideLight(link === 'open' ? snapshot : undefined);
+  const { severity } = light;
   const count = 'count' in light ? light.count : 0;
-  const time = light.mood === 'emergency' ? durationText(nowMs - light.sinceWallMs) : '';
+  const time = light.severity === 'emergency' ? durationText(nowMs - light.sinceWallMs) : '';
   return (
     <button
       type="button"
-      className={`site-light site-light-${mood}`}
+      className={`site-light site-light-${severity}`}
       onClick={() => {
         navigate('/overview');
       }}
     >
-      <span className={`dot dot-${mood}`} aria-hidden="true" />
-      {t(`light.${mood}`, { count, time })}
+      <span className={`dot dot-${severity}`} aria-hidden="true" />
+      {t(`light.${severity}`, { count, time })}
     </button>
   );
 }
@@ -180,7 +180,7 @@ function SiteLight(): ReactNode {
 /** Announces waiting emergencies to screen readers when their count changes, rather than every second. */
 function EmergencyAnnouncer(): ReactNode {
   const t = useTexts();
-  const waiting = useLive().picture?.emergencies.waiting ?? 0;
+  const waiting = useLive().snapshot?.emergencies.waiting ?? 0;
   return (
     <span className="only-heard" role="alert">
       {waiting > 0 ? t('emergency.heard', { count: waiting }) : ''}
@@ -201,14 +201,14 @@ function Clock(): ReactNode {
 function Header({ isDark, setDark }: GateProps): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const { picture } = useLive();
+  const { snapshot } = useLive();
   const logOut = useLogOut();
   return (
     <Layout.Header className="head">
       <SiteLight />
       <span className="head-rest">
         <span className="served">
-          {picture === undefined ? '' : t('head.servedBy', { node: picture.node.toUpperCase() })}
+          {snapshot === undefined ? '' : t('head.servedBy', { node: snapshot.node.toUpperCase() })}
         </span>
         <Clock />
         <LanguageButton />
@@ -241,14 +241,14 @@ interface NavigationProps {
 function Navigation({ pages, route, isDark }: NavigationProps): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const { picture } = useLive();
+  const { snapshot } = useLive();
   const outcomes = useOutcomes(route === 'approvals');
   // Users cannot approve their own requests.
-  const waiting = (picture?.approvals ?? []).filter(
+  const waiting = (snapshot?.approvals ?? []).filter(
     ({ kind, requestedBy }) => requestedBy !== account.accountId && mayDecide(kind, account.roles),
   );
   const counts: Readonly<Record<string, number>> = {
-    overview: picture?.alarms.length ?? 0,
+    overview: snapshot?.alarms.length ?? 0,
     approvals: outcomes + waiting.length,
   };
   const items = pages.map(({ route: key, title, icon }) => ({

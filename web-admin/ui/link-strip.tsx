@@ -7,25 +7,25 @@ import { useSite } from './site-context.ts';
 
 export function LinkStrip(): ReactNode {
   const t = useTexts();
-  const { link, picture, servedBefore, heardAtWallMs } = useLive();
+  const { link, snapshot, servedBefore, heardAtWallMs } = useLive();
   const { settings } = useSite();
   if (link === 'lost')
     return (
       <div className="strip strip-bad" role="status">
-        {t(picture === undefined ? 'link.nothing' : 'link.lost', {
+        {t(snapshot === undefined ? 'link.nothing' : 'link.lost', {
           time: timeText(heardAtWallMs, settings.zone, true),
         })}
       </div>
     );
-  if (picture === undefined) return null;
-  const isPrimarySiteDown = picture.alarms.some(({ code }) => code === 'houseSilent');
+  if (snapshot === undefined) return null;
+  const isPrimarySiteDown = snapshot.alarms.some(({ code }) => code === 'primarySiteDown');
   // A primary site outage is shown for as long as it lasts, and a change of node for a few minutes.
   if (!isPrimarySiteDown && servedBefore === undefined) return null;
   return (
     <div className="strip strip-warn" role="status">
       {t(isPrimarySiteDown ? 'link.movedToDr' : 'link.moved', {
         before: servedBefore?.toUpperCase() ?? '',
-        now: picture.node.toUpperCase(),
+        now: snapshot.node.toUpperCase(),
       })}
     </div>
   );

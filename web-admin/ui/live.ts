@@ -16,7 +16,7 @@ let watch: number | undefined;
 const link = new PageLink({
   open: (onEvent) => {
     const source = new EventSource('/api/stream');
-    for (const name of ['picture', 'beat', 'over'] as const)
+    for (const name of ['snapshot', 'heartbeat', 'over'] as const)
       source.addEventListener(name, (event: MessageEvent<string>) => {
         // Close the source, or the browser would reconnect automatically.
         if (name === 'over') source.close();

@@ -13,7 +13,7 @@ export const en: Record<keyof typeof zh, string> = {
   'nav.overview': 'Overview',
   'nav.calls': 'Calls',
   'nav.seat': 'My seat',
-  'nav.people': 'Agents',
+  'nav.staff': 'Agents',
   'nav.nodes': 'Nodes',
   'nav.routing': 'Routing',
   'nav.trunks': 'Trunks',
@@ -37,10 +37,11 @@ export const en: Record<keyof typeof zh, string> = {
 
   'unsaved.nodes':
     'Changes cannot be saved: nodes {nodes} are offline. Calls, logins, approvals and node operations still work.',
-  'unsaved.house': 'Changes cannot be saved: nodes {nodes} are offline. Logins and approvals still work.',
+  'unsaved.primarySite':
+    'Changes cannot be saved: nodes {nodes} are offline. Logins and approvals still work.',
   'unsaved.store':
     'Changes cannot be saved: the database is down on most nodes. Calls, logins, approvals and node operations still work.',
-  'unsaved.island':
+  'unsaved.isolated':
     'Changes cannot be saved: node {nodes} is isolated, or the DR site has taken over. See Nodes.',
 
   'light.unknown': 'Status unknown',
@@ -70,64 +71,64 @@ export const en: Record<keyof typeof zh, string> = {
   'error.PASSKEY_NO_TRUST':
     'Passkeys are unavailable because the browser does not trust this site’s certificate. Ask hospital IT to install it on this computer.',
   'error.PASSKEY_FAILED': 'This browser or device does not support passkeys. Use your authenticator app.',
-  'error.PANEL_DIRECTORY_AWAY': 'The hospital directory is unavailable. Log in with a local account.',
+  'error.PANEL_DIRECTORY_UNAVAILABLE': 'The hospital directory is unavailable. Log in with a local account.',
   'error.PANEL_SIGN_IN_REFUSED': 'Single sign-on could not verify your identity. Try again.',
   'error.PANEL_NO_ROLE':
     'None of your directory groups has access to this system. Contact the directory administrator.',
-  'error.PANEL_KEPT_ELSEWHERE': 'This account is managed in the hospital directory. Change it there.',
+  'error.PANEL_MANAGED_EXTERNALLY': 'This account is managed in the hospital directory. Change it there.',
   'error.PANEL_LOCKED': 'Too many failed attempts on this node. Try again in {seconds} s.',
   'error.PANEL_NOT_ALLOWED': 'You do not have permission to do this.',
   'error.PANEL_NOT_LOGGED_IN': 'Your session has expired. Log in again.',
   'error.PANEL_NUMBER_TAKEN': 'This agent ID is already in use.',
   'error.PANEL_NAME_TAKEN': 'This username is already in use.',
-  'error.PANEL_CHANGED_MEANWHILE':
-    'Another user has just changed this. Review the latest version and try again.',
+  'error.PANEL_CONFLICT': 'Another user has just changed this. Review the latest version and try again.',
   'error.PANEL_ROLES_SEPARATED':
     'Security administrator and Audit administrator can only be combined with Auditor. Assign the other roles to another account.',
   'error.PANEL_LAST_ADMINISTRATOR': 'At least one enabled security administrator is required.',
-  'error.PANEL_NODE_AWAY':
+  'error.PANEL_NODE_UNAVAILABLE':
     'The admin service on that node is not responding. Its calls may be unaffected. See Nodes.',
   'error.PANEL_TOO_MANY_REQUESTS': 'Too many requests. Try again in {seconds} s.',
   'error.PANEL_BAD_REQUEST': 'Some fields are invalid. Correct them and try again.',
   'error.STORE_NO_LEADER':
     'Cannot save: most nodes are offline (no quorum). Try again when they are back. Monitoring and approvals still work, and users already enrolled in 2FA can log in.',
   'error.STORE_CLOSED': 'This node is read-only: it is isolated, or the DR site has taken over. See Nodes.',
-  'error.STORE_AWAY': 'The database is not responding. Try again in a minute.',
+  'error.STORE_UNAVAILABLE': 'The database is not responding. Try again in a minute.',
   'error.RPC_UNREACHABLE':
     'Call control on the node is not responding and may be restarting. Try again shortly.',
   'error.RPC_UNKNOWN_METHOD':
     'Call control and the panel on this node are different versions. Finish the upgrade before editing this page.',
-  'error.PANEL_WRONG_FIRST_CODE':
+  'error.PANEL_WRONG_SETUP_CODE':
     'Incorrect setup code. Check the startup output or the log of any node; all nodes show the same code.',
   'error.PANEL_LAST_FACTOR': 'This is your only two-factor method. Add another one before deleting it.',
   'error.PANEL_LOGIN_TOO_OLD':
     'For security, passkeys can only be changed within 10 minutes of logging in. Log out and log in again.',
-  'error.PANEL_NO_PROGRAM': 'API keys are only available to accounts whose only role is Integration.',
-  'error.CONFIG_CHANGED_MEANWHILE':
+  'error.PANEL_NOT_INTEGRATION_ACCOUNT':
+    'API keys are only available to accounts whose only role is Integration.',
+  'error.CONFIG_CONFLICT':
     'Another user has just changed this. Close the dialog, review the latest version and try again.',
   'error.CONFIG_INVALID': 'Validation failed. Nothing was saved:',
   'error.PANEL_NO_SUCH_PAGE': AS_SAID,
   'error.PANEL_INTERNAL': AS_SAID,
-  'error.PANEL_PASSWORD_GIVEN': 'Your password was set by an administrator. Change it first.',
+  'error.PANEL_PASSWORD_CHANGE_REQUIRED': 'Your password was set by an administrator. Change it first.',
   'error.PANEL_FOREIGN_REQUEST': AS_SAID,
-  'error.PANEL_NOT_FIRST': AS_SAID,
+  'error.PANEL_ALREADY_SET_UP': AS_SAID,
   'error.PANEL_NOT_FOUND':
     'Not found. It may have just ended or been deleted, or you may not have access. Refresh the list.',
   'error.PANEL_APPROVAL_REFUSED': AS_SAID,
-  'error.NODE_BAD_ORDER': AS_SAID,
+  'error.NODE_BAD_COMMAND': AS_SAID,
   'error.NODE_UNKNOWN_ADDRESS': AS_SAID,
   'error.NODE_MOVE_NOT_POSSIBLE': AS_SAID,
   'error.NODE_MOVE_FAILED': AS_SAID,
   'error.NODE_RESTART_FAILED': AS_SAID,
-  'error.LIVE_STATE_AWAY': AS_SAID,
+  'error.LIVE_STATE_UNAVAILABLE': AS_SAID,
   'error.STORE_NO_TABLES': AS_SAID,
   'error.STORE_REFUSED': AS_SAID,
   'error.STORE_CONTENDED': AS_SAID,
-  'error.STORE_NO_SUCH_DOCUMENT': AS_SAID,
-  'error.CALLS_BAD_ORDER': AS_SAID,
-  'error.CALLS_TEST_RUNS': AS_SAID,
+  'error.STORE_NO_SUCH_CONFIG': AS_SAID,
+  'error.CALLS_BAD_COMMAND': AS_SAID,
+  'error.CALLS_TEST_IN_PROGRESS': AS_SAID,
   'error.CALLS_NO_SUCH_CALL': AS_SAID,
-  'error.RPC_NO_ANSWER': AS_SAID,
+  'error.RPC_TIMEOUT': AS_SAID,
   'error.PROMPT_BAD_WAV': AS_SAID,
   'error.INTERNAL': AS_SAID,
 

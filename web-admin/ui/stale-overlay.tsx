@@ -6,8 +6,8 @@ import type { ReactNode } from 'react';
 import { useLive } from './live.ts';
 
 export function StaleOverlay({ children }: { readonly children: ReactNode }): ReactNode {
-  const { picture, link } = useLive();
-  const isMissing = picture === undefined && link === 'lost';
-  const isOld = picture !== undefined && link !== 'open';
+  const { snapshot, link } = useLive();
+  const isMissing = snapshot === undefined && link === 'lost';
+  const isOld = snapshot !== undefined && link !== 'open';
   return <div className={isMissing ? 'is-missing' : isOld ? 'is-stale' : ''}>{children}</div>;
 }

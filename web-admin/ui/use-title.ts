@@ -7,7 +7,7 @@ import { useLivePart } from './live.ts';
 
 export function useTitle(page: string): void {
   const isUrgent = useLivePart(
-    ({ link, picture }) => link === 'open' && (picture?.emergencies.waiting ?? 0) > 0,
+    ({ link, snapshot }) => link === 'open' && (snapshot?.emergencies.waiting ?? 0) > 0,
   );
   useEffect(() => {
     document.title = `${isUrgent ? '● ' : ''}${page} · Wardline`;

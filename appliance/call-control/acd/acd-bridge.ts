@@ -3,7 +3,7 @@ import type { Clock } from '../../../cluster/base/clock.js';
 import type { Telephony } from '../../../firmware-config/schema/telephony.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { QueueServices } from '../calls/call-services.js';
-import type { CallEvent, CallState, Place, RingingLeg, Target } from '../calls/model/call-types.js';
+import type { CallEvent, CallState, QueuePosition, RingingLeg, Target } from '../calls/model/call-types.js';
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
 import type { DialPlan } from '../routing/dial-plan.js';
 import { localTimeOf } from '../routing/local-time.js';
@@ -31,7 +31,9 @@ export interface AcdBridgeOptions {
     canCallBack(state: CallState): boolean;
   };
   readonly partner: {
-    send(effect: Extract<DispatchEffect, { kind: 'askPartner' | 'turnDown' | 'rang' }>): void;
+    send(
+      effect: Extract<DispatchEffect, { kind: 'offerSeatToPartner' | 'declinePartnerSeat' | 'rang' }>,
+    ): void;
   };
   /** Removes and returns the queue entry that an adopted call had in its previous process. */
   readonly takeAdoptedEntry: (callId: string) => QueueEntry | undefined;
@@ -60,8 +62,8 @@ export class AcdBridge implements QueueServices {
     return hasKey ? prompts.spoken('greeting', 'emergencyKey') : prompts.spoken('greeting');
   }
 
-  enqueue(callId: string, place: Place): void {
-    const { departmentId, priority, skills, arrivedWallMs, trigger, urgentSinceWallMs } = place;
+  enqueue(callId: string, queuePosition: QueuePosition): void {
+    const { departmentId, priority, skills, arrivedWallMs, trigger, urgentSinceWallMs } = queuePosition;
     const mediaNode = this.#options.node;
     const known = this.#options.takeAdoptedEntry(callId);
     if (known !== undefined) {
@@ -79,7 +81,7 @@ export class AcdBridge implements QueueServices {
     this.#options.acd.apply({ kind: 'entryLeft', callId, why });
   }
 
-  moveInQueue(callId: string, { departmentId, priority, skills }: Place): void {
+  moveInQueue(callId: string, { departmentId, priority, skills }: QueuePosition): void {
     this.#options.acd.apply({ kind: 'entryMoved', callId, departmentId, priority, skills });
   }
 
@@ -99,7 +101,7 @@ export class AcdBridge implements QueueServices {
     this.#options.acd.apply({ kind: 'offerRefused', offerId, seatId, why });
   }
 
-  outsideFailed(callId: string): void {
+  externalFailed(callId: string): void {
     this.#options.acd.apply({ kind: 'emergencyExternalFailed', callId });
   }
 
@@ -109,7 +111,7 @@ export class AcdBridge implements QueueServices {
   reportNoResponse(leg: RingingLeg): void {
     if (leg.offerId === undefined || leg.target.kind !== 'seat') return;
     const { offerId, target } = leg;
-    this.#options.acd.apply({ kind: 'offerUnheard', offerId, seatId: target.seatId });
+    this.#options.acd.apply({ kind: 'offerNoResponse', offerId, seatId: target.seatId });
   }
 
   /** Reports the handling time of an ended queue call, from which waiting times are estimated. */
@@ -128,7 +130,11 @@ export class AcdBridge implements QueueServices {
       seats.setNotReadyAfterMisses(effect.seatId);
       return;
     }
-    if (effect.kind === 'askPartner' || effect.kind === 'turnDown' || effect.kind === 'rang') {
+    if (
+      effect.kind === 'offerSeatToPartner' ||
+      effect.kind === 'declinePartnerSeat' ||
+      effect.kind === 'rang'
+    ) {
       partner.send(effect);
       return;
     }
@@ -142,7 +148,8 @@ export class AcdBridge implements QueueServices {
     }
     if (effect.kind === 'overflowed') {
       const at = localTimeOf(clock.wallMs());
-      for (const event of planOverflow(dialPlan.routing, effect.to, call.state.place, at)) call.apply(event);
+      for (const event of planOverflow(dialPlan.routing, effect.to, call.state.queuePosition, at))
+        call.apply(event);
       return;
     }
     const event = this.#eventOfDispatch(effect);
@@ -162,7 +169,10 @@ export class AcdBridge implements QueueServices {
   #eventOfDispatch(
     effect: Exclude<
       DispatchEffect,
-      { kind: 'seatMissedCalls' | 'ignored' | 'askPartner' | 'turnDown' | 'rang' | 'overflowed' }
+      {
+        kind:
+          'seatMissedCalls' | 'ignored' | 'offerSeatToPartner' | 'declinePartnerSeat' | 'rang' | 'overflowed';
+      }
     >,
   ): CallEvent | undefined {
     switch (effect.kind) {
@@ -174,10 +184,10 @@ export class AcdBridge implements QueueServices {
       }
       case 'connect':
         return { kind: 'offerGranted', offerId: effect.offerId, seatId: effect.seatId };
-      case 'ringOutside': {
-        const { trunkIds, number } = this.#options.telephony.emergencyOutside;
+      case 'ringExternal': {
+        const { trunkIds, number } = this.#options.telephony.emergencyExternal;
         return {
-          kind: 'outsideAsked',
+          kind: 'externalRequested',
           target: this.#options.trunkSelector.select({ kind: 'trunk', trunkIds, number }),
         };
       }

@@ -15,7 +15,7 @@ export interface AcdOptions {
   readonly settings: DispatchSettings;
   readonly clock: Clock;
   readonly log: Log;
-  readonly facts: Pick<LiveRecordsPort, 'put' | 'remove'>;
+  readonly liveRecords: Pick<LiveRecordsPort, 'put' | 'remove'>;
   /** Publishes changes to local queue entries and seats to the partner. */
   readonly onPublish: (message: QueueMessage) => void;
   readonly onEffect: (effect: DispatchEffect) => void;
@@ -90,15 +90,15 @@ export class Acd {
   /** Writes changed local queue entries to live state and publishes them. The partner stores its own entries. */
   #persistEntries(before: DispatchState['entries'], now: DispatchState['entries']): void {
     if (before === now) return;
-    const { node, facts, onPublish } = this.#options;
+    const { node, liveRecords, onPublish } = this.#options;
     for (const entry of Object.values(now))
       if (before[entry.callId] !== entry && entry.mediaNode === node) {
-        facts.put('queueEntry', entry.callId, entry);
+        liveRecords.put('queueEntry', entry.callId, entry);
         onPublish({ kind: 'entry', entry });
       }
     for (const { callId, mediaNode } of Object.values(before))
       if (now[callId] === undefined && mediaNode === node) {
-        facts.remove('queueEntry', callId);
+        liveRecords.remove('queueEntry', callId);
         onPublish({ kind: 'entryGone', callId });
       }
   }

@@ -51,9 +51,9 @@ export class AfterHours {
     for (const { callId, departmentId, mediaNode, emergency } of Object.values(entries)) {
       if (mediaNode !== node || emergency !== undefined || staffed.has(departmentId)) continue;
       const call = running().get(callId);
-      const place = call?.state.place;
-      if (place === undefined) continue;
-      for (const event of planClosing(routing(), place, now())) call?.apply(event);
+      const queuePosition = call?.state.queuePosition;
+      if (queuePosition === undefined) continue;
+      for (const event of planClosing(routing(), queuePosition, now())) call?.apply(event);
     }
   }
 }

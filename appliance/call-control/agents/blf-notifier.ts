@@ -35,7 +35,7 @@ interface Watcher {
   readonly event: string;
   /** The version of the next dialog-info document. */
   version: number;
-  told: string;
+  lastSentState: string;
 }
 
 export class BlfNotifier {
@@ -66,7 +66,7 @@ export class BlfNotifier {
     if (seatId === undefined) return;
     // The last version is unknown, but versions grow by less than one per second, so the current time exceeds it.
     const version = isResumed ? Math.floor(clock.wallMs() / 1000) : 0;
-    const watcher = { subscriptionId, seatId, extension: target, event, version, told: '' };
+    const watcher = { subscriptionId, seatId, extension: target, event, version, lastSentState: '' };
     this.#watchers.set(subscriptionId, watcher);
     this.#notify(watcher, true);
   }
@@ -125,8 +125,8 @@ export class BlfNotifier {
     const { event, seatId } = watcher;
     const { callbacksFor, signalling } = this.#options;
     const state = event === 'dialog' ? this.#blfStateOf(seatId, states) : String(callbacksFor(seatId));
-    if (!isForced && state === watcher.told) return;
-    watcher.told = state;
+    if (!isForced && state === watcher.lastSentState) return;
+    watcher.lastSentState = state;
     const notice: Notice =
       event === 'dialog'
         ? dialogInfo(watcher.extension, state as BlfState, (watcher.version += 1) - 1)

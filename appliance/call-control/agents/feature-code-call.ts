@@ -11,7 +11,7 @@ import type { PromptResolver } from '../prompts/prompt-resolver.js';
 export interface FeatureCodeCallOptions {
   readonly incoming: IncomingCall;
   /** Home node ID of the service address on which the call arrived. */
-  readonly home: string;
+  readonly homeNodeId: string;
   /** The calling seat. */
   readonly seat: Pick<TelephonySeat, 'id' | 'media'>;
   readonly media: MediaPort;
@@ -44,10 +44,10 @@ export class FeatureCodeCall implements LegOwner {
    * @param outcome Resolves to the name of the prompt.
    */
   async run(outcome: Promise<string>): Promise<void> {
-    const { incoming, home, media, signalling, rng, log, onEnd } = this.#options;
+    const { incoming, homeNodeId, media, signalling, rng, log, onEnd } = this.#options;
     const { callId, legId } = incoming;
     const mediaCallId = `${callId}-${Buffer.from(rng.bytes(8)).toString('hex')}`;
-    const leg = { mediaCallId, legTag: legId, home };
+    const leg = { mediaCallId, legTag: legId, homeNodeId };
     try {
       const prompt = await outcome;
       if (await this.#answer(leg)) await this.#playPrompt(leg, prompt);

@@ -77,9 +77,14 @@ export class PhoneRequests {
 
   /**
    * Executes a dialled feature code and announces the result.
-   * @param home Home node ID of the service address on which the call arrived.
+   * @param homeNodeId Home node ID of the service address on which the call arrived.
    */
-  onFeatureCode(incoming: IncomingCall, seat: TelephonySeat, command: FeatureCommand, home: string): void {
+  onFeatureCode(
+    incoming: IncomingCall,
+    seat: TelephonySeat,
+    command: FeatureCommand,
+    homeNodeId: string,
+  ): void {
     const { legs, signalling, media, prompts, clock, rng, log } = this.#options;
     const { legId } = incoming;
     const call: FeatureCodeCall = new FeatureCodeCall({
@@ -90,7 +95,7 @@ export class PhoneRequests {
       clock,
       rng,
       log,
-      home,
+      homeNodeId,
       seat,
       onEnd: () => {
         legs.release(legId, call);

@@ -6,7 +6,7 @@ import type { Binding } from './model/bindings.js';
 export interface SeatEntry {
   seat: TelephonySeat;
   /** The node that dispatches the seat while both nodes are up. */
-  readonly home: string;
+  readonly homeNodeId: string;
   /** Registrations on this node. */
   bindings: readonly Binding[];
   /** Registrations on the partner. */

@@ -30,7 +30,7 @@ import { isReachable, SeatRegistrar } from './seat-registrar.js';
 export type { CommandOutcome };
 
 export interface SeatListener {
-  onSeats(facts: readonly SeatUpdate[]): void;
+  onSeats(updates: readonly SeatUpdate[]): void;
   /** Persists a change that the next process needs. */
   onPersist(seatId: string, kept: PersistedSeat): void;
   /**
@@ -110,7 +110,7 @@ export class SeatRegistry {
           bindings: [],
           partnerBindings: [],
           wrapUpCallId: undefined,
-          home: this.#homeOf(seat),
+          homeNodeId: this.#homeNodeIdOf(seat),
           state: openSeat(seat.id, clock.wallMs()),
           calls: new Set<string>(),
           partnerCalls: new Set<string>(),
@@ -212,7 +212,7 @@ export class SeatRegistry {
     if (bindings.length > entry.partnerBindings.length) entry.partnerBindings = bindings;
     if (
       this.#isOurs(entry) &&
-      entry.home !== this.#options.node &&
+      entry.homeNodeId !== this.#options.node &&
       state.sinceWallMs > entry.state.sinceWallMs
     )
       entry.state = state;
@@ -271,7 +271,7 @@ export class SeatRegistry {
         break;
       case 'seatState':
         // A node that has just started may not know yet that its address has moved.
-        if (!this.#isOurs(entry) || message.generation > this.#generationOf(entry.home))
+        if (!this.#isOurs(entry) || message.generation > this.#generationOf(entry.homeNodeId))
           this.#mirror(entry, message.state);
         break;
       case 'seatBusy':
@@ -293,30 +293,30 @@ export class SeatRegistry {
 
   /**
    * Records who holds a service address.
-   * @param holder The node that holds the address of `home` and therefore dispatches its seats.
+   * @param holder The node that holds the address of `homeNodeId` and therefore dispatches its seats.
    */
-  setHolder(home: string, holder: string, generation: number): void {
-    this.#generations.set(home, generation);
-    if (this.#holderOf(home) === holder) return;
+  setHolder(homeNodeId: string, holder: string, generation: number): void {
+    this.#generations.set(homeNodeId, generation);
+    if (this.#holderOf(homeNodeId) === holder) return;
     const { node, listener, log } = this.#options;
-    log.warn({ home, holder }, 'seat dispatch moved to the holder of the service address');
-    this.#holders.set(home, holder);
+    log.warn({ homeNodeId, holder }, 'seat dispatch moved to the holder of the service address');
+    this.#holders.set(homeNodeId, holder);
     this.batch(() => {
-      this.#changeHolder(home, holder === node);
+      this.#changeHolder(homeNodeId, holder === node);
     });
     // Request a resync, because the partner's earlier updates about these seats and calls were ignored.
     if (holder !== node) listener.onPublish({ kind: 'again' });
   }
 
-  /** Whether this node holds the service address of `home`. */
-  isHolder(home: string): boolean {
-    return this.#holderOf(home) === this.#options.node;
+  /** Whether this node holds the service address of `homeNodeId`. */
+  isHolder(homeNodeId: string): boolean {
+    return this.#holderOf(homeNodeId) === this.#options.node;
   }
 
-  #changeHolder(home: string, isOurs: boolean): void {
+  #changeHolder(homeNodeId: string, isOurs: boolean): void {
     const { listener } = this.#options;
     for (const entry of this.#seats.values()) {
-      if (entry.home !== home) continue;
+      if (entry.homeNodeId !== homeNodeId) continue;
       if (isOurs) {
         // The previous dispatching node may have failed before it learned of our call on this seat.
         const [callId] = entry.calls;
@@ -346,7 +346,9 @@ export class SeatRegistry {
   /** A partner that is down and holds no address has no calls left except those adopted here. */
   #dropFailedPartnerCalls(): void {
     const { partner, isPartnerUp } = this.#options;
-    const holdsAny = [...this.#seats.values()].some(({ home }) => this.#holderOf(home) === partner);
+    const holdsAny = [...this.#seats.values()].some(
+      ({ homeNodeId }) => this.#holderOf(homeNodeId) === partner,
+    );
     if (!isPartnerUp() && !holdsAny) this.forgetPartnerCalls(new Set());
   }
 
@@ -490,17 +492,17 @@ export class SeatRegistry {
     if (isOlder) this.#leaveOtherSeats(entry, agentId);
   }
 
-  #homeOf(seat: TelephonySeat): string {
+  #homeNodeIdOf(seat: TelephonySeat): string {
     const isPrimarySiteSeat = this.#options.isStandby && !this.nodes.includes(seat.dispatchNode ?? '');
     return dispatchNodeOfSeat(isPrimarySiteSeat ? { extension: seat.extension } : seat, this.nodes);
   }
 
-  #isOurs({ home }: SeatEntry): boolean {
-    return this.isHolder(home);
+  #isOurs({ homeNodeId }: SeatEntry): boolean {
+    return this.isHolder(homeNodeId);
   }
 
-  #holderOf(home: string): string {
-    return this.#holders.get(home) ?? home;
+  #holderOf(homeNodeId: string): string {
+    return this.#holders.get(homeNodeId) ?? homeNodeId;
   }
 
   #apply(entry: SeatEntry, event: AgentEvent): void {
@@ -541,12 +543,12 @@ export class SeatRegistry {
     if (this.#isOurs(entry)) this.#options.listener.onPublish(this.#stateOf(entry));
   }
 
-  #stateOf({ seat, state, home }: SeatEntry): SeatMessage {
-    return { kind: 'seatState', seatId: seat.id, state, generation: this.#generationOf(home) };
+  #stateOf({ seat, state, homeNodeId }: SeatEntry): SeatMessage {
+    return { kind: 'seatState', seatId: seat.id, state, generation: this.#generationOf(homeNodeId) };
   }
 
-  #generationOf(home: string): number {
-    return this.#generations.get(home) ?? 0;
+  #generationOf(homeNodeId: string): number {
+    return this.#generations.get(homeNodeId) ?? 0;
   }
 
   /** Reports a change to the ACD. The partner's ACD reports the seats that it dispatches. */
@@ -580,14 +582,14 @@ export class SeatRegistry {
 
   /** A seat that is dialling a feature code is reported as not ready, so emergencies can still ring it. */
   #seatUpdateForAcd(entry: SeatEntry): SeatUpdate {
-    const facts = this.#seatUpdateOf(entry);
+    const liveRecords = this.#seatUpdateOf(entry);
     const { here, atPartner } = this.#dialling;
-    const isDialling = [...here, ...atPartner].includes(facts.seatId);
-    return isDialling && facts.state === 'ready' ? { ...facts, state: 'notReady' } : facts;
+    const isDialling = [...here, ...atPartner].includes(liveRecords.seatId);
+    return isDialling && liveRecords.state === 'ready' ? { ...liveRecords, state: 'notReady' } : liveRecords;
   }
 
   #seatUpdateOf(entry: SeatEntry): SeatUpdate {
-    const { seat, state, home } = entry;
+    const { seat, state, homeNodeId } = entry;
     const { clock } = this.#options;
     const person = state.agentId === undefined ? undefined : this.#agents.get(state.agentId);
     const departments = person?.departments.length ? person.departments : seat.departments;
@@ -601,7 +603,7 @@ export class SeatRegistry {
       skills: Object.fromEntries([...skills].map((skill) => [skill, 1])),
       takesEmergencies: seat.takesEmergencies,
       isReachable: isReachable(entry, clock.wallMs()),
-      dispatchNode: this.#holderOf(home),
+      dispatchNode: this.#holderOf(homeNodeId),
     };
   }
 

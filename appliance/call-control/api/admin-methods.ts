@@ -42,10 +42,10 @@ export interface AdminParts {
   readonly control: AdminControl;
   readonly media: Pick<RtpengineMedia, 'isHung' | 'isReachable'>;
   readonly store: Pick<OpenedRecords, 'status'>;
-  readonly facts: Pick<LiveRecordsPort, 'status'>;
-  readonly books: Pick<RuntimeConfig, 'routing' | 'people' | 'settings' | 'telephony'>;
+  readonly liveRecords: Pick<LiveRecordsPort, 'status'>;
+  readonly runtimeConfig: Pick<RuntimeConfig, 'routing' | 'staff' | 'settings' | 'telephony'>;
   readonly reconciler: Pick<Reconciler, 'findings'>;
-  readonly engine: Pick<DialogSyncMonitor, 'copies'>;
+  readonly engine: Pick<DialogSyncMonitor, 'replicas'>;
   readonly takeover: Pick<Takeover, 'notes'>;
 }
 
@@ -54,7 +54,7 @@ const SALT_BYTES = 16;
 type Params<Name extends keyof CallControlContract> = ParamsOf<CallControlContract[Name]>;
 
 function invalidParamError({ field, expected }: InvalidParam): Error {
-  return applianceErrors.CALLS_BAD_ORDER({
+  return applianceErrors.CALLS_BAD_COMMAND({
     field,
     problem: `expected ${expected}`,
     fix: `Set "${field}" to ${expected}.`,
@@ -67,7 +67,7 @@ function triggerOf(
 ): TriggerInput {
   if (key !== undefined) return { kind: 'key', key, departmentId };
   if (text !== undefined && source !== undefined) return { kind: 'text', text, source, confidence };
-  throw applianceErrors.CALLS_BAD_ORDER({
+  throw applianceErrors.CALLS_BAD_COMMAND({
     field: text === undefined ? 'text' : 'source',
     problem: 'it is missing',
     fix: 'Provide either "key", or both "text" and "source".',
@@ -79,7 +79,7 @@ function commandOf({ command: name, numbers = [] }: Params<'commandSeat'>): Feat
   if (command !== undefined) return command;
   const fix =
     'Use "login" with the agent ID and PIN, "notReady" with an optional reason code, "disposition" with its code, or "logout", "ready" or "emergency" without numbers. Numbers are strings of digits.';
-  throw applianceErrors.CALLS_BAD_ORDER({
+  throw applianceErrors.CALLS_BAD_COMMAND({
     field: 'command',
     problem: 'unknown command or wrong numbers',
     fix,
@@ -154,7 +154,7 @@ async function withPinHash({ pin, ...change }: StaffChangeRequest): Promise<Staf
 }
 
 function statusOf(parts: AdminParts): Unserialised<ControlStatus> {
-  const { control, media, store, facts, books, reconciler, engine, takeover } = parts;
+  const { control, media, store, liveRecords, runtimeConfig, reconciler, engine, takeover } = parts;
   return {
     calls: control.calls.states.length,
     opened: control.calls.opened,
@@ -163,17 +163,17 @@ function statusOf(parts: AdminParts): Unserialised<ControlStatus> {
       .length,
     isMediaReachable: media.isReachable && !media.isHung,
     isEngineConnected: control.engine.isConnected,
-    copies: engine.copies,
+    replicas: engine.replicas,
     isDraining: control.admission.isDraining,
     isOverloaded: control.load.isOverloaded,
     partner: control.hasPartner ? control.partner.status : null,
     tests: control.tests.list(),
     routing: {
-      version: books.routing.status().version,
-      refused: books.routing.status().refused?.version ?? null,
+      version: runtimeConfig.routing.status().version,
+      refused: runtimeConfig.routing.status().refused?.version ?? null,
     },
     records: store.status(),
-    liveState: facts.status(),
+    liveState: liveRecords.status(),
     reconciled: reconciler.findings,
     takeovers: takeover.notes,
   };
@@ -185,7 +185,7 @@ async function commandSeat(
 ): Promise<{ outcome: string }> {
   const seatId = params.seat;
   if (control.seats.findSeat(seatId) === undefined)
-    throw applianceErrors.CALLS_BAD_ORDER({
+    throw applianceErrors.CALLS_BAD_COMMAND({
       field: 'seat',
       problem: `unknown seat "${seatId}"`,
       fix: 'Use the ID of a configured seat.',
@@ -195,17 +195,17 @@ async function commandSeat(
 
 /** Describes a call for the panel, which shows the same caller number as the phones do. */
 function describeCall(call: CallState): Unserialised<ControlCall> {
-  const { callId, home, name, direction, place, dialled, openedWallMs, departmentId } = call;
+  const { callId, homeNodeId, name, direction, queuePosition, dialled, openedWallMs, departmentId } = call;
   const shown = (party: Party): Party =>
     party.kind === 'trunk'
       ? { kind: 'trunk', trunkId: party.trunkId, number: shownNumber(party, call) }
       : party;
   return {
     callId,
-    home,
+    homeNodeId,
     name,
     direction,
-    place,
+    queuePosition,
     dialled,
     openedWallMs,
     departmentId,
@@ -227,7 +227,7 @@ function trunksOf({ trunks, lines, registrar }: AdminControl): Unserialised<Cont
   }));
 }
 
-type SnapshotMethod = 'status' | 'calls' | 'seats' | 'trunks' | 'queue' | 'picture';
+type SnapshotMethod = 'status' | 'calls' | 'seats' | 'trunks' | 'queue' | 'snapshot';
 
 function snapshotMethods(parts: AdminParts): Pick<Handlers<CallControlContract>, SnapshotMethod> {
   const { control } = parts;
@@ -238,19 +238,19 @@ function snapshotMethods(parts: AdminParts): Pick<Handlers<CallControlContract>,
     trunks: () => trunksOf(control),
     queue: () => control.queue.waiting,
   };
-  const picture = () => ({
+  const snapshot = () => ({
     status: methods.status(),
     calls: methods.calls(),
     seats: methods.seats(),
     trunks: methods.trunks(),
     queue: methods.queue(),
   });
-  return { ...methods, picture };
+  return { ...methods, snapshot };
 }
 
 export function adminMethods(parts: AdminParts): RpcMethods {
-  const { control, books } = parts;
-  const { routing, people, settings, telephony } = books;
+  const { control, runtimeConfig } = parts;
+  const { routing, staff, settings, telephony } = runtimeConfig;
   const callOf = ({ call: callId }: { readonly call: string }) => {
     const call = control.calls.states.find((one) => one.callId === callId);
     if (call === undefined) throw applianceErrors.CALLS_NO_SUCH_CALL({ callId });
@@ -261,8 +261,8 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     commandSeat: (params) => commandSeat(control, params),
     directory: () => directoryOf(telephony, control.dialPlan.routing, control.seats.nodes),
     trigger: (params) => {
-      const { callId, place } = callOf(params);
-      const result = control.triggers.trigger(callId, triggerOf(params, place?.departmentId ?? ''));
+      const { callId, queuePosition } = callOf(params);
+      const result = control.triggers.trigger(callId, triggerOf(params, queuePosition?.departmentId ?? ''));
       if (result === undefined) throw applianceErrors.CALLS_NO_SUCH_CALL({ callId });
       // This differs from the rule's department when that one is closed and another covers for it.
       const departmentId = control.calls.states.find((one) => one.callId === callId)?.departmentId;
@@ -270,18 +270,18 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     },
     routing: () => routing.status(),
     routingVersions: () => routing.versions(),
-    proposeRouting: ({ document, by }) => routing.propose(document, by),
+    proposeRouting: ({ config, by }) => routing.propose(config, by),
     dryRunRouting: ({ version, by }) => routing.startDryRun(version, by),
     routingDryRun: () => routing.dryRun,
     activateRouting: ({ version, by, insteadOf }) => routing.activate(version, by, insteadOf),
     rollBackRouting: ({ by, insteadOf }) => routing.rollBack(by, insteadOf),
     settings: () => settings.status(),
     settingsVersions: () => settings.versions(),
-    proposeSettings: ({ document, by }) => settings.propose(document, by),
+    proposeSettings: ({ config, by }) => settings.propose(config, by),
     activateSettings: ({ version, by, insteadOf }) => settings.activate(version, by, insteadOf),
     rollBackSettings: ({ by, insteadOf }) => settings.rollBack(by, insteadOf),
     changeStaff: async ({ change, by }) => {
-      await people.change(await withPinHash(change), by);
+      await staff.change(await withPinHash(change), by);
       return { done: true };
     },
     drain: ({ isDraining }) => {

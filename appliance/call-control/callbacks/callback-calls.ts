@@ -8,7 +8,7 @@ import type { QueueEntry } from '../acd/model/queue-entry.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { LegEnded, LegRouter } from '../calls/leg-router.js';
-import type { CallbackRequest, CallState, Party, Place } from '../calls/model/call-types.js';
+import type { CallbackRequest, CallState, Party, QueuePosition } from '../calls/model/call-types.js';
 import { isUrgent } from '../calls/model/shown-number.js';
 import type { DialPlan } from '../routing/dial-plan.js';
 import type { TrunkSelector } from '../trunks/trunk-selector.js';
@@ -86,8 +86,12 @@ export class CallbackCalls {
   }
 
   /** Cancels the callbacks to a caller who has called again, and returns the queue position for the new call. */
-  inheritPosition(state: CallState, place: Place): Place {
-    return this.#options.callbacks.inheritPosition(state, place, this.#cancelActiveCallback(numberOf(state)));
+  inheritPosition(state: CallState, queuePosition: QueuePosition): QueuePosition {
+    return this.#options.callbacks.inheritPosition(
+      state,
+      queuePosition,
+      this.#cancelActiveCallback(numberOf(state)),
+    );
   }
 
   /** Whether an emergency callback to this caller is pending or in progress. */
@@ -107,7 +111,7 @@ export class CallbackCalls {
     const call = this.#findCaller(callback.number);
     if (call === undefined) return;
     const { state } = call;
-    if (state.place !== undefined && !isUrgent(state))
+    if (state.queuePosition !== undefined && !isUrgent(state))
       call.apply({ kind: 'emergencyRaised', trigger: emergency.trigger });
     this.#options.publishCallbackOver(callback.number);
   }
@@ -128,7 +132,7 @@ export class CallbackCalls {
       (state) =>
         state.callId !== exceptId &&
         state.direction === 'inbound' &&
-        (state.name === 'talking' || state.place !== undefined) &&
+        (state.name === 'talking' || state.queuePosition !== undefined) &&
         callbacks.isForCaller({ number }, state),
     );
   }
@@ -145,6 +149,6 @@ export class CallbackCalls {
 /**
  * Whether this is an emergency that no agent has answered. A caller who abandons such a call may be unable to speak.
  */
-function isUnansweredEmergency({ place, answeredWallMs }: CallState): boolean {
-  return place?.trigger !== undefined && answeredWallMs === undefined;
+function isUnansweredEmergency({ queuePosition, answeredWallMs }: CallState): boolean {
+  return queuePosition?.trigger !== undefined && answeredWallMs === undefined;
 }

@@ -46,18 +46,18 @@ export class StoredCallbacks {
 
   /**
    * Starts recovery when this node holds an address.
-   * @param home Home node ID of the service address.
+   * @param homeNodeId Home node ID of the service address.
    */
-  onHolder(home: string, isHere: boolean): void {
+  onHolder(homeNodeId: string, isHere: boolean): void {
     if (!isHere) {
-      this.#held.delete(home);
+      this.#held.delete(homeNodeId);
       return;
     }
-    this.#held.add(home);
-    const answered = this.#answered.get(home) ?? -Infinity;
-    if (this.#querying.has(home) || this.#startedWallMs() < answered + CLOCK_STEP_MS_MIN) return;
-    this.#querying.add(home);
-    void this.#restoreAll(home).finally(() => this.#querying.delete(home));
+    this.#held.add(homeNodeId);
+    const answered = this.#answered.get(homeNodeId) ?? -Infinity;
+    if (this.#querying.has(homeNodeId) || this.#startedWallMs() < answered + CLOCK_STEP_MS_MIN) return;
+    this.#querying.add(homeNodeId);
+    void this.#restoreAll(homeNodeId).finally(() => this.#querying.delete(homeNodeId));
   }
 
   /** Computes the process start time from the current clock, which may have been wrong at start-up. */
@@ -69,20 +69,20 @@ export class StoredCallbacks {
     return this.#options.clock.monotonicMs() - this.#startedMs;
   }
 
-  async #restoreAll(home: string): Promise<void> {
+  async #restoreAll(homeNodeId: string): Promise<void> {
     const { settled, isKnown, recall, clock, log } = this.#options;
     await settled();
     while (!this.#isStopped) {
       const startedWallMs = this.#startedWallMs();
-      const records = await this.#queryStore(home, startedWallMs);
+      const records = await this.#queryStore(homeNodeId, startedWallMs);
       // The address has moved in the meantime, so the partner recovers its callbacks.
-      if (!this.#held.has(home)) return;
+      if (!this.#held.has(homeNodeId)) return;
       if (records !== undefined) {
-        this.#answered.set(home, startedWallMs);
+        this.#answered.set(homeNodeId, startedWallMs);
         const lost = records.filter(({ entryId }) => !isKnown(entryId));
         for (const record of lost) recall(record);
         if (lost.length > 0)
-          log.warn({ home, places: lost.length }, 'restoring callback requests from the store');
+          log.warn({ homeNodeId, callbacks: lost.length }, 'restoring callback requests from the store');
         return;
       }
       await clock.sleep(RETRY_MS);
@@ -94,14 +94,17 @@ export class StoredCallbacks {
    * @returns undefined if the query must be retried. That includes while the previous process's records are unwritten,
    *   since they may show a callback as completed.
    */
-  async #queryStore(home: string, startedWallMs: number): Promise<readonly CallbackRecord[] | undefined> {
+  async #queryStore(
+    homeNodeId: string,
+    startedWallMs: number,
+  ): Promise<readonly CallbackRecord[] | undefined> {
     const { store, oldestUnwrittenMs, log } = this.#options;
     if (oldestUnwrittenMs() > this.#ageMs()) return undefined;
     try {
       // Anything newer is in live state.
-      return await store.findCallbacks(home, startedWallMs);
+      return await store.findCallbacks(homeNodeId, startedWallMs);
     } catch (error) {
-      log.debug({ err: error, home }, 'failed to read callback requests from the store');
+      log.debug({ err: error, homeNodeId }, 'failed to read callback requests from the store');
       return undefined;
     }
   }

@@ -15,7 +15,7 @@
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { CallbackRecord } from '../../../cluster/store/cdr/cdr-port.js';
-import type { CallState, CallbackRequest, Place, Target } from '../calls/model/call-types.js';
+import type { CallState, CallbackRequest, QueuePosition, Target } from '../calls/model/call-types.js';
 import type { MediaPort } from '../ports/media-port.js';
 import { openCall } from '../calls/model/next-call-state.js';
 import { isUrgent, shownNumber } from '../calls/model/shown-number.js';
@@ -63,7 +63,7 @@ type CallbackEffect = Extract<DispatchEffect, { readonly callId: string }>;
 
 interface PendingCallback {
   readonly entryId: string;
-  readonly place: Place;
+  readonly queuePosition: QueuePosition;
   readonly callback: Callback;
 }
 
@@ -132,16 +132,16 @@ export class CallbackService implements LegOwner {
   }
 
   /** Creates a callback request that keeps the caller's queue position. */
-  keep(state: CallState, place: Place, reason: CallbackRequest['reason']): void {
+  keep(state: CallState, queuePosition: QueuePosition, reason: CallbackRequest['reason']): void {
     const { party } = state.caller;
     if (party.kind !== 'trunk' || !this.canCallBack(state)) return;
     const { nextCallId, clock } = this.#options;
-    this.#add(nextCallId(), place, {
+    this.#add(nextCallId(), queuePosition, {
       number: numberOf(state),
       trunkId: party.trunkId,
       reason,
       ofCallId: state.callId,
-      home: state.home,
+      homeNodeId: state.homeNodeId,
       attempts: 0,
       dueWallMs: clock.wallMs() + (reason === 'lost' ? 0 : ORIGINAL_CALL_TIMEOUT_MS),
     });
@@ -149,7 +149,7 @@ export class CallbackService implements LegOwner {
 
   /** Whether the call is an unanswered callback to this number. */
   isCalling({ name, callback, answeredWallMs }: CallState, number: string): boolean {
-    const isUnderWay = name === 'seeking' && answeredWallMs === undefined;
+    const isUnderWay = name === 'waiting' && answeredWallMs === undefined;
     return isUnderWay && number !== '' && this.#isSame(callback, number);
   }
 
@@ -170,9 +170,9 @@ export class CallbackService implements LegOwner {
    * inherits.
    * @param called A callback in progress that the new call has pre-empted.
    */
-  inheritPosition(state: CallState, place: Place, called?: CallbackRequest): Place {
+  inheritPosition(state: CallState, queuePosition: QueuePosition, called?: CallbackRequest): QueuePosition {
     const number = numberOf(state);
-    return number === '' ? place : this.#mergePositions(place, number, called);
+    return number === '' ? queuePosition : this.#mergePositions(queuePosition, number, called);
   }
 
   /** Cancels pending callbacks to a caller who is now connected, after either calling again or being called back. */
@@ -201,8 +201,13 @@ export class CallbackService implements LegOwner {
   requestForLostCall(state: CallState): void {
     const { departmentId, openedWallMs, direction } = state;
     if (departmentId === undefined || direction !== 'inbound') return;
-    const known = state.place ?? { departmentId, priority: 0, skills: [], arrivedWallMs: openedWallMs };
-    const trigger = state.place?.trigger ?? (state.isEmergency ? 'lost' : undefined);
+    const known = state.queuePosition ?? {
+      departmentId,
+      priority: 0,
+      skills: [],
+      arrivedWallMs: openedWallMs,
+    };
+    const trigger = state.queuePosition?.trigger ?? (state.isEmergency ? 'lost' : undefined);
     this.keep(state, { ...known, priority: known.priority + LOST_PRIORITY, trigger }, 'lost');
   }
 
@@ -210,8 +215,8 @@ export class CallbackService implements LegOwner {
   restore(entry: QueueEntry): void {
     const { callback, callId: entryId, departmentId, priority, skills, arrivedWallMs, emergency } = entry;
     if (callback === undefined || this.#pending.has(entryId)) return;
-    const place = { departmentId, priority, skills, arrivedWallMs, trigger: emergency?.trigger };
-    this.#pending.set(entryId, { entryId, place, callback });
+    const queuePosition = { departmentId, priority, skills, arrivedWallMs, trigger: emergency?.trigger };
+    this.#pending.set(entryId, { entryId, queuePosition, callback });
     const ours = { ...entry, mediaNode: this.#options.node, offer: undefined };
     this.#options.queue.apply({ kind: 'entryRestored', entry: ours });
   }
@@ -237,14 +242,14 @@ export class CallbackService implements LegOwner {
    */
   restoreFromStore(record: CallbackRecord): void {
     const { entryId, callId: ofCallId, department: departmentId, priority, skills, trigger } = record;
-    const { number, trunkId, reason, home, attempts, arrivedWallMs } = record;
-    const place = { departmentId, priority, skills, trigger, arrivedWallMs };
-    this.#add(this.#options.nextCallId(), place, {
+    const { number, trunkId, reason, homeNodeId, attempts, arrivedWallMs } = record;
+    const queuePosition = { departmentId, priority, skills, trigger, arrivedWallMs };
+    this.#add(this.#options.nextCallId(), queuePosition, {
       number,
       trunkId,
       reason,
       ofCallId,
-      home,
+      homeNodeId,
       attempts,
       dueWallMs: arrivedWallMs,
     });
@@ -256,9 +261,9 @@ export class CallbackService implements LegOwner {
    * Hands off the callback requests of an address that has moved to the partner.
    * @param onLeaving Called for each entry before it is removed.
    */
-  handOff(home: string, onLeaving: (entryId: string) => void): void {
+  handOff(homeNodeId: string, onLeaving: (entryId: string) => void): void {
     for (const [entryId, { callback }] of this.#pending) {
-      if (callback.home !== home) continue;
+      if (callback.homeNodeId !== homeNodeId) continue;
       onLeaving(entryId);
       this.#leaveQueue(entryId);
     }
@@ -297,21 +302,22 @@ export class CallbackService implements LegOwner {
   }
 
   /** Handles the end of a callback attempt, or of a call in which a callback was requested. */
-  callClosed({ callId, callback, answeredWallMs, endReason, home }: CallState): void {
+  callClosed({ callId, callback, answeredWallMs, endReason, homeNodeId }: CallState): void {
     if (callback === undefined) {
       this.#onOriginalCallClosed(callId);
       return;
     }
-    const { entryId, place, number, trunkId, reason, ofCallId, attempts, status = 0 } = callback;
-    const isEmergency = place.trigger !== undefined;
+    const { entryId, queuePosition, number, trunkId, reason, ofCallId, attempts, status = 0 } = callback;
+    const isEmergency = queuePosition.trigger !== undefined;
     const dueWallMs = this.#options.clock.wallMs() + (isEmergency ? EMERGENCY_RETRY_MS : RETRY_MS);
-    const again = { number, trunkId, reason, ofCallId, home, attempts, dueWallMs };
+    const again = { number, trunkId, reason, ofCallId, homeNodeId, attempts, dueWallMs };
     const isOnTheLine = answeredWallMs !== undefined || endReason === 'transferred';
-    if (isOnTheLine) this.#record({ entryId, place, callback: again }, 'done');
+    if (isOnTheLine) this.#record({ entryId, queuePosition, callback: again }, 'done');
     else if (attempts < ATTEMPTS_MAX && (isEmergency || !NO_SUCH_NUMBER.has(status)))
-      this.#add(entryId, place, again);
-    else if (isEmergency) this.#add(entryId, place, { ...again, dueWallMs: NEVER_WALL_MS, isGivenUp: true });
-    else this.#record({ entryId, place, callback: again }, 'givenUp');
+      this.#add(entryId, queuePosition, again);
+    else if (isEmergency)
+      this.#add(entryId, queuePosition, { ...again, dueWallMs: NEVER_WALL_MS, isGivenUp: true });
+    else this.#record({ entryId, queuePosition, callback: again }, 'givenUp');
   }
 
   /**
@@ -328,12 +334,14 @@ export class CallbackService implements LegOwner {
 
   /** Schedules the first attempt now that the call in which the callback was requested has ended. */
   #onOriginalCallClosed(callId: string): void {
-    const places = [...this.#pending.values()];
-    const kept = places.find(({ callback }) => callback.ofCallId === callId && callback.reason === 'asked');
+    const callbacks = [...this.#pending.values()];
+    const kept = callbacks.find(
+      ({ callback }) => callback.ofCallId === callId && callback.reason === 'requested',
+    );
     if (kept === undefined) return;
     this.#leaveQueue(kept.entryId);
     const dueWallMs = this.#options.clock.wallMs() + FIRST_ATTEMPT_DELAY_MS;
-    this.#add(kept.entryId, kept.place, { ...kept.callback, dueWallMs });
+    this.#add(kept.entryId, kept.queuePosition, { ...kept.callback, dueWallMs });
   }
 
   /**
@@ -343,18 +351,21 @@ export class CallbackService implements LegOwner {
   #expired(kept: PendingCallback): void {
     this.#pending.delete(kept.entryId);
     if (this.#closedUntil(kept) === undefined) this.#record(kept, 'givenUp');
-    else this.#add(kept.entryId, kept.place, kept.callback);
+    else this.#add(kept.entryId, kept.queuePosition, kept.callback);
   }
 
   /**
    * Returns the opening time that a callback must wait for. Emergencies and calls dropped on the same day ignore
    * business hours.
    */
-  #closedUntil({ place, callback }: Pick<PendingCallback, 'place' | 'callback'>): number | undefined {
+  #closedUntil({
+    queuePosition,
+    callback,
+  }: Pick<PendingCallback, 'queuePosition' | 'callback'>): number | undefined {
     const { clock, closedUntil } = this.#options;
-    const isFromToday = localTimeOf(place.arrivedWallMs).date === localTimeOf(clock.wallMs()).date;
-    const ignoresHours = place.trigger !== undefined || (callback.reason === 'lost' && isFromToday);
-    return ignoresHours ? undefined : closedUntil(place.departmentId);
+    const isFromToday = localTimeOf(queuePosition.arrivedWallMs).date === localTimeOf(clock.wallMs()).date;
+    const ignoresHours = queuePosition.trigger !== undefined || (callback.reason === 'lost' && isFromToday);
+    return ignoresHours ? undefined : closedUntil(queuePosition.departmentId);
   }
 
   #leaveQueue(entryId: string): void {
@@ -366,7 +377,7 @@ export class CallbackService implements LegOwner {
    * Merges a caller's earlier callback requests on both nodes into one queue position, with the earliest arrival time
    * and highest priority.
    */
-  #mergePositions(place: Place, number: string, called?: CallbackRequest): Place {
+  #mergePositions(queuePosition: QueuePosition, number: string, called?: CallbackRequest): QueuePosition {
     const { queue, node, publishCallbackOver } = this.#options;
     const entries = Object.values(queue.state.entries).filter(({ callback }) =>
       this.#isSame(callback, number),
@@ -380,30 +391,33 @@ export class CallbackService implements LegOwner {
       trigger: emergency?.trigger,
       reason: callback?.reason,
     }));
-    if (called !== undefined) before.push({ ...called.place, reason: called.reason });
-    const isPromised = before.some(({ reason }) => reason === 'asked');
+    if (called !== undefined) before.push({ ...called.queuePosition, reason: called.reason });
+    const isPromised = before.some(({ reason }) => reason === 'requested');
     return {
-      ...place,
+      ...queuePosition,
       ...(isPromised ? { isPromised } : {}),
-      arrivedWallMs: Math.min(place.arrivedWallMs, ...before.map(({ arrivedWallMs }) => arrivedWallMs)),
-      priority: Math.max(place.priority, ...before.map(({ priority }) => priority)),
-      trigger: place.trigger ?? before.find(({ trigger }) => trigger !== undefined)?.trigger,
+      arrivedWallMs: Math.min(
+        queuePosition.arrivedWallMs,
+        ...before.map(({ arrivedWallMs }) => arrivedWallMs),
+      ),
+      priority: Math.max(queuePosition.priority, ...before.map(({ priority }) => priority)),
+      trigger: queuePosition.trigger ?? before.find(({ trigger }) => trigger !== undefined)?.trigger,
     };
   }
 
-  #add(entryId: string, wanted: Place, asked: Callback): void {
+  #add(entryId: string, wanted: QueuePosition, asked: Callback): void {
     const { queue, node: mediaNode } = this.#options;
-    const place = this.#mergePositions(wanted, asked.number);
-    const dueWallMs = Math.max(asked.dueWallMs, this.#closedUntil({ place, callback: asked }) ?? 0);
+    const queuePosition = this.#mergePositions(wanted, asked.number);
+    const dueWallMs = Math.max(asked.dueWallMs, this.#closedUntil({ queuePosition, callback: asked }) ?? 0);
     const callback = { ...asked, dueWallMs };
     this.#log.info(
       { entry: entryId, call: callback.ofCallId, reason: callback.reason },
       'callback request queued',
     );
-    const kept = { entryId, place, callback };
+    const kept = { entryId, queuePosition, callback };
     this.#pending.set(entryId, kept);
     this.#record(kept, 'waiting');
-    const { departmentId, priority, skills, arrivedWallMs, trigger } = place;
+    const { departmentId, priority, skills, arrivedWallMs, trigger } = queuePosition;
     const entry = {
       callId: entryId,
       departmentId,
@@ -416,10 +430,10 @@ export class CallbackService implements LegOwner {
     queue.apply({ kind: 'entryArrived', entry, ...(trigger === undefined ? {} : { trigger }) });
   }
 
-  #record({ entryId, place, callback }: PendingCallback, state: CallbackUpdate['state']): void {
+  #record({ entryId, queuePosition, callback }: PendingCallback, state: CallbackUpdate['state']): void {
     this.#recorded.add(entryId);
-    const { departmentId: department, priority, skills, trigger, arrivedWallMs } = place;
-    const { ofCallId: callId, number, trunkId, reason, home, attempts } = callback;
+    const { departmentId: department, priority, skills, trigger, arrivedWallMs } = queuePosition;
+    const { ofCallId: callId, number, trunkId, reason, homeNodeId, attempts } = callback;
     this.#options.onRecord({
       entryId,
       callId,
@@ -430,7 +444,7 @@ export class CallbackService implements LegOwner {
       number,
       trunkId,
       reason,
-      home,
+      homeNodeId,
       arrivedWallMs,
       state,
       attempts,
@@ -441,7 +455,7 @@ export class CallbackService implements LegOwner {
     const { findRoute, queue } = this.#options;
     if (this.#closedUntil(kept) !== undefined) {
       this.#leaveQueue(kept.entryId);
-      this.#add(kept.entryId, kept.place, kept.callback);
+      this.#add(kept.entryId, kept.queuePosition, kept.callback);
       return;
     }
     const state = this.#openCall(kept, seatId);
@@ -459,14 +473,14 @@ export class CallbackService implements LegOwner {
     void this.#ring(ring, route);
   }
 
-  #openCall({ entryId, place, callback }: PendingCallback, seatId: string): CallState {
+  #openCall({ entryId, queuePosition, callback }: PendingCallback, seatId: string): CallState {
     const { nextCallId, newMediaCallId, clock } = this.#options;
-    const { home, number, trunkId, reason, ofCallId, attempts } = callback;
+    const { homeNodeId, number, trunkId, reason, ofCallId, attempts } = callback;
     const callId = nextCallId();
     const opened = openCall(
       {
         callId,
-        home,
+        homeNodeId,
         direction: 'outbound',
         party: { kind: 'seat', seatId },
         dialled: number,
@@ -476,16 +490,16 @@ export class CallbackService implements LegOwner {
       },
       clock.wallMs(),
     );
-    const again = { entryId, place, number, trunkId, reason, ofCallId, attempts: attempts + 1 };
-    return { ...opened, departmentId: place.departmentId, callback: again };
+    const again = { entryId, queuePosition, number, trunkId, reason, ofCallId, attempts: attempts + 1 };
+    return { ...opened, departmentId: queuePosition.departmentId, callback: again };
   }
 
   async #ring(ring: Ring, { media: profile, ...route }: Route): Promise<void> {
     const { media, signalling } = this.#options;
     const { legId } = ring.state.caller;
     try {
-      const { mediaCallId, home } = ring.state;
-      const leg = { mediaCallId, legTag: legId, home, isEmergency: isUrgent(ring.state) };
+      const { mediaCallId, homeNodeId } = ring.state;
+      const leg = { mediaCallId, legTag: legId, homeNodeId, isEmergency: isUrgent(ring.state) };
       const sdp = await media.offerAlone(leg, profile);
       // The offer may have been withdrawn in the meantime.
       if (this.#rings.has(legId)) signalling.call({ ...route, legId, sdp });

@@ -80,7 +80,7 @@ export class CallBridge {
     signalling.ringBack(legId);
     // Without a partner, a seat ringing here is more reliable than an external line that may be down.
     if (isUrgent(this.#call.state()) && services.hasPartnerForCalls()) signalling.keepServing(legId);
-    if (this.#call.state().place !== undefined) this.#answerInTime();
+    if (this.#call.state().queuePosition !== undefined) this.#answerInTime();
   }
 
   /** Answers a queued caller once the ACD has had time to offer a seat. */
@@ -97,7 +97,7 @@ export class CallBridge {
 
   /** Applies only to direct calls, which have no alternative target. The ACD has other seats and retries a busy one. */
   get #oldInviteUntilMs(): number {
-    return this.#call.state().place === undefined ? this.#adoptedMs + OLD_INVITE_MS : -Infinity;
+    return this.#call.state().queuePosition === undefined ? this.#adoptedMs + OLD_INVITE_MS : -Infinity;
   }
 
   /**
@@ -129,8 +129,8 @@ export class CallBridge {
     const { clock } = this.#options;
     const rungMs = Math.max(0, clock.wallMs() - this.#call.state().openedWallMs);
     clock.schedule(Math.max(0, RING_MS_MAX - rungMs), () => {
-      const { name, caller, place } = this.#call.state();
-      const isInTime = name === 'seeking' && place !== undefined && !caller.isAnswered;
+      const { name, caller, queuePosition } = this.#call.state();
+      const isInTime = name === 'waiting' && queuePosition !== undefined && !caller.isAnswered;
       if (!isInTime || this.#answering !== undefined) return;
       this.#player.skipGreeting();
       this.#answering = this.#answerCaller(caller);
@@ -142,8 +142,9 @@ export class CallBridge {
    * answers.
    */
   #needsGreeting(): boolean {
-    const { name, caller, place } = this.#call.state();
-    const isWaiting = name === 'seeking' && place !== undefined && place.trigger === undefined;
+    const { name, caller, queuePosition } = this.#call.state();
+    const isWaiting =
+      name === 'waiting' && queuePosition !== undefined && queuePosition.trigger === undefined;
     return isWaiting && !caller.isAnswered && this.#answering === undefined;
   }
 
@@ -193,7 +194,7 @@ export class CallBridge {
         this.#call.apply({ kind: 'callerAnswerFailed', status: 488 });
       else if (!this.#canUseDirectMedia(error, profile)) {
         this.#sendElsewhere(error);
-        const isQueued = this.#call.state().place !== undefined && !isUrgent(this.#call.state());
+        const isQueued = this.#call.state().queuePosition !== undefined && !isUrgent(this.#call.state());
         if (isQueued && isRelayUnavailable(error)) await this.#options.clock.sleep(NEXT_SEAT_DELAY_MS);
         this.#call.apply({ kind: 'legFailed', legId, status: statusOf(error) });
       } else if (ringing[legId] !== undefined) {
@@ -217,9 +218,9 @@ export class CallBridge {
   #keepDtmfDetection(offered: Promise<unknown>): Promise<void> {
     return this.#call.inOrder(async () => {
       await offered;
-      const { name, caller, place } = this.#call.state();
+      const { name, caller, queuePosition } = this.#call.state();
       const isHeard = caller.isAnswered || this.#answering !== undefined;
-      if (name !== 'seeking' || place === undefined || !isHeard) return;
+      if (name !== 'waiting' || queuePosition === undefined || !isHeard) return;
       this.#recovery.checkPort(
         await this.#options.media.openAlone(this.#call.mediaLeg(caller.legId), this.#call.agreed(caller)),
       );
@@ -262,9 +263,11 @@ export class CallBridge {
    * 19c).
    */
   #canUseDirectMedia(error: unknown, profile: MediaProfile): boolean {
-    const { place, caller } = this.#call.state();
+    const { queuePosition, caller } = this.#call.state();
     return (
-      isRelayUnavailable(error) && place?.trigger !== undefined && isSrtp(caller) === (profile === 'srtp')
+      isRelayUnavailable(error) &&
+      queuePosition?.trigger !== undefined &&
+      isSrtp(caller) === (profile === 'srtp')
     );
   }
 
@@ -275,7 +278,7 @@ export class CallBridge {
   #sendElsewhere(error: unknown): void {
     const { signalling, services } = this.#options;
     const { name, caller, ringing } = this.#call.state();
-    const isLast = name === 'seeking' && Object.keys(ringing).length <= 1;
+    const isLast = name === 'waiting' && Object.keys(ringing).length <= 1;
     if (isRelayUnavailable(error) && isUrgent(this.#call.state()) && isLast && services.hasPartnerForCalls())
       signalling.sendElsewhere(caller.legId);
   }

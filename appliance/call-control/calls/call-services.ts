@@ -1,13 +1,20 @@
 /** The services that a call session needs from call control. All are synchronous; compose.ts assembles them. */
 import type { MediaStatistics } from '../ports/media-port.js';
 import type { CallSession, Route } from './call-session.js';
-import type { CallbackRequest, CallState, CallStep, EndReason, Place, Target } from './model/call-types.js';
+import type {
+  CallbackRequest,
+  CallState,
+  CallStep,
+  EndReason,
+  QueuePosition,
+  Target,
+} from './model/call-types.js';
 
 /** Requests to the ACD (acd/acd-bridge.ts). */
 export interface QueueServices {
-  enqueue(callId: string, place: Place): void;
+  enqueue(callId: string, queuePosition: QueuePosition): void;
   leaveQueue(callId: string, why: 'abandoned' | 'elsewhere'): void;
-  moveInQueue(callId: string, place: Place): void;
+  moveInQueue(callId: string, queuePosition: QueuePosition): void;
   raiseEmergency(callId: string, trigger: string): void;
   undoEmergency(callId: string): void;
   claimOffer(offerId: string, seatId: string): void;
@@ -16,7 +23,7 @@ export interface QueueServices {
    * @param why `forNow` for a transient failure, `unrung` if the phone did not ring, undefined if the agent declined.
    */
   refuseOffer(offerId: string, seatId: string, why: 'forNow' | 'unrung' | undefined): void;
-  outsideFailed(callId: string): void;
+  externalFailed(callId: string): void;
   /** Returns the greeting files, in order, for a caller who is answered by the system. */
   greeting(state: CallState): readonly string[];
 }
@@ -32,7 +39,7 @@ export interface CallServices extends QueueServices, CallReporter {
   /** Resolves a target; returns undefined if it is currently unreachable. */
   findRoute(target: Target, state: CallState): Route | undefined;
   /** Creates a callback request for the caller with this queue position. */
-  requestCallback(state: CallState, place: Place, reason: CallbackRequest['reason']): void;
+  requestCallback(state: CallState, queuePosition: QueuePosition, reason: CallbackRequest['reason']): void;
   seatBusy(seatId: string, callId: string): void;
   seatFree(seatId: string, callId: string, needsWrapUp: boolean): void;
   /** Registers a leg as belonging to the call. */

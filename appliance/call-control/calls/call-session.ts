@@ -68,7 +68,7 @@ export class CallSession {
     refuseCaller: ({ status }) => {
       this.#options.signalling.refuse(this.#state.caller.legId, status);
     },
-    farewell: ({ legId, reason }) => {
+    closingAnnouncement: ({ legId, reason }) => {
       this.#player.startClosingAnnouncement(legId, reason);
     },
     ring: ({ legId, target }) => {
@@ -83,14 +83,14 @@ export class CallSession {
     },
     startMusic: ({ legId }) => void this.#logOnError(() => this.#player.startMusic(legId)),
     stopMusic: ({ legId }) => void this.#logOnError(() => this.#player.stopMusic(legId)),
-    enqueue: ({ place }) => {
-      this.#options.services.enqueue(this.#state.callId, place);
+    enqueue: ({ queuePosition }) => {
+      this.#options.services.enqueue(this.#state.callId, queuePosition);
     },
     leaveQueue: ({ why }) => {
       this.#options.services.leaveQueue(this.#state.callId, why);
     },
-    requestCallback: ({ place }) => {
-      this.#options.services.requestCallback(this.#state, place, 'asked');
+    requestCallback: ({ queuePosition }) => {
+      this.#options.services.requestCallback(this.#state, queuePosition, 'requested');
     },
     claimOffer: ({ offerId, seatId }) => {
       this.#options.services.claimOffer(offerId, seatId);
@@ -103,11 +103,11 @@ export class CallSession {
           : undefined;
       this.#options.services.refuseOffer(offerId, seatId, why);
     },
-    outsideFailed: () => {
-      this.#options.services.outsideFailed(this.#state.callId);
+    externalFailed: () => {
+      this.#options.services.externalFailed(this.#state.callId);
     },
-    moveInQueue: ({ place }) => {
-      this.#options.services.moveInQueue(this.#state.callId, place);
+    moveInQueue: ({ queuePosition }) => {
+      this.#options.services.moveInQueue(this.#state.callId, queuePosition);
     },
     raiseEmergency: ({ trigger }) => {
       this.#options.services.raiseEmergency(this.#state.callId, trigger);
@@ -125,7 +125,7 @@ export class CallSession {
       this.#options.signalling.notifyReferral(legId, status);
     },
     unblockMedia: () => void this.#logOnError(() => this.#player.unblock()),
-    restoreTalk: () => {
+    restoreBridge: () => {
       this.#recovery.restoreBridge();
     },
     rebuildMedia: () => {
@@ -314,8 +314,8 @@ export class CallSession {
   }
 
   #mediaLeg(legId: string): MediaLeg {
-    const { mediaCallId, home } = this.#state;
-    return { mediaCallId, legTag: legId, home, isEmergency: isUrgent(this.#state) };
+    const { mediaCallId, homeNodeId } = this.#state;
+    return { mediaCallId, legTag: legId, homeNodeId, isEmergency: isUrgent(this.#state) };
   }
 
   #agreed({ legId, sdp }: Pick<Leg, 'legId' | 'sdp'>): string {

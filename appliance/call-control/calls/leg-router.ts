@@ -91,7 +91,7 @@ export class LegRouter implements LegClaims {
       return;
     }
     if (event.kind === 'key') this.#emitDtmf(legId, event.key);
-    else if (event.kind === 'unheard') {
+    else if (event.kind === 'noResponse') {
       const leg = call.state.ringing[legId];
       if (leg !== undefined) onNoResponse(leg);
     } else {
@@ -157,7 +157,7 @@ export class LegRouter implements LegClaims {
   }
 }
 
-function eventOfLeg(event: Exclude<LegEvent, { kind: 'key' | 'unheard' }>): CallEvent {
+function eventOfLeg(event: Exclude<LegEvent, { kind: 'key' | 'noResponse' }>): CallEvent {
   const { legId } = event;
   switch (event.kind) {
     case 'ringing':

@@ -31,7 +31,7 @@ const RETRY_MS = 1000;
 const TRIES = 130;
 
 export function isRelayUnavailable(error: unknown): boolean {
-  return isOperatingError(error, 'MEDIA_NO_ANSWER') || isOperatingError(error, 'MEDIA_UNREACHABLE');
+  return isOperatingError(error, 'MEDIA_TIMEOUT') || isOperatingError(error, 'MEDIA_UNREACHABLE');
 }
 
 /**
@@ -269,7 +269,7 @@ export class MediaRecovery {
       // The caller hung up unnoticed. The entry would otherwise stay queued, and the agent who answered would hear
       // silence.
       if (isOperatingError(error, 'SIGNALLING_GONE')) this.#call.apply({ kind: 'legEnded', legId });
-      else if (isTransientFailure(error) && this.#call.state().name === 'seeking')
+      else if (isTransientFailure(error) && this.#call.state().name === 'waiting')
         this.#options.services.partyLost(legId);
       throw error;
     }

@@ -2,7 +2,7 @@
  * Observes calls and writes their CDRs. Each call has one CDR, opened when its first INVITE is routed and closed with
  * the call. Each change in between is written once.
  */
-import type { CallFacts, CdrPort, OpenedCall } from '../../../cluster/store/cdr/cdr-port.js';
+import type { CallAttributes, CdrPort, OpenedCall } from '../../../cluster/store/cdr/cdr-port.js';
 import type { CallState, CallStep, EndReason, Party } from '../calls/model/call-types.js';
 import type { MediaStatistics } from '../ports/media-port.js';
 import type { NotedTrigger, TriggerDecision } from '../routing/model/decide-trigger.js';
@@ -16,7 +16,7 @@ export interface CdrWriterOptions {
   readonly nextId: () => string;
 }
 
-type CdrFields = Omit<CallFacts, 'recording'> & Pick<OpenedCall, 'openedWallMs'>;
+type CdrFields = Omit<CallAttributes, 'recording'> & Pick<OpenedCall, 'openedWallMs'>;
 
 function nameOf(party: Party): string {
   return party.kind === 'trunk' ? party.number : party.seatId;
@@ -115,7 +115,16 @@ export class CdrWriter implements CallObserver {
 
   /** Derives the CDR fields from the call state. The last connected seat stays in the CDR after the call ends. */
   #fieldsOf(
-    { name, place, isEmergency, departmentId, openedWallMs, answeredWallMs, other, caller }: CallState,
+    {
+      name,
+      queuePosition,
+      isEmergency,
+      departmentId,
+      openedWallMs,
+      answeredWallMs,
+      other,
+      caller,
+    }: CallState,
     before: CdrFields | undefined,
   ): CdrFields {
     const seat = [other, caller].find((leg) => leg?.party.kind === 'seat')?.party;
@@ -123,12 +132,12 @@ export class CdrWriter implements CallObserver {
     const known = before?.seat === seatId ? before.agent : null;
     return {
       department: departmentId ?? null,
-      priority: place?.priority ?? before?.priority ?? 0,
+      priority: queuePosition?.priority ?? before?.priority ?? 0,
       // An abandoned call has no queue entry any more but must stay marked as an emergency.
       isEmergency:
-        place === undefined && name !== 'talking'
+        queuePosition === undefined && name !== 'talking'
           ? (before?.isEmergency ?? false)
-          : isEmergency || place?.trigger !== undefined,
+          : isEmergency || queuePosition?.trigger !== undefined,
       openedWallMs,
       answeredWallMs: answeredWallMs ?? null,
       seat: seatId,

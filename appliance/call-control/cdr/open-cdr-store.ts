@@ -39,7 +39,7 @@ export interface OpenedRecords {
   readonly records: OutboxCdrs;
   readonly callbacks: CallbackReadPort;
   readonly past: CdrReadPort;
-  readonly documents: ConfigVersionsPort;
+  readonly configVersions: ConfigVersionsPort;
   status(): { readonly backlog: Backlog; readonly journal: OutboxStatus };
   stop(): Promise<void>;
 }
@@ -78,7 +78,7 @@ export async function openRecords(options: OpenRecordsOptions): Promise<OpenedRe
     records,
     callbacks: new RqliteCallbacks(read),
     past: new RqliteCdrs(read),
-    documents: new RqliteConfigVersions({ ...read, clock }),
+    configVersions: new RqliteConfigVersions({ ...read, clock }),
     status: () => ({ backlog: writer.backlog(), journal: outbox.status() }),
     stop: async () => {
       await writer.stop();

@@ -18,7 +18,7 @@ export interface ActiveConfigOptions<T extends object> {
   /** The document from the node's initial setup. It becomes the first version if the store has none. */
   readonly given: T;
   readonly file: Pick<SignedFile, 'read' | 'write'>;
-  readonly documents: Pick<ConfigVersionsPort, 'findActive' | 'findActiveAtLeader' | 'addFirst'>;
+  readonly configVersions: Pick<ConfigVersionsPort, 'findActive' | 'findActiveAtLeader' | 'addFirst'>;
   /**
    * Parses and validates a version.
    * @throws CONFIG_INVALID if it is invalid or incompatible with the node's other configuration.
@@ -30,7 +30,7 @@ export interface ActiveConfigOptions<T extends object> {
    */
   readonly acceptTogether: () => Promise<boolean>;
   /** Called when a document becomes active on this node. */
-  readonly onAccepted: (document: T) => void;
+  readonly onAccepted: (config: T) => void;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -47,7 +47,7 @@ export interface ConfigStatus<T> {
   readonly version: number;
   readonly sha256: string;
   readonly acceptedWallMs: number;
-  readonly document: T;
+  readonly config: T;
   /** A version that is active in the store but failed validation on this node. */
   readonly refused: { readonly version: number; readonly problem: string } | null;
   /** Whether the last poll of the store succeeded. */
@@ -61,7 +61,7 @@ const VERSION_WAIT_RETRY_MS = 50;
 export class ActiveConfig<T extends object> {
   readonly #options: ActiveConfigOptions<T>;
   #accepted: Accepted;
-  #document: T;
+  #config: T;
   #refused: { readonly version: Accepted; readonly problem: string } | null = null;
   #isFollowing = false;
   readonly #errorLog: PersistentErrorLog;
@@ -73,12 +73,12 @@ export class ActiveConfig<T extends object> {
     this.#options = options;
     const { kind, given, clock } = options;
     this.#errorLog = new PersistentErrorLog(clock);
-    this.#document = given;
+    this.#config = given;
     this.#accepted = { version: 0, json: sealConfig(kind, given), acceptedWallMs: clock.wallMs() };
   }
 
-  get document(): T {
-    return this.#document;
+  get config(): T {
+    return this.#config;
   }
 
   /** The active version, or the version that this node has rejected since. */
@@ -96,7 +96,7 @@ export class ActiveConfig<T extends object> {
     try {
       saved = (await file.read()) as Accepted | undefined;
       if (saved !== undefined) {
-        this.#document = await read(saved.json);
+        this.#config = await read(saved.json);
         this.#accepted = saved;
       }
     } catch (error) {
@@ -107,7 +107,7 @@ export class ActiveConfig<T extends object> {
         );
       else this.#reject(saved, error);
     }
-    return this.#document;
+    return this.#config;
   }
 
   start(): void {
@@ -125,7 +125,7 @@ export class ActiveConfig<T extends object> {
       version,
       sha256,
       acceptedWallMs,
-      document: this.#document,
+      config: this.#config,
       refused:
         this.#refused === null
           ? null
@@ -167,12 +167,12 @@ export class ActiveConfig<T extends object> {
   }
 
   async #poll(): Promise<void> {
-    const { kind, documents, given, log } = this.#options;
+    const { kind, configVersions, given, log } = this.#options;
     try {
-      let active = await documents.findActive(kind);
+      let active = await configVersions.findActive(kind);
       if (active === undefined) {
-        await documents.addFirst(kind, sealConfig(kind, given), 'setup');
-        active = await documents.findActive(kind);
+        await configVersions.addFirst(kind, sealConfig(kind, given), 'setup');
+        active = await configVersions.findActive(kind);
       }
       if (active !== undefined && !this.#isKnown(active)) active = await this.#confirm(active);
       this.#isFollowing = true;
@@ -201,9 +201,9 @@ export class ActiveConfig<T extends object> {
    * @throws Any error from the store; the active version is then unchanged.
    */
   async #confirm(active: StoredConfig): Promise<StoredConfig | undefined> {
-    const { kind, documents } = this.#options;
+    const { kind, configVersions } = this.#options;
     try {
-      return await documents.findActiveAtLeader(kind);
+      return await configVersions.findActiveAtLeader(kind);
     } catch (error) {
       // Even a stale version is better than the initial setup.
       if (this.#accepted.version === 0) return active;
@@ -215,9 +215,9 @@ export class ActiveConfig<T extends object> {
     if (this.#refused?.version.version === version) return;
     const { kind, read, acceptTogether, clock, log } = this.#options;
     const wanted = { version, json, acceptedWallMs: clock.wallMs() };
-    let document: T;
+    let config: T;
     try {
-      document = await read(json);
+      config = await read(json);
     } catch (error) {
       this.#reject(wanted, error);
       if (await acceptTogether()) return;
@@ -227,7 +227,7 @@ export class ActiveConfig<T extends object> {
       );
       return;
     }
-    await this.take(wanted, document);
+    await this.take(wanted, config);
   }
 
   #reject(version: Accepted, error: unknown): void {
@@ -235,14 +235,14 @@ export class ActiveConfig<T extends object> {
   }
 
   /** Activates a validated version synchronously, then saves it to the file. Never rejects. */
-  async take(wanted: Accepted, document: T): Promise<void> {
+  async take(wanted: Accepted, config: T): Promise<void> {
     const { kind, onAccepted, file, log } = this.#options;
     const { version, json } = wanted;
     const isSame = json === this.#accepted.json;
     this.#accepted = wanted;
-    this.#document = document;
+    this.#config = config;
     this.#refused = null;
-    if (!isSame) onAccepted(document);
+    if (!isSame) onAccepted(config);
     log.info({ kind, version }, 'config version activated');
     try {
       await file.write(this.#accepted);

@@ -4,7 +4,7 @@
  * was set up or restarted with; the newest versions of all three are then accepted together or not at all.
  */
 import type { ChangedConfigs } from '../../../firmware-config/validate/check-together.js';
-import type { People } from '../../../firmware-config/derive/staff.js';
+import type { Staff } from '../../../firmware-config/derive/staff.js';
 import { deepFreeze, type ConfigKind } from '../../../firmware-config/validate/problems.js';
 import type { Routing } from '../../../firmware-config/schema/routing.js';
 import type { Settings } from '../../../firmware-config/schema/settings.js';
@@ -13,7 +13,7 @@ import type { ActiveConfig } from './active-config.js';
 
 export interface Followed {
   readonly routing: ActiveConfig<Routing>;
-  readonly people: ActiveConfig<People>;
+  readonly staff: ActiveConfig<Staff>;
   readonly settings: ActiveConfig<Settings>;
 }
 
@@ -24,12 +24,12 @@ export interface ConfigSetOptions {
    * @returns The text of each sealed document.
    * @throws CONFIG_INVALID if they are invalid.
    */
-  readonly check: (documents: ChangedConfigs) => Promise<ChangedConfigs<string>>;
+  readonly check: (configVersions: ChangedConfigs) => Promise<ChangedConfigs<string>>;
   /** Called once all three documents are active. */
   readonly onAccepted: () => void;
 }
 
-const open = (kind: ConfigKind, json: string): unknown => openSealed(kind, JSON.parse(json)).document;
+const open = (kind: ConfigKind, json: string): unknown => openSealed(kind, JSON.parse(json)).config;
 
 export class ConfigSet {
   readonly #options: ConfigSetOptions;
@@ -50,23 +50,23 @@ export class ConfigSet {
    */
   async accept(): Promise<boolean> {
     const { followed, check, onAccepted } = this.#options;
-    const { routing, people, settings } = followed();
-    const wanted = { routing: routing.newest, people: people.newest, settings: settings.newest };
+    const { routing, staff, settings } = followed();
+    const wanted = { routing: routing.newest, staff: staff.newest, settings: settings.newest };
     try {
       const texts = await check({
         routing: open('routing', wanted.routing.json),
-        people: open('people', wanted.people.json),
+        staff: open('staff', wanted.staff.json),
         settings: open('settings', wanted.settings.json),
       });
       const isStillWanted =
         wanted.routing === routing.newest &&
-        wanted.people === people.newest &&
+        wanted.staff === staff.newest &&
         wanted.settings === settings.newest;
       if (!isStillWanted) return false;
       this.#isActivating = true;
       const written = [
         routing.take(wanted.routing, deepFreeze(open('routing', texts.routing) as Routing)),
-        people.take(wanted.people, deepFreeze(open('people', texts.people) as People)),
+        staff.take(wanted.staff, deepFreeze(open('staff', texts.staff) as Staff)),
         settings.take(wanted.settings, deepFreeze(open('settings', texts.settings) as Settings)),
       ];
       this.#isActivating = false;

@@ -22,7 +22,7 @@ export interface OpenConfigOptions {
   readonly site: Site;
   /** This node's data directory for accepted versions. */
   readonly folder: string;
-  readonly documents: ConfigVersionsPort;
+  readonly configVersions: ConfigVersionsPort;
   readonly past: VersionedRoutingOptions['past'];
   /** Runs `checkConfigChange` without blocking call handling. */
   readonly check: (question: ChangeToCheck) => Promise<string>;
@@ -34,7 +34,7 @@ export interface OpenConfigOptions {
 
 export interface RuntimeConfig {
   readonly routing: VersionedRouting;
-  readonly people: StaffConfig;
+  readonly staff: StaffConfig;
   readonly settings: VersionedConfig<Settings>;
   /** A live view of the telephony configuration with the current staff and settings applied. */
   readonly telephony: Telephony;
@@ -50,7 +50,7 @@ function liveTelephonyView(now: () => Telephony): Telephony {
   return Object.defineProperties({}, Object.fromEntries(fields)) as Telephony;
 }
 
-type Files = Readonly<Record<'people' | 'settings' | 'routing', SignedFile>>;
+type Files = Readonly<Record<'staff' | 'settings' | 'routing', SignedFile>>;
 
 /**
  * Loads the accepted configuration from disk.
@@ -61,7 +61,7 @@ export async function openConfig(options: OpenConfigOptions): Promise<RuntimeCon
     SignedFile.open(`${options.folder}/accepted-${kind}.json`, `${options.folder}/accepted-key.pem`);
   // Open the files sequentially, because the first one creates the signing key.
   const files = {
-    people: await fileOf('people'),
+    staff: await fileOf('staff'),
     settings: await fileOf('settings'),
     routing: await fileOf('routing'),
   };
@@ -71,7 +71,7 @@ export async function openConfig(options: OpenConfigOptions): Promise<RuntimeCon
 }
 
 class StoredRuntimeConfig implements RuntimeConfig {
-  readonly people: StaffConfig;
+  readonly staff: StaffConfig;
   readonly settings: VersionedConfig<Settings>;
   readonly routing: VersionedRouting;
   readonly telephony: Telephony;
@@ -82,7 +82,7 @@ class StoredRuntimeConfig implements RuntimeConfig {
 
   constructor(options: OpenConfigOptions, files: Files) {
     this.#options = options;
-    const { given, past, documents, clock, log } = options;
+    const { given, past, configVersions, clock, log } = options;
     this.#current = given.telephony;
     this.telephony = liveTelephonyView(() => this.#current);
     this.#set = this.#makeSet();
@@ -91,19 +91,19 @@ class StoredRuntimeConfig implements RuntimeConfig {
     const onAccepted = (): void => {
       this.#onAccepted();
     };
-    const shared = { documents, acceptTogether, clock };
-    this.people = new StaffConfig({
+    const shared = { configVersions, acceptTogether, clock };
+    this.staff = new StaffConfig({
       ...shared,
       log,
       given: given.telephony,
-      file: files.people,
+      file: files.staff,
       onStaff: onAccepted,
-      check: (document) => {
+      check: (config) => {
         const telephony = this.#withSettings(given.telephony);
-        return this.#check({ kind: 'people', document, telephony, routing: this.#rules, site: options.site });
+        return this.#check({ kind: 'staff', config, telephony, routing: this.#rules, site: options.site });
       },
       checkCompatible: (telephony) => {
-        this.#checkCompatible('people', this.#withSettings(telephony), this.#rules);
+        this.#checkCompatible('staff', this.#withSettings(telephony), this.#rules);
       },
     });
     this.settings = new VersionedConfig({
@@ -113,18 +113,18 @@ class StoredRuntimeConfig implements RuntimeConfig {
       file: files.settings,
       onAccepted,
       log: log.child({ part: 'settings' }),
-      check: (document) => {
-        const { telephony } = this.people;
+      check: (config) => {
+        const { telephony } = this.staff;
         return this.#check({
           kind: 'settings',
-          document,
+          config,
           telephony,
           routing: this.#rules,
           site: options.site,
         });
       },
-      checkCompatible: (document) => {
-        this.#checkCompatible('settings', withSettings(this.people.telephony, document), this.#rules);
+      checkCompatible: (config) => {
+        this.#checkCompatible('settings', withSettings(this.staff.telephony, config), this.#rules);
       },
     });
     this.routing = new VersionedRouting({
@@ -134,10 +134,10 @@ class StoredRuntimeConfig implements RuntimeConfig {
       file: files.routing,
       onRouting: onAccepted,
       log: log.child({ part: 'routing' }),
-      check: (document) =>
-        this.#check({ kind: 'routing', document, telephony: this.#currentTelephony(), site: options.site }),
-      checkCompatible: (document) => {
-        this.#checkCompatible('routing', this.#currentTelephony(), document);
+      check: (config) =>
+        this.#check({ kind: 'routing', config, telephony: this.#currentTelephony(), site: options.site }),
+      checkCompatible: (config) => {
+        this.#checkCompatible('routing', this.#currentTelephony(), config);
       },
     });
   }
@@ -147,12 +147,12 @@ class StoredRuntimeConfig implements RuntimeConfig {
     return new ConfigSet({
       followed: () => ({
         routing: this.routing.accepted,
-        people: this.people.accepted,
+        staff: this.staff.accepted,
         settings: this.settings.accepted,
       }),
-      check: async (documents) => {
+      check: async (configs) => {
         const { telephony } = given;
-        const texts = await check({ kind: 'together', documents, telephony, site });
+        const texts = await check({ kind: 'together', configs, telephony, site });
         return JSON.parse(texts) as ChangedConfigs<string>;
       },
       onAccepted: () => {
@@ -162,20 +162,20 @@ class StoredRuntimeConfig implements RuntimeConfig {
   }
 
   get #configs(): readonly [StaffConfig, VersionedConfig<Settings>, VersionedRouting] {
-    return [this.people, this.settings, this.routing];
+    return [this.staff, this.settings, this.routing];
   }
 
   get #rules(): Routing {
-    return this.routing.status().document;
+    return this.routing.status().config;
   }
 
   /** Applies the current settings and routing to a telephony configuration, which may have different staff. */
   #withSettings(telephony: Telephony): Telephony {
-    return withoutOrphanedQueues(withSettings(telephony, this.settings.status().document), this.#rules);
+    return withoutOrphanedQueues(withSettings(telephony, this.settings.status().config), this.#rules);
   }
 
   #currentTelephony(): Telephony {
-    return this.#withSettings(this.people.telephony);
+    return this.#withSettings(this.staff.telephony);
   }
 
   async open(): Promise<void> {

@@ -32,6 +32,6 @@ export class VersionedRouting extends VersionedConfig<Routing> {
    */
   async startDryRun(version: number, by: string): Promise<DryRunStatus> {
     const proposed = await this.read(version);
-    return this.#dryRun.start({ version, by, active: this.status().document, proposed });
+    return this.#dryRun.start({ version, by, active: this.status().config, proposed });
   }
 }

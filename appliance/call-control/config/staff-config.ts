@@ -5,10 +5,10 @@
 import type { ConfigVersionsPort } from '../../../cluster/store/config/config-versions-port.js';
 import {
   changeStaff,
-  peopleOf,
+  staffOf,
   checkNoConflict,
   withStaff,
-  type People,
+  type Staff,
 } from '../../../firmware-config/derive/staff.js';
 import { deepFreeze } from '../../../firmware-config/validate/problems.js';
 import { openSealed, sealConfig } from '../../../firmware-config/load/sealed-config.js';
@@ -16,18 +16,21 @@ import type { StaffChange, Telephony } from '../../../firmware-config/schema/tel
 import { ActiveConfig, type ActiveConfigOptions } from './active-config.js';
 
 export interface StaffConfigOptions extends Pick<
-  ActiveConfigOptions<People>,
+  ActiveConfigOptions<Staff>,
   'file' | 'acceptTogether' | 'clock' | 'log'
 > {
   /** The telephony configuration from the node's initial setup. */
   readonly given: Telephony;
-  readonly documents: Pick<ConfigVersionsPort, 'findActive' | 'findActiveAtLeader' | 'addFirst' | 'change'>;
+  readonly configVersions: Pick<
+    ConfigVersionsPort,
+    'findActive' | 'findActiveAtLeader' | 'addFirst' | 'change'
+  >;
   /**
    * Runs the full, slow validation.
    * @returns The text of the sealed document.
    * @throws CONFIG_INVALID if it is invalid.
    */
-  readonly check: (people: People) => Promise<string>;
+  readonly check: (staff: Staff) => Promise<string>;
   /**
    * Checks that a configuration with this staff is compatible with the node's routing.
    * @throws CONFIG_INVALID if it is not.
@@ -37,29 +40,29 @@ export interface StaffConfigOptions extends Pick<
   readonly onStaff: (telephony: Telephony) => void;
 }
 
-const KIND = 'people';
+const KIND = 'staff';
 
 export class StaffConfig {
   readonly #options: StaffConfigOptions;
-  readonly accepted: ActiveConfig<People>;
+  readonly accepted: ActiveConfig<Staff>;
   #telephony: Telephony;
   #isOpen = false;
 
   constructor(options: StaffConfigOptions) {
     this.#options = options;
-    const { given, file, documents, acceptTogether, clock, log } = options;
+    const { given, file, configVersions, acceptTogether, clock, log } = options;
     this.#telephony = given;
     this.accepted = new ActiveConfig({
       kind: KIND,
-      given: peopleOf(given),
+      given: staffOf(given),
       file,
-      documents,
+      configVersions,
       acceptTogether,
       clock,
-      log: log.child({ part: 'people' }),
+      log: log.child({ part: 'staff' }),
       read: (json) => this.#read(json),
-      onAccepted: (people) => {
-        this.#telephony = withStaff(given, people);
+      onAccepted: (staff) => {
+        this.#telephony = withStaff(given, staff);
         options.onStaff(this.#telephony);
       },
     });
@@ -75,9 +78,9 @@ export class StaffConfig {
    * accepted together.
    */
   async open(): Promise<Telephony> {
-    const people = await this.accepted.open();
+    const staff = await this.accepted.open();
     this.#isOpen = true;
-    this.#telephony = withStaff(this.#options.given, people);
+    this.#telephony = withStaff(this.#options.given, staff);
     return this.#telephony;
   }
 
@@ -96,21 +99,21 @@ export class StaffConfig {
 
   /**
    * Applies a change. It takes effect on each node as soon as that node's replica of the store has it.
-   * @throws CONFIG_INVALID, CONFIG_CHANGED_MEANWHILE, or any error from the store.
+   * @throws CONFIG_INVALID, CONFIG_CONFLICT, or any error from the store.
    */
   async change(change: StaffChange, by: string): Promise<void> {
-    const { given, check, checkCompatible, documents } = this.#options;
-    await check(changeStaff(this.accepted.document, change));
-    const { version } = await documents.change(
+    const { given, check, checkCompatible, configVersions } = this.#options;
+    await check(changeStaff(this.accepted.config, change));
+    const { version } = await configVersions.change(
       KIND,
       (json) => {
-        const { document, isSealed } =
+        const { config, isSealed } =
           json === undefined
-            ? { document: peopleOf(given), isSealed: true }
+            ? { config: staffOf(given), isSealed: true }
             : openSealed(KIND, JSON.parse(json));
-        const before = document as People;
+        const before = config as Staff;
         // A seat that was added to the setup later is in no stored document yet, so the client saw its setup values.
-        checkNoConflict(peopleOf(withStaff(given, before)), change);
+        checkNoConflict(staffOf(withStaff(given, before)), change);
         const after = changeStaff(before, change);
         // Validate fully: once sealed by this release, anything that an older release allowed would never be checked.
         if (!isSealed) return check(after);
@@ -126,12 +129,12 @@ export class StaffConfig {
    * Parses a version. One sealed by this release skips the slow validation.
    * @throws CONFIG_INVALID if it is invalid.
    */
-  async #read(json: string): Promise<People> {
+  async #read(json: string): Promise<Staff> {
     const { given, check, checkCompatible } = this.#options;
-    const { document, isSealed } = openSealed(KIND, JSON.parse(json));
-    const people = document as People;
-    if (!isSealed) return openSealed(KIND, JSON.parse(await check(people))).document as People;
-    if (this.#isOpen) checkCompatible(withStaff(given, people));
-    return deepFreeze(people);
+    const { config, isSealed } = openSealed(KIND, JSON.parse(json));
+    const staff = config as Staff;
+    if (!isSealed) return openSealed(KIND, JSON.parse(await check(staff))).config as Staff;
+    if (this.#isOpen) checkCompatible(withStaff(given, staff));
+    return deepFreeze(staff);
   }
 }

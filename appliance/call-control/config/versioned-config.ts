@@ -13,20 +13,20 @@ import { ActiveConfig, type ActiveConfigOptions, type ConfigStatus } from './act
 
 export interface VersionedConfigOptions<T extends object> extends Omit<
   ActiveConfigOptions<T>,
-  'read' | 'documents'
+  'read' | 'configVersions'
 > {
-  readonly documents: ConfigVersionsPort;
+  readonly configVersions: ConfigVersionsPort;
   /**
    * Validates a document as a user wrote it.
    * @returns The text of the sealed document.
    * @throws CONFIG_INVALID if it is invalid.
    */
-  readonly check: (document: unknown) => Promise<string>;
+  readonly check: (config: unknown) => Promise<string>;
   /**
    * Checks that a valid document is compatible with the node's other configuration.
    * @throws CONFIG_INVALID if it is not.
    */
-  readonly checkCompatible: (document: T) => void;
+  readonly checkCompatible: (config: T) => void;
 }
 
 export class VersionedConfig<T extends object> {
@@ -64,7 +64,7 @@ export class VersionedConfig<T extends object> {
   }
 
   versions(): Promise<readonly ConfigVersion[]> {
-    return this.#options.documents.list(this.#options.kind);
+    return this.#options.configVersions.list(this.#options.kind);
   }
 
   /**
@@ -72,42 +72,42 @@ export class VersionedConfig<T extends object> {
    * @throws CONFIG_INVALID if it is no longer compatible with this node, or any error from the store.
    */
   async read(version: number): Promise<T> {
-    return this.#read((await this.#options.documents.getVersion(this.#options.kind, version)).json);
+    return this.#read((await this.#options.configVersions.getVersion(this.#options.kind, version)).json);
   }
 
   /**
    * Validates a document and stores it as a new version.
    * @throws CONFIG_INVALID, or any error from the store.
    */
-  async propose(document: unknown, by: string): Promise<ConfigVersion> {
-    const { check, documents, kind } = this.#options;
-    return documents.add(kind, await check(document), by);
+  async propose(config: unknown, by: string): Promise<ConfigVersion> {
+    const { check, configVersions, kind } = this.#options;
+    return configVersions.add(kind, await check(config), by);
   }
 
   /**
    * Activates a version.
    * @param insteadOf The version that was active when the user decided.
-   * @throws CONFIG_INVALID if it is no longer compatible with this node, CONFIG_CHANGED_MEANWHILE, or any error from
+   * @throws CONFIG_INVALID if it is no longer compatible with this node, CONFIG_CONFLICT, or any error from
    *   the store.
    */
   async activate(version: number, by: string, insteadOf?: number): Promise<ConfigVersion> {
-    const { documents, kind } = this.#options;
+    const { configVersions, kind } = this.#options;
     await this.read(version);
-    return this.#waitUntilActive(await documents.activate(kind, version, by, insteadOf));
+    return this.#waitUntilActive(await configVersions.activate(kind, version, by, insteadOf));
   }
 
   /**
    * Reactivates the previously active version.
    * @param insteadOf As for `activate`.
-   * @throws STORE_NO_SUCH_DOCUMENT, CONFIG_CHANGED_MEANWHILE, or any error from the store.
+   * @throws STORE_NO_SUCH_CONFIG, CONFIG_CONFLICT, or any error from the store.
    */
   async rollBack(by: string, insteadOf?: number): Promise<ConfigVersion> {
-    const { documents, kind } = this.#options;
-    return this.#waitUntilActive(await documents.rollBack(kind, by, insteadOf));
+    const { configVersions, kind } = this.#options;
+    return this.#waitUntilActive(await configVersions.rollBack(kind, by, insteadOf));
   }
 
   async #waitUntilActive(activated: ConfigVersion): Promise<ConfigVersion> {
-    if (!activated.isActive) throw configErrors.CONFIG_CHANGED_MEANWHILE({ what: this.#options.kind });
+    if (!activated.isActive) throw configErrors.CONFIG_CONFLICT({ what: this.#options.kind });
     await this.accepted.waitForVersion(activated.version);
     return activated;
   }
@@ -118,9 +118,9 @@ export class VersionedConfig<T extends object> {
    */
   async #read(json: string): Promise<T> {
     const { kind, check, checkCompatible } = this.#options;
-    const { document, isSealed } = openSealed(kind, JSON.parse(json));
-    if (!isSealed) return openSealed(kind, JSON.parse(await check(document))).document as T;
-    const checked = deepFreeze(document as T);
+    const { config, isSealed } = openSealed(kind, JSON.parse(json));
+    if (!isSealed) return openSealed(kind, JSON.parse(await check(config))).config as T;
+    const checked = deepFreeze(config as T);
     checkCompatible(checked);
     return checked;
   }

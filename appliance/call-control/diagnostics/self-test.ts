@@ -14,11 +14,11 @@ export interface SelfTestOptions {
   readonly media: Pick<RtpengineMedia, 'offerInside' | 'joinTo' | 'close'>;
   readonly isEngineConnected: () => boolean;
   /** Whether rtpengine has replicas of the calls of a running partner, which could move here. */
-  readonly hasCopies: () => boolean;
+  readonly hasReplicas: () => boolean;
   /** Opens a tone endpoint on the loopback interface. */
   readonly openParty: (hz: number) => Promise<TonePartyPort>;
   readonly newMediaCallId: () => string;
-  readonly facts: Pick<LiveRecordsPort, 'put'>;
+  readonly liveRecords: Pick<LiveRecordsPort, 'put'>;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -42,18 +42,18 @@ export class SelfTest {
 
   /** Runs the test every minute, or every second while it fails. */
   async start(): Promise<void> {
-    const { node, facts, clock, log } = this.#options;
+    const { node, liveRecords, clock, log } = this.#options;
     const startedMs = clock.monotonicMs();
     let warned: string | undefined;
     let last: string | undefined = 'call control has just started';
     // Overwrite any passing result that the previous process left.
-    facts.put('selfTest', node, { why: last });
+    liveRecords.put('selfTest', node, { why: last });
     for (;;) {
       let why = await this.#findFault();
       // Retry once, because a single failure may be caused by a load spike.
       if (why !== undefined && last === undefined) why = await this.#findFault();
       if (this.#isStopped) return;
-      if (why !== last) facts.put('selfTest', node, { why: why ?? null });
+      if (why !== last) liveRecords.put('selfTest', node, { why: why ?? null });
       if (clock.monotonicMs() - startedMs >= STARTING_MS) {
         if (why !== undefined && why !== warned) log.warn({ why }, 'self-test call failed');
         warned = why;
@@ -73,9 +73,9 @@ export class SelfTest {
    * @returns The fault, or undefined if the test passed.
    */
   async #findFault(): Promise<string | undefined> {
-    const { isEngineConnected, hasCopies, media, newMediaCallId, openParty } = this.#options;
+    const { isEngineConnected, hasReplicas, media, newMediaCallId, openParty } = this.#options;
     if (!(await this.#until(isEngineConnected))) return 'call control is not connected to the SIP engine';
-    if (!(await this.#until(hasCopies)))
+    if (!(await this.#until(hasReplicas)))
       return 'the media relay has not replicated the calls of the partner yet';
     const mediaCallId = newMediaCallId();
     const parties: TonePartyPort[] = [];

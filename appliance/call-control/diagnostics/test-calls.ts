@@ -161,17 +161,17 @@ export class TestCalls {
 
   /**
    * Runs a test. Only one can run at a time.
-   * @throws CALLS_BAD_ORDER for an unknown number or trunk, or CALLS_TEST_RUNS if another test is running.
+   * @throws CALLS_BAD_COMMAND for an unknown number or trunk, or CALLS_TEST_IN_PROGRESS if another test is running.
    */
   async run(number: string, trunkId: string): Promise<TestCallStatus> {
     const trunk = this.#options.telephony.trunks.find(({ id }) => id === trunkId);
     if (trunk === undefined || !this.list().some((one) => one.number === number))
-      throw applianceErrors.CALLS_BAD_ORDER({
+      throw applianceErrors.CALLS_BAD_COMMAND({
         field: trunk === undefined ? 'trunk' : 'number',
         problem: 'it is not configured for test calls',
         fix: 'Choose a number and a trunk from the list of test calls.',
       });
-    if (this.#isRunning) throw applianceErrors.CALLS_TEST_RUNS({});
+    if (this.#isRunning) throw applianceErrors.CALLS_TEST_IN_PROGRESS({});
     this.#isRunning = true;
     try {
       return await this.#test(number, trunk);

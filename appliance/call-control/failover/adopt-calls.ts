@@ -21,15 +21,15 @@ export const NO_PAST: PastCalls = { calls: [], entries: new Map() };
 
 /**
  * Reads all calls and queue entries from live state.
- * @throws LIVE_STATE_AWAY if live state is unavailable.
+ * @throws LIVE_STATE_UNAVAILABLE if live state is unavailable.
  */
-export async function readPastCalls(facts: Pick<LiveRecordsPort, 'all'>): Promise<PastCalls> {
-  const [calls, entries] = await Promise.all([facts.all('call'), facts.all('queueEntry')]);
+export async function readPastCalls(liveRecords: Pick<LiveRecordsPort, 'all'>): Promise<PastCalls> {
+  const [calls, entries] = await Promise.all([liveRecords.all('call'), liveRecords.all('queueEntry')]);
   return {
-    calls: [...calls.values()].flatMap((fact) => readCall(fact) ?? []),
+    calls: [...calls.values()].flatMap((record) => readCall(record) ?? []),
     entries: new Map(
-      [...entries].flatMap(([callId, fact]) => {
-        const entry = readQueueEntry(fact);
+      [...entries].flatMap(([callId, record]) => {
+        const entry = readQueueEntry(record);
         return entry === undefined ? [] : [[callId, entry] as const];
       }),
     ),
@@ -45,7 +45,7 @@ export interface AdoptCallsOptions {
    * Home node IDs of the service addresses to adopt; defaults to all. Legs on another address wait for the takeover of
    * that address.
    */
-  readonly homes?: ReadonlySet<string> | undefined;
+  readonly homeNodeIds?: ReadonlySet<string> | undefined;
   /** Calls that are now on the partner but may have a leg on an address that this node holds. */
   readonly moved?: readonly CallState[];
   /**
@@ -90,7 +90,7 @@ export async function adoptCalls(past: PastCalls, options: AdoptCallsOptions): P
     try {
       for (const legId of await signalling.adoptLegs(
         (id) => control.recovery.findExpected(id),
-        options.homes,
+        options.homeNodeIds,
       ))
         alive.add(legId);
       firstAnswerMs ??= clock.monotonicMs();

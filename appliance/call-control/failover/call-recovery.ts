@@ -38,7 +38,7 @@ export interface CallRecoveryOptions {
   readonly inbound: Pick<InboundHandler, 'routeSafely'>;
   readonly partner: Pick<Partner, 'findUnanswered' | 'isSynced' | 'publishAll' | 'send'>;
   readonly observer: Pick<CallObserver, 'onClosed'>;
-  readonly facts: Pick<LiveRecordsPort, 'remove'>;
+  readonly liveRecords: Pick<LiveRecordsPort, 'remove'>;
   readonly media: Pick<MediaPort, 'giveBack'>;
   readonly signalling: Pick<SignallingPort, 'addressOf' | 'end' | 'forget' | 'forgetSubscriptions'>;
   readonly nextCallId: () => string;
@@ -198,7 +198,7 @@ export class CallRecovery {
   }
 
   #expectOne(state: CallState, entry: QueueEntry | undefined): void {
-    const { facts, observer, clock } = this.#options;
+    const { liveRecords, observer, clock } = this.#options;
     const { callId, caller, other, joining } = state;
     const back = this.#findExisting(state);
     if (back !== undefined) {
@@ -208,7 +208,7 @@ export class CallRecovery {
       return;
     }
     // The call returned from the partner before its cleanup ran and is no longer queued: remove the stale queue entry.
-    if (this.#handedOff.delete(callId) && entry === undefined) facts.remove('queueEntry', callId);
+    if (this.#handedOff.delete(callId) && entry === undefined) liveRecords.remove('queueEntry', callId);
     const call = this.#options.calls.adopt(state);
     // The call had already ended; only its CDR and media session remain to be closed.
     if (state.name === 'ended') {
@@ -295,7 +295,7 @@ export class CallRecovery {
       const call = moved.find(({ callId }) => legId.startsWith(`${callId}-`));
       // The address moved to the partner while the SIP engine was being queried, so the leg continues there.
       if (this.#isLegHandedOff(legId)) signalling.forget(legId);
-      else if (call !== undefined) void this.#options.transfers.sendDetachedLeg(legId, call.home);
+      else if (call !== undefined) void this.#options.transfers.sendDetachedLeg(legId, call.homeNodeId);
       else signalling.end(legId);
     }
   }
@@ -367,7 +367,7 @@ export class CallRecovery {
     // under the same ID still needs that record.
     const isQueuedHere = this.#options.acd.state.entries[state.callId]?.mediaNode === this.#options.node;
     if (this.#adoptedQueueEntries.delete(state.callId) && !isQueuedHere)
-      this.#options.facts.remove('queueEntry', state.callId);
+      this.#options.liveRecords.remove('queueEntry', state.callId);
   }
 
   onClockSet(byMs: number): void {
@@ -439,15 +439,16 @@ export class CallRecovery {
    * stay in live state and in rtpengine until the partner has taken them over.
    * @returns The state of each call at the time of the handoff.
    */
-  handOff(home: string, isTaken: Promise<unknown>): readonly CallState[] {
-    const { signalling, serviceAddresses, calls, legs, facts, log } = this.#options;
+  handOff(homeNodeId: string, isTaken: Promise<unknown>): readonly CallState[] {
+    const { signalling, serviceAddresses, calls, legs, liveRecords, log } = this.#options;
     const movedCalls: CallState[] = [];
     // The partner now notifies the BLF subscribers on this address.
-    signalling.forgetSubscriptions(serviceAddresses.get(home) ?? '');
-    for (const call of [...this.#calls.values()].filter(({ state }) => state.home === home)) {
+    signalling.forgetSubscriptions(serviceAddresses.get(homeNodeId) ?? '');
+    for (const call of [...this.#calls.values()].filter(({ state }) => state.homeNodeId === homeNodeId)) {
       const { callId } = call.state;
       for (const legId of call.handOff()) {
-        if (this.#isDetachedLeg(legId, home)) void this.#options.transfers.sendDetachedLeg(legId, home);
+        if (this.#isDetachedLeg(legId, homeNodeId))
+          void this.#options.transfers.sendDetachedLeg(legId, homeNodeId);
         else signalling.forget(legId);
         legs.detach(legId);
       }
@@ -455,17 +456,17 @@ export class CallRecovery {
       this.#handedOff.set(callId, call.state);
       calls.release(call);
     }
-    const isDue = this.#waitUntilCleanupDue(home, isTaken);
-    this.#options.callbacks.handOff(home, (entryId) => {
+    const isDue = this.#waitUntilCleanupDue(homeNodeId, isTaken);
+    this.#options.callbacks.handOff(homeNodeId, (entryId) => {
       this.#handedOff.set(entryId, {});
       void isDue.then(() => {
         this.#handedOff.delete(entryId);
         if (this.#options.acd.state.entries[entryId]?.mediaNode !== this.#options.node)
-          facts.remove('queueEntry', entryId);
+          liveRecords.remove('queueEntry', entryId);
       });
     });
     if (movedCalls.length > 0)
-      log.info({ home, calls: movedCalls.length }, 'calls handed off to the partner');
+      log.info({ homeNodeId, calls: movedCalls.length }, 'calls handed off to the partner');
     void this.#cleanUpLater(movedCalls, isDue);
     return movedCalls;
   }
@@ -474,9 +475,9 @@ export class CallRecovery {
    * Resolves when handed-off calls may be cleaned up. If the address is back here, its calls may be about to resume
    * from local data, so wait for that; whatever remains afterwards has ended on the partner.
    */
-  async #waitUntilCleanupDue(home: string, isTaken: Promise<unknown>): Promise<void> {
+  async #waitUntilCleanupDue(homeNodeId: string, isTaken: Promise<unknown>): Promise<void> {
     await isTaken;
-    if (this.#options.seats.isHolder(home)) await this.#options.clock.sleep(TAKEOVER_GRACE_MS);
+    if (this.#options.seats.isHolder(homeNodeId)) await this.#options.clock.sleep(TAKEOVER_GRACE_MS);
   }
 
   async #cleanUpLater(movedCalls: readonly CallState[], isDue: Promise<unknown>): Promise<void> {
@@ -493,10 +494,11 @@ export class CallRecovery {
    */
   async #cleanUpAll(movedCalls: readonly CallState[]): Promise<void> {
     for (const left of movedCalls) {
-      while (this.#seatsHeld.has(`address ${left.home}`)) await this.#options.clock.sleep(TAKEOVER_GRACE_MS);
+      while (this.#seatsHeld.has(`address ${left.homeNodeId}`))
+        await this.#options.clock.sleep(TAKEOVER_GRACE_MS);
       await this.#cleanUpHandedOff(left);
     }
-    if (movedCalls.length > 0) this.#options.partner.send({ kind: 'copiesWanted', mediaCallIds: [] });
+    if (movedCalls.length > 0) this.#options.partner.send({ kind: 'replicasWanted', mediaCallIds: [] });
   }
 
   /**
@@ -518,22 +520,22 @@ export class CallRecovery {
   }
 
   /** Whether the leg's dialog belongs to the other service address, which is not moving. */
-  #isDetachedLeg(legId: string, home: string): boolean {
+  #isDetachedLeg(legId: string, homeNodeId: string): boolean {
     const { signalling, serviceAddresses } = this.#options;
     const address = signalling.addressOf(legId);
-    return [...serviceAddresses].some(([other, one]) => one === address && other !== home);
+    return [...serviceAddresses].some(([other, one]) => one === address && other !== homeNodeId);
   }
 
   async #cleanUpHandedOff(left: CallState): Promise<void> {
-    const { facts, media } = this.#options;
+    const { liveRecords, media } = this.#options;
     const { callId, mediaCallId } = left;
     // The call may have returned and been handed off again in the meantime.
     if (this.#handedOff.get(callId) !== left) return;
     this.#handedOff.delete(callId);
-    for (const kind of ['call', 'queueEntry'] as const) facts.remove(kind, callId);
+    for (const kind of ['call', 'queueEntry'] as const) liveRecords.remove(kind, callId);
     // The partner published this call while the local rtpengine still owned it, so the update was ignored.
     if (!(await media.giveBack(mediaCallId)))
-      this.#options.partner.send({ kind: 'copiesWanted', mediaCallIds: [mediaCallId] });
+      this.#options.partner.send({ kind: 'replicasWanted', mediaCallIds: [mediaCallId] });
   }
 }
 

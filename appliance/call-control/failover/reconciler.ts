@@ -31,7 +31,7 @@ import type { ReplicaMessage } from '../replication/partner-messages.js';
  * - dialogs: SIP dialogs that belong to no call.
  * - seats: agents who are ready but whose phone is not registered.
  */
-export type Reconciled = 'relay' | 'copies' | 'dialogs' | 'seats';
+export type Reconciled = 'relay' | 'replicas' | 'dialogs' | 'seats';
 
 export interface Finding {
   readonly what: Reconciled;
@@ -79,7 +79,7 @@ const FAILURE_DETECTION_POLLS = 6;
 export class Reconciler {
   readonly #options: ReconcilerOptions;
   readonly #findings = new Map<Reconciled, Finding>(
-    (['relay', 'copies', 'dialogs', 'seats'] as const).map((what) => [
+    (['relay', 'replicas', 'dialogs', 'seats'] as const).map((what) => [
       what,
       { what, wrong: 0, repaired: 0, atWallMs: undefined },
     ]),
@@ -124,18 +124,18 @@ export class Reconciler {
       await settled();
       this.#isSettled = true;
       if (!control.partner.isSynced || this.#areReplicasReported) continue;
-      await this.#try('copies', async () => {
+      await this.#try('replicas', async () => {
         this.#reportReplicas(await this.#options.media.sessions());
         return { wrong: 0, repaired: 0 };
       });
     }
   }
 
-  #reportReplicas({ copies, own }: RelaySessions): void {
+  #reportReplicas({ replicas, own }: RelaySessions): void {
     const { control, media } = this.#options;
     // A partner's call that a takeover turned into a local session (ADR 42) still counts as a replica.
-    const held = [...copies, ...own.filter((id) => !media.openCalls.has(id))];
-    if (control.partner.isSynced) control.partner.send({ kind: 'copies', mediaCallIds: held });
+    const held = [...replicas, ...own.filter((id) => !media.openCalls.has(id))];
+    if (control.partner.isSynced) control.partner.send({ kind: 'replicas', mediaCallIds: held });
   }
 
   stop(): void {
@@ -167,9 +167,9 @@ export class Reconciler {
         // If the partner is down, its calls are about to move here.
         if (!control.partner.isUp) break;
         if (!media.openCalls.has(id) && !(await media.giveBack(id)))
-          control.partner.send({ kind: 'copiesWanted', mediaCallIds: [id] });
+          control.partner.send({ kind: 'replicasWanted', mediaCallIds: [id] });
       }
-      control.partner.send({ kind: 'copiesWanted', mediaCallIds: [] });
+      control.partner.send({ kind: 'replicasWanted', mediaCallIds: [] });
       return { wrong: 0, repaired: 0 };
     });
   }
@@ -180,18 +180,18 @@ export class Reconciler {
   async onPartner(message: ReplicaMessage): Promise<void> {
     const { media, control, relayRecords } = this.#options;
     const { mediaCallIds } = message;
-    if (message.kind === 'copiesWanted') {
+    if (message.kind === 'replicasWanted') {
       const due = mediaCallIds.filter((id) => media.openCalls.has(id));
-      await this.#try('copies', async () => ({ wrong: 0, repaired: await relayRecords.renotify(due) }));
+      await this.#try('replicas', async () => ({ wrong: 0, repaired: await relayRecords.renotify(due) }));
       // The partner has just deleted its sessions, which may also have deleted the local session of a call without
       // media.
       await media.findLost();
       return;
     }
     if (!this.#isSettled) return;
-    if (message.kind === 'copiesOver') {
+    if (message.kind === 'replicasEnded') {
       this.#areReplicasReported = true;
-      await this.#try('copies', async () =>
+      await this.#try('replicas', async () =>
         // A call that moved here and has had no media since is still listed as a replica.
         this.#drop(
           findStaleReplicas(
@@ -204,11 +204,11 @@ export class Reconciler {
       return;
     }
     const open = media.openCalls;
-    const isRepublished = await this.#try('copies', async () => {
+    const isRepublished = await this.#try('replicas', async () => {
       const { doubts, due } = findUnreplicated(this.#mismatches, mediaCallIds, open);
       this.#mismatches = doubts;
       // Republishing is harmless if the replica is merely in transit.
-      if (doubts.uncopied.size > 0) await relayRecords.renotify([...doubts.uncopied]);
+      if (doubts.unreplicated.size > 0) await relayRecords.renotify([...doubts.unreplicated]);
       // A call that has no record yet must be saved before it can be published.
       for (const { mediaCallId } of control.calls.states)
         if (due.includes(mediaCallId)) await media.persistCall(mediaCallId);
@@ -216,7 +216,10 @@ export class Reconciler {
     });
     // Send this last, because the partner may be given our calls from then on.
     if (isRepublished)
-      control.partner.send({ kind: 'copiesOver', mediaCallIds: mediaCallIds.filter((id) => !open.has(id)) });
+      control.partner.send({
+        kind: 'replicasEnded',
+        mediaCallIds: mediaCallIds.filter((id) => !open.has(id)),
+      });
   }
 
   async #check(): Promise<void> {
@@ -229,7 +232,7 @@ export class Reconciler {
       const repairs = findUnknown(this.#mismatches, sessions, media.openCalls);
       const found = await this.#drop(repairs);
       // Some of these were replicas that a takeover turned into local sessions (ADR 42); they must be published again.
-      if (repairs.due.length > 0) control.partner.send({ kind: 'copiesWanted', mediaCallIds: repairs.due });
+      if (repairs.due.length > 0) control.partner.send({ kind: 'replicasWanted', mediaCallIds: repairs.due });
       return found;
     });
     await this.#try('dialogs', async () => {

@@ -33,19 +33,19 @@ export interface LeftCalls extends PastCalls {
   /** Calls that the partner has held in the meantime. Its state is authoritative and the local records are stale. */
   readonly outdated: PastCalls;
   /** Home node IDs of the addresses that this node has held throughout; undefined if ownership is unknown. */
-  readonly homes: ReadonlySet<string> | undefined;
+  readonly homeNodeIds: ReadonlySet<string> | undefined;
 }
 
 export interface RestoreOptions {
   readonly node: string;
-  readonly facts: Pick<LiveRecordsPort, 'all'>;
+  readonly liveRecords: Pick<LiveRecordsPort, 'all'>;
   readonly control: {
     readonly seats: Pick<SeatRegistry, 'batch' | 'callBegan' | 'pins' | 'restore'>;
     readonly admission: Pick<Admission, 'drain'>;
   };
   /**
    * Reads the current holder of each service address.
-   * @throws LIVE_STATE_AWAY if live state is unavailable.
+   * @throws LIVE_STATE_UNAVAILABLE if live state is unavailable.
    */
   readonly holdings: () => Promise<readonly Holding[]>;
   readonly clock: Clock;
@@ -56,9 +56,14 @@ export interface RestoreOptions {
  * Whether the partner has held the address since the previous process. Such an address returns two generations later;
  * one that was released and held by neither node returns in the next generation (takeover.ts).
  */
-function hasBeenAway(home: string, node: string, holdings: readonly Holding[], taken: unknown): boolean {
+function wasOnPartner(
+  homeNodeId: string,
+  node: string,
+  holdings: readonly Holding[],
+  taken: unknown,
+): boolean {
   const known = (taken as TakeoverRecord | undefined)?.generation;
-  const now = holdings.find((one) => one.home === home);
+  const now = holdings.find((one) => one.homeNodeId === homeNodeId);
   if (now === undefined) return false;
   // The previous process crashed during its first takeover of this address, so the takeover must be repeated.
   if (known === undefined) return now.generation > 1;
@@ -85,31 +90,37 @@ function occupySeats(
  * @returns The previous process's calls, to be resumed once the SIP engine is connected.
  */
 export async function restoreLiveState(options: RestoreOptions): Promise<LeftCalls> {
-  const { node, facts, control, clock, log } = options;
+  const { node, liveRecords, control, clock, log } = options;
   for (let hasLogged = false; ; hasLogged = true) {
     try {
       const [seats, pins, drained, taken, { calls, entries }, holdings] = await Promise.all([
-        facts.all('seat'),
-        facts.all('pinAttempts'),
-        facts.all('drain'),
-        facts.all('takeover'),
-        readPastCalls(facts),
+        liveRecords.all('seat'),
+        liveRecords.all('pinAttempts'),
+        liveRecords.all('drain'),
+        liveRecords.all('takeover'),
+        readPastCalls(liveRecords),
         options.holdings(),
       ]);
       control.seats.batch(() => {
-        for (const [seatId, fact] of seats) control.seats.restore(seatId, readSeat(seatId, fact));
+        for (const [seatId, record] of seats) control.seats.restore(seatId, readSeat(seatId, record));
       });
-      for (const [id, fact] of pins) control.seats.pins.learn(id, readPinAttempts(fact));
+      for (const [id, record] of pins) control.seats.pins.learn(id, readPinAttempts(record));
       if (drained.size > 0) control.admission.drain(true);
-      const isAway = (home: string): boolean => hasBeenAway(home, node, holdings, taken.get(home));
-      for (const call of calls) if (!isAway(call.home)) occupySeats(control, call);
-      const homes = holdings.filter(({ home, holder }) => holder === node && !isAway(home));
-      const gone = new Set(calls.filter(({ home }) => isAway(home)).map(({ callId }) => callId));
+      const isUnavailable = (homeNodeId: string): boolean =>
+        wasOnPartner(homeNodeId, node, holdings, taken.get(homeNodeId));
+      for (const call of calls) if (!isUnavailable(call.homeNodeId)) occupySeats(control, call);
+      const homeNodeIds = holdings.filter(
+        ({ homeNodeId, holder }) => holder === node && !isUnavailable(homeNodeId),
+      );
+      const gone = new Set(
+        calls.filter(({ homeNodeId }) => isUnavailable(homeNodeId)).map(({ callId }) => callId),
+      );
       // A callback request belongs to no call.
       const isOutdated = ([id, { callback }]: readonly [string, QueueEntry]): boolean =>
-        callback === undefined ? gone.has(id) : isAway(callback.home);
+        callback === undefined ? gone.has(id) : isUnavailable(callback.homeNodeId);
       return {
-        homes: holdings.length === 0 ? undefined : new Set(homes.map(({ home }) => home)),
+        homeNodeIds:
+          holdings.length === 0 ? undefined : new Set(homeNodeIds.map(({ homeNodeId }) => homeNodeId)),
         calls: calls.filter(({ callId }) => !gone.has(callId)),
         entries: new Map([...entries].filter((entry) => !isOutdated(entry))),
         outdated: {
@@ -133,7 +144,7 @@ export interface RestartRecoveryOptions extends RestoreOptions {
       readonly partner: Pick<Partner, 'publishAll'>;
       readonly sip: SignallingListener;
     };
-  readonly facts: Pick<RedisLiveRecords, 'all' | 'holdUntil'>;
+  readonly liveRecords: Pick<RedisLiveRecords, 'all' | 'holdUntil'>;
   readonly signalling: Pick<DrachtioSignalling, 'start' | 'adoptLegs'>;
   readonly partner: { start(): void } | undefined;
 }
@@ -145,17 +156,17 @@ export interface RestartRecoveryOptions extends RestoreOptions {
 export async function recoverAfterRestart(
   options: RestartRecoveryOptions,
 ): Promise<Pick<RestartRecoveryParts, 'past' | 'adopted'>> {
-  const { facts, control, signalling, partner, clock, log } = options;
+  const { liveRecords, control, signalling, partner, clock, log } = options;
   const past = restoreLiveState(options);
-  facts.holdUntil(past);
+  liveRecords.holdUntil(past);
   await Promise.race([past, clock.sleep(LIVE_STATE_TIMEOUT_MS)]);
   partner?.start();
   signalling.start(control.sip);
   const adopted = past.then(async (known) => {
     // If live state was late, the partner was informed that no agent is logged in here.
     control.partner.publishAll();
-    const { homes, outdated, calls } = known;
-    await adoptCalls(known, { control, signalling, clock, log, homes, moved: outdated.calls });
+    const { homeNodeIds, outdated, calls } = known;
+    await adoptCalls(known, { control, signalling, clock, log, homeNodeIds, moved: outdated.calls });
     // The previous process may have crashed after a phone answered an SRTP rekey but before that was recorded.
     void control.recovery.rekey(new Set(calls.map(({ mediaCallId }) => mediaCallId)));
   });
@@ -173,7 +184,7 @@ export interface RestartRecoveryParts {
     readonly recovery: Pick<CallRecovery, 'settleSeats'>;
   };
   readonly takeover: Pick<Takeover, 'untilHandedOff'>;
-  readonly facts: Pick<LiveRecordsPort, 'remove'>;
+  readonly liveRecords: Pick<LiveRecordsPort, 'remove'>;
   readonly records: Pick<OutboxCdrs, 'closeOrphans' | 'leave'>;
   readonly clock: Clock;
 }
@@ -184,18 +195,18 @@ export async function closeLeftOver({
   adopted,
   control,
   takeover,
-  facts,
+  liveRecords,
   records,
   clock,
 }: RestartRecoveryParts): Promise<void> {
   const { calls, entries, outdated } = await past;
   await adopted;
   const live = new Set(control.calls.states.map(({ callId }) => callId));
-  for (const { callId } of calls) if (!live.has(callId)) facts.remove('call', callId);
+  for (const { callId } of calls) if (!live.has(callId)) liveRecords.remove('call', callId);
   // The ACD also holds the partner's entries, which the partner stores itself.
   const hasLocalEntry = (id: string): boolean =>
     control.acd.state.entries[id]?.mediaNode === control.acd.state.node;
-  for (const id of entries.keys()) if (!hasLocalEntry(id)) facts.remove('queueEntry', id);
+  for (const id of entries.keys()) if (!hasLocalEntry(id)) liveRecords.remove('queueEntry', id);
   // The node that holds these calls writes their CDRs. Otherwise the next process would close calls that the partner
   // has already ended.
   for (const { callId } of outdated.calls) if (!live.has(callId)) records.leave(callId);
@@ -206,10 +217,11 @@ export async function closeLeftOver({
   control.recovery.settleSeats();
   // Until the partner has taken these calls over, the local records are the only ones.
   await clock.sleep(OUTDATED_CLEANUP_DELAY_MS);
-  const homes = new Set(outdated.calls.map(({ home }) => home));
-  for (const { callback } of outdated.entries.values()) if (callback !== undefined) homes.add(callback.home);
-  for (const home of homes) await takeover.untilHandedOff(home);
+  const homeNodeIds = new Set(outdated.calls.map(({ homeNodeId }) => homeNodeId));
+  for (const { callback } of outdated.entries.values())
+    if (callback !== undefined) homeNodeIds.add(callback.homeNodeId);
+  for (const homeNodeId of homeNodeIds) await takeover.untilHandedOff(homeNodeId);
   const isHere = new Set(control.calls.states.map(({ callId }) => callId));
-  for (const { callId } of outdated.calls) if (!isHere.has(callId)) facts.remove('call', callId);
-  for (const id of outdated.entries.keys()) if (!hasLocalEntry(id)) facts.remove('queueEntry', id);
+  for (const { callId } of outdated.calls) if (!isHere.has(callId)) liveRecords.remove('call', callId);
+  for (const id of outdated.entries.keys()) if (!hasLocalEntry(id)) liveRecords.remove('queueEntry', id);
 }

@@ -34,13 +34,13 @@ import { auditTakeover, type TakeoverReport } from './model/takeover-report.js';
 export interface EnginePort {
   /**
    * Makes the engine own the dialogs of an address.
-   * @param isUntaken Whether the partner had not yet taken over the dialogs that this node handed off.
+   * @param isNotTakenOver Whether the partner had not yet taken over the dialogs that this node handed off.
    */
-  takeOver(home: string, generation: number, isUntaken: boolean): Promise<unknown>;
+  takeOver(homeNodeId: string, generation: number, isNotTakenOver: boolean): Promise<unknown>;
   /** Releases the dialogs, because the partner holds the address in this generation and is about to take them over. */
-  letGo(home: string, generation: number): Promise<unknown>;
+  release(homeNodeId: string, generation: number): Promise<unknown>;
   /** Deletes the released dialogs once the partner has taken them over. */
-  forgetLeft(home: string, generation: number): Promise<unknown>;
+  forgetReleased(homeNodeId: string, generation: number): Promise<unknown>;
 }
 
 export interface TakeoverOptions {
@@ -60,7 +60,7 @@ export interface TakeoverOptions {
   /** Checks whether encrypted calls can continue without a rekey. */
   readonly counters: Pick<SrtpCounterSync, 'compare'>;
   /** This node's own live state. */
-  readonly facts: Pick<LiveRecordsPort, 'put' | 'all'>;
+  readonly liveRecords: Pick<LiveRecordsPort, 'put' | 'all'>;
   /** The local replica of the partner's live state; undefined if there is no partner. */
   readonly partnerRecords: Pick<LiveRecordsPort, 'all'> | undefined;
   readonly engine: EnginePort;
@@ -114,9 +114,10 @@ function isLost({ caller, name }: CallState, alive: ReadonlySet<string>): boolea
 export function openEnginePort(path: string, clock: Clock): EnginePort {
   const ask = socketClient<SipEngineContract>({ path, deadlineMs: ENGINE_TIMEOUT_MS, clock });
   return {
-    takeOver: (addressId, generation, isUntaken) => ask('takeOver', { addressId, generation, isUntaken }),
-    letGo: (addressId, generation) => ask('letGo', { addressId, generation }),
-    forgetLeft: (addressId, generation) => ask('forgetLeft', { addressId, generation }),
+    takeOver: (addressId, generation, isNotTakenOver) =>
+      ask('takeOver', { addressId, generation, isNotTakenOver }),
+    release: (addressId, generation) => ask('release', { addressId, generation }),
+    forgetReleased: (addressId, generation) => ask('forgetReleased', { addressId, generation }),
   };
 }
 
@@ -168,14 +169,14 @@ export class Takeover {
 
   /** Loads the previous process's takeover records. Without them the partner's stale calls would replace ours. */
   async restore(): Promise<void> {
-    const { facts, clock, log } = this.#options;
+    const { liveRecords, clock, log } = this.#options;
     for (;;) {
       try {
-        for (const [home, taken] of await facts.all('takeover')) {
+        for (const [homeNodeId, taken] of await liveRecords.all('takeover')) {
           const { generation, note } = taken as TakeoverRecord;
-          this.#taken.set(home, generation);
-          this.#completed.set(home, generation);
-          if (note !== undefined) this.#notes.set(home, note);
+          this.#taken.set(homeNodeId, generation);
+          this.#completed.set(homeNodeId, generation);
+          if (note !== undefined) this.#notes.set(homeNodeId, note);
         }
         return;
       } catch (error) {
@@ -185,72 +186,72 @@ export class Takeover {
     }
   }
 
-  onHolder({ home, holder, generation, isPlanned = false, ownedFrom = generation }: Holding): void {
+  onHolder({ homeNodeId, holder, generation, isPlanned = false, ownedFrom = generation }: Holding): void {
     const { node, control } = this.#options;
-    const known = this.#taken.get(home);
+    const known = this.#taken.get(homeNodeId);
     const isNew = holder === node && (known === undefined || known < generation);
     // Hold the seats before dispatching them, because the callers queued on that address came first.
-    if (isNew) control.recovery.holdSeats(`address ${home}`);
-    control.seats.setHolder(home, holder, generation);
-    const wasHere = this.#isHere.get(home);
-    this.#isHere.set(home, holder === node);
+    if (isNew) control.recovery.holdSeats(`address ${homeNodeId}`);
+    control.seats.setHolder(homeNodeId, holder, generation);
+    const wasHere = this.#isHere.get(homeNodeId);
+    this.#isHere.set(homeNodeId, holder === node);
     if (holder !== node) {
-      if (wasHere !== false) this.#handOff(home, generation);
+      if (wasHere !== false) this.#handOff(homeNodeId, generation);
       return;
     }
     if (!isNew) return;
-    this.#taken.set(home, generation);
+    this.#taken.set(homeNodeId, generation);
     this.#waiting += 1;
     this.#running = this.#running
       .then(async () => {
         this.#waiting -= 1;
         // No takeover is needed if the address stayed here or was briefly unheld; another holder would have used a
         // generation of its own.
-        const isOurs = (this.#completed.get(home) ?? -Infinity) >= ownedFrom - 1;
-        if (!isOurs && !(await this.#run(home, generation, isPlanned))) return;
-        this.#completed.set(home, generation);
+        const isOurs = (this.#completed.get(homeNodeId) ?? -Infinity) >= ownedFrom - 1;
+        if (!isOurs && !(await this.#run(homeNodeId, generation, isPlanned))) return;
+        this.#completed.set(homeNodeId, generation);
         // Record the takeover, or the next process would replace our calls with the partner's stale ones. If the
         // address has moved on, record nothing, so that the partner sees that the calls were not taken over.
-        if (this.#isHere.get(home) === true) this.#persistTakeover(home, generation);
+        if (this.#isHere.get(homeNodeId) === true) this.#persistTakeover(homeNodeId, generation);
       })
       .then(() => {
         if (this.#waiting === 0) this.#closeArrived();
       })
       .catch((error: unknown) => {
-        this.#options.log.error({ err: error, home }, 'takeover of a service address failed');
+        this.#options.log.error({ err: error, homeNodeId }, 'takeover of a service address failed');
       })
       .finally(() => {
-        control.recovery.releaseSeats(`address ${home}`);
+        control.recovery.releaseSeats(`address ${homeNodeId}`);
         // The link may have broken before the address arrived; the callers that were unknown then have now arrived with
         // it.
         if (control.seats.areAllOurs) control.recovery.releaseSeats('link');
       });
   }
 
-  #persistTakeover(home: string, generation: number): void {
-    const note = this.#notes.get(home);
+  #persistTakeover(homeNodeId: string, generation: number): void {
+    const note = this.#notes.get(homeNodeId);
     const taken: TakeoverRecord = note === undefined ? { generation } : { generation, note };
-    this.#options.facts.put('takeover', home, taken);
+    this.#options.liveRecords.put('takeover', homeNodeId, taken);
   }
 
-  #handOff(home: string, generation: number): void {
-    this.#leftMs.set(home, this.#options.clock.monotonicMs());
-    this.#completed.delete(home);
+  #handOff(homeNodeId: string, generation: number): void {
+    this.#leftMs.set(homeNodeId, this.#options.clock.monotonicMs());
+    this.#completed.delete(homeNodeId);
     // During a partition both nodes can take the address in the same generation. The one that releases it has none of
     // its calls, which the next process must know.
-    if (this.#taken.get(home) === generation) this.#persistTakeover(home, generation - 1);
-    const isTaken = this.#untilTaken(home, generation);
-    this.#leaving.set(home, isTaken);
+    if (this.#taken.get(homeNodeId) === generation) this.#persistTakeover(homeNodeId, generation - 1);
+    const isTaken = this.#untilTaken(homeNodeId, generation);
+    this.#leaving.set(homeNodeId, isTaken);
     const { control, engine } = this.#options;
-    const left = control.recovery.handOff(home, isTaken);
+    const left = control.recovery.handOff(homeNodeId, isTaken);
     void this.#try('request callbacks for calls unknown to the partner', async () => {
       await isTaken;
-      await this.#callBackUnknown(home, generation, left);
+      await this.#callBackUnknown(homeNodeId, generation, left);
     });
-    void this.#try('release SIP dialogs', () => engine.letGo(home, generation));
+    void this.#try('release SIP dialogs', () => engine.release(homeNodeId, generation));
     void this.#try('delete released SIP dialogs', async () => {
       await isTaken;
-      if (this.#isHere.get(home) !== true) await engine.forgetLeft(home, generation);
+      if (this.#isHere.get(homeNodeId) !== true) await engine.forgetReleased(homeNodeId, generation);
     });
   }
 
@@ -258,11 +259,11 @@ export class Takeover {
    * Calls back the callers that the partner does not know. During a partition both nodes hold the address, and the
    * partner has only the calls from before it began, so calls that arrived here since then are cut off.
    */
-  async #callBackUnknown(home: string, generation: number, left: readonly CallState[]): Promise<void> {
+  async #callBackUnknown(homeNodeId: string, generation: number, left: readonly CallState[]): Promise<void> {
     const { control, partnerRecords, log } = this.#options;
     const own = [...this.#isHere.keys()].find((one) => this.#isHere.get(one) === true);
     if (left.length === 0 || own === undefined || partnerRecords === undefined) return;
-    const taken = (await partnerRecords.all('takeover')).get(home) as TakeoverRecord | undefined;
+    const taken = (await partnerRecords.all('takeover')).get(homeNodeId) as TakeoverRecord | undefined;
     if (taken?.generation !== generation || taken.note === undefined) return;
     const sinceWallMs = taken.note.atWallMs + CLOCK_SKEW_MS_MAX;
     const there = await partnerRecords.all('call');
@@ -271,33 +272,33 @@ export class Takeover {
     );
     if (unknown.length === 0) return;
     log.warn(
-      { home, calls: unknown.length },
+      { homeNodeId, calls: unknown.length },
       'handed-off calls are unknown to the partner; requesting callbacks',
     );
-    for (const call of unknown) control.callbacks.requestForLostCall({ ...call, home: own });
+    for (const call of unknown) control.callbacks.requestForLostCall({ ...call, homeNodeId: own });
   }
 
   /**
    * Waits until the handed-off state of an address has been taken over by the partner, is back here, or has gone
    * unclaimed for 10 s.
    */
-  async untilHandedOff(home: string): Promise<void> {
-    await this.#leaving.get(home);
+  async untilHandedOff(homeNodeId: string): Promise<void> {
+    await this.#leaving.get(homeNodeId);
   }
 
-  async #untilTaken(home: string, generation: number): Promise<void> {
+  async #untilTaken(homeNodeId: string, generation: number): Promise<void> {
     const { clock } = this.#options;
     const untilMs = clock.monotonicMs() + HANDOFF_RETENTION_MS_MAX;
     await clock.sleep(HANDOFF_RETENTION_MS);
-    while (clock.monotonicMs() < untilMs && !(await this.#isAtPartner(home, generation)))
+    while (clock.monotonicMs() < untilMs && !(await this.#isAtPartner(homeNodeId, generation)))
       await clock.sleep(HANDOFF_POLL_INTERVAL_MS);
   }
 
-  async #isAtPartner(home: string, generation: number): Promise<boolean> {
+  async #isAtPartner(homeNodeId: string, generation: number): Promise<boolean> {
     const { partnerRecords } = this.#options;
-    if (this.#isHere.get(home) === true || partnerRecords === undefined) return true;
+    if (this.#isHere.get(homeNodeId) === true || partnerRecords === undefined) return true;
     try {
-      return await this.#wasTaken(partnerRecords, home, generation);
+      return await this.#wasTaken(partnerRecords, homeNodeId, generation);
     } catch {
       return false;
     }
@@ -307,25 +308,29 @@ export class Takeover {
    * Performs one takeover.
    * @returns Whether all of the address's calls are now here.
    */
-  async #run(home: string, generation: number, isPlanned: boolean): Promise<boolean> {
+  async #run(homeNodeId: string, generation: number, isPlanned: boolean): Promise<boolean> {
     const { control, signalling, clock, log } = this.#options;
     const [startMs, atWallMs] = [clock.monotonicMs(), clock.wallMs()];
     // Let a live partner flush its last writes; otherwise a seat that has just answered would be cut off.
     if (control.partner.isUp) await clock.sleep(PARTNER_WRITES_MS);
-    const engine = this.#retryWhileHeld(home, 'take over SIP dialogs', async () =>
-      this.#options.engine.takeOver(home, generation, await this.#isUntaken(home, generation)),
+    const engine = this.#retryWhileHeld(homeNodeId, 'take over SIP dialogs', async () =>
+      this.#options.engine.takeOver(
+        homeNodeId,
+        generation,
+        await this.#isNotTakenOver(homeNodeId, generation),
+      ),
     );
     const relay = this.#try('take over rtpengine sessions', () => this.#options.media.takeOver());
     // Keep retrying: without these records the dialogs would belong to no call and be ended.
-    const past = await this.#retryWhileHeld(home, "read the partner's calls", () =>
-      this.#readPast(home, generation),
+    const past = await this.#retryWhileHeld(homeNodeId, "read the partner's calls", () =>
+      this.#readPast(homeNodeId, generation),
     );
-    if (past === undefined || !this.#isStillHeld(home, generation)) return false;
+    if (past === undefined || !this.#isStillHeld(homeNodeId, generation)) return false;
     void relay.then(() => this.#rekeyLost(past.calls, isPlanned));
     // Bound the wait, so that queued callers are restored before a hung rtpengine times out.
     await Promise.race([relay, clock.sleep(RELAY_TIMEOUT_MS)]);
     // If the address has already left, nothing would hand these calls off again.
-    if (!this.#isStillHeld(home, generation)) return false;
+    if (!this.#isStillHeld(homeNodeId, generation)) return false;
     await adoptCalls(past, {
       control,
       signalling,
@@ -337,12 +342,12 @@ export class Takeover {
       isAnotherTakeoverPending: () => this.#waiting > 0,
     });
     // If the address left in the meantime, its later holder knows which legs exist.
-    if (!this.#hasStayed(home, startMs)) return false;
+    if (!this.#hasStayed(homeNodeId, startMs)) return false;
     const tookMs = Math.round(clock.monotonicMs() - startMs);
     const kept = control.calls.states.filter(({ callId }) => past.calls.some((one) => one.callId === callId));
     const lost = past.calls.length - kept.length;
-    log.info({ home, generation, kept: kept.length, lost, tookMs }, 'takeover completed');
-    this.#recordTakeover({ home, generation, atWallMs, isPlanned, kept: kept.length, lost, tookMs });
+    log.info({ homeNodeId, generation, kept: kept.length, lost, tookMs }, 'takeover completed');
+    this.#recordTakeover({ homeNodeId, generation, atWallMs, isPlanned, kept: kept.length, lost, tookMs });
     // The failed node's live state may have failed with it or earlier, in which case rtpengine has no replica of some
     // calls.
     void this.#options.media.findLost();
@@ -361,7 +366,7 @@ export class Takeover {
     this.#arrived = { alive: new Set() };
     if (calls !== undefined || alive.size > 0) control.recovery.resumeExpected(alive, true);
     if (calls === undefined) return;
-    const here = calls.filter(({ home }) => this.#isHere.get(home) === true);
+    const here = calls.filter(({ homeNodeId }) => this.#isHere.get(homeNodeId) === true);
     for (const call of here) if (isLost(call, alive)) control.callbacks.requestForLostCall(call);
     // Settling earlier would free seats whose calls were still to arrive.
     void this.#settle();
@@ -391,16 +396,16 @@ export class Takeover {
     const { node, partner, journal } = this.#options;
     if (partner === undefined || note.generation === 1) return;
     const whole = { ...note, from: partner, to: node };
-    this.#notes.set(note.home, whole);
+    this.#notes.set(note.homeNodeId, whole);
     journal.audit(auditTakeover(whole));
   }
 
-  #isStillHeld(home: string, generation: number): boolean {
-    return this.#isHere.get(home) === true && this.#taken.get(home) === generation;
+  #isStillHeld(homeNodeId: string, generation: number): boolean {
+    return this.#isHere.get(homeNodeId) === true && this.#taken.get(homeNodeId) === generation;
   }
 
-  #hasStayed(home: string, sinceMs: number): boolean {
-    return this.#isHere.get(home) === true && (this.#leftMs.get(home) ?? -Infinity) <= sinceMs;
+  #hasStayed(homeNodeId: string, sinceMs: number): boolean {
+    return this.#isHere.get(homeNodeId) === true && (this.#leftMs.get(homeNodeId) ?? -Infinity) <= sinceMs;
   }
 
   /** Frees idle seats after giving a live partner time to report its calls on them. */
@@ -413,17 +418,18 @@ export class Takeover {
     control.recovery.settleSeats();
   }
 
-  async #readPast(home: string, generation: number): Promise<PastCalls> {
+  async #readPast(homeNodeId: string, generation: number): Promise<PastCalls> {
     const { partnerRecords, control } = this.#options;
     if (partnerRecords === undefined) return NO_PAST;
     const seats = await partnerRecords.all('seat');
     control.seats.batch(() => {
-      for (const [seatId, fact] of seats) control.seats.inherit(seatId, readSeat(seatId, fact));
+      for (const [seatId, record] of seats) control.seats.inherit(seatId, readSeat(seatId, record));
     });
-    const { calls, entries } = await this.#readCalls(partnerRecords, home, generation);
-    const isHere = ({ callback }: QueueEntry): boolean => callback === undefined || callback.home === home;
+    const { calls, entries } = await this.#readCalls(partnerRecords, homeNodeId, generation);
+    const isHere = ({ callback }: QueueEntry): boolean =>
+      callback === undefined || callback.homeNodeId === homeNodeId;
     return {
-      calls: calls.filter((call) => call.home === home),
+      calls: calls.filter((call) => call.homeNodeId === homeNodeId),
       entries: new Map([...entries].filter(([, entry]) => isHere(entry))),
     };
   }
@@ -434,33 +440,33 @@ export class Takeover {
    */
   async #readCalls(
     partnerRecords: Pick<LiveRecordsPort, 'all'>,
-    home: string,
+    homeNodeId: string,
     generation: number,
   ): Promise<PastCalls> {
     const past = await readPastCalls(partnerRecords);
-    if (await this.#wasTaken(partnerRecords, home, generation - 1)) return past;
-    const own = await readPastCalls(this.#options.facts);
+    if (await this.#wasTaken(partnerRecords, homeNodeId, generation - 1)) return past;
+    const own = await readPastCalls(this.#options.liveRecords);
     const isKnown = new Set(past.calls.map(({ callId }) => callId));
-    const left = own.calls.filter((call) => call.home === home && !isKnown.has(call.callId));
+    const left = own.calls.filter((call) => call.homeNodeId === homeNodeId && !isKnown.has(call.callId));
     const isLeft = new Set(left.map(({ callId }) => callId));
     if (left.length > 0)
       this.#options.log.warn(
-        { home, calls: left.length },
+        { homeNodeId, calls: left.length },
         'the partner had not taken over these calls; resuming them from local live state',
       );
-    const places = [...own.entries].filter(([id, { callback }]) =>
-      callback === undefined ? isLeft.has(id) : callback.home === home && !past.entries.has(id),
+    const entries = [...own.entries].filter(([id, { callback }]) =>
+      callback === undefined ? isLeft.has(id) : callback.homeNodeId === homeNodeId && !past.entries.has(id),
     );
-    return { calls: [...past.calls, ...left], entries: new Map([...past.entries, ...places]) };
+    return { calls: [...past.calls, ...left], entries: new Map([...past.entries, ...entries]) };
   }
 
   /** Checks the record that the partner writes once all of the address's calls have resumed there. */
   async #wasTaken(
     partnerRecords: Pick<LiveRecordsPort, 'all'>,
-    home: string,
+    homeNodeId: string,
     generation: number,
   ): Promise<boolean> {
-    const last = (await partnerRecords.all('takeover')).get(home) as TakeoverRecord | undefined;
+    const last = (await partnerRecords.all('takeover')).get(homeNodeId) as TakeoverRecord | undefined;
     return (last?.generation ?? 0) >= generation;
   }
 
@@ -468,21 +474,22 @@ export class Takeover {
    * Whether the partner held the address briefly without taking over any of its calls. If it took some, its dialogs are
    * the newer ones. An address that has not left recently is not checked, so that its dialogs are not delayed.
    */
-  async #isUntaken(home: string, generation: number): Promise<boolean> {
+  async #isNotTakenOver(homeNodeId: string, generation: number): Promise<boolean> {
     const { partnerRecords, clock } = this.#options;
-    const isJustBack = clock.monotonicMs() - (this.#leftMs.get(home) ?? -Infinity) < HANDOFF_RETENTION_MS_MAX;
+    const isJustBack =
+      clock.monotonicMs() - (this.#leftMs.get(homeNodeId) ?? -Infinity) < HANDOFF_RETENTION_MS_MAX;
     if (!isJustBack || partnerRecords === undefined) return false;
-    if (await this.#wasTaken(partnerRecords, home, generation - 1)) return false;
-    return (await readPastCalls(partnerRecords)).calls.every((call) => call.home !== home);
+    if (await this.#wasTaken(partnerRecords, homeNodeId, generation - 1)) return false;
+    return (await readPastCalls(partnerRecords)).calls.every((call) => call.homeNodeId !== homeNodeId);
   }
 
   /**
    * Retries an essential step for as long as this node holds the address.
    * @returns undefined if the address has left.
    */
-  async #retryWhileHeld<T>(home: string, what: string, act: () => Promise<T>): Promise<T | undefined> {
+  async #retryWhileHeld<T>(homeNodeId: string, what: string, act: () => Promise<T>): Promise<T | undefined> {
     const { clock, log } = this.#options;
-    for (let tries = 0; this.#isHere.get(home) === true; tries += 1) {
+    for (let tries = 0; this.#isHere.get(homeNodeId) === true; tries += 1) {
       try {
         return await act();
       } catch (error) {

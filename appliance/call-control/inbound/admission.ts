@@ -33,7 +33,7 @@ export interface AdmissionOptions {
   readonly lines: Pick<TrunkCapacity, 'isFull'>;
   readonly load: Pick<OverloadControl, 'takeCall'>;
   readonly media: Pick<MediaPort, 'isHung'>;
-  readonly facts: Pick<LiveRecordsPort, 'put' | 'remove'>;
+  readonly liveRecords: Pick<LiveRecordsPort, 'put' | 'remove'>;
   readonly log: Log;
 }
 
@@ -68,7 +68,7 @@ export class Admission {
    * node would.
    */
   drain(isDraining: boolean): void {
-    const { facts, node, partner, log } = this.#options;
+    const { liveRecords, node, partner, log } = this.#options;
     if (this.#isDraining !== isDraining)
       log.warn(
         {},
@@ -76,8 +76,8 @@ export class Admission {
       );
     this.#isDraining = isDraining;
     partner.send({ kind: 'drained', isDrained: isDraining });
-    if (isDraining) facts.put('drain', node, {});
-    else facts.remove('drain', node);
+    if (isDraining) liveRecords.put('drain', node, {});
+    else liveRecords.remove('drain', node);
   }
 
   /** Whether the partner accepts calls and has seats to ring. */
@@ -94,7 +94,7 @@ export class Admission {
     const { callbackCalls, partner, log, isStandby, isFenced } = this.#options;
     const { legId } = incoming;
     const party = partyOf(incoming, peer);
-    if (plan.kind === 'queue' && plan.place.trigger !== undefined) return undefined;
+    if (plan.kind === 'queue' && plan.queuePosition.trigger !== undefined) return undefined;
     if (party.kind === 'trunk' && callbackCalls.awaitsEmergency(party)) return undefined;
     if (isStandby)
       return { reason: 'standby', status: 503, retryAfterSeconds: STANDBY_RETRY_SECONDS, needsCdr: false };

@@ -95,8 +95,8 @@ export class InboundHandler {
     if (plan.kind === 'closed' && party.kind === 'trunk' && callbackCalls.awaitsEmergency(party)) {
       const { departmentId, reason } = plan;
       const { openedWallMs: arrivedWallMs } = call.state;
-      const place = { departmentId, priority: 0, skills: [], arrivedWallMs, trigger: undefined };
-      this.#applyQueuePlan(call, { kind: 'queue', place, reason });
+      const queuePosition = { departmentId, priority: 0, skills: [], arrivedWallMs, trigger: undefined };
+      this.#applyQueuePlan(call, { kind: 'queue', queuePosition, reason });
       return;
     }
     // The first event ends this call, and an ended call opens no CDR, so open it now.
@@ -146,7 +146,7 @@ export class InboundHandler {
   #handleFeatureCode(incoming: IncomingCall, peer: Peer, command: FeatureCommand): void {
     const { phones, signalling } = this.#options;
     if (peer.kind === 'seat')
-      phones.onFeatureCode(incoming, peer.seat, command, this.#homeOf(incoming.localAddress));
+      phones.onFeatureCode(incoming, peer.seat, command, this.#homeNodeIdOf(incoming.localAddress));
     else signalling.refuse(incoming.legId, 404);
   }
 
@@ -178,8 +178,8 @@ export class InboundHandler {
     const { calls, delayedOffers } = this.#options;
     const { callId, legId, localAddress } = incoming;
     const mediaCallId = calls.newMediaCallId(callId);
-    const isEmergency = plan.kind === 'queue' && plan.place.trigger !== undefined;
-    const leg = { mediaCallId, legTag: legId, home: this.#homeOf(localAddress), isEmergency };
+    const isEmergency = plan.kind === 'queue' && plan.queuePosition.trigger !== undefined;
+    const leg = { mediaCallId, legTag: legId, homeNodeId: this.#homeNodeIdOf(localAddress), isEmergency };
     const profile = peer.kind === 'trunk' ? peer.trunk.media : peer.seat.media;
     const outcome = await delayedOffers.answer(leg, profile, localAddress);
     if (outcome.kind === 'answered') {
@@ -222,25 +222,28 @@ export class InboundHandler {
     const party = partyOf(incoming, peer);
     const direction =
       peer.kind === 'trunk' ? 'inbound' : plan?.kind === 'dial' && plan.isOutbound ? 'outbound' : 'internal';
-    const home = this.#homeOf(localAddress);
+    const homeNodeId = this.#homeNodeIdOf(localAddress);
     const mediaCallId = this.#options.calls.newMediaCallId(callId);
-    const call = { callId, sipCallId, home, direction, mediaCallId, party, sdp, dialled } as const;
+    const call = { callId, sipCallId, homeNodeId, direction, mediaCallId, party, sdp, dialled } as const;
     return openCall(call, this.#options.clock.wallMs());
   }
 
-  #homeOf(address: string): string {
+  #homeNodeIdOf(address: string): string {
     const { serviceAddresses, node } = this.#options;
-    for (const [home, one] of serviceAddresses) if (one === address) return home;
+    for (const [homeNodeId, one] of serviceAddresses) if (one === address) return homeNodeId;
     return node;
   }
 
   #applyQueuePlan(call: CallSession, plan: Extract<RoutePlan, { kind: 'queue' | 'closed' }>): void {
     const event = firstEventOf(
       plan.kind === 'queue'
-        ? { ...plan, place: this.#options.callbackCalls.inheritPosition(call.state, plan.place) }
+        ? {
+            ...plan,
+            queuePosition: this.#options.callbackCalls.inheritPosition(call.state, plan.queuePosition),
+          }
         : plan,
     );
-    if (plan.kind !== 'queue' || plan.place.trigger === undefined) {
+    if (plan.kind !== 'queue' || plan.queuePosition.trigger === undefined) {
       call.apply(event);
       return;
     }
@@ -294,5 +297,5 @@ export class InboundHandler {
 function firstEventOf(plan: Extract<RoutePlan, { kind: 'queue' | 'closed' }>): CallEvent {
   if (plan.kind === 'closed') return { kind: 'departmentClosed' };
   const { ruleId: rule } = plan.reason;
-  return { kind: 'queued', place: plan.place, ...(rule === undefined ? {} : { rule }) };
+  return { kind: 'queued', queuePosition: plan.queuePosition, ...(rule === undefined ? {} : { rule }) };
 }

@@ -7,7 +7,7 @@ export const mediaErrors = defineErrors({
     action: 'Check rtpengine on this node. New calls go to the partner until it recovers.',
     retryable: true,
   },
-  MEDIA_NO_ANSWER: {
+  MEDIA_TIMEOUT: {
     message: 'rtpengine did not answer "{command}" within {deadlineMs} ms',
     action:
       'Check rtpengine and its Redis; one of them is hung. New calls go to the partner until it recovers.',

@@ -67,7 +67,7 @@ export class NgConnection {
   /**
    * Sends a command.
    * @returns rtpengine's response.
-   * @throws MEDIA_UNREACHABLE, MEDIA_NO_ANSWER or MEDIA_REFUSED.
+   * @throws MEDIA_UNREACHABLE, MEDIA_TIMEOUT or MEDIA_REFUSED.
    */
   async send(command: Command, options: object): Promise<NgAnswer> {
     const answer = await this.#sendWithRetry(command, options);
@@ -90,7 +90,7 @@ export class NgConnection {
       } catch (error) {
         const isLate = clock.monotonicMs() >= untilMs;
         if (isLate && this.#isOpen)
-          throw mediaErrors.MEDIA_NO_ANSWER({ command, deadlineMs: DEADLINE_MS }, error);
+          throw mediaErrors.MEDIA_TIMEOUT({ command, deadlineMs: DEADLINE_MS }, error);
         if (isLate || this.#isClosed) throw mediaErrors.MEDIA_UNREACHABLE({ command }, error);
         await clock.sleep(RECONNECT_MS / 2);
       }

@@ -25,7 +25,7 @@ export type Rank = (typeof RANKS)[number];
 type Command = Parameters<NgConnection['send']>[0];
 
 function noAnswer(command: Command): Error {
-  return mediaErrors.MEDIA_NO_ANSWER({ command, deadlineMs: DEADLINE_MS });
+  return mediaErrors.MEDIA_TIMEOUT({ command, deadlineMs: DEADLINE_MS });
 }
 
 export class NgPool {
@@ -93,7 +93,7 @@ export class NgPool {
         this.#send(command, options, rank, () => this.#aborts.has(giveUp)).then(resolve, reject);
       });
     } catch (error) {
-      if (isOperatingError(error, 'MEDIA_NO_ANSWER')) void this.#check();
+      if (isOperatingError(error, 'MEDIA_TIMEOUT')) void this.#check();
       throw error;
     } finally {
       this.#aborts.delete(giveUp);

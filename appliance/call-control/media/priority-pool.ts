@@ -22,8 +22,8 @@ export class PriorityPool<T> {
   async acquire(rank: number, isPreferred: (one: T) => boolean): Promise<T> {
     const [taken] = this.#idle.splice(Math.max(0, this.#idle.findIndex(isPreferred)), 1);
     if (taken !== undefined) return taken;
-    const place = this.#waiting.findLastIndex((other) => other.rank >= rank) + 1;
-    return new Promise((use) => this.#waiting.splice(place, 0, { rank, use }));
+    const index = this.#waiting.findLastIndex((other) => other.rank >= rank) + 1;
+    return new Promise((use) => this.#waiting.splice(index, 0, { rank, use }));
   }
 
   release(one: T): void {

@@ -38,12 +38,12 @@ export interface RtpengineMediaOptions {
   /** Name of the rtpengine interface on the loopback address. */
   readonly loopback: string;
   /** Returns the name of the rtpengine interface on a home node's service address. */
-  readonly interfaceOf: (home: string) => string;
+  readonly interfaceOf: (homeNodeId: string) => string;
   /**
    * Makes rtpengine load the partner's record of a call.
    * @returns false if there is no such record.
    */
-  readonly readCopy: (mediaCallId: string) => Promise<boolean>;
+  readonly readReplica: (mediaCallId: string) => Promise<boolean>;
   /** The port to which rtpengine sends DTMF events (dtmf-log-dest); 0 picks a free port. */
   readonly dtmfPort: number;
   readonly clock: Clock;
@@ -170,14 +170,14 @@ export class RtpengineMedia implements MediaPort {
    * the address moved here between the two steps (ADR 47).
    */
   async giveBack(mediaCallId: string): Promise<boolean> {
-    const { readCopy, log } = this.#options;
+    const { readReplica, log } = this.#options;
     this.#open.delete(mediaCallId);
     try {
       await this.#ng.send('delete', { 'call-id': mediaCallId }).catch((error: unknown) => {
         // MEDIA_REFUSED means that rtpengine has already deleted the call.
         if (!isOperatingError(error, 'MEDIA_REFUSED')) throw error;
       });
-      return await readCopy(mediaCallId);
+      return await readReplica(mediaCallId);
     } catch (error) {
       log.debug({ err: error, mediaCallId }, 'failed to replace the rtpengine session with a replica');
       return false;
@@ -409,10 +409,10 @@ export class RtpengineMedia implements MediaPort {
     }
   }
 
-  #interfaceOptions({ home }: MediaLeg): object {
-    if (home === undefined) return {};
-    const place = this.#options.interfaceOf(home);
-    return { direction: [place, place] };
+  #interfaceOptions({ homeNodeId }: MediaLeg): object {
+    if (homeNodeId === undefined) return {};
+    const interfaceName = this.#options.interfaceOf(homeNodeId);
+    return { direction: [interfaceName, interfaceName] };
   }
 
   async #block(legs: readonly MediaLeg[]): Promise<void> {

@@ -233,10 +233,10 @@ export function completeAnswer(answer: string, offer: string): string {
 
 function answerDirection({ session }: Description, { lines }: Section): string {
   const all = [...session, ...lines];
-  const said = all.filter((line) => DIRECTION.test(line)).pop();
-  if (said === 'a=sendonly') return 'recvonly';
-  if (said === 'a=recvonly') return 'sendonly';
-  return said === 'a=inactive' ? 'inactive' : 'sendrecv';
+  const directions = all.filter((line) => DIRECTION.test(line)).pop();
+  if (directions === 'a=sendonly') return 'recvonly';
+  if (directions === 'a=recvonly') return 'sendonly';
+  return directions === 'a=inactive' ? 'inactive' : 'sendrecv';
 }
 
 /** Returns suite and key, e.g. `AES_CM_128_HMAC_SHA1_80 inline:...`, keyed by crypto tag (RFC 4568 4). */
@@ -311,7 +311,7 @@ export function answerSameMedia(ours: string, before: string, offer: string): st
     findAudioWithEndpoint(before),
     findAudioWithEndpoint(offer),
   ];
-  if (ownAudio === undefined || past === undefined || past.place !== audio?.place) return undefined;
+  if (ownAudio === undefined || past === undefined || past.endpoint !== audio?.endpoint) return undefined;
   const formats = findSameFormats(ownAudio, past, audio);
   const key = audio.protocol.includes('SAVP') ? findSameKey(ownAudio, past, audio) : '';
   if (formats === undefined || key === undefined) return undefined;
@@ -321,12 +321,12 @@ export function answerSameMedia(ours: string, before: string, offer: string): st
 }
 
 /** Returns the audio section with its protocol, port and connection address. */
-function findAudioWithEndpoint(sdp: string): (Section & { readonly place: string }) | undefined {
+function findAudioWithEndpoint(sdp: string): (Section & { readonly endpoint: string }) | undefined {
   const description = parse(sdp);
   const audio = findAudio(description);
   if (audio === undefined) return undefined;
   const connection = [...description.session, ...audio.lines].findLast((line) => line.startsWith('c='));
-  return { ...audio, place: `${audio.protocol} ${audio.port} ${connection ?? ''}` };
+  return { ...audio, endpoint: `${audio.protocol} ${audio.port} ${connection ?? ''}` };
 }
 
 /**

@@ -18,10 +18,10 @@ type Stream = Readonly<Record<string, string>>;
  * The result of comparing counters.
  *
  * - `kept`: packets have passed in both directions and the counters are continuous.
- * - `unheard`: no mismatch so far, but some stream has had no packets yet.
+ * - `noRtp`: no mismatch so far, but some stream has had no packets yet.
  * - `lost`: the counters may be wrong.
  */
-export type CounterStatus = 'kept' | 'unheard' | 'lost';
+export type CounterStatus = 'kept' | 'noRtp' | 'lost';
 
 const PARTIES = /"tag-(\d+)":\{[^}]*"tag":"([^"]*)"/g;
 const TABLES = /"ssrc_table-(\d+)":(\[[^\]]*\])/g;
@@ -43,8 +43,8 @@ const PACKETS_PER_SECOND_MAX = 100;
 const CLOCK_MARGIN_SECONDS = 3;
 
 function readTable(record: string, legTag: string): readonly Stream[] {
-  const [, place] = [...record.matchAll(PARTIES)].find(([, , tag]) => tag === legTag) ?? [];
-  const [, , table = '[]'] = [...record.matchAll(TABLES)].find(([, one]) => one === place) ?? [];
+  const [, partyIndex] = [...record.matchAll(PARTIES)].find(([, , tag]) => tag === legTag) ?? [];
+  const [, , table = '[]'] = [...record.matchAll(TABLES)].find(([, one]) => one === partyIndex) ?? [];
   return JSON.parse(table) as readonly Stream[];
 }
 
@@ -132,8 +132,8 @@ function checkStream(
   isReceived: boolean,
 ): CounterStatus {
   // Counting from zero is correct until the sequence number first wraps.
-  if (currentIndex === 0) return previousIndex < INDEX_DISTANCE_MAX ? 'unheard' : 'lost';
-  if (currentIndex === previousIndex) return 'unheard';
+  if (currentIndex === 0) return previousIndex < INDEX_DISTANCE_MAX ? 'noRtp' : 'lost';
+  if (currentIndex === previousIndex) return 'noRtp';
   // The stream started after the replica was written, and such a low index may mean that it has wrapped since.
   if (previousIndex === 0) return isReceived && currentIndex <= aheadMax ? 'lost' : 'kept';
   // For gaps of less than one full wrap, a wrong estimate is lower than the replica's index.
@@ -171,5 +171,5 @@ export function checkCounterContinuity(
   if (ways.flat().includes('lost')) return 'lost';
   const isHeard = (way: readonly CounterStatus[]): boolean =>
     way.filter((one) => one === 'kept').length >= legTags.length;
-  return ways.every(isHeard) ? 'kept' : 'unheard';
+  return ways.every(isHeard) ? 'kept' : 'noRtp';
 }

@@ -10,7 +10,7 @@
  *     renew(A)                A has changed its address or codecs
  *     close()                 deletes the media call
  *
- * Every method has a deadline, rejects with an operating error (MEDIA_UNREACHABLE, MEDIA_NO_ANSWER, MEDIA_REFUSED, or
+ * Every method has a deadline, rejects with an operating error (MEDIA_UNREACHABLE, MEDIA_TIMEOUT, MEDIA_REFUSED, or
  * MEDIA_NO_CODEC if there is no common codec) and is safe to retry with the same arguments.
  */
 
@@ -23,7 +23,7 @@ export interface MediaLeg {
   /** The tag that identifies the leg within the media call. */
   readonly legTag: string;
   /** Home node ID of the service address that carries the media, so that both move together. Defaults to this node. */
-  readonly home?: string;
+  readonly homeNodeId?: string;
   /** While rtpengine is busy, this call's commands go ahead of all others. */
   readonly isEmergency?: boolean;
   /** Next in priority after emergencies: this media call replaces one in which the parties hear nothing. */

@@ -95,7 +95,7 @@ export interface Referral {
 export type LegEvent =
   | { readonly kind: 'ringing'; readonly legId: string; readonly early?: EarlyMedia }
   /** The callee has sent no response yet, not even 100. Repeated every 2 s until it does. */
-  | { readonly kind: 'unheard'; readonly legId: string }
+  | { readonly kind: 'noResponse'; readonly legId: string }
   | { readonly kind: 'answered'; readonly legId: string; readonly sdp: string }
   /**
    * An outgoing leg has failed.
@@ -252,12 +252,12 @@ export interface SignallingPort {
    * Subscriptions resume automatically.
    * @param findCaller Maps the Call-ID of an INVITE to the caller's leg. Needed for a caller who was just being
    *   answered, whose dialog does not record the leg ID yet.
-   * @param homes Home node IDs of the service addresses to adopt; defaults to all that this node holds.
+   * @param homeNodeIds Home node IDs of the service addresses to adopt; defaults to all that this node holds.
    * @returns The legs that now exist. The caller of this method must end those that belong to no call.
    */
   adoptLegs(
     findCaller: (sipCallId: string) => string | undefined,
-    homes?: ReadonlySet<string>,
+    homeNodeIds?: ReadonlySet<string>,
   ): Promise<ReadonlySet<string>>;
   /** Returns the local leg that a Replaces header names, if any. */
   findReplaced(replaced: ReplacedDialog): string | undefined;
@@ -270,7 +270,7 @@ export interface SignallingPort {
    * Moves a leg to this service address. Use `renegotiate` afterwards to inform the remote party.
    * @throws The engine's error.
    */
-  takeLeg(legId: string, record: object, home: string): Promise<void>;
+  takeLeg(legId: string, record: object, homeNodeId: string): Promise<void>;
   /** Releases a leg that has been taken over elsewhere. */
   giveLeg(legId: string): void;
   /** Sends 180 Ringing, or the early-media response, to the caller. */

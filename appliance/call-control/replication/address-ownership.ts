@@ -9,9 +9,9 @@ import { RedisConnection, type RedisAccess } from '../../../cluster/live-state/r
 import { readOwnershipRecords } from '../../../cluster/live-state/redis-ownership-records.js';
 import { parseOwnershipRecord } from '../../../cluster/ownership/ownership-record.js';
 
-/** The current holder of the service address of `home`. */
+/** The current holder of the service address of `homeNodeId`. */
 export interface Holding {
-  readonly home: string;
+  readonly homeNodeId: string;
   readonly holder: string;
   readonly generation: number;
   /** Whether the address arrived by a planned move. */
@@ -35,7 +35,7 @@ const DEADLINE_MS = 500;
 
 export class AddressOwnership {
   readonly #options: AddressOwnershipOptions;
-  readonly #facts: RedisConnection;
+  readonly #liveRecords: RedisConnection;
   /** Generations, keyed by home node ID. */
   readonly #generations = new Map<string, number>();
   #partnerAheadMs = 0;
@@ -44,7 +44,7 @@ export class AddressOwnership {
   constructor(options: AddressOwnershipOptions) {
     this.#options = options;
     const { port, access, clock, log } = options;
-    this.#facts = new RedisConnection({
+    this.#liveRecords = new RedisConnection({
       host: '127.0.0.1',
       port,
       access,
@@ -68,7 +68,7 @@ export class AddressOwnership {
   }
 
   open(): Promise<void> {
-    return this.#facts.open();
+    return this.#liveRecords.open();
   }
 
   start(): void {
@@ -77,22 +77,22 @@ export class AddressOwnership {
 
   /**
    * Reads the current holders.
-   * @throws LIVE_STATE_AWAY if live state is unavailable.
+   * @throws LIVE_STATE_UNAVAILABLE if live state is unavailable.
    */
   async read(): Promise<readonly Holding[]> {
-    return [...(await readOwnershipRecords(this.#facts))].flatMap(([home, text]) => {
-      const fact = parseOwnershipRecord(text);
-      if (fact === undefined) return [];
+    return [...(await readOwnershipRecords(this.#liveRecords))].flatMap(([homeNodeId, text]) => {
+      const record = parseOwnershipRecord(text);
+      if (record === undefined) return [];
       // Update the offset together with the ownership, before the address's calls are read.
-      this.#partnerAheadMs = fact.partnerAheadMs ?? 0;
-      const { holder, generation, isPlanned, ownedFrom = generation } = fact;
-      return [{ home, holder, generation, isPlanned: isPlanned === true, ownedFrom }];
+      this.#partnerAheadMs = record.partnerAheadMs ?? 0;
+      const { holder, generation, isPlanned, ownedFrom = generation } = record;
+      return [{ homeNodeId, holder, generation, isPlanned: isPlanned === true, ownedFrom }];
     });
   }
 
   stop(): void {
     this.#isStopped = true;
-    this.#facts.close();
+    this.#liveRecords.close();
   }
 
   async #watch(): Promise<void> {
@@ -100,8 +100,8 @@ export class AddressOwnership {
     while (!this.#isStopped) {
       try {
         for (const holding of await this.read()) {
-          const { home, generation } = holding;
-          this.#generations.set(home, Math.max(generation, this.#generations.get(home) ?? 0));
+          const { homeNodeId, generation } = holding;
+          this.#generations.set(homeNodeId, Math.max(generation, this.#generations.get(homeNodeId) ?? 0));
           onHolder(holding);
         }
       } catch (error) {

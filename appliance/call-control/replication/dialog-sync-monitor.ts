@@ -25,7 +25,7 @@ function readHeld({ continuity }: Pick<EngineStatus, 'continuity'>): boolean | u
 
 export class DialogSyncMonitor {
   readonly #options: DialogSyncMonitorOptions;
-  #copies: DialogSyncStatus | undefined;
+  #replicas: DialogSyncStatus | undefined;
   #isStopped = false;
 
   constructor(options: DialogSyncMonitorOptions) {
@@ -33,8 +33,8 @@ export class DialogSyncMonitor {
   }
 
   /** The replication status; null if unknown. */
-  get copies(): DialogSyncStatus | null {
-    return this.#copies ?? null;
+  get replicas(): DialogSyncStatus | null {
+    return this.#replicas ?? null;
   }
 
   start(): void {
@@ -50,8 +50,8 @@ export class DialogSyncMonitor {
     const { ask, clock } = this.#options;
     // An unresponsive engine says nothing about the partner; that condition is reported by `EngineStatus`.
     const isHeld = await ask().then(readHeld, () => undefined);
-    if (isHeld === undefined) this.#copies = undefined;
-    else if (isHeld !== this.#copies?.isHeld) this.#copies = { isHeld, sinceWallMs: clock.wallMs() };
+    if (isHeld === undefined) this.#replicas = undefined;
+    else if (isHeld !== this.#replicas?.isHeld) this.#replicas = { isHeld, sinceWallMs: clock.wallMs() };
   }
 
   async #follow(): Promise<void> {

@@ -34,7 +34,7 @@ export interface OpenedPartner {
   readonly id: string;
   readonly link: NodeLink;
   /** The local replica of the partner's live state. */
-  readonly facts: Pick<LiveRecordsPort, 'all'>;
+  readonly liveRecords: Pick<LiveRecordsPort, 'all'>;
   start(): void;
   stop(): void;
 }
@@ -67,7 +67,7 @@ export function openPartner(
       partnerOf().onMessage(toLocalClock(message, generation.partnerAheadMs));
     },
   });
-  const facts = new RedisLiveRecords({
+  const liveRecords = new RedisLiveRecords({
     host: '127.0.0.1',
     port: site.ports.redisPartner,
     clock,
@@ -86,15 +86,15 @@ export function openPartner(
   return {
     id: partner.id,
     link,
-    facts: withLocalClock(facts, () => generation.partnerAheadMs),
+    liveRecords: withLocalClock(liveRecords, () => generation.partnerAheadMs),
     start: () => {
       link.start();
-      void facts.open();
+      void liveRecords.open();
       resyncOnClockStep(generation.partnerAheadMs);
     },
     stop: () => {
       link.stop();
-      void facts.close();
+      void liveRecords.close();
     },
   };
 }

@@ -36,14 +36,14 @@ export type PartnerMessage =
   /** The sender has started or stopped draining. */
   | { readonly kind: 'drained'; readonly isDrained: boolean }
   /** The receiver's calls that the sender's rtpengine has replicas of. */
-  | { readonly kind: 'copies'; readonly mediaCallIds: readonly string[] }
-  /** The replicas from `copies` that no longer belong to any call. */
-  | { readonly kind: 'copiesOver'; readonly mediaCallIds: readonly string[] }
+  | { readonly kind: 'replicas'; readonly mediaCallIds: readonly string[] }
+  /** The replicas from `replicas` that no longer belong to any call. */
+  | { readonly kind: 'replicasEnded'; readonly mediaCallIds: readonly string[] }
   /**
    * The sender's rtpengine has deleted calls that are now on the receiver and lacks replicas of those listed. Even with
    * an empty list, the receiver checks whether its own rtpengine dropped a call as a result.
    */
-  | { readonly kind: 'copiesWanted'; readonly mediaCallIds: readonly string[] }
+  | { readonly kind: 'replicasWanted'; readonly mediaCallIds: readonly string[] }
   /** The number of the sender's calls on each trunk. */
   | { readonly kind: 'lines'; readonly lines: LinesInUse }
   /** The caller with this number has been served or queued by the sender, so the receiver must not call back. */
@@ -60,14 +60,14 @@ export type PartnerMessage =
 /** Messages about rtpengine replicas. */
 export type ReplicaMessage = Extract<
   PartnerMessage,
-  { readonly kind: 'copies' | 'copiesOver' | 'copiesWanted' }
+  { readonly kind: 'replicas' | 'replicasEnded' | 'replicasWanted' }
 >;
 
 /** Messages that a user is waiting for, or that must arrive before a call that is under way. */
 const URGENT: ReadonlySet<PartnerMessage['kind']> = new Set([
   'answered',
-  'askPartner',
-  'turnDown',
+  'offerSeatToPartner',
+  'declinePartnerSeat',
   'outcome',
   'givenLeg',
   'testNotice',
@@ -97,19 +97,19 @@ const FIELDS: Readonly<Record<PartnerMessage['kind'], Readonly<Record<string, st
   pinAttempts: { id: 'string', attempts: 'object' },
   unanswered: { callId: 'string', sipCallId: 'string' },
   answered: { callId: 'string' },
-  askPartner: { callId: 'string', seatId: 'string' },
-  turnDown: { callId: 'string', seatId: 'string' },
+  offerSeatToPartner: { callId: 'string', seatId: 'string' },
+  declinePartnerSeat: { callId: 'string', seatId: 'string' },
   rang: { seatId: 'string', outcome: 'string' },
   command: { id: 'number', seatId: 'string', command: 'object' },
   outcome: { id: 'number', outcome: 'string' },
   requestLeg: { id: 'number', replaced: 'object' },
   givenLeg: { id: 'number' },
   legTaken: { legId: 'string' },
-  detachedLeg: { legId: 'string', home: 'string', record: 'object' },
+  detachedLeg: { legId: 'string', homeNodeId: 'string', record: 'object' },
   drained: { isDrained: 'boolean' },
-  copies: { mediaCallIds: 'object' },
-  copiesOver: { mediaCallIds: 'object' },
-  copiesWanted: { mediaCallIds: 'object' },
+  replicas: { mediaCallIds: 'object' },
+  replicasEnded: { mediaCallIds: 'object' },
+  replicasWanted: { mediaCallIds: 'object' },
   lines: { lines: 'object' },
   callbackOver: { number: 'string' },
   testNotice: { testId: 'string', number: 'string', callerId: 'string', forMs: 'number' },

@@ -51,7 +51,7 @@ export interface PartnerOptions {
   readonly log: Log;
   readonly tests: Pick<TestCalls, 'onNotice' | 'onReturn' | 'onResult'>;
   readonly transfers: Pick<AttendedTransfers, 'give' | 'onDetachedLeg' | 'onTaken'>;
-  readonly onCopies: (message: ReplicaMessage) => void;
+  readonly onReplicas: (message: ReplicaMessage) => void;
   readonly onLines: (lines: LinesInUse) => void;
   /** Receives the seats that are ringing for the partner's calls. */
   readonly onRinging: (seatIds: readonly string[]) => void;
@@ -257,16 +257,16 @@ export class Partner {
       case 'entry':
       case 'entryGone':
       case 'handling':
-      case 'askPartner':
-      case 'turnDown':
+      case 'offerSeatToPartner':
+      case 'declinePartnerSeat':
       case 'rang':
         this.#applyQueueMessage(message);
         break;
       case 'legTaken':
       case 'detachedLeg':
-      case 'copies':
-      case 'copiesOver':
-      case 'copiesWanted':
+      case 'replicas':
+      case 'replicasEnded':
+      case 'replicasWanted':
       case 'lines':
       case 'ringing':
       case 'callbackOver':
@@ -287,7 +287,7 @@ export class Partner {
 
   /** Forwards a message to the component that handles it. */
   #forward(message: ForwardedMessage): void {
-    const { transfers, tests, onCopies, onLines, onRinging, onCallbackOver } = this.#options;
+    const { transfers, tests, onReplicas, onLines, onRinging, onCallbackOver } = this.#options;
     switch (message.kind) {
       case 'legTaken':
         transfers.onTaken(message.legId);
@@ -295,10 +295,10 @@ export class Partner {
       case 'detachedLeg':
         transfers.onDetachedLeg(message);
         break;
-      case 'copies':
-      case 'copiesOver':
-      case 'copiesWanted':
-        onCopies(message);
+      case 'replicas':
+      case 'replicasEnded':
+      case 'replicasWanted':
+        onReplicas(message);
         break;
       case 'lines':
         onLines(message.lines);
@@ -379,10 +379,10 @@ export function eventOf(message: QueueMessage): DispatchEvent {
       return { kind: 'partnerHandled', departmentId: message.departmentId, times: message.times };
     case 'seat':
       return { kind: 'partnerSeat', seat: message.seat };
-    case 'askPartner':
+    case 'offerSeatToPartner':
       return { kind: 'partnerAsks', callId: message.callId, seatId: message.seatId };
-    case 'turnDown':
-      return { kind: 'partnerTurnedDown', callId: message.callId, seatId: message.seatId };
+    case 'declinePartnerSeat':
+      return { kind: 'partnerDeclined', callId: message.callId, seatId: message.seatId };
     case 'rang':
       return { kind: 'partnerRang', seatId: message.seatId, outcome: message.outcome };
   }

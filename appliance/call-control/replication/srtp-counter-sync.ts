@@ -105,7 +105,7 @@ export class SrtpCounterSync {
         if (listenMs > SOON_MS) undecided = this.#stillTalking(undecided);
         const judged = await this.#compareCounters(undecided, before, listenMs > 0);
         const lost = judged.flatMap(({ call, is }) => (is === 'lost' ? call.mediaCallId : []));
-        undecided = judged.flatMap(({ call, is }) => (is === 'unheard' ? call : []));
+        undecided = judged.flatMap(({ call, is }) => (is === 'noRtp' ? call : []));
         if (lost.length > 0) onLost(new Set(lost));
       }
       if (undecided.length > 0)
@@ -122,7 +122,7 @@ export class SrtpCounterSync {
   /**
    * Compares the counters of each call.
    * @param isStale Whether rtpengine must save the calls again first.
-   * @throws LIVE_STATE_AWAY if live state is unavailable.
+   * @throws LIVE_STATE_UNAVAILABLE if live state is unavailable.
    */
   async #compareCounters(
     calls: readonly CallState[],

@@ -20,8 +20,13 @@ const TRUNK_RING_MS = 60_000;
 
 /** Short labels that a desk phone displays before the department name. */
 const DISPLAY_LABELS = {
-  zh: { emergency: '急', withheld: '号码隐藏', asked: '回电', lost: '断线回电' },
-  en: { emergency: 'EMERGENCY', withheld: 'number withheld', asked: 'call back', lost: 'cut off, call back' },
+  zh: { emergency: '急', withheld: '号码隐藏', requested: '回电', lost: '断线回电' },
+  en: {
+    emergency: 'EMERGENCY',
+    withheld: 'number withheld',
+    requested: 'call back',
+    lost: 'cut off, call back',
+  },
 } as const;
 
 export interface DestinationResolverOptions {
@@ -59,28 +64,28 @@ export class DestinationResolver {
       devices,
       from: { number: this.#numberOf(state), name: this.#displayNameOf(state) },
       headers: {},
-      localAddress: addresses.get(state.home),
+      localAddress: addresses.get(state.homeNodeId),
       credentials: undefined,
-      ringMs: state.place === undefined ? SEAT_RING_MS : QUEUE_RING_MS,
+      ringMs: state.queuePosition === undefined ? SEAT_RING_MS : QUEUE_RING_MS,
       media: seat.media,
     };
   }
 
   #findTrunk(
     { trunkIds, number }: Extract<Target, { kind: 'trunk' }>,
-    { caller, home }: CallState,
+    { caller, homeNodeId }: CallState,
   ): Route | undefined {
     const { telephony, routing, addresses, credentialsOf } = this.#options;
     const trunk = telephony.trunks.find(({ id }) => id === trunkIds[0]);
     if (trunk === undefined) return undefined;
-    const isEmergency = number === telephony.emergencyOutside.number;
-    const dialled = isEmergency ? (trunk.emergencyOutsideNumber ?? number) : number;
+    const isEmergency = number === telephony.emergencyExternal.number;
+    const dialled = isEmergency ? (trunk.emergencyExternalNumber ?? number) : number;
     // A forwarded external caller is presented with the original number or anonymously; a seat with the hospital's
     // caller ID.
     const shown = caller.party.kind === 'trunk' ? caller.party.number : trunk.callerId;
     return {
       ...routeOverTrunk(trunk, dialled, shown, routing().numberPlan),
-      localAddress: addresses.get(home),
+      localAddress: addresses.get(homeNodeId),
       credentials: credentialsOf(trunk.id),
       ringMs: TRUNK_RING_MS,
       hasBackup: trunkIds.length > 1,
@@ -116,9 +121,9 @@ export class DestinationResolver {
  * Whether this is the recall of a failed transfer. The transferor is rung once more unless logged out or in another
  * call, in which case the patient is re-enqueued. That applies only to calls that came from a queue.
  */
-function isRecall({ caller, departmentId, answeredWallMs, place, transfer }: CallState): boolean {
+function isRecall({ caller, departmentId, answeredWallMs, queuePosition, transfer }: CallState): boolean {
   const isPatient = caller.party.kind === 'trunk' && departmentId !== undefined;
-  return isPatient && answeredWallMs !== undefined && place === undefined && transfer === undefined;
+  return isPatient && answeredWallMs !== undefined && queuePosition === undefined && transfer === undefined;
 }
 
 /**

@@ -71,7 +71,7 @@ export class DialPlan {
       callerNumber,
       nowWallMs,
       at: localTimeOf(nowWallMs),
-      callsOutside: seat?.callsOutside !== false,
+      allowExternalCalls: seat?.allowExternalCalls !== false,
       findByExtension,
     };
   }

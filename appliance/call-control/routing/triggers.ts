@@ -62,10 +62,13 @@ export class Triggers {
   undo(callId: string): boolean {
     const call = this.#options.running().get(callId);
     if (call === undefined) return false;
-    const { place, isEmergency, triggerId } = call.state;
-    if (place?.trigger !== undefined || isEmergency) call.apply({ kind: 'emergencyUndone' });
-    else if (place?.movedFrom !== undefined)
-      call.apply({ kind: 'movedByTrigger', place: { ...place, ...place.movedFrom, movedFrom: undefined } });
+    const { queuePosition, isEmergency, triggerId } = call.state;
+    if (queuePosition?.trigger !== undefined || isEmergency) call.apply({ kind: 'emergencyUndone' });
+    else if (queuePosition?.movedFrom !== undefined)
+      call.apply({
+        kind: 'movedByTrigger',
+        queuePosition: { ...queuePosition, ...queuePosition.movedFrom, movedFrom: undefined },
+      });
     else return false;
     this.#leaveEmergencies(call);
     if (triggerId !== undefined) this.#options.observer.onUndone(triggerId);
@@ -78,12 +81,15 @@ export class Triggers {
    */
   #leaveEmergencies(call: CallSession): void {
     const { routing, mainDepartment, now } = this.#options;
-    const { place } = call.state;
-    const leading = routing().numbers.filter((rule) => rule.departmentId === place?.departmentId);
+    const { queuePosition } = call.state;
+    const leading = routing().numbers.filter((rule) => rule.departmentId === queuePosition?.departmentId);
     const isForAll = leading.length === 0 || leading.some(({ isEmergency }) => !isEmergency);
     const departmentId = findOpen(routing(), mainDepartment(), now())?.id;
-    if (place === undefined || isForAll || departmentId === undefined) return;
-    call.apply({ kind: 'movedByTrigger', place: { ...place, departmentId, priority: 0, skills: [] } });
+    if (queuePosition === undefined || isForAll || departmentId === undefined) return;
+    call.apply({
+      kind: 'movedByTrigger',
+      queuePosition: { ...queuePosition, departmentId, priority: 0, skills: [] },
+    });
   }
 
   /**
@@ -109,40 +115,47 @@ export class Triggers {
   }
 
   onDtmf(call: CallSession, legId: string, key: string): void {
-    const { place, caller, callId, departmentId = '' } = call.state;
-    if ((place === undefined && !isBeingTransferred(call.state)) || legId !== caller.legId) return;
-    this.trigger(callId, { kind: 'key', key, departmentId: place?.departmentId ?? departmentId });
+    const { queuePosition, caller, callId, departmentId = '' } = call.state;
+    if ((queuePosition === undefined && !isBeingTransferred(call.state)) || legId !== caller.legId) return;
+    this.trigger(callId, { kind: 'key', key, departmentId: queuePosition?.departmentId ?? departmentId });
   }
 
   #act(call: CallSession, { action, reason }: TriggerDecision, input: TriggerInput): string {
     const { state } = call;
-    const { place } = state;
+    const { queuePosition } = state;
     if (action.kind === 'none') return 'nothing';
     const word = reason.values['word'] ?? reason.values['key'] ?? '';
     const trigger = `${input.kind}${word === '' ? '' : ` ${word}`}`;
     if (action.kind === 'emergency') {
-      if (place === undefined) return this.#escalateConnectedCall(call, trigger);
-      if (place.trigger !== undefined) return 'already';
+      if (queuePosition === undefined) return this.#escalateConnectedCall(call, trigger);
+      if (queuePosition.trigger !== undefined) return 'already';
       call.apply({ kind: 'emergencyRaised', trigger });
       return 'done';
     }
-    if (place === undefined) return 'tooLate';
+    if (queuePosition === undefined) return 'tooLate';
     if (action.kind === 'callback') return this.#requestCallback(call);
     const { priority, skills } = action;
     // Resolve to an open department; otherwise the caller would wait in a closed one.
     const departmentId = findOpen(this.#options.routing(), action.departmentId, this.#options.now())?.id;
     if (departmentId === undefined) return 'closed';
-    const before = { departmentId: place.departmentId, priority: place.priority, skills: place.skills };
+    const before = {
+      departmentId: queuePosition.departmentId,
+      priority: queuePosition.priority,
+      skills: queuePosition.skills,
+    };
     // Keep the original position, because the same digit may be pressed twice.
-    const movedFrom = place.movedFrom ?? before;
-    call.apply({ kind: 'movedByTrigger', place: { ...place, departmentId, priority, skills, movedFrom } });
+    const movedFrom = queuePosition.movedFrom ?? before;
+    call.apply({
+      kind: 'movedByTrigger',
+      queuePosition: { ...queuePosition, departmentId, priority, skills, movedFrom },
+    });
     return 'done';
   }
 
   #requestCallback(call: CallSession): string {
-    if (call.state.place?.trigger !== undefined) return 'emergency';
+    if (call.state.queuePosition?.trigger !== undefined) return 'emergency';
     if (!this.#options.callbacks.canCallBack(call.state)) return 'noNumber';
-    call.apply({ kind: 'callbackAsked' });
+    call.apply({ kind: 'callbackRequested' });
     return 'done';
   }
 
@@ -162,11 +175,16 @@ export class Triggers {
     const department = this.#options.routing().numbers.find(({ isEmergency }) => isEmergency);
     if (department === undefined || this.#options.isExpected(state.callId)) return 'tooLate';
     const { departmentId, priority, skills } = department;
-    const place = { departmentId, priority, skills, arrivedWallMs: state.openedWallMs, trigger };
-    if (isBeingTransferred(state)) call.apply({ kind: 'queued', place });
+    const queuePosition = { departmentId, priority, skills, arrivedWallMs: state.openedWallMs, trigger };
+    if (isBeingTransferred(state)) call.apply({ kind: 'queued', queuePosition });
     else if (state.name !== 'talking' || by === undefined) return 'tooLate';
     else
-      call.apply({ kind: 'transferAsked', legId: by.legId, isReferred: false, to: { kind: 'queue', place } });
+      call.apply({
+        kind: 'transferRequested',
+        legId: by.legId,
+        isReferred: false,
+        to: { kind: 'queue', queuePosition },
+      });
     return 'done';
   }
 }
@@ -175,9 +193,9 @@ export class Triggers {
  * Whether a patient is being transferred to a seat that has not answered yet. External targets are excluded because
  * they may be an ambulance.
  */
-function isBeingTransferred({ name, place, caller, ringing }: CallState): boolean {
+function isBeingTransferred({ name, queuePosition, caller, ringing }: CallState): boolean {
   const isInternal = Object.values(ringing).every(({ target }) => target.kind === 'seat');
-  return name === 'seeking' && place === undefined && caller.party.kind === 'trunk' && isInternal;
+  return name === 'waiting' && queuePosition === undefined && caller.party.kind === 'trunk' && isInternal;
 }
 
 function legOfSeat({ caller, other }: CallState, seatId: string): Leg | undefined {

@@ -28,7 +28,7 @@ interface DialogInfo {
 }
 
 export interface WantedDialogs {
-  readonly homes: readonly string[];
+  readonly homeNodeIds: readonly string[];
   readonly kind: DialogInfo['kind'];
   readonly portion?: number;
 }
@@ -157,18 +157,18 @@ function messageOf(dialog: DialogInfo, isAnswer: boolean): string {
   ].join('\r\n');
 }
 
-function makeDialog(srf: SrfApi, facts: DialogInfo): SrfDialog {
+function makeDialog(srf: SrfApi, info: DialogInfo): SrfDialog {
   const parts = Srf as unknown as Parts;
   const agent = agentOf(srf);
   const [socket] = agent.mapServer.keys();
-  const meta = { source: facts.role === 'uas' ? 'network' : 'application', dialogId: facts.id };
-  const req = new parts.SipRequest(new parts.SipMessage(messageOf(facts, false)), meta);
+  const meta = { source: info.role === 'uas' ? 'network' : 'application', dialogId: info.id };
+  const req = new parts.SipRequest(new parts.SipMessage(messageOf(info, false)), meta);
   const res = new parts.SipResponse(agent);
-  const answer = new parts.SipMessage(messageOf(facts, true));
+  const answer = new parts.SipMessage(messageOf(info, true));
   req.agent = agent;
   req.socket = socket;
   Object.assign(res, { socket, msg: answer, meta, req });
-  const dialog = new parts.Dialog(srf, facts.role, { req, res, sent: answer });
+  const dialog = new parts.Dialog(srf, info.role, { req, res, sent: answer });
   (srf as unknown as { addDialog(one: SrfDialog): void }).addDialog(dialog);
   return dialog;
 }
@@ -194,9 +194,9 @@ export async function takeDialog(
 ): Promise<SrfDialog> {
   const taken: SrfDialog[] = [];
   await command(srf, `take|${addressId}\r\n${JSON.stringify(record)}`, (answer) => {
-    const facts = answer as DialogInfo;
-    if (known === undefined) taken.push(makeDialog(srf, facts));
-    else known.local.contact = facts.local.contact;
+    const info = answer as DialogInfo;
+    if (known === undefined) taken.push(makeDialog(srf, info));
+    else known.local.contact = info.local.contact;
   });
   return known ?? (taken[0] as SrfDialog);
 }
@@ -247,9 +247,9 @@ export async function adoptOrphanedDialogs(
   await Promise.allSettled(
     ids.map((id) =>
       command(srf, `adopt|${id}`, (answer) => {
-        const facts = answer as DialogInfo;
-        if (facts.kind === 'INVITE' && !isComing(facts) && !isKnown(facts.id, facts.payload))
-          orphans.push(makeDialog(srf, facts));
+        const info = answer as DialogInfo;
+        if (info.kind === 'INVITE' && !isComing(info) && !isKnown(info.id, info.payload))
+          orphans.push(makeDialog(srf, info));
       }),
     ),
   );
@@ -291,7 +291,7 @@ export function whileConnected<T>(srf: SrfApi, work: Promise<T>): Promise<T> {
 
 /**
  * Adopts every ownerless dialog of a tag, skipping any that ends meanwhile.
- * @param wanted `homes` selects service addresses by home node ID (empty for all); `portion` is the batch size.
+ * @param wanted `homeNodeIds` selects service addresses by home node ID (empty for all); `portion` is the batch size.
  * @param isOurs Recognises dialogs that this process already has; an engine restart left them ownerless and they simply
  *   continue.
  * @param onDialog Must attach its listeners synchronously: a BYE that waited for the adoption follows the response
@@ -301,17 +301,17 @@ export function whileConnected<T>(srf: SrfApi, work: Promise<T>): Promise<T> {
 export async function adoptDialogs(
   srf: SrfApi,
   tag: string,
-  { homes, kind, portion = Infinity }: WantedDialogs,
+  { homeNodeIds, kind, portion = Infinity }: WantedDialogs,
   isOurs: (dialogId: string) => boolean,
   onDialog: (adopted: AdoptedDialog) => void,
 ): Promise<void> {
-  const ids = (await command(srf, `dialogs|${tag}|${homes.join(',')}|${kind}`)) as readonly string[];
+  const ids = (await command(srf, `dialogs|${tag}|${homeNodeIds.join(',')}|${kind}`)) as readonly string[];
   const adopt = (id: string): Promise<unknown> =>
     command(srf, `adopt|${id}`, (answer) => {
-      const facts = answer as DialogInfo;
-      if (isOurs(facts.id)) return;
-      const { state, payload } = facts;
-      onDialog({ dialog: makeDialog(srf, facts), state, isComing: isComing(facts), payload });
+      const info = answer as DialogInfo;
+      if (isOurs(info.id)) return;
+      const { state, payload } = info;
+      onDialog({ dialog: makeDialog(srf, info), state, isComing: isComing(info), payload });
     });
   for (let at = 0; at < ids.length; at += portion)
     await Promise.allSettled(ids.slice(at, at + portion).map(adopt));

@@ -96,13 +96,13 @@ export class DialogRecovery {
 
   async adoptLegs(
     findCaller: (sipCallId: string) => string | undefined,
-    homes?: ReadonlySet<string>,
+    homeNodeIds?: ReadonlySet<string>,
   ): Promise<ReadonlySet<string>> {
     const adopted = new Set<string>();
     // The engine treats an empty list as all addresses.
-    if (homes?.size === 0) return adopted;
+    if (homeNodeIds?.size === 0) return adopted;
     const isOurs = (dialogId: string): boolean => this.#hasDialog(dialogId);
-    const wanted = { homes: [...(homes ?? [])], kind: 'INVITE' } as const;
+    const wanted = { homeNodeIds: [...(homeNodeIds ?? [])], kind: 'INVITE' } as const;
     await adoptDialogs(this.#srf, TAG, wanted, isOurs, (found) => {
       const { dialog, state, isComing, payload } = found;
       if (isComing) {
@@ -122,14 +122,14 @@ export class DialogRecovery {
     });
     // Serialise this, because the method is called repeatedly while a leg is missing.
     this.#subscriptionAdoption = this.#subscriptionAdoption.then(() =>
-      this.#adoptSubscriptions(wanted.homes),
+      this.#adoptSubscriptions(wanted.homeNodeIds),
     );
     return adopted;
   }
 
   /** Adopts subscriptions in the background, because BLF can produce thousands. Never rejects. */
-  async #adoptSubscriptions(homes: readonly string[]): Promise<void> {
-    const wanted = { homes, kind: 'SUBSCRIBE', portion: SUBSCRIPTION_BATCH_SIZE } as const;
+  async #adoptSubscriptions(homeNodeIds: readonly string[]): Promise<void> {
+    const wanted = { homeNodeIds, kind: 'SUBSCRIBE', portion: SUBSCRIPTION_BATCH_SIZE } as const;
     const isOurs = (dialogId: string): boolean => this.#subscriptions.has(dialogId);
     try {
       await adoptDialogs(this.#srf, TAG, wanted, isOurs, ({ dialog, payload }) => {
@@ -168,9 +168,9 @@ export class DialogRecovery {
     return readDialog(this.#srf, dialog.id);
   }
 
-  async takeLeg(legId: string, record: object, home: string): Promise<void> {
+  async takeLeg(legId: string, record: object, homeNodeId: string): Promise<void> {
     const known = this.#legs.get(legId);
-    const dialog = await takeDialog(this.#srf, record, home, known?.dialog);
+    const dialog = await takeDialog(this.#srf, record, homeNodeId, known?.dialog);
     if (known !== undefined) return;
     const leg = this.#legs.add(legId);
     this.#inDialog.registerDialog(leg, dialog);

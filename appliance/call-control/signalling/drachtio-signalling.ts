@@ -164,7 +164,7 @@ export class DrachtioSignalling implements SignallingPort {
             this.#legs.emit({ kind: 'ringing', legId, ...(early === undefined ? {} : { early }) });
         },
         onNoResponse: () => {
-          if (isOurs()) this.#legs.emit({ kind: 'unheard', legId });
+          if (isOurs()) this.#legs.emit({ kind: 'noResponse', legId });
         },
         onAnswered: (dialog, earlySdp) => {
           delete leg.outgoing;
@@ -256,8 +256,8 @@ export class DrachtioSignalling implements SignallingPort {
     return this.#recovery.readLeg(legId);
   }
 
-  takeLeg(legId: string, record: object, home: string): Promise<void> {
-    return this.#recovery.takeLeg(legId, record, home);
+  takeLeg(legId: string, record: object, homeNodeId: string): Promise<void> {
+    return this.#recovery.takeLeg(legId, record, homeNodeId);
   }
 
   giveLeg(legId: string): void {
@@ -266,9 +266,9 @@ export class DrachtioSignalling implements SignallingPort {
 
   adoptLegs(
     findCaller: (sipCallId: string) => string | undefined,
-    homes?: ReadonlySet<string>,
+    homeNodeIds?: ReadonlySet<string>,
   ): Promise<ReadonlySet<string>> {
-    return this.#recovery.adoptLegs(findCaller, homes);
+    return this.#recovery.adoptLegs(findCaller, homeNodeIds);
   }
 
   /**

@@ -23,7 +23,7 @@ interface Subscription extends SubscriptionRequest {
   untilMs: number;
   timer: Timer;
   /** Serialises NOTIFYs, because a phone that gets two at once may keep the older one. */
-  telling: Promise<unknown>;
+  notifyQueue: Promise<unknown>;
 }
 
 const SECONDS = { least: 60, most: 3600, default: 600 } as const;
@@ -76,7 +76,7 @@ export class Subscriptions {
     const known = this.#open.get(subscriptionId);
     if (known === undefined) return;
     const seconds = Math.max(0, Math.ceil((known.untilMs - this.#clock.monotonicMs()) / 1000));
-    known.telling = known.telling.then(() =>
+    known.notifyQueue = known.notifyQueue.then(() =>
       this.#send(subscriptionId, known, `active;expires=${String(seconds)}`, notice),
     );
   }
@@ -139,7 +139,7 @@ export class Subscriptions {
     const timer = this.#clock.schedule(forMs, () => {
       this.#expire(id);
     });
-    this.#open.set(id, { dialog, listener, event, target, untilMs, timer, telling: Promise.resolve() });
+    this.#open.set(id, { dialog, listener, event, target, untilMs, timer, notifyQueue: Promise.resolve() });
     dialog.on('destroy', () => {
       this.#end(id);
     });
@@ -183,7 +183,7 @@ export class Subscriptions {
   #expire(id: string): void {
     const known = this.#open.get(id);
     if (known === undefined) return;
-    const last = known.telling.then(() => this.#send(id, known, 'terminated;reason=timeout', undefined));
+    const last = known.notifyQueue.then(() => this.#send(id, known, 'terminated;reason=timeout', undefined));
     void last.then(() => {
       this.#srf.removeDialog(known.dialog);
     });

@@ -18,7 +18,12 @@ export type LegMessage =
    * A leg of a call that has moved to the receiver with its address. The leg's dialog belonged to the other address,
    * the only one through which its phone was reachable.
    */
-  | { readonly kind: 'detachedLeg'; readonly legId: string; readonly home: string; readonly record: object };
+  | {
+      readonly kind: 'detachedLeg';
+      readonly legId: string;
+      readonly homeNodeId: string;
+      readonly record: object;
+    };
 
 /** A leg that one node hands over to a call on the other node. */
 export interface GivenLeg extends ConsultedLeg {
@@ -56,7 +61,7 @@ interface PendingHandover {
 interface DetachedLeg {
   readonly record: object;
   /** Home node ID of the service address that the leg's call belongs to. */
-  readonly home: string;
+  readonly homeNodeId: string;
   readonly timer: Timer;
 }
 
@@ -89,7 +94,7 @@ export class AttendedTransfers {
     const found = this.#findConsultation(replaced);
     const canReplace = found === undefined ? partner.isUp : found.call !== call;
     if (!canReplace || call.state.name !== 'talking') return 481;
-    if (found !== undefined && found.call.state.home === call.state.home) {
+    if (found !== undefined && found.call.state.homeNodeId === call.state.homeNodeId) {
       // Join before leaving the consultation, so that the transferred seat is never seen as free.
       this.#join(call, byLegId, found.consulted);
       found.call.apply({ kind: 'legGiven', legId: found.consulted.leg.legId });
@@ -126,12 +131,12 @@ export class AttendedTransfers {
    * Sends a detached leg to the partner. Its call has moved there with its service address, but its dialog belongs to
    * the other address.
    */
-  async sendDetachedLeg(legId: string, home: string): Promise<void> {
+  async sendDetachedLeg(legId: string, homeNodeId: string): Promise<void> {
     const { signalling, partner, log } = this.#options;
     try {
       const record = await signalling.readLeg(legId);
       if (partner.isUp) {
-        partner.send({ kind: 'detachedLeg', legId, home, record });
+        partner.send({ kind: 'detachedLeg', legId, homeNodeId, record });
         signalling.giveLeg(legId);
         return;
       }
@@ -148,11 +153,11 @@ export class AttendedTransfers {
    */
   onDetachedLeg({
     legId,
-    home,
+    homeNodeId,
     record,
   }: {
     readonly legId: string;
-    readonly home: string;
+    readonly homeNodeId: string;
     readonly record: object;
   }): void {
     const { signalling, clock, log } = this.#options;
@@ -162,7 +167,7 @@ export class AttendedTransfers {
         signalling.end(legId);
       });
     });
-    this.#detachedLegs.set(legId, { record, home, timer });
+    this.#detachedLegs.set(legId, { record, homeNodeId, timer });
   }
 
   /**
@@ -190,7 +195,7 @@ export class AttendedTransfers {
     this.#detachedLegs.delete(legId);
     detached.timer.cancel();
     try {
-      await signalling.takeLeg(legId, detached.record, detached.home);
+      await signalling.takeLeg(legId, detached.record, detached.homeNodeId);
       return true;
     } catch (error) {
       log.warn({ err: error, leg: legId }, 'failed to adopt a detached leg');
@@ -237,7 +242,7 @@ export class AttendedTransfers {
       }
       const { record, ...consulted } = given;
       const { legId } = consulted.leg;
-      await signalling.takeLeg(legId, record, call.state.home);
+      await signalling.takeLeg(legId, record, call.state.homeNodeId);
       if (!this.#join(call, byLegId, consulted)) signalling.end(legId);
       if (isHere) this.#finishHandover(legId);
       else partner.send({ kind: 'legTaken', legId });

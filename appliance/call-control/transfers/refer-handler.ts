@@ -56,12 +56,17 @@ export class ReferHandler {
     const seat = seats.findSeat(by.party.seatId);
     const plan = dialPlan.planTransfer(asked?.state.dialled ?? number, seat);
     if (plan.kind === 'queue') {
-      const place = { ...plan.place, arrivedWallMs: call.state.openedWallMs };
-      call.apply({ kind: 'transferAsked', legId, isReferred: true, to: { kind: 'queue', place } });
+      const queuePosition = { ...plan.queuePosition, arrivedWallMs: call.state.openedWallMs };
+      call.apply({
+        kind: 'transferRequested',
+        legId,
+        isReferred: true,
+        to: { kind: 'queue', queuePosition },
+      });
     } else if (this.#exceedsCallLimit(by === caller ? other : caller, plan)) return 486;
     else if (plan.kind === 'dial')
       call.apply({
-        kind: 'transferAsked',
+        kind: 'transferRequested',
         legId,
         isReferred: true,
         to: trunkSelector.select(plan.target, isUrgent(call.state)),
@@ -84,8 +89,9 @@ export class ReferHandler {
     if (plan.kind !== 'dial' && plan.kind !== 'queue') return;
     if (this.#exceedsCallLimit(call.state.caller, plan)) return;
     this.#forwarded.add(call);
-    const place = plan.kind === 'queue' ? { place: { ...plan.place, arrivedWallMs: openedWallMs } } : {};
-    applyPlan(call, { ...plan, ...place });
+    const queuePosition =
+      plan.kind === 'queue' ? { queuePosition: { ...plan.queuePosition, arrivedWallMs: openedWallMs } } : {};
+    applyPlan(call, { ...plan, ...queuePosition });
   }
 
   /** Whether transferring or forwarding this seat to an external number would exceed its call limit. */

@@ -11,7 +11,7 @@ import type { ServiceAddresses } from '../routing/destination-resolver.js';
 export interface TrunkRegistration {
   readonly trunkId: string;
   /** Home node ID of the registered service address. */
-  readonly home: string;
+  readonly homeNodeId: string;
   readonly isRegistered: boolean;
   /** Status of the last response; 408 if there was none, 0 if not tried yet. */
   readonly lastStatus: number;
@@ -64,9 +64,15 @@ export class TrunkRegistrar {
     this.#options = options;
     const { trunks, addresses, clock, newCallId } = options;
     for (const { id: trunkId, kind } of trunks)
-      for (const home of kind === 'registering' ? addresses.keys() : [])
-        this.#registrations.set(`${trunkId} ${home}`, {
-          registration: { trunkId, home, isRegistered: false, lastStatus: 0, sinceWallMs: clock.wallMs() },
+      for (const homeNodeId of kind === 'registering' ? addresses.keys() : [])
+        this.#registrations.set(`${trunkId} ${homeNodeId}`, {
+          registration: {
+            trunkId,
+            homeNodeId,
+            isRegistered: false,
+            lastStatus: 0,
+            sinceWallMs: clock.wallMs(),
+          },
           sipCallId: newCallId(),
           cseq: 0,
           failures: 0,
@@ -82,13 +88,13 @@ export class TrunkRegistrar {
     const held = [...this.#registrations.values()].flatMap(({ registration, isHeld }) =>
       isHeld ? [registration] : [],
     );
-    return held.sort((one, other) => (one.home < other.home ? -1 : 1));
+    return held.sort((one, other) => (one.homeNodeId < other.homeNodeId ? -1 : 1));
   }
 
   /** Sets whether this node holds an address. Called on every poll. */
-  setHeld(home: string, isHeld: boolean): void {
+  setHeld(homeNodeId: string, isHeld: boolean): void {
     for (const entry of this.#registrations.values()) {
-      if (entry.registration.home !== home || entry.isHeld === isHeld) continue;
+      if (entry.registration.homeNodeId !== homeNodeId || entry.isHeld === isHeld) continue;
       entry.isHeld = isHeld;
       entry.timer?.cancel();
       if (isHeld) void this.#register(entry);
@@ -104,9 +110,9 @@ export class TrunkRegistrar {
 
   async #register(entry: RegistrationState): Promise<void> {
     const { trunks, addresses, ports, credentialsOf, signalling, clock } = this.#options;
-    const { trunkId, home } = entry.registration;
+    const { trunkId, homeNodeId } = entry.registration;
     const trunk = trunks.find(({ id }) => id === trunkId);
-    const address = addresses.get(home);
+    const address = addresses.get(homeNodeId);
     if (trunk === undefined || address === undefined || entry.isAsking) return;
     const { host, port, transport, user = trunkId } = trunk;
     const suffix = transport === 'udp' ? '' : `;transport=${transport}`;

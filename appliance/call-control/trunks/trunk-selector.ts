@@ -24,7 +24,7 @@ export class TrunkSelector {
   select<T extends Target>(target: T, isUrgent = false): T {
     if (target.kind === 'seat') return target;
     const { telephony, lines, log } = this.#options;
-    const isEmergency = isUrgent || target.number === telephony.emergencyOutside.number;
+    const isEmergency = isUrgent || target.number === telephony.emergencyExternal.number;
     const trunkIds = lines.choose(target.trunkIds, isEmergency);
     if (trunkIds.length === 0)
       log.warn({ trunks: target.trunkIds }, 'no trunk has a free channel for the call');

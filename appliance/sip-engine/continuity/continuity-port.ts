@@ -16,9 +16,9 @@ export type HeldOutcome = 'ack' | 'alone';
  * Replication state. `whenHeld` waits only in `paired`.
  * - `paired`: the partner acknowledges writes.
  * - `alone`: the local store accepts writes, but they are not acknowledged in time.
- * - `away`: the local store does not respond.
+ * - `unavailable`: the local store does not respond.
  */
-export type ContinuityState = 'paired' | 'alone' | 'away';
+export type ContinuityState = 'paired' | 'alone' | 'unavailable';
 
 export interface StoredRecord {
   readonly key: string;
@@ -54,6 +54,6 @@ export interface ContinuityPort {
    */
   onReset(listener: () => void): void;
   state(): ContinuityState;
-  /** Registers a listener for changes of `state`. `alone` and `away` raise alarms. */
+  /** Registers a listener for changes of `state`. `alone` and `unavailable` raise alarms. */
   onState(listener: (state: ContinuityState) => void): void;
 }

@@ -12,7 +12,7 @@ export interface PacedJob {
   /** Lower values run first. */
   readonly priority: number;
   /** Start time of the job's subject, such as a call. Within a priority, lower values run first. */
-  readonly bornMs: number;
+  readonly createdMs: number;
   readonly run: () => void;
 }
 
@@ -114,5 +114,5 @@ export class PacedSender {
 }
 
 function isSooner(job: PacedJob, other: PacedJob): boolean {
-  return job.priority === other.priority ? job.bornMs < other.bornMs : job.priority < other.priority;
+  return job.priority === other.priority ? job.createdMs < other.createdMs : job.priority < other.priority;
 }

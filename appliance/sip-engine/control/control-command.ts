@@ -94,7 +94,7 @@ export interface ListDialogsCommand extends Addressed {
   readonly type: 'dialogs';
   readonly tag: string;
   /** Service addresses whose dialogs are listed. Empty selects all. */
-  readonly homes: readonly string[];
+  readonly homeNodeIds: readonly string[];
   /** Method that created the dialogs (INVITE, SUBSCRIBE). Empty selects all. */
   readonly kind: string;
 }
@@ -293,8 +293,14 @@ function dialogIdOf(message: Message): string {
 }
 
 function parseListDialogs(message: Message): ListDialogsCommand {
-  const [tag = '', homes = '', kind = ''] = message.fields;
-  return { type: 'dialogs', id: message.id, tag, homes: homes === '' ? [] : homes.split(','), kind };
+  const [tag = '', homeNodeIds = '', kind = ''] = message.fields;
+  return {
+    type: 'dialogs',
+    id: message.id,
+    tag,
+    homeNodeIds: homeNodeIds === '' ? [] : homeNodeIds.split(','),
+    kind,
+  };
 }
 
 function parsePayload(message: Message): StorePayloadCommand {

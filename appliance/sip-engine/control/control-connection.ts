@@ -287,7 +287,7 @@ export class ControlConnection implements Application {
   #answer(effect: Extract<SessionEffect, { type: 'answer' }>): void {
     const ids = { messageId: this.newMessageId(), requestId: effect.requestId };
     const { outcome, text } = effect;
-    if (outcome === 'NO') this.#log.warn({ said: text }, 'control connection rejected');
+    if (outcome === 'NO') this.#log.warn({ reason: text }, 'control connection rejected');
     if (outcome === 'OK') this.#write(text === undefined ? writeOk(ids) : writeOk(ids, text));
     else this.#write(outcome === 'NO' ? writeNo(ids, text ?? '') : writeNok(ids, text ?? ''));
   }

@@ -100,8 +100,8 @@ export interface NewRequestNotice {
 /** Formats a new request from the network (13 fields; the dialog ID and session token are empty). */
 export function writeNewRequest(messageId: string, notice: NewRequestNotice): ControlReply {
   const { meta, transactionId, localAddress, localPort, sip } = notice;
-  const place = [localAddress, String(localPort), ''];
-  return { line: line(messageId, 'sip', ...metaFields(meta), transactionId, '', ...place), sip };
+  const endpoint = [localAddress, String(localPort), ''];
+  return { line: line(messageId, 'sip', ...metaFields(meta), transactionId, '', ...endpoint), sip };
 }
 
 export interface DialogNotice {

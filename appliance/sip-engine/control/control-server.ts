@@ -58,7 +58,7 @@ export interface ControlServerOptions {
 
 export interface ControlServerStatus {
   readonly applications: number;
-  readonly strangers: number;
+  readonly unauthenticated: number;
   /** Counters since start-up: connections rejected because of a limit, and (`gone`) closed connections by reason. */
   readonly refused: number;
   readonly gone: Readonly<Partial<Record<GoneReason, number>>>;
@@ -101,7 +101,7 @@ export class ControlServer {
   status(): ControlServerStatus {
     return {
       applications: this.applications.length,
-      strangers: this.#unauthenticated().length,
+      unauthenticated: this.#unauthenticated().length,
       refused: this.#refused,
       gone: { ...this.#gone },
     };
@@ -230,10 +230,10 @@ export class ControlServer {
   }
 
   #evictIfFull(): void {
-    const strangers = this.#unauthenticated().filter(({ origin }) => origin === 'inbound');
-    if (strangers.length < this.#limits.unauthenticatedMax) return;
+    const unauthenticated = this.#unauthenticated().filter(({ origin }) => origin === 'inbound');
+    if (unauthenticated.length < this.#limits.unauthenticatedMax) return;
     this.#refused += 1;
-    strangers[0]?.destroy();
+    unauthenticated[0]?.destroy();
   }
 
   #adopt(

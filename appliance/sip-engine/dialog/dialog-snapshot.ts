@@ -136,7 +136,7 @@ function parseFields(fields: Fields): DialogFields {
     routeSet: texts(fields, 'routeSet'),
     flow: parseFlow(fields['flow']),
     isNated: fields['isNated'] === true,
-    takesUpdate: fields['takesUpdate'] === true,
+    supportsUpdate: fields['supportsUpdate'] === true,
     sessionTimer: parseTimer(fields['sessionTimer']),
     localSdp: parseDescription(fields['localSdp']),
     remoteSdp: parseDescription(fields['remoteSdp']),

@@ -64,7 +64,7 @@ export interface DialogFields {
   /** Send requests to the flow's remote address instead of the remote target (drachtio-server's NAT detection). */
   isNated: boolean;
   /** The peer's Allow header lists UPDATE (RFC 3311 4). */
-  takesUpdate: boolean;
+  supportsUpdate: boolean;
   /** The session timer or, for a subscription, its expiry. */
   sessionTimer: SessionTimer | undefined;
   localSdp: SessionDescription | undefined;
@@ -130,7 +130,7 @@ export class Dialog implements DialogFields {
   routeSet: readonly string[];
   flow: SipFlow;
   isNated: boolean;
-  takesUpdate: boolean;
+  supportsUpdate: boolean;
   sessionTimer: SessionTimer | undefined;
   localSdp: SessionDescription | undefined;
   remoteSdp: SessionDescription | undefined;
@@ -138,7 +138,7 @@ export class Dialog implements DialogFields {
   payload: string;
 
   /** Transient state on this node. It is not part of the snapshot. */
-  readonly underWay = new TransientDialogState();
+  readonly pending = new TransientDialogState();
 
   constructor(fields: DialogFields) {
     this.id = fields.id;
@@ -161,7 +161,7 @@ export class Dialog implements DialogFields {
     this.routeSet = fields.routeSet;
     this.flow = fields.flow;
     this.isNated = fields.isNated;
-    this.takesUpdate = fields.takesUpdate;
+    this.supportsUpdate = fields.supportsUpdate;
     this.sessionTimer = fields.sessionTimer;
     this.localSdp = fields.localSdp;
     this.remoteSdp = fields.remoteSdp;
@@ -174,7 +174,7 @@ export class Dialog implements DialogFields {
     const { id, kind, role, addressId, callId, localTag, localParty, createdWallMs, isSecure } = this;
     const { state, remoteTag, remoteParty, localSeq, remoteSeq, inviteSeq, remoteTarget, localContact } =
       this;
-    const { routeSet, flow, isNated, takesUpdate, sessionTimer, localSdp, remoteSdp, appTags, payload } =
+    const { routeSet, flow, isNated, supportsUpdate, sessionTimer, localSdp, remoteSdp, appTags, payload } =
       this;
     return {
       id,
@@ -197,7 +197,7 @@ export class Dialog implements DialogFields {
       routeSet,
       flow,
       isNated,
-      takesUpdate,
+      supportsUpdate,
       sessionTimer,
       localSdp,
       remoteSdp,

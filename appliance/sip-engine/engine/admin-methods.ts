@@ -32,7 +32,7 @@ function startTrace(trace: LadderTrace, request: LadderTraceRequest): { readonly
     return { id: trace.start(request) };
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;
-    throw sipErrors.SIP_BAD_ORDER({ field: 'maxMessages or ttlMs', problem: error.message }, error);
+    throw sipErrors.SIP_BAD_COMMAND({ field: 'maxMessages or ttlMs', problem: error.message }, error);
   }
 }
 
@@ -46,9 +46,9 @@ export function adminMethods(parts: AdminParts): RpcMethods {
       loopLag: lag.read(),
       continuity: continuity === undefined ? 'none' : { state: continuity.state(), ...continuity.counters() },
     }),
-    takeOver: ({ addressId, generation, isUntaken = false }) =>
-      engine.takeOver(addressId, generation, isUntaken),
-    letGo: ({ addressId, generation }) => {
+    takeOver: ({ addressId, generation, isNotTakenOver = false }) =>
+      engine.takeOver(addressId, generation, isNotTakenOver),
+    release: ({ addressId, generation }) => {
       if (!engine.release(addressId, generation)) return {};
       // Close the address's connections. Otherwise, when the address returns, their TCP sequence numbers conflict with
       // what the phones sent to the partner meanwhile, and both sides retransmit for a minute (measured).
@@ -56,7 +56,7 @@ export function adminMethods(parts: AdminParts): RpcMethods {
       if (address !== undefined) transport.dropConnectionsOf(address);
       return {};
     },
-    forgetLeft: ({ addressId, generation }) => {
+    forgetReleased: ({ addressId, generation }) => {
       engine.forgetReleased(addressId, generation);
       return {};
     },
@@ -64,7 +64,7 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     readTrace: ({ id }) => {
       const reading = trace.read(id);
       if (reading === undefined)
-        throw sipErrors.SIP_BAD_ORDER({ field: 'id', problem: 'unknown or expired trace' });
+        throw sipErrors.SIP_BAD_COMMAND({ field: 'id', problem: 'unknown or expired trace' });
       return reading;
     },
     stopTrace: ({ id }) => {
@@ -73,6 +73,6 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     },
   };
   return implement(SIP_ENGINE_CONTRACT, handlers, ({ field, expected }) =>
-    sipErrors.SIP_BAD_ORDER({ field, problem: `expected ${expected}` }),
+    sipErrors.SIP_BAD_COMMAND({ field, problem: `expected ${expected}` }),
   );
 }

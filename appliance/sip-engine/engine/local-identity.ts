@@ -21,7 +21,7 @@ type IdentityListen = Pick<
 
 interface Identities {
   readonly inside: LocalIdentity;
-  readonly outside: LocalIdentity | undefined;
+  readonly external: LocalIdentity | undefined;
   readonly localNets: NetworkSet;
 }
 
@@ -36,11 +36,11 @@ function identitiesOf(listen: IdentityListen): Identities {
   const { protocol, address, port, externalAddress } = listen;
   const addressId = listen.addressId ?? UNNAMED_ADDRESS;
   const inside = Object.freeze({ addressId, protocol, hostPort: hostPortText(address, port) });
-  const outside =
+  const external =
     externalAddress === undefined
       ? undefined
       : Object.freeze({ addressId, protocol, hostPort: hostPortText(externalAddress, port) });
-  return { inside, outside, localNets: new NetworkSet(listen.localNets) };
+  return { inside, external, localNets: new NetworkSet(listen.localNets) };
 }
 
 export class LocalIdentities {
@@ -66,8 +66,8 @@ export class LocalIdentities {
       const hostPort = hostPortText(flow.localAddress, flow.localPort);
       return { addressId: UNNAMED_ADDRESS, protocol: flow.protocol, hostPort };
     }
-    if (found.outside === undefined) return found.inside;
-    return found.localNets.has(flow.remoteAddress) ? found.inside : found.outside;
+    if (found.external === undefined) return found.inside;
+    return found.localNets.has(flow.remoteAddress) ? found.inside : found.external;
   }
 
   /** Endpoints as reported to applications, such as `udp/10.77.0.11:5060`. */

@@ -223,11 +223,11 @@ export class SipEngine {
 
   /**
    * Takes over the partner's calls on a service address (continuity.md rules 2 and 11).
-   * @param isUntaken The partner had not yet taken over the calls that this engine released.
+   * @param isNotTakenOver The partner had not yet taken over the calls that this engine released.
    * @throws SIP_STALE_GENERATION, or the store's error if it cannot be read.
    */
-  takeOver(addressId: string, generation: number, isUntaken = false): Promise<TakeoverReport> {
-    return this.#takeover.run(addressId, generation, isUntaken ? 'untakingPartner' : 'partner');
+  takeOver(addressId: string, generation: number, isNotTakenOver = false): Promise<TakeoverReport> {
+    return this.#takeover.run(addressId, generation, isNotTakenOver ? 'untakingPartner' : 'partner');
   }
 
   /** Polls which addresses this node holds, so that a takeover knows when an address arrived. */

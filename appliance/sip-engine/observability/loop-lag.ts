@@ -16,12 +16,12 @@ export interface OverloadLimits {
   readonly enterMs: number;
   /** A sample with at most this much lag is good. Must be below `enterMs`. */
   readonly leaveMs: number;
-  readonly badLooks: number;
-  readonly goodLooks: number;
+  readonly badSamples: number;
+  readonly goodSamples: number;
 }
 
 /** Enters overload after a third of a second of lag and leaves it after two calm seconds. */
-const LIMITS: OverloadLimits = { enterMs: 50, leaveMs: 20, badLooks: 3, goodLooks: 20 };
+const LIMITS: OverloadLimits = { enterMs: 50, leaveMs: 20, badSamples: 3, goodSamples: 20 };
 
 /** The overload state, and the number of consecutive samples that contradict it. */
 export interface Overload {
@@ -37,7 +37,7 @@ export function nextOverload(now: Overload, lagMs: number, limits: OverloadLimit
   const isAgainst = isOverloaded ? lagMs <= limits.leaveMs : lagMs >= limits.enterMs;
   if (!isAgainst) return now.against === 0 ? now : { isOverloaded, against: 0 };
   const against = now.against + 1;
-  const needed = isOverloaded ? limits.goodLooks : limits.badLooks;
+  const needed = isOverloaded ? limits.goodSamples : limits.badSamples;
   return against >= needed ? { isOverloaded: !isOverloaded, against: 0 } : { isOverloaded, against };
 }
 
@@ -52,7 +52,7 @@ export interface LoopLagOptions {
   readonly clock: Clock;
   readonly limits?: OverloadLimits;
   /** Called with each sample, for a histogram. */
-  readonly onLook?: (lagMs: number) => void;
+  readonly onSample?: (lagMs: number) => void;
   /** Called when the overload state changes. */
   readonly onOverload?: (isOverloaded: boolean) => void;
 }
@@ -119,7 +119,7 @@ export class LoopLag {
     this.#maxMs = Math.max(this.#maxMs, lagMs);
     const before = this.#overload.isOverloaded;
     this.#overload = nextOverload(this.#overload, lagMs, this.#limits);
-    this.#options.onLook?.(lagMs);
+    this.#options.onSample?.(lagMs);
     if (this.#overload.isOverloaded !== before) this.#options.onOverload?.(!before);
   }
 }

@@ -15,7 +15,7 @@ export interface MetricsSource {
 export interface Health {
   readonly ok: boolean;
   /** Human-readable status. */
-  readonly sentence: string;
+  readonly summary: string;
 }
 
 export interface MetricsServerOptions {

@@ -20,7 +20,7 @@ interface ProxyJob {
   /** Empty if no application is waiting for the result. */
   readonly commandId: string;
   /** The application's command text, which contains the headers to add. */
-  readonly said: string;
+  readonly output: string;
 }
 
 export class ProxyCalls {
@@ -65,7 +65,7 @@ export class ProxyCalls {
       return;
     }
     this.#requests.settle(request);
-    this.#begin({ request, message, commandId: command.id, said: command.text }, command);
+    this.#begin({ request, message, commandId: command.id, output: command.text }, command);
   }
 
   /** Proxies a request on behalf of a request handler or fallback route. No application waits for the result. */
@@ -78,7 +78,7 @@ export class ProxyCalls {
     }
     if (this.#rejectTooManyHops(request, message)) return;
     this.#requests.settle(request);
-    this.#begin({ request, message, commandId: '', said: '' }, plan);
+    this.#begin({ request, message, commandId: '', output: '' }, plan);
   }
 
   #rejectTooManyHops(request: ServerRequest, message: SipMessage): boolean {
@@ -122,10 +122,10 @@ export class ProxyCalls {
     this.#byTx.delete(tx);
   }
 
-  #begin({ request, message, commandId, said }: ProxyJob, plan: ProxyPlan): void {
+  #begin({ request, message, commandId, output }: ProxyJob, plan: ProxyPlan): void {
     const { identities, relayMark } = this.#context;
     const { isReaddressed = false } = plan;
-    const { headers } = parseApplicationMessage(said);
+    const { headers } = parseApplicationMessage(output);
     // A Path outlives its call, so it is not signed (RFC 3327). Requests that use it are treated as new.
     const isRegister = message.method === 'REGISTER';
     const proof = isRegister ? undefined : this.#key.routeProof(message.callId, message.from.tag ?? '');
@@ -145,9 +145,9 @@ export class ProxyCalls {
       record: plan.remainInDialog ? { proof } : undefined,
       headers: wireHeaders(headers, identities.of(request.source)),
       replacing: (uri) => {
-        const said = plan.replacing?.(uri) ?? [];
+        const output = plan.replacing?.(uri) ?? [];
         const isPartner = isReaddressed && isOurUri(uri, identities);
-        return isPartner ? [...said, relayMark.make(message, uri, request.source)] : said;
+        return isPartner ? [...output, relayMark.make(message, uri, request.source)] : output;
       },
       isReaddressed,
       send: this.#send.bind(this),

@@ -4,9 +4,9 @@ import type { CallbackRecord } from './cdr-port.js';
 export interface CallbackReadPort {
   /**
    * Returns the pending callback requests, longest waiting first.
-   * @param home Home node of the service address on which the calls arrived.
+   * @param homeNodeId Home node of the service address on which the calls arrived.
    * @param beforeWallMs Only requests written before this wall-clock time are returned.
-   * @throws STORE_AWAY, STORE_NO_LEADER, STORE_NO_TABLES, STORE_REFUSED
+   * @throws STORE_UNAVAILABLE, STORE_NO_LEADER, STORE_NO_TABLES, STORE_REFUSED
    */
-  findCallbacks(home: string, beforeWallMs: number): Promise<readonly CallbackRecord[]>;
+  findCallbacks(homeNodeId: string, beforeWallMs: number): Promise<readonly CallbackRecord[]>;
 }

@@ -3,7 +3,7 @@
  * method blocks or throws, and a repeated report is written once. Times are wall-clock milliseconds and default to now.
  */
 
-export interface CallFacts {
+export interface CallAttributes {
   /** The department's name in the routing config, or null if the call has not been queued. */
   readonly department: string | null;
   /** The call's priority in the queue. */
@@ -18,7 +18,7 @@ export interface CallFacts {
   readonly recording: boolean | null;
 }
 
-export interface OpenedCall extends Partial<CallFacts> {
+export interface OpenedCall extends Partial<CallAttributes> {
   readonly callId: string;
   /** Generation of the service address that owns the call. */
   readonly generation: number;
@@ -74,10 +74,10 @@ export interface CallbackRecord {
   readonly number: string;
   /** The trunk on which the original call arrived. */
   readonly trunkId: string;
-  /** `asked`: the caller pressed the callback key. `lost`: the call was dropped. */
-  readonly reason: 'asked' | 'lost';
+  /** `requested`: the caller pressed the callback key. `lost`: the call was dropped. */
+  readonly reason: 'requested' | 'lost';
   /** Home node of the service address on which the original call arrived. */
-  readonly home: string;
+  readonly homeNodeId: string;
   /** Start of the waiting time, which is never reset. */
   readonly arrivedWallMs: number;
   readonly state: 'waiting' | 'calling' | 'done' | 'givenUp';
@@ -91,9 +91,9 @@ export interface CdrPort {
    */
   open(call: OpenedCall): void;
   /** Updates fields of an open CDR. */
-  change(callId: string, fields: Partial<CallFacts>): void;
+  change(callId: string, fields: Partial<CallAttributes>): void;
   /** Appends a step to the call's history, together with the fields that it changes. */
-  step(callId: string, step: CallStepRecord, fields?: Partial<CallFacts>): void;
+  step(callId: string, step: CallStepRecord, fields?: Partial<CallAttributes>): void;
   /** Closes the CDR and appends a final step. */
   close(callId: string, end: CallEnd): void;
   /** Hands the CDR off together with its call. This process no longer writes to it. */

@@ -3,7 +3,7 @@
  * without a leader. Times are wall-clock milliseconds.
  */
 import type { Backlog } from '../batching-writer.js';
-import type { CallFacts, CallStepRecord, OpenedCall, TriggerRecord } from './cdr-port.js';
+import type { CallAttributes, CallStepRecord, OpenedCall, TriggerRecord } from './cdr-port.js';
 
 /** Matches calls handled by any of these agents or seats. */
 export interface CallHandlers {
@@ -34,7 +34,7 @@ export interface CallFilter {
   readonly limit: number;
 }
 
-export interface Cdr extends Omit<OpenedCall, keyof CallFacts | 'direction'>, CallFacts {
+export interface Cdr extends Omit<OpenedCall, keyof CallAttributes | 'direction'>, CallAttributes {
   readonly node: string;
   readonly direction: string;
   readonly endedWallMs: number | null;
@@ -83,7 +83,7 @@ export interface CdrCounts {
   readonly backlog: Backlog | undefined;
 }
 
-/** Every method may throw STORE_AWAY, STORE_NO_LEADER, STORE_NO_TABLES or STORE_REFUSED. */
+/** Every method may throw STORE_UNAVAILABLE, STORE_NO_LEADER, STORE_NO_TABLES or STORE_REFUSED. */
 export interface CdrReadPort {
   /**
    * Returns matching calls, newest first.

@@ -12,7 +12,7 @@ import type { Log } from '../../base/log.js';
 import type {
   CallbackRecord,
   CallEnd,
-  CallFacts,
+  CallAttributes,
   CdrPort,
   CallStepRecord,
   OpenedCall,
@@ -76,12 +76,12 @@ export class OutboxCdrs implements CdrPort {
     this.#write(row, known === undefined ? this.#newStep(callId, { kind: 'opened' }) : undefined);
   }
 
-  change(callId: string, fields: Partial<CallFacts>): void {
+  change(callId: string, fields: Partial<CallAttributes>): void {
     const row = this.#find(callId, 'change');
     if (row !== undefined) this.#write(this.#changed(row, fields));
   }
 
-  step(callId: string, step: CallStepRecord, fields?: Partial<CallFacts>): void {
+  step(callId: string, step: CallStepRecord, fields?: Partial<CallAttributes>): void {
     const stepRow = this.#newStep(callId, step);
     const row = fields === undefined ? undefined : this.#find(callId, step.kind);
     if (row === undefined || fields === undefined) this.#put('call-step', stepRow);
@@ -162,7 +162,7 @@ export class OutboxCdrs implements CdrPort {
     this.#put('call', data, { key: `${KEEP_PREFIX}${row.call_id}`, value: row });
   }
 
-  #changed(row: CallRow, fields: Partial<CallFacts>): CallRow {
+  #changed(row: CallRow, fields: Partial<CallAttributes>): CallRow {
     return { ...row, ...columnsOf(fields), revision: this.#stamp() };
   }
 
@@ -209,7 +209,7 @@ const UNKNOWN = {
 };
 
 /** Maps only the fields that are present to columns. */
-function columnsOf(fields: Partial<CallFacts>): Partial<CallRow> {
+function columnsOf(fields: Partial<CallAttributes>): Partial<CallRow> {
   const { department, priority, isEmergency, answeredWallMs, seat, agent, recording } = fields;
   return {
     ...(department === undefined ? {} : { department }),

@@ -42,7 +42,7 @@ export interface StepRow {
   readonly detail: Readonly<Record<string, string>>;
 }
 
-type FieldsSinceMigration3 = 'home' | 'trunkId' | 'reason' | 'skills' | 'trigger';
+type FieldsSinceMigration3 = 'homeNodeId' | 'trunkId' | 'reason' | 'skills' | 'trigger';
 /** Older journals lack the fields needed to recover a callback request. */
 type OldCallback = Omit<CallbackRecord, FieldsSinceMigration3> &
   Partial<Pick<CallbackRecord, FieldsSinceMigration3>>;
@@ -75,7 +75,7 @@ type Values = Readonly<Record<string, SqlValue>>;
 interface Insert {
   readonly head: string;
   /** The placeholders of one row, such as `(?, ?)`. */
-  readonly places: string;
+  readonly placeholders: string;
   readonly tail: string;
   /**
    * Whether the statement replaces the whole row. Its first three values are then the key, the generation and the
@@ -90,10 +90,10 @@ const INSERTS = new Map<string, Insert>();
 function insert(table: string, values: Values, onConflict: string, isWhole = false): Statement {
   const columns = Object.keys(values);
   const head = `INSERT INTO ${table} (${columns.join(', ')}) VALUES `;
-  const places = `(${columns.map(() => '?').join(', ')})`;
+  const placeholders = `(${columns.map(() => '?').join(', ')})`;
   const tail = ` ON CONFLICT ${onConflict}`;
-  const sql = `${head}${places}${tail}`;
-  INSERTS.set(sql, { head, places, tail, isWhole });
+  const sql = `${head}${placeholders}${tail}`;
+  INSERTS.set(sql, { head, placeholders, tail, isWhole });
   return [sql, ...Object.values(values)];
 }
 
@@ -146,8 +146,8 @@ function mergeInserts(statements: readonly Statement[]): readonly Statement[] {
     const [form, rows] = [INSERTS.get(sql), added.get(sql)];
     if (form === undefined || rows === undefined) return [statement];
     if (rows[0] !== statement) return [];
-    const places = rows.map(() => form.places).join(', ');
-    return [[`${form.head}${places}${form.tail}`, ...rows.flatMap(([, ...values]) => values)]];
+    const placeholders = rows.map(() => form.placeholders).join(', ');
+    return [[`${form.head}${placeholders}${form.tail}`, ...rows.flatMap(([, ...values]) => values)]];
   });
 }
 
@@ -230,9 +230,9 @@ const PLANS: Plans = {
       arrived_wall_ms: entry.arrivedWallMs,
       state: entry.state,
       attempts: entry.attempts,
-      home: entry.home ?? '',
+      home_node_id: entry.homeNodeId ?? '',
       trunk: entry.trunkId ?? '',
-      reason: entry.reason ?? 'asked',
+      reason: entry.reason ?? 'requested',
       skills: JSON.stringify(entry.skills ?? []),
       trigger_name: entry.trigger ?? null,
       changed_wall_ms: entry.changedWallMs,

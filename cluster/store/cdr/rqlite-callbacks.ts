@@ -12,7 +12,7 @@ export interface RqliteCallbacksOptions {
 /** Read from the leader, because a lagging replica could cause a duplicate callback. */
 const LEVEL = 'weak';
 const FIND =
-  "SELECT * FROM queue_entries WHERE state IN ('waiting', 'calling') AND home = ? AND changed_wall_ms < ? " +
+  "SELECT * FROM queue_entries WHERE state IN ('waiting', 'calling') AND home_node_id = ? AND changed_wall_ms < ? " +
   'ORDER BY arrived_wall_ms, entry_id';
 
 function callbackOf(row: Row): CallbackRecord {
@@ -27,8 +27,8 @@ function callbackOf(row: Row): CallbackRecord {
     trigger: typeof trigger === 'string' ? trigger : undefined,
     number: String(row['number']),
     trunkId: String(row['trunk']),
-    reason: row['reason'] === 'lost' ? 'lost' : 'asked',
-    home: String(row['home']),
+    reason: row['reason'] === 'lost' ? 'lost' : 'requested',
+    homeNodeId: String(row['home_node_id']),
     arrivedWallMs: Number(row['arrived_wall_ms']),
     state: row['state'] === 'calling' ? 'calling' : 'waiting',
     attempts: Number(row['attempts']),
@@ -42,8 +42,10 @@ export class RqliteCallbacks implements CallbackReadPort {
     this.#options = options;
   }
 
-  async findCallbacks(home: string, beforeWallMs: number): Promise<readonly CallbackRecord[]> {
+  async findCallbacks(homeNodeId: string, beforeWallMs: number): Promise<readonly CallbackRecord[]> {
     const { store, deadlineMs } = this.#options;
-    return (await store.query([FIND, home, Math.floor(beforeWallMs)], LEVEL, deadlineMs)).map(callbackOf);
+    return (await store.query([FIND, homeNodeId, Math.floor(beforeWallMs)], LEVEL, deadlineMs)).map(
+      callbackOf,
+    );
   }
 }

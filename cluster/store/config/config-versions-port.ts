@@ -21,7 +21,7 @@ export interface StoredConfig extends ConfigVersion {
 }
 
 /**
- * Every method may throw STORE_AWAY, STORE_NO_LEADER, STORE_NO_TABLES or STORE_REFUSED. The first three are safe to
+ * Every method may throw STORE_UNAVAILABLE, STORE_NO_LEADER, STORE_NO_TABLES or STORE_REFUSED. The first three are safe to
  * retry.
  */
 export interface ConfigVersionsPort {
@@ -36,7 +36,7 @@ export interface ConfigVersionsPort {
    * Activates a version.
    * @param insteadOf The version expected to be active, or 0 for none. If another one is active, nothing changes and
    *   the result is inactive. Undefined activates unconditionally.
-   * @throws STORE_NO_SUCH_DOCUMENT
+   * @throws STORE_NO_SUCH_CONFIG
    */
   activate(kind: string, version: number, activatedBy: string, insteadOf?: number): Promise<ConfigVersion>;
   /**
@@ -54,7 +54,7 @@ export interface ConfigVersionsPort {
   /**
    * Activates the most recently active earlier version that was not itself rolled back.
    * @param insteadOf As for `activate`.
-   * @throws STORE_NO_SUCH_DOCUMENT if there is no such version.
+   * @throws STORE_NO_SUCH_CONFIG if there is no such version.
    */
   rollBack(kind: string, activatedBy: string, insteadOf?: number): Promise<ConfigVersion>;
   /**
@@ -66,7 +66,7 @@ export interface ConfigVersionsPort {
   findActiveAtLeader(kind: string): Promise<StoredConfig | undefined>;
   /**
    * Reads a version from the leader, falling back to the local replica. `list` does the same.
-   * @throws STORE_NO_SUCH_DOCUMENT
+   * @throws STORE_NO_SUCH_CONFIG
    */
   getVersion(kind: string, version: number): Promise<StoredConfig>;
   /** Lists the versions, newest first. */

@@ -14,33 +14,33 @@ export interface RqliteConfigVersionsOptions {
   readonly deadlineMs: number;
 }
 
-const ADD = `INSERT INTO configuration_documents (kind, version, sha256, json, created_by, created_wall_ms)
-  SELECT ?, COALESCE(MAX(version), 0) + 1, ?, ?, ?, ? FROM configuration_documents WHERE kind = ?
+const ADD = `INSERT INTO config_versions (kind, version, sha256, json, created_by, created_wall_ms)
+  SELECT ?, COALESCE(MAX(version), 0) + 1, ?, ?, ?, ? FROM config_versions WHERE kind = ?
   ON CONFLICT (kind, sha256) DO NOTHING`;
-const ADD_FIRST = `INSERT INTO configuration_documents
+const ADD_FIRST = `INSERT INTO config_versions
   (kind, version, sha256, json, created_by, created_wall_ms, is_active, activated_by, activated_wall_ms)
-  SELECT ?, 1, ?, ?, ?, ?, 1, ?, ? WHERE NOT EXISTS (SELECT 1 FROM configuration_documents WHERE kind = ?)`;
+  SELECT ?, 1, ?, ?, ?, ?, 1, ?, ? WHERE NOT EXISTS (SELECT 1 FROM config_versions WHERE kind = ?)`;
 /** Deactivates the current version only if the new one exists. */
-const DEACTIVATE = `UPDATE configuration_documents SET is_active = 0 WHERE kind = ? AND is_active = 1 AND version <> ?
-  AND EXISTS (SELECT 1 FROM configuration_documents WHERE kind = ? AND version = ?)`;
-const ACTIVATE = `UPDATE configuration_documents
+const DEACTIVATE = `UPDATE config_versions SET is_active = 0 WHERE kind = ? AND is_active = 1 AND version <> ?
+  AND EXISTS (SELECT 1 FROM config_versions WHERE kind = ? AND version = ?)`;
+const ACTIVATE = `UPDATE config_versions
   SET is_active = 1, activated_by = ?, activated_wall_ms = ?, rolled_back_wall_ms = NULL
   WHERE kind = ? AND version = ? AND is_active = 0`;
 /** This statement and the next do nothing if the active version has changed since it was read. */
-const DEACTIVATE_ONE = `UPDATE configuration_documents SET is_active = 0 WHERE kind = ? AND version = ? AND version <> ?
-  AND EXISTS (SELECT 1 FROM configuration_documents WHERE kind = ? AND version = ?)`;
+const DEACTIVATE_ONE = `UPDATE config_versions SET is_active = 0 WHERE kind = ? AND version = ? AND version <> ?
+  AND EXISTS (SELECT 1 FROM config_versions WHERE kind = ? AND version = ?)`;
 const ACTIVATE_IF_NONE = `${ACTIVATE} AND NOT EXISTS
-  (SELECT 1 FROM configuration_documents WHERE kind = ? AND is_active = 1)`;
-const PRUNE = 'DELETE FROM configuration_documents WHERE kind = ? AND version < ? AND is_active = 0';
-const ACTIVE = 'SELECT * FROM configuration_documents WHERE kind = ? AND is_active = 1';
-const ALL_ACTIVE = `SELECT kind, version, sha256, activated_wall_ms FROM configuration_documents WHERE is_active = 1`;
-const PREVIOUS = `SELECT version FROM configuration_documents
+  (SELECT 1 FROM config_versions WHERE kind = ? AND is_active = 1)`;
+const PRUNE = 'DELETE FROM config_versions WHERE kind = ? AND version < ? AND is_active = 0';
+const ACTIVE = 'SELECT * FROM config_versions WHERE kind = ? AND is_active = 1';
+const ALL_ACTIVE = `SELECT kind, version, sha256, activated_wall_ms FROM config_versions WHERE is_active = 1`;
+const PREVIOUS = `SELECT version FROM config_versions
   WHERE kind = ? AND is_active = 0 AND activated_wall_ms IS NOT NULL AND rolled_back_wall_ms IS NULL
   ORDER BY activated_wall_ms DESC, version DESC LIMIT 1`;
-const NOTE_ROLLED_BACK = `UPDATE configuration_documents SET rolled_back_wall_ms = ?
+const NOTE_ROLLED_BACK = `UPDATE config_versions SET rolled_back_wall_ms = ?
   WHERE kind = ? AND version = ? AND is_active = 0
-  AND EXISTS (SELECT 1 FROM configuration_documents WHERE kind = ? AND version = ? AND is_active = 1)`;
-const BY_VERSION = 'SELECT * FROM configuration_documents WHERE kind = ? AND version = ?';
+  AND EXISTS (SELECT 1 FROM config_versions WHERE kind = ? AND version = ? AND is_active = 1)`;
+const BY_VERSION = 'SELECT * FROM config_versions WHERE kind = ? AND version = ?';
 
 /** Two simultaneous changes need two attempts. */
 const CHANGE_TRIES = 5;
@@ -62,7 +62,7 @@ function versionOf(row: Row): ConfigVersion {
   };
 }
 
-function documentOf(row: Row): StoredConfig {
+function configOf(row: Row): StoredConfig {
   return { ...versionOf(row), json: String(row['json']) };
 }
 
@@ -83,9 +83,9 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
   async add(kind: string, json: string, createdBy: string): Promise<ConfigVersion> {
     const sha256 = sha256Of(json);
     await this.#execute([[ADD, kind, sha256, json, createdBy, this.#wallMs(), kind]]);
-    const find = 'SELECT * FROM configuration_documents WHERE kind = ? AND sha256 = ?';
+    const find = 'SELECT * FROM config_versions WHERE kind = ? AND sha256 = ?';
     const [row] = await this.#queryLeader([find, kind, sha256]);
-    if (row === undefined) throw noSuchDocument(kind, 'newly added');
+    if (row === undefined) throw noSuchConfig(kind, 'newly added');
     return versionOf(row);
   }
 
@@ -119,7 +119,7 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
   ): Promise<ConfigVersion> {
     for (let tries = 0; tries < CHANGE_TRIES; tries += 1) {
       const [row] = await this.#queryLeader([ACTIVE, kind]);
-      const before = row === undefined ? undefined : documentOf(row);
+      const before = row === undefined ? undefined : configOf(row);
       const { version } = await this.add(kind, await change(before?.json), changedBy);
       await this.#execute([
         ...this.#planCompareAndSwap(kind, before?.version ?? 0, version, changedBy),
@@ -136,7 +136,7 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
     const left = Number(active?.['version'] ?? 0);
     if (insteadOf !== undefined && insteadOf !== left) return versionOf(await this.#getRow(kind, insteadOf));
     const [row] = await this.#queryLeader([PREVIOUS, kind]);
-    if (row === undefined) throw noSuchDocument(kind, 'previously active');
+    if (row === undefined) throw noSuchConfig(kind, 'previously active');
     const version = Number(row['version']);
     // Use one transaction, or a concurrent rollback could return to the version that is being left.
     await this.#execute([
@@ -170,18 +170,18 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
 
   async getVersion(kind: string, version: number): Promise<StoredConfig> {
     const [row] = await this.#queryFresh([BY_VERSION, kind, version]);
-    if (row === undefined) throw noSuchDocument(kind, String(version));
-    return documentOf(row);
+    if (row === undefined) throw noSuchConfig(kind, String(version));
+    return configOf(row);
   }
 
   async list(kind: string): Promise<readonly ConfigVersion[]> {
-    const sql = 'SELECT * FROM configuration_documents WHERE kind = ? ORDER BY version DESC';
+    const sql = 'SELECT * FROM config_versions WHERE kind = ? ORDER BY version DESC';
     return (await this.#queryFresh([sql, kind])).map(versionOf);
   }
 
   async #findActive(kind: string, level: ReadLevel): Promise<StoredConfig | undefined> {
     const [row] = await this.#query([ACTIVE, kind], level);
-    return row === undefined ? undefined : documentOf(row);
+    return row === undefined ? undefined : configOf(row);
   }
 
   /**
@@ -197,7 +197,7 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
 
   async #getRow(kind: string, version: number): Promise<Row> {
     const [row] = await this.#queryLeader([BY_VERSION, kind, version]);
-    if (row === undefined) throw noSuchDocument(kind, String(version));
+    if (row === undefined) throw noSuchConfig(kind, String(version));
     return row;
   }
 
@@ -234,6 +234,6 @@ function sha256Of(json: string): string {
   return createHash('sha256').update(json).digest('hex');
 }
 
-function noSuchDocument(kind: string, version: string): Error {
-  return clusterErrors.STORE_NO_SUCH_DOCUMENT({ kind, version });
+function noSuchConfig(kind: string, version: string): Error {
+  return clusterErrors.STORE_NO_SUCH_CONFIG({ kind, version });
 }

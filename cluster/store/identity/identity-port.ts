@@ -71,7 +71,7 @@ export interface ApprovalRecord {
   readonly revision: number;
   readonly kind: string;
   /** Human-readable description. */
-  readonly sentence: string;
+  readonly summary: string;
   readonly reason: string;
   readonly details: Readonly<Record<string, string>>;
   readonly requestedBy: string;
@@ -118,7 +118,7 @@ export interface SnapshotSince {
 export type AuditCursor = Pick<AuditEntry, 'wallMs' | 'entryId'>;
 
 /**
- * Every method may throw STORE_AWAY, STORE_NO_LEADER, STORE_NO_TABLES or STORE_REFUSED. The first three are safe to
+ * Every method may throw STORE_UNAVAILABLE, STORE_NO_LEADER, STORE_NO_TABLES or STORE_REFUSED. The first three are safe to
  * retry.
  */
 export interface IdentityPort {

@@ -22,7 +22,7 @@ export interface LabRequest {
 
 interface CommandShape {
   /** Positional arguments in order. All are required. */
-  readonly words: readonly string[];
+  readonly operands: readonly string[];
   readonly options: OptionTypes;
   /** The options as shown in the usage text. */
   readonly optionsShown: string;
@@ -55,31 +55,31 @@ function parseWan(values: OptionValues): RpcParams {
   const isCut = values['cut'] === true;
   if (!isCut && Object.values(change).every((value) => value === undefined))
     throw badArgument('wan', 'nothing to change', 'Specify --delay, --jitter, --loss or --cut.');
-  return { place: textOption(values, 'place') ?? 'dr', change: { ...change, cut: isCut } };
+  return { location: textOption(values, 'place') ?? 'dr', change: { ...change, cut: isCut } };
 }
 
 const COMMANDS = {
   status: {
-    words: [],
+    operands: [],
     options: { json: 'boolean' },
     optionsShown: '[--json]',
     help: ["shows each node's daemons, addresses, Raft, live state and disk, and the injected faults"],
   },
   kill: {
-    words: ['NODE'],
+    operands: ['NODE'],
     options: {},
     optionsShown: '',
     help: ['power cut: link down, SIGKILL of all its processes, in one step'],
   },
   'power-on': {
-    words: ['NODE'],
+    operands: ['NODE'],
     options: {},
     optionsShown: '',
     help: ['boots a killed node from its existing disk and fails its address back'],
     deadlineMs: () => POWER_ON_DEADLINE_MS,
   },
   freeze: {
-    words: ['NODE'],
+    operands: ['NODE'],
     options: { service: 'string', for: 'string' },
     optionsShown: '[--service NAME] [--for MS]',
     help: [`suspends the node or one of its services; default ${String(FREEZE_MS)} ms`],
@@ -87,20 +87,20 @@ const COMMANDS = {
     deadlineMs: ({ forMs }) => Number(forMs) + DEADLINE_MS,
   },
   'kill-service': {
-    words: ['NODE', 'SERVICE'],
+    operands: ['NODE', 'SERVICE'],
     options: {},
     optionsShown: '',
     help: ['a daemon crashes (SIGKILL); its supervisor restarts it'],
   },
   unplug: {
-    words: ['NODE'],
+    operands: ['NODE'],
     options: {},
     optionsShown: '',
     help: ['pulls the network cable; the node keeps running'],
   },
-  plug: { words: ['NODE'], options: {}, optionsShown: '', help: ['plugs the network cable back in'] },
+  plug: { operands: ['NODE'], options: {}, optionsShown: '', help: ['plugs the network cable back in'] },
   partition: {
-    words: ['A', 'B'],
+    operands: ['A', 'B'],
     options: { only: 'string', 'one-way': 'boolean' },
     optionsShown: '[--only KIND] [--one-way]',
     help: [
@@ -113,8 +113,8 @@ const COMMANDS = {
     }),
   },
   wan: {
-    words: [],
-    options: { place: 'string', delay: 'string', jitter: 'string', loss: 'string', cut: 'boolean' },
+    operands: [],
+    options: { location: 'string', delay: 'string', jitter: 'string', loss: 'string', cut: 'boolean' },
     optionsShown: '[--place dr|witness] [--delay MS] [--jitter MS] [--loss PERCENT] [--cut]',
     help: [
       'impairs the link to the DR site (or the witness) in both directions; --delay is one way, so a',
@@ -123,26 +123,26 @@ const COMMANDS = {
     parse: parseWan,
   },
   heal: {
-    words: [],
+    operands: [],
     options: {},
     optionsShown: '',
     help: ['undoes all partitions, pulled cables and WAN impairments'],
   },
   'fill-disk': {
-    words: ['NODE'],
+    operands: ['NODE'],
     options: {},
     optionsShown: '',
     help: ["fills the node's data disk completely"],
   },
-  'free-disk': { words: ['NODE'], options: {}, optionsShown: '', help: ['frees the data disk again'] },
-  stop: { words: [], options: {}, optionsShown: '', help: ['takes the box down, as Ctrl-C does'] },
+  'free-disk': { operands: ['NODE'], options: {}, optionsShown: '', help: ['frees the data disk again'] },
+  stop: { operands: [], options: {}, optionsShown: '', help: ['takes the box down, as Ctrl-C does'] },
 } as const satisfies Readonly<Record<string, CommandShape>>;
 
 export type CommandName = keyof typeof COMMANDS;
 export const COMMAND_NAMES = Object.keys(COMMANDS) as CommandName[];
 
 function usageOf(name: CommandName): string {
-  const { words, optionsShown } = COMMANDS[name];
+  const { operands: words, optionsShown } = COMMANDS[name];
   return [name, ...words, optionsShown].filter(Boolean).join(' ');
 }
 
@@ -169,7 +169,7 @@ function isCommandName(name: string): name is CommandName {
 }
 
 function namePositionals(name: CommandName, positionals: readonly string[], usage: string): RpcParams {
-  const { words } = COMMANDS[name];
+  const { operands: words } = COMMANDS[name];
   const missing = words[positionals.length];
   if (missing !== undefined) throw badArgument(missing, 'it is missing', `Usage: ${usage}`);
   const surplus = positionals[words.length];

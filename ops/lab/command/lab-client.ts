@@ -4,7 +4,7 @@ import type { Clock } from '../../../cluster/base/clock.js';
 import { callRpc } from '../../../cluster/base/local-rpc.js';
 import { opsErrors } from '../../errors.js';
 import { isAlive, readOwner } from '../box-owner.js';
-import type { BoxStatus } from '../box-status.js';
+import { formatStatusJson, type BoxStatus } from '../box-status.js';
 import { findTraces } from '../leftovers.js';
 import { commandSocketOf, stateFolderOf } from '../state-folder.js';
 import { renderStatus } from '../status-table.js';
@@ -59,9 +59,9 @@ async function waitUntilGone(box: string, deadlineMs: number, clock: Clock): Pro
   return false;
 }
 
-function renderAnswer({ sentence, undo }: CommandAnswer, box: string | undefined): string {
+function renderAnswer({ message, undo }: CommandAnswer, box: string | undefined): string {
   const named = box === undefined ? '' : ` --box ${box}`;
-  return undo === undefined ? sentence : `${sentence}\nundo: npm run lab -- ${undo}${named}`;
+  return undo === undefined ? message : `${message}\nundo: npm run lab -- ${undo}${named}`;
 }
 
 /**
@@ -75,7 +75,7 @@ export async function runLabCommand(request: LabRequest, clock: Clock): Promise<
   const answer = await callRpc({ path: commandSocketOf(box), method, params, deadlineMs, clock });
   if (method === 'status') {
     const status = answer as BoxStatus;
-    return isJson ? JSON.stringify(status, null, 2) : renderStatus(status);
+    return isJson ? formatStatusJson(status) : renderStatus(status);
   }
   if (method === 'stop' && (await waitUntilGone(box, deadlineMs, clock))) return `box "${box}" is taken down`;
   return renderAnswer(answer as CommandAnswer, request.box);

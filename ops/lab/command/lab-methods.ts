@@ -15,7 +15,7 @@ import type { CommandName } from './lab-arguments.js';
 import { badArgument } from './parse-command-line.js';
 
 export interface CommandAnswer {
-  readonly sentence: string;
+  readonly message: string;
   /** The command that undoes this one. Absent if the effect is temporary or irreversible. */
   readonly undo?: string;
 }
@@ -25,7 +25,7 @@ export interface LabMethodsOptions {
   readonly clock: Clock;
   readonly status: () => Promise<BoxStatus>;
   /** Also prints each result in the foreground process. */
-  readonly say: (sentence: string) => void;
+  readonly report: (message: string) => void;
   readonly stop: () => void;
 }
 
@@ -56,7 +56,7 @@ export class LabMethods {
       (method: Method) =>
       async (params: RpcParams): Promise<CommandAnswer> => {
         const answer = await method(params);
-        this.#options.say(answer.sentence);
+        this.#options.report(answer.message);
         return answer;
       };
     return {
@@ -75,31 +75,31 @@ export class LabMethods {
       stop: () => {
         // Delay the stop until the reply is sent, because shutdown closes this socket early.
         this.#options.clock.schedule(STOP_DELAY_MS, this.#options.stop);
-        return { sentence: 'the box is being taken down' };
+        return { message: 'the box is being taken down' };
       },
     };
   }
 
   async #kill(node: string): Promise<CommandAnswer> {
     await this.#runSerialized(node, () => this.#box.kill(node));
-    const sentence = `node ${node} has lost its power: every process killed, link down`;
-    return { sentence, undo: `power-on ${node}` };
+    const message = `node ${node} has lost its power: every process killed, link down`;
+    return { message, undo: `power-on ${node}` };
   }
 
   async #powerOn(node: string): Promise<CommandAnswer> {
-    let homes = 'every service address is at its home';
+    let addressSummary = 'every service address is at its home';
     await this.#runSerialized(node, async () => {
       try {
-        const areAllHome = await this.#box.powerOn(node);
-        if (!areAllHome) homes = 'no service address was moved: its partner is off';
+        const areAllOnHomeNode = await this.#box.powerOn(node);
+        if (!areAllOnHomeNode) addressSummary = 'no service address was moved: its partner is off';
       } catch (error) {
         // The node is on. An unreachable partner may be exactly the fault under test.
         if (!this.#box.isOn(node) || !isOperatingError(error)) throw error;
         if (error.code === 'LAB_NODE_ON') throw error;
-        homes = `but ${error.message}`;
+        addressSummary = `but ${error.message}`;
       }
     });
-    return { sentence: `node ${node} is on again; ${homes}`, undo: `kill ${node}` };
+    return { message: `node ${node} is on again; ${addressSummary}`, undo: `kill ${node}` };
   }
 
   async #freeze(params: RpcParams): Promise<CommandAnswer> {
@@ -109,29 +109,29 @@ export class LabMethods {
     const time = `was suspended for ${String(forMs)} ms and has resumed`;
     if (service === undefined) {
       await this.#runSerialized(node, () => this.#box.freeze(node, forMs));
-      return { sentence: `node ${node} ${time}` };
+      return { message: `node ${node} ${time}` };
     }
     const name = await this.#getService(node, textOf(params, 'service'), '--service');
     await this.#runSerialized(node, () => this.#box.freezeService(node, name, forMs));
-    return { sentence: `${name} of node ${node} ${time}` };
+    return { message: `${name} of node ${node} ${time}` };
   }
 
   async #killService(params: RpcParams): Promise<CommandAnswer> {
     const node = textOf(params, 'node');
     const service = await this.#getService(node, textOf(params, 'service'), 'SERVICE');
     await this.#box.killService(node, service);
-    return { sentence: `${service} of node ${node} was killed; its supervisor restarts it` };
+    return { message: `${service} of node ${node} was killed; its supervisor restarts it` };
   }
 
   async #unplug(node: string): Promise<CommandAnswer> {
     await this.#runSerialized(node, () => this.#box.unplug(node));
-    const sentence = `the cable of node ${node} is pulled; its processes keep running`;
-    return { sentence, undo: `plug ${node}` };
+    const message = `the cable of node ${node} is pulled; its processes keep running`;
+    return { message, undo: `plug ${node}` };
   }
 
   async #plug(node: string): Promise<CommandAnswer> {
     await this.#runSerialized(node, () => this.#box.plug(node));
-    return { sentence: `the cable of node ${node} is plugged in`, undo: `unplug ${node}` };
+    return { message: `the cable of node ${node} is plugged in`, undo: `unplug ${node}` };
   }
 
   async #partition(params: RpcParams): Promise<CommandAnswer> {
@@ -142,30 +142,30 @@ export class LabMethods {
     await this.#box.partition(one, other, only === undefined ? { isOneWay } : { only, isOneWay });
     const what = only === undefined ? 'nothing passes' : `no ${only} traffic passes`;
     const way = isOneWay ? `from ${one} to ${other}` : `between ${one} and ${other}`;
-    return { sentence: `${what} ${way}`, undo: 'heal' };
+    return { message: `${what} ${way}`, undo: 'heal' };
   }
 
   async #wan(params: RpcParams): Promise<CommandAnswer> {
-    const place = textOf(params, 'place');
-    const impairment = await this.#box.wan(place, params['change'] as Partial<Impairment>);
-    return { sentence: describeWan({ place, impairment }), undo: 'heal' };
+    const location = textOf(params, 'location');
+    const impairment = await this.#box.wan(location, params['change'] as Partial<Impairment>);
+    return { message: describeWan({ location, impairment }), undo: 'heal' };
   }
 
   async #heal(): Promise<CommandAnswer> {
     await this.#box.heal();
-    return { sentence: 'cuts, cables and WANs are as they were at the start' };
+    return { message: 'cuts, cables and WANs are as they were at the start' };
   }
 
   async #fillDisk(node: string): Promise<CommandAnswer> {
     const bytes = await this.#runSerialized(node, () => this.#box.fillDisk(node));
     const megabytes = Math.round(bytes / 1_000_000);
-    const sentence = `the data disk of node ${node} is full (${String(megabytes)} MB taken)`;
-    return { sentence, undo: `free-disk ${node}` };
+    const message = `the data disk of node ${node} is full (${String(megabytes)} MB taken)`;
+    return { message, undo: `free-disk ${node}` };
   }
 
   async #freeDisk(node: string): Promise<CommandAnswer> {
     await this.#runSerialized(node, () => this.#box.freeDisk(node));
-    return { sentence: `the data disk of node ${node} is free again`, undo: `fill-disk ${node}` };
+    return { message: `the data disk of node ${node} is free again`, undo: `fill-disk ${node}` };
   }
 
   /** Runs `work` after all earlier commands for the same node. */

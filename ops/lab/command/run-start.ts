@@ -102,8 +102,8 @@ class BoxStart {
       nodeProgram,
       projectRoot,
       logArchive: options.logArchive,
-      say: (sentence) => {
-        this.#printEvent(sentence);
+      report: (message) => {
+        this.#printEvent(message);
       },
     });
     const addresses = site.nodes.flatMap(({ serviceAddress }) => serviceAddress ?? []);
@@ -176,15 +176,15 @@ class BoxStart {
     const { clock, stop, print } = this.#options;
     stop.throwIfRequested();
     const startMs = clock.monotonicMs();
-    const sentence = await work();
+    const message = await work();
     stop.throwIfRequested();
-    print(`${((clock.monotonicMs() - startMs) / 1000).toFixed(1).padStart(6)} s  ${sentence}`);
+    print(`${((clock.monotonicMs() - startMs) / 1000).toFixed(1).padStart(6)} s  ${message}`);
   }
 
   /** Prints a runtime event with the time of day. */
-  #printEvent(sentence: string): void {
+  #printEvent(message: string): void {
     const { print, clock, stop } = this.#options;
-    if (!stop.isRequested) print(`${new Date(clock.wallMs()).toTimeString().slice(0, 8)}  ${sentence}`);
+    if (!stop.isRequested) print(`${new Date(clock.wallMs()).toTimeString().slice(0, 8)}  ${message}`);
   }
 
   async #findLeader(): Promise<string> {
@@ -213,12 +213,12 @@ class BoxStart {
       await applyAttach(plan, this.#box.plan, clock);
       return `attached to ${attach.interface}:`;
     });
-    for (const sentence of plan.sentences) print(`          ${sentence}`);
+    for (const message of plan.messages) print(`          ${message}`);
   }
 
   async #startTraffic(): Promise<string> {
     const { clock, site, args } = this.#options;
-    const pair = site.nodes.filter(({ place, role }) => place === 'site' && role === 'full');
+    const pair = site.nodes.filter(({ location, role }) => location === 'site' && role === 'full');
     this.#traffic = new HospitalTraffic({
       box: this.#box,
       settings: {
@@ -230,8 +230,8 @@ class BoxStart {
       hasGuests: args.attach !== undefined,
       clock,
       rng: systemRng(),
-      say: (sentence) => {
-        this.#printEvent(sentence);
+      report: (message) => {
+        this.#printEvent(message);
       },
     });
     return this.#traffic.start();
@@ -256,8 +256,8 @@ class BoxStart {
       box: this.#box,
       clock,
       status: () => this.#status(),
-      say: (sentence) => {
-        this.#printEvent(sentence);
+      report: (message) => {
+        this.#printEvent(message);
       },
       stop: stop.ask,
     });
@@ -321,9 +321,9 @@ export async function runStart(options: StartOptions): Promise<void> {
   const start = new BoxStart(options);
   try {
     const isUp = start.bringUp();
-    await Promise.race([isUp, stop.whenAsked]);
+    await Promise.race([isUp, stop.whenRequested]);
     if (stop.isRequested) await start.abandon(isUp);
-    await stop.whenAsked;
+    await stop.whenRequested;
   } catch (error) {
     if (!(error instanceof StopRequestedError)) throw error;
   } finally {

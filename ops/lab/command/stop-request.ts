@@ -7,12 +7,12 @@ export class StopRequestedError extends Error {
 }
 
 export class StopRequest {
-  readonly whenAsked: Promise<void>;
+  readonly whenRequested: Promise<void>;
   #isRequested = false;
   #resolve: () => void = () => undefined;
 
   constructor() {
-    this.whenAsked = new Promise((resolve) => {
+    this.whenRequested = new Promise((resolve) => {
       this.#resolve = resolve;
     });
   }

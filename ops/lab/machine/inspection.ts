@@ -39,7 +39,7 @@ export interface MachineInspection {
 }
 
 export interface InspectionOptions {
-  readonly documents: MachineConfigs;
+  readonly configs: MachineConfigs;
   readonly services: () => readonly ServiceStatus[];
   readonly clock: Clock;
 }
@@ -65,7 +65,7 @@ async function readVrrpStates(file: string): Promise<ReadonlyMap<string, string>
 
 /** The node service records keepalived's last state, so the VRRP role is unknown unless the node service responds. */
 async function inspectServiceAddresses(options: InspectionOptions): Promise<InspectedAddress[]> {
-  const { node } = options.documents;
+  const { node } = options.configs;
   const request = socketClient<NodeServiceContract>({
     path: `${node.paths.run}/node/admin.sock`,
     deadlineMs: PART_DEADLINE_MS,
@@ -74,16 +74,16 @@ async function inspectServiceAddresses(options: InspectionOptions): Promise<Insp
   const answer = await request('status');
   const states = await readVrrpStates(vrrpFiles(node).lastStates);
   return answer.ownership.map((status) => {
-    const vrrp = states.get(vrrpInstance(status.home));
+    const vrrp = states.get(vrrpInstance(status.homeNodeId));
     return vrrp === undefined ? status : { ...status, vrrp };
   });
 }
 
-async function inspectRaft({ documents, clock }: InspectionOptions): Promise<RaftStatus> {
+async function inspectRaft({ configs, clock }: InspectionOptions): Promise<RaftStatus> {
   // Imported on first use, because the rqlite package would slow down every boot.
   const { RqliteClient } = await import('../../../cluster/store/rqlite-client.js');
-  const { address } = getNode(documents.site, documents.node.nodeId);
-  const port = documents.site.ports.rqliteHttp;
+  const { address } = getNode(configs.site, configs.node.nodeId);
+  const port = configs.site.ports.rqliteHttp;
   return new RqliteClient({ host: address, port, clock }).raftStatus(PART_DEADLINE_MS);
 }
 
@@ -108,8 +108,8 @@ async function part<Name extends string, T>(
 
 /** Inspects the machine in little more than half a second at most. A failing component never causes a rejection. */
 export async function inspectMachine(options: InspectionOptions): Promise<MachineInspection> {
-  const { documents, clock } = options;
-  const { site, node, calls } = documents;
+  const { configs, clock } = options;
+  const { site, node, calls } = configs;
   const hasPartner = findPartner(site, node.nodeId) !== undefined;
   const isFull = getNode(site, node.nodeId).role === 'full';
   const password = makeLiveStatePassword(calls.telephony);

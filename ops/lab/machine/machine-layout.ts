@@ -17,7 +17,7 @@ export interface MachineConfigs {
 
 export interface MachineLayout {
   /** MachineConfigs as JSON. */
-  readonly documents: string;
+  readonly configs: string;
   /** ext4 image of the machine's disk. It survives a power cut. */
   readonly disk: string;
   /** Logs of the services and the supervisor. They survive a power cut, for diagnosis. */
@@ -28,7 +28,7 @@ export interface MachineLayout {
 
 export function machineLayout(stateFolder: string): MachineLayout {
   return {
-    documents: `${stateFolder}/documents.json`,
+    configs: `${stateFolder}/configs.json`,
     disk: `${stateFolder}/disk.img`,
     logs: `${stateFolder}/log`,
     socket: `${stateFolder}/supervisor.sock`,

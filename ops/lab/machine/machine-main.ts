@@ -34,7 +34,7 @@ function emit(event: object): void {
   process.stdout.write(`${JSON.stringify(event)}\n`);
 }
 
-const configs = JSON.parse(await readFile(layout.documents, 'utf8')) as MachineConfigs;
+const configs = JSON.parse(await readFile(layout.configs, 'utf8')) as MachineConfigs;
 const { site, node, calls, hasDemoLogin = false } = configs;
 const planned = planServices(site, node);
 const services = hasDemoLogin ? enableDemoLogin(planned) : planned;
@@ -101,7 +101,7 @@ const server = await serveRpc(layout.socket, {
     addresses: await findAddresses(node.interface, clock),
   }),
   inspect: () =>
-    inspectMachine({ documents: { site, node, calls }, services: () => supervisor.status(), clock }),
+    inspectMachine({ configs: { site, node, calls }, services: () => supervisor.status(), clock }),
   fillDisk: async () => ({ bytes: await fillDisk(node.paths.data, clock) }),
   freeDisk: () => freeDisk(node.paths.data),
   signal: signalService,

@@ -25,7 +25,7 @@ export interface MachineOptions {
   /** Path of the compiled machine-main.js. */
   readonly supervisorProgram: string;
   readonly nodeProgram: string;
-  readonly documents: MachineConfigs;
+  readonly configs: MachineConfigs;
   readonly clock: Clock;
   readonly onReport: (machine: string, report: ServiceReport) => void;
   /** Called when the machine exits without having been powered off. */
@@ -75,7 +75,7 @@ export class Machine {
    */
   async powerOn(): Promise<void> {
     const { namespace, supervisorProgram, nodeProgram, stateFolder } = this.#options;
-    await writeFile(this.#layout.documents, JSON.stringify(this.#options.documents));
+    await writeFile(this.#layout.configs, JSON.stringify(this.#options.configs));
     const supervisor = [nodeProgram, '--enable-source-maps', supervisorProgram, stateFolder];
     const boot = ['sh', '-c', BOOT_SCRIPT, 'init', this.#layout.disk, ...supervisor];
     const isolate = [
@@ -117,7 +117,7 @@ export class Machine {
 
   /**
    * Returns the service states and addresses of the machine.
-   * @throws RPC_UNREACHABLE or RPC_NO_ANSWER if the machine is off or frozen.
+   * @throws RPC_UNREACHABLE or RPC_TIMEOUT if the machine is off or frozen.
    */
   async status(): Promise<MachineStatus> {
     return (await this.request('status', {})) as MachineStatus;
@@ -125,7 +125,7 @@ export class Machine {
 
   /**
    * Returns the detailed state of the machine's components.
-   * @throws RPC_UNREACHABLE or RPC_NO_ANSWER if the machine is off or frozen.
+   * @throws RPC_UNREACHABLE or RPC_TIMEOUT if the machine is off or frozen.
    */
   async inspect(): Promise<MachineInspection> {
     return (await this.request('inspect', {}, INSPECTION_DEADLINE_MS)) as MachineInspection;
@@ -146,7 +146,7 @@ export class Machine {
 
   /**
    * Calls an RPC method of the machine's node service, as its CLI would.
-   * @throws The method's operational error; RPC_UNREACHABLE or RPC_NO_ANSWER if the service is not running.
+   * @throws The method's operational error; RPC_UNREACHABLE or RPC_TIMEOUT if the service is not running.
    */
   readonly requestNodeService = createClient<NodeServiceContract>((method, params) =>
     this.request('askNode', { method, params }, NODE_DEADLINE_MS),

@@ -68,8 +68,8 @@ export async function openNotifyReceiver(
   // A socket left by a killed receiver would be mistaken for the new one.
   await rm(socketPath, { force: true });
   const read = `exec dd bs=${String(BLOCK_BYTES)} conv=sync <&3`;
-  const words = ['systemd-socket-activate', '--datagram', `--listen=${socketPath}`, 'sh', '-c', read];
-  const [program, ...args] = diesWithParent(words);
+  const argv = ['systemd-socket-activate', '--datagram', `--listen=${socketPath}`, 'sh', '-c', read];
+  const [program, ...args] = diesWithParent(argv);
   const child = spawn(program, args, { stdio: ['ignore', 'pipe', 'pipe'] });
   const reader = new BlockReader((text) => {
     onMessage(parseNotifyMessage(text));

@@ -62,7 +62,7 @@ export class PanelForwarder {
   async open(): Promise<readonly string[]> {
     await this.#spawn();
     const urls: string[] = [];
-    for (const place of this.#options.listen) urls.push(await this.#listen(place));
+    for (const location of this.#options.listen) urls.push(await this.#listen(location));
     return urls;
   }
 

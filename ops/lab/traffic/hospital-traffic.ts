@@ -30,7 +30,7 @@ export interface TrafficOptions {
   readonly hasGuests: boolean;
   readonly clock: Clock;
   readonly rng: Rng;
-  readonly say: (sentence: string) => void;
+  readonly report: (message: string) => void;
 }
 
 const POLL_INTERVAL_MS = 500;
@@ -209,7 +209,7 @@ export class HospitalTraffic {
     }
     const { talkingSinceMs } = caller;
     if (talkingSinceMs === undefined) {
-      if (nowMs - sinceMs > plan.patienceMs) await this.#hangUp(caller, 'gaveUp');
+      if (nowMs - sinceMs > plan.abandonAfterMs) await this.#hangUp(caller, 'gaveUp');
     } else if (nowMs - talkingSinceMs > plan.talkMs) await this.#hangUp(caller, 'ended');
     else if (plan.isTransferred && !caller.isTransferAsked && nowMs - talkingSinceMs > plan.talkMs / 2)
       await this.#transfer(caller);
@@ -274,7 +274,7 @@ export class HospitalTraffic {
       this.#isFailing = false;
     } catch (error) {
       if (!this.#isFailing && !this.#isStopped)
-        this.#options.say(
+        this.#options.report(
           `hospital: a node does not answer (${error instanceof Error ? error.message : ''})`,
         );
       this.#isFailing = true;

@@ -17,7 +17,7 @@ export interface PlannedCall {
   readonly isEmergency: boolean;
   readonly talkMs: number;
   /** The caller abandons the call after waiting this long. */
-  readonly patienceMs: number;
+  readonly abandonAfterMs: number;
   /** Whether the agent transfers the call to a colleague. */
   readonly isTransferred: boolean;
 }
@@ -76,6 +76,6 @@ function planCaller({ nodes, talkMsMean }: TrafficSettings, rng: Rng, made: numb
     node: rng.pick(nodes),
     number: `139${String(made % 100_000_000).padStart(8, '0')}`,
     talkMs: TALK_MS_MIN + exponential(rng, talkMsMean),
-    patienceMs: ABANDON_AFTER_MS,
+    abandonAfterMs: ABANDON_AFTER_MS,
   };
 }

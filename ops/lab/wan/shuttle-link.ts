@@ -17,15 +17,15 @@ const READY_DEADLINE_MS = 10_000;
 
 export class ShuttleLink {
   readonly #process: ChildProcess;
-  readonly #place: string;
+  readonly #location: string;
   readonly #clock: Clock;
   readonly #waiters: ((line: ShuttleLine) => void)[] = [];
   #impairment: Impairment = DEFAULT_IMPAIRMENT;
 
   /** @param process The newly spawned shuttle, with piped standard input and output. */
-  constructor(process: ChildProcess, place: string, clock: Clock) {
+  constructor(process: ChildProcess, location: string, clock: Clock) {
     this.#process = process;
-    this.#place = place;
+    this.#location = location;
     this.#clock = clock;
     if (process.stdout === null) throw new TypeError('the shuttle needs a pipe for its output');
     createInterface({ input: process.stdout }).on('line', (line) => {
@@ -76,6 +76,6 @@ export class ShuttleLink {
   }
 
   #failed(problem: string): Error {
-    return opsErrors.LAB_FAULT_FAILED({ what: `the WAN to ${this.#place} cannot be changed`, problem });
+    return opsErrors.LAB_FAULT_FAILED({ what: `the WAN to ${this.#location} cannot be changed`, problem });
   }
 }

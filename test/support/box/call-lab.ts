@@ -118,11 +118,11 @@ export class CallLab {
     agent: string,
     id: string | undefined,
     fits: (call: CallReport) => boolean,
-    sentence: string,
+    description: string,
     deadlineMs = 8000,
   ): Promise<CallReport> {
     return waitFor(
-      sentence,
+      description,
       async () => {
         const calls = await farm.calls(agent);
         const call = id === undefined ? calls.at(-1) : calls.find((one) => one.id === id);

@@ -25,8 +25,8 @@ export function readNodeUsage(namespace: string): Readonly<Record<string, number
   const usage: Record<string, number> = {};
   for (const pid of readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
     if (tryRead(() => readlinkSync(`/proc/${pid}/ns/net`)) !== `net:[${String(inode)}]`) continue;
-    const words = tryRead(() => readFileSync(`/proc/${pid}/cmdline`, 'utf8')) ?? '';
-    const name = nameOf(words);
+    const args = tryRead(() => readFileSync(`/proc/${pid}/cmdline`, 'utf8')) ?? '';
+    const name = nameOf(args);
     usage[name] = (usage[name] ?? 0) + (tryRead(() => cpuMsOf(pid)) ?? 0);
   }
   return usage;

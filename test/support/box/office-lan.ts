@@ -13,7 +13,7 @@ export async function openOffice(
   lan: string,
   addresses: readonly string[],
 ): Promise<void> {
-  const ip = (...words: string[]): Promise<string> => run(['ip', ...words], { clock });
+  const ip = (...args: string[]): Promise<string> => run(['ip', ...args], { clock });
   t.defer(() => ip('netns', 'delete', lan));
   await ip('netns', 'add', lan);
   await ip('link', 'add', lan, 'type', 'veth', 'peer', 'name', 'eth0', 'netns', lan);

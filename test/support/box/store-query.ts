@@ -5,7 +5,7 @@ import { NODE_ADDRESSES, type SiteNodeId } from './test-box.js';
 
 export type Rows = readonly (readonly unknown[])[];
 /** Runs a program on the client and returns its standard output. */
-export type RunAtClient = (words: readonly string[]) => Promise<string>;
+export type RunAtClient = (args: readonly string[]) => Promise<string>;
 
 /**
  * Timeout for a CDR to appear. A write sent to a failed store node is retried after 3 s and may then run into an

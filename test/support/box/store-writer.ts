@@ -15,8 +15,8 @@ export class StoreWriter {
 
   constructor(box: Box, nodeAddress: string) {
     const { namespace } = getSpace(box.plan, 'his');
-    const words = [process.execPath, PROGRAM, nodeAddress, '4001'];
-    const [program, ...args] = diesWithParent(inNamespace(namespace, words));
+    const argv = [process.execPath, PROGRAM, nodeAddress, '4001'];
+    const [program, ...args] = diesWithParent(inNamespace(namespace, argv));
     this.#child = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'] });
     this.#child.stdout?.setEncoding('utf8').on('data', (chunk: string) => {
       const nowMs = clock.monotonicMs();

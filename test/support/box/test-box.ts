@@ -25,7 +25,7 @@ export const NODE_ADDRESSES: Readonly<Record<string, string>> = {
 export interface TestBox {
   readonly box: Box;
   /** Warnings reported by the lab site. Any entry indicates a problem. */
-  readonly said: string[];
+  readonly warnings: string[];
 }
 
 export interface TestBoxOptions {
@@ -45,7 +45,7 @@ export interface TestBoxOptions {
 /** Creates a lab site without starting it. The caller must stop it. With `isAllDay`, no department is ever closed. */
 export function makeTestBox(options: TestBoxOptions = {}): TestBox {
   const { isAllDay = false, calls, node = {}, mediaTimeoutSeconds, rqlited } = options;
-  const said: string[] = [];
+  const warnings: string[] = [];
   const media = mediaTimeoutSeconds === undefined ? {} : { timeoutSeconds: mediaTimeoutSeconds };
   const site = parseSite({ ...(exampleSite() as object), media, ...options.site });
   const box = new Box({
@@ -58,9 +58,9 @@ export function makeTestBox(options: TestBoxOptions = {}): TestBox {
     nodeProgram: process.execPath,
     projectRoot,
     logArchive,
-    say: (sentence) => said.push(sentence),
+    report: (message) => warnings.push(message),
   });
-  return { box, said };
+  return { box, warnings };
 }
 
 /** Source addresses for SIP requests: the carrier configured in the trunks, and an unknown phone. */
@@ -75,8 +75,8 @@ export async function sendSipRequest(
   address: string,
 ): Promise<string> {
   const program = `${projectRoot}/dist/test/support/box/sip-ask-main.js`;
-  const words = [process.execPath, program, method, protocol, SIP_SOURCES[from], address, '5060'];
-  return (await box.runIn(from, words, 10_000)).trim();
+  const args = [process.execPath, program, method, protocol, SIP_SOURCES[from], address, '5060'];
+  return (await box.runIn(from, args, 10_000)).trim();
 }
 
 /** Runs an authenticated command against a Redis instance of a node. */
@@ -84,11 +84,11 @@ export function runRedisCommand(
   box: Box,
   id: string,
   port: number,
-  ...words: readonly string[]
+  ...args: readonly string[]
 ): Promise<string> {
   const { telephony } = parseExampleCalls(parseSite(exampleSite()));
   const access = `REDISCLI_AUTH=${makeLiveStatePassword(telephony)}`;
-  return box.runIn(id, ['env', access, 'redis-cli', '-p', String(port), ...words]);
+  return box.runIn(id, ['env', access, 'redis-cli', '-p', String(port), ...args]);
 }
 
 export function partnerOf(id: SiteNodeId): SiteNodeId {
@@ -115,10 +115,10 @@ function areReplicasLinked({ redisOwn, redisPartner }: MachineInspection): boole
   return isFollowed && redisPartner?.role === 'replica' && redisPartner.isLinkUp;
 }
 
-function areAddressesHome(id: string, { serviceAddresses = [] }: MachineInspection): boolean {
+function areAddressesOnHomeNode(id: string, { serviceAddresses = [] }: MachineInspection): boolean {
   return (
     serviceAddresses.length > 0 &&
-    serviceAddresses.every(({ home, vrrp }) => vrrp === (home === id ? 'MASTER' : 'BACKUP'))
+    serviceAddresses.every(({ homeNodeId, vrrp }) => vrrp === (homeNodeId === id ? 'MASTER' : 'BACKUP'))
   );
 }
 
@@ -127,7 +127,7 @@ function isInSync(id: string, seen: MachineInspection): boolean {
   return (
     (seen.raft?.leaderId ?? '') !== '' &&
     seen.services.every(({ state }) => state === 'Up') &&
-    (!hasPartner || (areReplicasLinked(seen) && areAddressesHome(id, seen)))
+    (!hasPartner || (areReplicasLinked(seen) && areAddressesOnHomeNode(id, seen)))
   );
 }
 
@@ -166,7 +166,7 @@ export async function findLeader(
  * @throws Error that names the condition if the deadline passes.
  */
 export async function until(
-  sentence: string,
+  description: string,
   probe: () => Promise<boolean>,
   deadlineMs: number,
 ): Promise<void> {
@@ -175,5 +175,5 @@ export async function until(
     if (await probe().catch(() => false)) return;
     await clock.sleep(50);
   }
-  throw new Error(`waited ${String(deadlineMs)} ms for: ${sentence}`);
+  throw new Error(`waited ${String(deadlineMs)} ms for: ${description}`);
 }

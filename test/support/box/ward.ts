@@ -398,8 +398,8 @@ export class Ward {
 
   async #do(operation: Operation, number: string, isHeld: boolean): Promise<void> {
     const { patient, seat } = await this.#partiesOf(number);
-    const expect = async (order: Promise<unknown>, wanted: number): Promise<void> => {
-      const status = await order;
+    const expect = async (request: Promise<unknown>, wanted: number): Promise<void> => {
+      const status = await request;
       if (status !== wanted) throw new Error(`status ${String(status)}`);
     };
     const isOver = async (farm: UaFarm, id: string): Promise<void> => {
@@ -445,12 +445,12 @@ export class Ward {
 
   /** Transfers the call to the colleague's phone, where no agent is logged in. */
   async #transfer(seat: CallReport, number: string, replaced?: string): Promise<void> {
-    const order = {
+    const request = {
       do: 'refer',
       call: seat.id,
       to: this.#colleague.extension,
     } as const;
-    const status = await this.#phones.command(replaced === undefined ? order : { ...order, replaced });
+    const status = await this.#phones.command(replaced === undefined ? request : { ...request, replaced });
     if (status !== 202) throw new Error(`REFER: ${String(status)}`);
     await waitFor(`${number} stays connected after the transfer`, async () => {
       const patient = await this.#patient(number);

@@ -44,16 +44,16 @@ export const EXAMPLE_DIRECTORY: Directory = {
   hospital: { zh: '示范市第一人民医院', en: 'First People’s Hospital of the Example City' },
 };
 
-function exampleNode(nodeId: string, place: string, serviceAddress: string): SnapshotNode {
+function exampleNode(nodeId: string, location: string, serviceAddress: string): SnapshotNode {
   return {
     nodeId,
-    place,
+    location,
     role: 'full',
     address: serviceAddress,
     serviceAddress,
     state: 'fresh',
     seenWallMs: 0,
-    sentence: '',
+    summary: '',
     serviceAddresses: [],
     isControlReachable: true,
     daemons: ['rqlited', 'redis-partner'].map((name) => ({ name, state: 'up' })),
@@ -99,7 +99,7 @@ export function exampleSeats(
     isReachable: true,
     isLeaving: false,
     hasCallToNote: false,
-    awaySinceWallMs: null,
+    unavailableSinceWallMs: null,
     node: 'a',
   }));
 }
@@ -133,7 +133,7 @@ export function exampleSnapshot(atWallMs: number, changes: Partial<SiteSnapshot>
     tests: [],
     approvals: [],
     addresses: nodes.map(({ nodeId, address }) => ({
-      home: nodeId,
+      homeNodeId: nodeId,
       address,
       holder: nodeId,
       generation: 1,

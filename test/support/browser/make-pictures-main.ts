@@ -22,7 +22,7 @@ const PAGES = [
   'wall',
   'calls',
   'seat',
-  'people',
+  'agents',
   'nodes',
   'routing',
   'trunks',
@@ -68,18 +68,18 @@ function choose<T>(all: readonly T[], isNamed: (one: T) => boolean): readonly T[
  * Saves a screenshot of one page.
  * @param page A route, or `emergency` for the overview while an emergency call is waiting.
  */
-async function shoot(browser: PanelBrowser, page: string, look: string): Promise<void> {
+async function shoot(browser: PanelBrowser, page: string, display: string): Promise<void> {
   await browser.goTo(page === 'emergency' ? 'overview' : page);
   if (WITH_CHART.includes(page)) await browser.page.locator('.chart canvas').waitFor();
   if (page === 'emergency')
     await browser.page.locator('.emergency-waits').waitFor({ timeout: EMERGENCY_TIMEOUT_MS });
-  const path = join(FOLDER, `${page}-${look}.png`);
+  const path = join(FOLDER, `${page}-${display}.png`);
   await browser.page.screenshot({ path, timeout: SCREENSHOT_TIMEOUT_MS });
 }
 
 async function main(args: readonly string[]): Promise<void> {
   const pages = choose(PAGES, (page) => args.includes(page));
-  const looks = choose(VARIANTS, ({ name }) => args.includes(name));
+  const variants = choose(VARIANTS, ({ name }) => args.includes(name));
   const { box } = makeTestBox({ isAllDay: true });
   await mkdir(FOLDER, { recursive: true });
   const traffic = new HospitalTraffic({
@@ -89,7 +89,7 @@ async function main(args: readonly string[]): Promise<void> {
     hasGuests: false,
     rng: systemRng(),
     settings: { callsPerMinute: 30, talkMsMean: 14_000, nodes: Object.keys(SERVICE_ADDRESSES) },
-    say: (sentence) => process.stdout.write(`${sentence}\n`),
+    report: (message) => process.stdout.write(`${message}\n`),
   });
   let browser: PanelBrowser | undefined;
   try {
@@ -101,11 +101,11 @@ async function main(args: readonly string[]): Promise<void> {
     await browser.createFirstAccount(await readFirstCode(box, 'a'));
     await browser.page.locator('.queue').first().waitFor();
     await seatAtPhone(box);
-    for (const look of looks) {
-      await browser.setDisplay(look);
+    for (const display of variants) {
+      await browser.setDisplay(display);
       // Switching the display variant reloads the page, which restarts its chart.
-      if (look === looks[0]) await clock.sleep(TRAFFIC_MS);
-      for (const page of pages) await shoot(browser, page, look.name);
+      if (display === variants[0]) await clock.sleep(TRAFFIC_MS);
+      for (const page of pages) await shoot(browser, page, display.name);
     }
     if (args.includes('--docs'))
       for (const page of DOCS_PAGES.filter((one) => pages.includes(one)))

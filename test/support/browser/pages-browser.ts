@@ -15,7 +15,7 @@ const PANEL = 'https://panel.example';
 const PAGES = join(projectRoot, 'artefacts/panel');
 const STEP_MS = 10_000;
 
-/** Replaces `EventSource` in the page. It emits the events passed to `say`, and a heartbeat every 500 ms. */
+/** Replaces `EventSource` in the page. It emits the events passed to `emit`, and a heartbeat every 500 ms. */
 const STREAM = `
   const sources = new Set();
   globalThis.EventSource = class extends EventTarget {
@@ -24,21 +24,21 @@ const STREAM = `
     constructor() {
       super();
       sources.add(this);
-      setTimeout(() => this.say('picture', globalThis.shown));
-      this.beats = setInterval(() => this.say('beat', String(Date.now())), 500);
+      setTimeout(() => this.emit('snapshot', globalThis.shown));
+      this.heartbeats = setInterval(() => this.emit('heartbeat', String(Date.now())), 500);
     }
-    say(name, data) {
+    emit(name, data) {
       if (data !== undefined) this.dispatchEvent(new MessageEvent(name, { data }));
     }
     close() {
-      clearInterval(this.beats);
+      clearInterval(this.heartbeats);
       sources.delete(this);
       this.readyState = 2;
     }
   };
-  globalThis.show = (picture) => {
-    globalThis.shown = picture;
-    for (const source of sources) source.say('picture', picture);
+  globalThis.show = (snapshot) => {
+    globalThis.shown = snapshot;
+    for (const source of sources) source.emit('snapshot', snapshot);
   };
 `;
 
@@ -104,16 +104,16 @@ export class PagesBrowser {
     await route.fulfill({ status: answer.statusCode, headers, body: answer.rawPayload });
   }
 
-  async goTo(route: string, picture: Partial<SiteSnapshot> = {}): Promise<void> {
+  async goTo(route: string, snapshot: Partial<SiteSnapshot> = {}): Promise<void> {
     await this.page.goto(`${PANEL}/#/${route}`);
-    await this.show(picture);
+    await this.show(snapshot);
   }
 
   /** Sends the page the example site snapshot with `changes` applied. */
   async show(changes: Partial<SiteSnapshot>): Promise<void> {
     await this.page.evaluate(
-      (picture) => {
-        (globalThis as unknown as { show: (picture: string) => void }).show(picture);
+      (snapshot) => {
+        (globalThis as unknown as { show: (snapshot: string) => void }).show(snapshot);
       },
       JSON.stringify(exampleSnapshot(Date.now(), changes)),
     );

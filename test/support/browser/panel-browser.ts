@@ -193,20 +193,20 @@ export class PanelBrowser {
   }
 
   /** Reloads the page with the given language, theme and viewport. */
-  async setDisplay(look: {
+  async setDisplay(display: {
     readonly language: string;
     readonly theme: string;
     readonly width: number;
     readonly height: number;
   }): Promise<void> {
-    await this.page.setViewportSize({ width: look.width, height: look.height });
+    await this.page.setViewportSize({ width: display.width, height: display.height });
     await this.page.evaluate(({ language, theme }) => {
       const { localStorage } = globalThis as unknown as {
         localStorage: { setItem: (name: string, value: string) => void };
       };
       localStorage.setItem('wardline.language', language);
       localStorage.setItem('wardline.theme', theme);
-    }, look);
+    }, display);
     await this.page.reload();
     await this.page.locator('h1').first().waitFor();
   }

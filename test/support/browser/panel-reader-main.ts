@@ -13,7 +13,7 @@ const PATHS = ['/api/session', '/api/live', '/api/directory', '/api/settings'];
 const CONNECTIONS = 40;
 
 const clock = new RealClock();
-const order = JSON.parse(process.argv[2] ?? '{}') as LoadOptions;
+const options = JSON.parse(process.argv[2] ?? '{}') as LoadOptions;
 const agent = new Agent({ keepAlive: true, maxSockets: CONNECTIONS, rejectUnauthorized: false });
 const answersMs: number[] = [];
 let failed = 0;
@@ -26,16 +26,20 @@ function ask(path: string): Promise<void> {
       else failed += 1;
       resolve();
     };
-    const request = get(`${order.url}${path}`, { agent, headers: { cookie: order.cookie } }, (response) => {
-      // Discard the body so that parsing it does not count towards the panel's response time.
-      response.resume();
-      response.on('end', () => {
-        isOver(response.statusCode === 200);
-      });
-      response.on('error', () => {
-        isOver(false);
-      });
-    });
+    const request = get(
+      `${options.url}${path}`,
+      { agent, headers: { cookie: options.cookie } },
+      (response) => {
+        // Discard the body so that parsing it does not count towards the panel's response time.
+        response.resume();
+        response.on('end', () => {
+          isOver(response.statusCode === 200);
+        });
+        response.on('error', () => {
+          isOver(false);
+        });
+      },
+    );
     request.on('error', () => {
       isOver(false);
     });
@@ -44,8 +48,8 @@ function ask(path: string): Promise<void> {
 
 const startMs = clock.monotonicMs();
 const asked: Promise<void>[] = [];
-while (asked.length < order.perSecond * order.seconds) {
-  const due = ((clock.monotonicMs() - startMs) * order.perSecond) / 1000;
+while (asked.length < options.perSecond * options.seconds) {
+  const due = ((clock.monotonicMs() - startMs) * options.perSecond) / 1000;
   while (asked.length < due) asked.push(ask(PATHS[asked.length % PATHS.length] ?? ''));
   await clock.sleep(2);
 }

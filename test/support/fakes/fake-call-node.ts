@@ -19,9 +19,9 @@ import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
 import { dispatchSettingsOf } from '../../../firmware-config/derive/dispatch-settings.js';
 import { parseSite } from '../../../firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '../example-calls.js';
-import { FakeLiveRecords } from './fake-live-facts.js';
+import { FakeLiveRecords } from './fake-live-records.js';
 
-const documents = parseExampleCalls(parseSite(exampleSite()), true);
+const configs = parseExampleCalls(parseSite(exampleSite()), true);
 const SERVICE_ADDRESSES = new Map([
   ['a', '10.77.0.11'],
   ['b', '10.77.0.12'],
@@ -30,9 +30,9 @@ const CARRIER = { address: '10.77.0.20', port: 5060, protocol: 'udp' };
 
 export class FakeCallNode {
   readonly control: CallControlParts;
-  readonly facts: FakeLiveRecords;
+  readonly liveRecords: FakeLiveRecords;
   /** The SIP commands issued, such as `INVITE <leg>`, `200 <leg>` and `end <leg>`. */
-  readonly said: string[] = [];
+  readonly recorded: string[] = [];
   /** Legs that were ended because the call was answered elsewhere. */
   readonly answeredElsewhere: string[] = [];
   /** Legs that the SIP engine would send to the fallback if this process hung. */
@@ -55,7 +55,7 @@ export class FakeCallNode {
   relayMs = 0;
   isRelayUnhealthy = false;
   /** Makes a caller that sent no SDP offer hang up before rtpengine has processed its answer. */
-  isHasty = false;
+  hangsUpBeforeAnswer = false;
   /** The dialog that incoming INVITEs ask to replace. */
   replaced: ReplacedDialog | undefined;
   readonly #id: string;
@@ -63,12 +63,12 @@ export class FakeCallNode {
   #partner: FakeCallNode | undefined;
   #calls = 0;
 
-  /** @param facts Live state left by the previous process. */
-  constructor(id: 'a' | 'b', clock: FakeClock, facts = new FakeLiveRecords()) {
+  /** @param liveRecords Live state left by the previous process. */
+  constructor(id: 'a' | 'b', clock: FakeClock, liveRecords = new FakeLiveRecords()) {
     this.#id = id;
     this.#clock = clock;
-    this.facts = facts;
-    const { telephony, routing } = documents;
+    this.liveRecords = liveRecords;
+    const { telephony, routing } = configs;
     const partner = id === 'a' ? 'b' : 'a';
     const isLinked = (): boolean => this.#partner !== undefined;
     this.control = composeCallControl({
@@ -77,7 +77,7 @@ export class FakeCallNode {
       serviceAddresses: SERVICE_ADDRESSES,
       telephony,
       routing,
-      facts,
+      liveRecords,
       clock,
       partner: {
         id: partner,
@@ -107,7 +107,7 @@ export class FakeCallNode {
       credentialsOf: (trunkId) => ({ username: trunkId, password: 'secret' }),
       isIsolated: () => Promise.resolve(false),
       isFenced: () => false,
-      onCopies: () => undefined,
+      onReplicas: () => undefined,
       openToneParty: () => Promise.reject(new Error('no test calls here')),
       rng: seededRng(id),
       log: openLog({ name: 'test', level: 'silent' }),
@@ -153,14 +153,14 @@ export class FakeCallNode {
   /**
    * Simulates a new incoming call.
    * @param from An external number or a phone's extension.
-   * @param home The home node of the service address that is called.
+   * @param homeNodeId The home node of the service address that is called.
    * @param sdp The SDP offer, or an empty string for none.
    * @returns The call ID.
    */
-  calls(from: string, dialled: string, home = this.#id, sdp = 'offer'): string {
+  calls(from: string, dialled: string, homeNodeId = this.#id, sdp = 'offer'): string {
     const sipCallId = `${from} ${String(this.#clock.monotonicMs())}`;
     const callId = this.control.sip.callIdFor(sipCallId, false);
-    this.receiveInvite(callId, sipCallId, from, dialled, home, sdp);
+    this.receiveInvite(callId, sipCallId, from, dialled, homeNodeId, sdp);
     return callId;
   }
 
@@ -170,10 +170,10 @@ export class FakeCallNode {
     sipCallId: string,
     from: string,
     dialled: string,
-    home = this.#id,
+    homeNodeId = this.#id,
     sdp = 'offer',
   ): void {
-    const user = documents.telephony.seats.some((seat) => seat.user === from) ? from : undefined;
+    const user = configs.telephony.seats.some((seat) => seat.user === from) ? from : undefined;
     this.control.sip.onIncoming({
       callId,
       sipCallId,
@@ -183,7 +183,7 @@ export class FakeCallNode {
       to: dialled,
       claimedNumber: from,
       source: CARRIER,
-      localAddress: SERVICE_ADDRESSES.get(home) ?? '',
+      localAddress: SERVICE_ADDRESSES.get(homeNodeId) ?? '',
       sdp,
       waitedMs: 0,
       listeningPort: 5060,
@@ -208,28 +208,28 @@ export class FakeCallNode {
   }
 
   #signalling(): SignallingPort {
-    const say = (what: string, legId: string): void => void this.said.push(`${what} ${legId}`);
+    const report = (what: string, legId: string): void => void this.recorded.push(`${what} ${legId}`);
     return {
       answer: (legId) => {
-        say('200', legId);
+        report('200', legId);
         return Promise.resolve(true);
       },
       refuse: (legId, status) => {
-        say(String(status), legId);
+        report(String(status), legId);
       },
       sendElsewhere: (legId) => {
-        say('elsewhere', legId);
+        report('elsewhere', legId);
       },
       call: ({ legId, devices }) => {
         this.addresses.set(legId, devices[0]?.[0] ?? '');
-        say('INVITE', legId);
+        report('INVITE', legId);
       },
       end: (legId, isTaken) => {
-        say('end', legId);
+        report('end', legId);
         if (isTaken === true) this.answeredElsewhere.push(legId);
       },
       ringBack: (legId) => {
-        say('180', legId);
+        report('180', legId);
       },
       notify: (subscriptionId, notice) => void this.notices.set(subscriptionId, notice),
       renegotiate: (legId) => {
@@ -237,10 +237,10 @@ export class FakeCallNode {
         return Promise.resolve('answer');
       },
       probeDialog: (legId) => {
-        say('UPDATE', legId);
+        report('UPDATE', legId);
       },
       answerWithOffer: (legId) => {
-        say('200', legId);
+        report('200', legId);
         return Promise.resolve('answer');
       },
       keepServing: (legId) => void this.promised.push(legId),
@@ -263,7 +263,7 @@ export class FakeCallNode {
   #media(): MediaPort {
     const sdp = (): Promise<string> =>
       this.isRelayUnhealthy
-        ? Promise.reject(mediaErrors.MEDIA_NO_ANSWER({ command: 'offer', deadlineMs: 1500 }))
+        ? Promise.reject(mediaErrors.MEDIA_TIMEOUT({ command: 'offer', deadlineMs: 1500 }))
         : Promise.resolve('relay');
     const done = (): Promise<void> => Promise.resolve();
     return {
@@ -277,7 +277,7 @@ export class FakeCallNode {
       joinTo: sdp,
       renew: sdp,
       answerAlone: ({ legTag: legId }) => {
-        if (this.isHasty) this.control.sip.onLeg({ kind: 'ended', legId, cause: 'hung up' });
+        if (this.hangsUpBeforeAnswer) this.control.sip.onLeg({ kind: 'ended', legId, cause: 'hung up' });
         return sdp().then(() => undefined);
       },
       unblock: done,

@@ -3,7 +3,7 @@ import type { Clock } from '../../../cluster/base/clock.js';
 import type {
   CallbackRecord,
   CallEnd,
-  CallFacts,
+  CallAttributes,
   CdrPort,
   CallStepRecord,
   OpenedCall,
@@ -60,15 +60,19 @@ export class FakeCdrs implements CdrPort, CdrReadPort, CallbackReadPort {
     if (known === undefined) this.step(call.callId, { kind: 'opened' });
   }
 
-  change(callId: string, facts: Partial<CallFacts>): void {
+  change(callId: string, attributes: Partial<CallAttributes>): void {
     const call = this.#calls.get(callId);
     if (call !== undefined && call.endedWallMs === null && !this.#left.has(callId))
-      this.#calls.set(callId, { ...call, ...facts });
+      this.#calls.set(callId, { ...call, ...attributes });
   }
 
-  step(callId: string, { kind, detail = {} }: CallStepRecord, facts: Partial<CallFacts> = {}): void {
+  step(
+    callId: string,
+    { kind, detail = {} }: CallStepRecord,
+    attributes: Partial<CallAttributes> = {},
+  ): void {
     this.#steps.push({ callId, kind, detail, node: this.#node, wallMs: this.#clock.wallMs() });
-    this.change(callId, facts);
+    this.change(callId, attributes);
   }
 
   leave(callId: string): void {
@@ -113,9 +117,9 @@ export class FakeCdrs implements CdrPort, CdrReadPort, CallbackReadPort {
     this.#callbacks.set(entry.entryId, { entry, changedWallMs: this.#clock.wallMs() });
   }
 
-  findCallbacks(home: string, beforeWallMs: number): Promise<readonly CallbackRecord[]> {
+  findCallbacks(homeNodeId: string, beforeWallMs: number): Promise<readonly CallbackRecord[]> {
     const open = [...this.#callbacks.values()]
-      .filter(({ entry, changedWallMs }) => entry.home === home && changedWallMs < beforeWallMs)
+      .filter(({ entry, changedWallMs }) => entry.homeNodeId === homeNodeId && changedWallMs < beforeWallMs)
       .map(({ entry }) => entry)
       .filter(({ state }) => state === 'waiting' || state === 'calling')
       .sort((one, other) => one.arrivedWallMs - other.arrivedWallMs);

@@ -37,12 +37,12 @@ export class FakeContinuity implements ContinuityPort {
 
   put(addressId: string, key: string, record: string): void {
     this.changes.push(`put ${addressId} ${key}`);
-    if (this.#state !== 'away') this.#recordsOf(addressId).set(key, record);
+    if (this.#state !== 'unavailable') this.#recordsOf(addressId).set(key, record);
   }
 
   remove(addressId: string, key: string): void {
     this.changes.push(`remove ${addressId} ${key}`);
-    if (this.#state !== 'away') this.#recordsOf(addressId).delete(key);
+    if (this.#state !== 'unavailable') this.#recordsOf(addressId).delete(key);
   }
 
   async whenHeld(deadlineMs: number): Promise<HeldOutcome> {
@@ -52,12 +52,12 @@ export class FakeContinuity implements ContinuityPort {
   }
 
   async readPartner(addressId: string): Promise<readonly StoredRecord[]> {
-    if (this.#isPartnerUnreadable) throw away();
+    if (this.#isPartnerUnreadable) throw unavailable();
     return this.#partner?.readAll(addressId) ?? [];
   }
 
   async readOwn(addressId: string): Promise<readonly StoredRecord[]> {
-    if (this.#state === 'away') throw away();
+    if (this.#state === 'unavailable') throw unavailable();
     return this.readAll(addressId);
   }
 
@@ -78,7 +78,7 @@ export class FakeContinuity implements ContinuityPort {
     this.#delayMs = delayMs;
   }
 
-  /** Sets the state. Writes are lost while it is `away`, as with a Redis that has been unavailable for too long. */
+  /** Sets the state. Writes are lost while it is `unavailable`, as with a Redis that has been unavailable for too long. */
   setState(state: ContinuityState): void {
     if (state === this.#state) return;
     this.#state = state;
@@ -108,6 +108,6 @@ export class FakeContinuity implements ContinuityPort {
   }
 }
 
-function away(): Error {
-  return clusterErrors.LIVE_STATE_AWAY({ host: 'fake', port: 0, what: 'answer', deadlineMs: 0 });
+function unavailable(): Error {
+  return clusterErrors.LIVE_STATE_UNAVAILABLE({ host: 'fake', port: 0, what: 'answer', deadlineMs: 0 });
 }

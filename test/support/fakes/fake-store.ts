@@ -11,10 +11,10 @@ export class FakeStore implements StorePort {
   /** Number of requests, including failed ones. */
   attempts = 0;
   /**
-   * `away`: nothing is written. `unknown`: the write succeeds but reports that there is no leader; reads from the local
+   * `unavailable`: nothing is written. `unknown`: the write succeeds but reports that there is no leader; reads from the local
    * replica still work.
    */
-  state: 'up' | 'away' | 'unknown' = 'up';
+  state: 'up' | 'unavailable' | 'unknown' = 'up';
   /** Returns the reason for rejecting a statement, or undefined to accept it. */
   refusal: (statement: Statement) => string | undefined = () => undefined;
   /** Results for the next queries, in order. */
@@ -38,12 +38,13 @@ export class FakeStore implements StorePort {
     return this.#answer(() => this.answers.shift() ?? [], level === 'none');
   }
 
-  async #answer<T>(act: () => T, isOfCopy = false): Promise<T> {
+  async #answer<T>(act: () => T, isFromReplica = false): Promise<T> {
     this.attempts += 1;
     await Promise.resolve();
-    if (this.state === 'away') throw clusterErrors.STORE_AWAY({ ...WHERE, problem: 'it is away' });
+    if (this.state === 'unavailable')
+      throw clusterErrors.STORE_UNAVAILABLE({ ...WHERE, problem: 'it is unavailable' });
     const result = act();
-    if (this.state === 'unknown' && !isOfCopy) throw clusterErrors.STORE_NO_LEADER(WHERE);
+    if (this.state === 'unknown' && !isFromReplica) throw clusterErrors.STORE_NO_LEADER(WHERE);
     return result;
   }
 }

@@ -4,7 +4,7 @@ import type { EnterpriseDirectoryPort, ExternalUser } from '../../../web-admin/a
 import { DIRECTORY_GROUPS, DIRECTORY_USERS } from './directory-contract.js';
 
 export class FakeEnterpriseDirectory implements EnterpriseDirectoryPort {
-  isAway = false;
+  isUnavailable = false;
   /** The user names that were looked up. */
   readonly asked: string[] = [];
   /** Member names, keyed by group. */
@@ -14,7 +14,7 @@ export class FakeEnterpriseDirectory implements EnterpriseDirectoryPort {
 
   async authenticateUser(name: string, password: string): Promise<ExternalUser | undefined> {
     this.asked.push(name);
-    if (this.isAway) throw panelErrors.PANEL_DIRECTORY_AWAY();
+    if (this.isUnavailable) throw panelErrors.PANEL_DIRECTORY_UNAVAILABLE();
     const known = DIRECTORY_USERS.find((one) => one.name === name.toLowerCase() && one.password === password);
     if (known === undefined) return undefined;
     const { name: subject, displayName } = known;

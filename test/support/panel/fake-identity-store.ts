@@ -15,7 +15,7 @@ import type {
 import { mergeApprovals } from '../../../web-admin/auth/identity-cache.js';
 
 export class FakeIdentityStore implements IdentityPort, IdentityJournalPort {
-  isAway = false;
+  isUnavailable = false;
   /** The accounts that a stale replica returns; undefined when the replica is up to date. */
   oldCopy: readonly AccountRecord[] | undefined;
   readonly accounts = new Map<string, AccountRecord>();
@@ -95,6 +95,6 @@ export class FakeIdentityStore implements IdentityPort, IdentityJournalPort {
   }
 
   #refuse(): void {
-    if (this.isAway) throw clusterErrors.STORE_NO_LEADER({ host: 'fake', port: 0 });
+    if (this.isUnavailable) throw clusterErrors.STORE_NO_LEADER({ host: 'fake', port: 0 });
   }
 }

@@ -24,7 +24,7 @@ import { buildServer, type PanelOptions } from '../../../web-admin/server.js';
 import type { NodeStatus, StatusSourcePort } from '../../../web-admin/site-state/status-source.js';
 import { FakeIdentityStore } from './fake-identity-store.js';
 
-export const NODE = { id: 'a', place: 'site', address: '10.77.0.1', serviceAddress: '10.77.0.11' };
+export const NODE = { id: 'a', location: 'site', address: '10.77.0.1', serviceAddress: '10.77.0.11' };
 export const FRESH: NodeStatus = {
   state: 'fresh',
   reportedAtMs: 1000,
@@ -67,7 +67,7 @@ export interface OpenedPanel {
   readonly store: FakeIdentityStore;
   readonly clock: FakeClock;
   readonly logged: string[];
-  readonly orders: RecordedCommand[];
+  readonly commands: RecordedCommand[];
   /**
    * RPC results, keyed by method or by node and method (`b routingDryRun`). For the local node, a function is called to
    * produce the result.
@@ -82,7 +82,7 @@ export interface OpenedPanel {
 }
 
 export interface PanelSetup {
-  readonly house?: IdentityProviders;
+  readonly providers?: IdentityProviders;
   readonly hasDemoLogin?: boolean;
   readonly status?: StatusSourcePort;
   readonly nodeId?: string;
@@ -133,14 +133,14 @@ function makeIdentity(
   const tokenKey = publicKey.export({ type: 'spki', format: 'pem' }).toString();
   store.nodes.set(nodeId, { nodeId, tokenKey, certificate: '' });
   const file = { read: async () => undefined, write: async () => undefined };
-  const book = new IdentityCache({ store, file, clock, log });
+  const cache = new IdentityCache({ store, file, clock, log });
   const tokens = new SessionTokens({
     clock,
     keys: {
       nodeId,
       privateKey,
       publicKeyOf: (id) => {
-        const pem = book.findNode(id)?.tokenKey;
+        const pem = cache.findNode(id)?.tokenKey;
         return pem === undefined ? undefined : publicKeys.read(pem);
       },
     },
@@ -149,7 +149,7 @@ function makeIdentity(
   return new Identity({
     node: nodeId,
     siteId: 'box',
-    book,
+    cache,
     store,
     journal: store,
     tokens,
@@ -158,7 +158,7 @@ function makeIdentity(
     rng,
     passwords: plainPasswords,
     passkeys: setup.passkeys ?? noPasskeys,
-    house: setup.house ?? { settings: {} },
+    providers: setup.providers ?? { settings: {} },
     hasDemoLogin: setup.hasDemoLogin ?? false,
     nextId: createIdSource({ node: nodeId, clock, rng }),
   });
@@ -167,7 +167,7 @@ function makeIdentity(
 function makeCommands(asked: RecordedCommand[], answers: ReadonlyMap<string, unknown>): CommandsPort {
   return commandsOver(async (service, method, params) => {
     asked.push({ service, method, params });
-    if (method === 'picture') return Object.fromEntries(answers);
+    if (method === 'snapshot') return Object.fromEntries(answers);
     const answer = answers.get(method);
     return typeof answer === 'function' ? (answer as () => unknown)() : answer;
   });
@@ -216,10 +216,10 @@ async function logInAs(
   roles: readonly string[],
   departments: readonly string[],
 ): Promise<string> {
-  const { store, book, tokens, clock } = identity.options;
+  const { store, cache, tokens, clock } = identity.options;
   const account: AccountRecord = {
     ...identity.newRecord({
-      name: `someone-${String(book.accounts.length)}`,
+      name: `someone-${String(cache.accounts.length)}`,
       displayName: 'Someone',
       roles,
       departments,
@@ -229,7 +229,7 @@ async function logInAs(
     totpKey: 'GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ',
   };
   await store.add(account);
-  await book.refresh();
+  await cache.refresh();
   const { accountId, revision } = account;
   const subject = { accountId, revision, sessionId: `s ${accountId}`, startedWallMs: clock.wallMs() };
   const token = await tokens.issue('session', subject);
@@ -239,7 +239,7 @@ async function logInAs(
 function optionsOf(site: Site, nodeId: string): PanelOptions {
   return {
     node: NODE,
-    homes: new Map([['127.0.0.1', 'a']]),
+    homeNodeIds: new Map([['127.0.0.1', 'a']]),
     settings: {
       siteId: 'box',
       layout: 'pair+dr',
@@ -259,22 +259,22 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   const clock = new FakeClock({ wallMs: WALL_MS });
   const store = setup.store ?? new FakeIdentityStore();
   const identity = makeIdentity(setup, clock, store, log);
-  const { book } = identity.options;
-  await book.refresh();
+  const { cache } = identity.options;
+  await cache.refresh();
 
   const site = parseSite(exampleSite());
   const asked: RecordedCommand[] = [];
   const answers = new Map<string, unknown>(Object.entries(EMPTY_CONTROL));
-  const [orders, peers] = [makeCommands(asked, answers), makePeers(asked, answers, setup)];
+  const [commands, peers] = [makeCommands(asked, answers), makePeers(asked, answers, setup)];
   const prompts = setup.prompts ?? NO_PROMPTS;
   const machine = { facts: { disk: null, certificates: [] } };
   const live = new LiveMonitor({
     site,
     node: nodeId,
-    orders,
+    commands,
     peers,
     status,
-    book,
+    cache,
     prompts,
     machine,
     clock,
@@ -286,7 +286,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
       status,
       identity,
       live,
-      orders,
+      commands,
       peers,
       clock,
       log,
@@ -306,7 +306,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
     store,
     clock,
     logged,
-    orders: asked,
+    commands: asked,
     answers,
     filters,
     records,

@@ -33,7 +33,7 @@ function dnOf(index: number): string {
 }
 
 function hospital(): string {
-  const people = DIRECTORY_USERS.map(({ name, displayName, password }, index) =>
+  const staff = DIRECTORY_USERS.map(({ name, displayName, password }, index) =>
     entry(dnOf(index), [
       ['objectClass', 'inetOrgPerson'],
       ['uid', name],
@@ -63,7 +63,7 @@ function hospital(): string {
       ['objectClass', 'simpleSecurityObject'],
       ['userPassword', READER_PASSWORD],
     ]),
-    ...people,
+    ...staff,
     ...groups,
   ].join('\n\n');
 }
@@ -130,7 +130,7 @@ export async function startSlapd(t: TestContext): Promise<Slapd> {
       caFile: certificate,
       readerDn: READER,
       readerPasswordFile: `${folder}/reader-password`,
-      peopleDn: PEOPLE,
+      userBaseDn: PEOPLE,
       nameAttribute: 'uid',
       displayNameAttribute: 'cn',
       memberAttribute: 'member',

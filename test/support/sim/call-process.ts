@@ -32,11 +32,11 @@ export interface CallProcessOptions {
   readonly partner: string;
   readonly clock: ProcessClock;
   readonly rng: Rng;
-  readonly documents: CallConfigs;
+  readonly configs: CallConfigs;
   readonly serviceAddresses: ReadonlyMap<string, string>;
   readonly signalling: SignallingModel;
   readonly engine: EnginePort;
-  readonly facts: Pick<LiveRecordsPort, 'put' | 'remove' | 'all'>;
+  readonly liveRecords: Pick<LiveRecordsPort, 'put' | 'remove' | 'all'>;
   readonly partnerRecords: Pick<LiveRecordsPort, 'all'>;
   readonly link: PartnerLink;
   readonly observer: CallObserver;
@@ -122,20 +122,20 @@ export class CallProcess {
 
   constructor(options: CallProcessOptions) {
     this.#options = options;
-    const { node, partner, documents, link, clock, rng, facts, observer } = options;
+    const { node, partner, configs, link, clock, rng, liveRecords, observer } = options;
     this.control = composeCallControl({
       node,
       partner: { id: partner, link },
       serviceAddresses: options.serviceAddresses,
-      ...documents,
-      dispatch: dispatchOf(documents),
+      ...configs,
+      dispatch: dispatchOf(configs),
       media: mediaOf(options, this.#media),
       signalling: options.signalling,
       prompts: new PromptResolver('/prompts', () => ['zh']),
       observer,
-      facts,
+      liveRecords,
       nextCallId: options.nextCallId,
-      onCopies: () => undefined,
+      onReplicas: () => undefined,
       ports: { sip: 5060, sipTls: 5061 },
       isStandby: false,
       credentialsOf: () => undefined,
@@ -157,11 +157,11 @@ export class CallProcess {
 
   async run(): Promise<void> {
     const { control } = this;
-    const { node, signalling, engine, facts, partnerRecords, clock, disguise } = this.#options;
+    const { node, signalling, engine, liveRecords, partnerRecords, clock, disguise } = this.#options;
     control.start();
     const past = restoreLiveState({
       node,
-      facts,
+      liveRecords,
       control,
       clock,
       log,
@@ -170,14 +170,21 @@ export class CallProcess {
     await past;
     signalling.start(control.sip);
     const adopted = past.then((known) =>
-      adoptCalls(known, { control, signalling, clock, log, homes: known.homes, moved: known.outdated.calls }),
+      adoptCalls(known, {
+        control,
+        signalling,
+        clock,
+        log,
+        homeNodeIds: known.homeNodeIds,
+        moved: known.outdated.calls,
+      }),
     );
     const takeover = new Takeover({
       node,
       control: { ...control, recovery: disguise?.(control.recovery) ?? control.recovery },
       signalling,
       engine,
-      facts,
+      liveRecords,
       partnerRecords,
       media: { findLost: () => Promise.resolve(), takeOver: () => clock.sleep(1) },
       counters: {
@@ -200,7 +207,7 @@ export class CallProcess {
         this.#options.observer.onHandedOff(callId);
       },
     };
-    void closeLeftOver({ past, adopted, control, takeover, facts, records, clock });
+    void closeLeftOver({ past, adopted, control, takeover, liveRecords, records, clock });
     for (;;) {
       for (const holding of this.#options.holders()) takeover.onHolder(holding);
       await clock.sleep(POLL_INTERVAL_MS);

@@ -12,7 +12,7 @@ export class LiveStateModel {
   #own = new Map<string, string>();
   #replica = new Map<string, string>();
   #isFollowed = true;
-  #awayUntilMs = 0;
+  #unavailableUntilMs = 0;
   /** Incremented when replication stops or restarts, which discards writes in flight. */
   #session = 0;
 
@@ -32,13 +32,13 @@ export class LiveStateModel {
     if (isFollowed) this.#replica = new Map(this.#own);
   }
 
-  get isAway(): boolean {
-    return this.#awayUntilMs > this.#clock.monotonicMs();
+  get isUnavailable(): boolean {
+    return this.#unavailableUntilMs > this.#clock.monotonicMs();
   }
 
   /** Restarts Redis. Its data survives, and writes wait until it is back. */
   restart(forMs: number): void {
-    this.#awayUntilMs = this.#clock.monotonicMs() + forMs;
+    this.#unavailableUntilMs = this.#clock.monotonicMs() + forMs;
   }
 
   losePower(): void {
@@ -47,10 +47,10 @@ export class LiveStateModel {
   }
 
   write(key: string, text: string | undefined): void {
-    const awayMs = this.#awayUntilMs - this.#clock.monotonicMs();
-    if (awayMs > 0) {
+    const unavailableMs = this.#unavailableUntilMs - this.#clock.monotonicMs();
+    if (unavailableMs > 0) {
       const own = this.#own;
-      this.#clock.schedule(awayMs, () => {
+      this.#clock.schedule(unavailableMs, () => {
         if (this.#own === own) this.write(key, text);
       });
       return;
@@ -82,8 +82,8 @@ export class LiveStateModel {
       waiting.set(key, text);
     };
     return {
-      put: (kind, id, fact) => {
-        write(`${kind} ${id}`, JSON.stringify(fact));
+      put: (kind, id, record) => {
+        write(`${kind} ${id}`, JSON.stringify(record));
       },
       remove: (kind, id) => {
         write(`${kind} ${id}`, undefined);
@@ -102,7 +102,7 @@ export class LiveStateModel {
     kind: LiveRecordKind,
   ): Promise<ReadonlyMap<string, unknown>> {
     await clock.sleep(1);
-    if (whose === 'own' && this.isAway) throw new Error('live state is unavailable');
+    if (whose === 'own' && this.isUnavailable) throw new Error('live state is unavailable');
     return this.read(whose, `${kind} `);
   }
 }

@@ -29,10 +29,10 @@ const DRAIN_MS = 60_000;
 const LEFT_MS = 5500;
 const SILENCE_TIMEOUT_MS = 10_000;
 /** How long an agent that misses a call stays away from the desk. */
-const AWAY_MS = 10_000;
+const OUTAGE_MS = 10_000;
 
 const demonstration = parseExampleCalls(parseSite(exampleSite()), true);
-const documents: CallConfigs = {
+const configs: CallConfigs = {
   ...demonstration,
   telephony: { ...demonstration.telephony, wrapUpMs: 0 },
 };
@@ -113,12 +113,12 @@ class Agent implements Person {
     this.line = line;
     this.#day.noteRinging(this, line);
     const { rng, model } = this.#day;
-    const mood = this.#day.isHealed ? 0 : rng.integer(0, 9);
-    if (mood === 9) this.#day.notePassedOver(line);
+    const behaviour = this.#day.isHealed ? 0 : rng.integer(0, 9);
+    if (behaviour === 9) this.#day.notePassedOver(line);
     // The ACD tries the next seat, if there is one, long before an absent agent returns.
-    model.clock.schedule(mood === 9 ? AWAY_MS : rng.integer(30, 600), () => {
+    model.clock.schedule(behaviour === 9 ? OUTAGE_MS : rng.integer(30, 600), () => {
       if (this.line !== line || line.state === 'over') return;
-      if (mood === 8) {
+      if (behaviour === 8) {
         this.#day.notePassedOver(line);
         this.line = undefined;
         model.telephone.refuse(line);
@@ -201,16 +201,16 @@ export class PairDay {
     this.#agents = EXTENSIONS.map((extension) => new Agent(extension, this));
     this.model = new PairModel({
       rng,
-      documents,
+      configs,
       ...(disguise === undefined ? {} : { disguise }),
       findPerson: (uri) =>
         [...this.#agents, ...this.patients].find(({ name }) => uri.startsWith(`sip:${name}@`)),
       isSpeaking: (name) =>
         [...this.#agents, ...this.patients].some((one) => one.name === name && one.line !== undefined),
       observer: {
-        onCall: (node, { callId, home, name, sipCallId }, holders) => {
+        onCall: (node, { callId, homeNodeId, name, sipCallId }, holders) => {
           this.#callers.set(callId, sipCallId);
-          const known = holders.find((one) => one.home === home);
+          const known = holders.find((one) => one.homeNodeId === homeNodeId);
           if (known === undefined) return;
           const key = `${callId} in generation ${String(known.generation)}`;
           const owner = this.#owners.get(key);
@@ -346,7 +346,7 @@ export class PairDay {
     const patient = new Patient(`p${String(this.patients.length)}`, model.clock.monotonicMs());
     const line: Line = {
       id: patient.name,
-      home: rng.pick(NODES),
+      homeNodeId: rng.pick(NODES),
       person: patient,
       dialled: MAIN,
       state: 'calling',
@@ -354,7 +354,7 @@ export class PairDay {
     patient.line = line;
     this.#touch(patient);
     this.patients.push(patient);
-    this.trail.push(`${this.#at()} ${patient.name} calls ${line.home}`);
+    this.trail.push(`${this.#at()} ${patient.name} calls ${line.homeNodeId}`);
     model.telephone.call(line);
     if (rng.integer(0, 7) === 0) this.#scheduleAbandon(patient, line);
   }
@@ -424,12 +424,12 @@ export class PairDay {
     }
   }
 
-  #joined(one: string, other: string, hears: (home: string) => boolean): void {
+  #joined(one: string, other: string, hears: (homeNodeId: string) => boolean): void {
     const patient = this.patients.find(({ name }) => name === one || name === other);
     const agent = this.#agents.find(({ name }) => name === one || name === other);
     if (patient === undefined || agent === undefined) return;
     // A node that resumes after a stall may bridge a call that is served elsewhere. No audio flows, so ignore it.
-    if (patient.servedBy.size > 0 && !hears(patient.line?.home ?? '')) return;
+    if (patient.servedBy.size > 0 && !hears(patient.line?.homeNodeId ?? '')) return;
     const isNew = !patient.servedBy.has(agent.name);
     this.#touch(patient);
     patient.servedBy.add(agent.name);
@@ -468,8 +468,8 @@ export class PairDay {
       const control = model.controlOf(node);
       const left = {
         calls: control?.calls.states.map(({ callId, name }) => `${callId} ${name}`) ?? [],
-        places: Object.keys(control?.acd.state.entries ?? {}),
-        facts: [...model.recordsOf(node, 'call'), ...model.recordsOf(node, 'queueEntry')],
+        queuePositions: Object.keys(control?.acd.state.entries ?? {}),
+        records: [...model.recordsOf(node, 'call'), ...model.recordsOf(node, 'queueEntry')],
         seats: (control?.seats.list() ?? [])
           .filter(({ extension, state }) => EXTENSIONS.includes(extension) && state !== 'ready')
           .map(({ extension, state }) => `${extension} ${state}`),

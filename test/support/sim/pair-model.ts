@@ -45,12 +45,12 @@ export interface PairObserver {
    * Called when two parties are bridged.
    * @param hears Returns true if the bridging node runs and holds the service address of the given home node.
    */
-  onJoined(one: string, other: string, hears: (home: string) => boolean): void;
+  onJoined(one: string, other: string, hears: (homeNodeId: string) => boolean): void;
 }
 
 export interface PairModelOptions {
   readonly rng: Rng;
-  readonly documents: CallConfigs;
+  readonly configs: CallConfigs;
   /** Finds the person at the called URI. */
   readonly findPerson: (uri: string) => Person | undefined;
   /** Returns true if the party that sent this SDP is still on the line. */
@@ -99,31 +99,33 @@ export class PairModel {
     this.#network = {
       clock: this.clock,
       lines: new Map<string, Line>(),
-      engineAt: (home) => {
-        const node = this.#ports.get(home);
+      engineAt: (homeNodeId) => {
+        const node = this.#ports.get(homeNodeId);
         return node !== undefined && this.#runs(node) ? this.#nodes[node].engine : undefined;
       },
-      canSend: (engine, home) =>
-        NODES.some((id) => this.#nodes[id].engine === engine && this.#runs(id) && this.#hasAddress(home, id)),
+      canSend: (engine, homeNodeId) =>
+        NODES.some(
+          (id) => this.#nodes[id].engine === engine && this.#runs(id) && this.#hasAddress(homeNodeId, id),
+        ),
       findPerson: options.findPerson,
-      homeOf: (address) => NODES.find((home) => ADDRESSES.get(home) === address) ?? 'a',
-      addressOf: (home) => ADDRESSES.get(home) ?? '',
+      homeNodeIdOf: (address) => NODES.find((homeNodeId) => ADDRESSES.get(homeNodeId) === address) ?? 'a',
+      addressOf: (homeNodeId) => ADDRESSES.get(homeNodeId) ?? '',
     };
     this.telephone = new Telephone(this.#network);
     this.#nodes = { a: new SiteNode('a', this.#network), b: new SiteNode('b', this.#network) };
     this.#link = new LinkModel(this.clock, () => !this.isConnected);
-    for (const home of NODES) for (const node of this.#vrrp[home]) node.boot(-1000);
+    for (const homeNodeId of NODES) for (const node of this.#vrrp[homeNodeId]) node.boot(-1000);
     this.#step();
     this.#endSilentMedia();
   }
 
   /**
    * Starts call control on both nodes.
-   * @param facts Seat records left in live state by a previous process.
+   * @param liveRecords Seat records left in live state by a previous process.
    */
-  start(facts: ReadonlyMap<string, object>): void {
+  start(liveRecords: ReadonlyMap<string, object>): void {
     for (const id of NODES) {
-      for (const [seatId, kept] of facts)
+      for (const [seatId, kept] of liveRecords)
         this.#nodes[id].liveState.write(`seat ${seatId}`, JSON.stringify(kept));
       this.#startCalls(id);
     }
@@ -148,7 +150,7 @@ export class PairModel {
   kill(id: NodeId): void {
     if (!this.isOn(id)) return;
     const node = this.#nodes[id];
-    for (const home of NODES) this.#vrrpOf(home, id).isOn = false;
+    for (const homeNodeId of NODES) this.#vrrpOf(homeNodeId, id).isOn = false;
     this.#endCalls(node);
     node.engine.isOn = false;
     node.liveState.losePower();
@@ -158,14 +160,15 @@ export class PairModel {
   boot(id: NodeId): void {
     if (this.isOn(id)) return;
     const node = this.#nodes[id];
-    for (const home of NODES) this.#vrrpOf(home, id).boot(this.clock.monotonicMs());
+    for (const homeNodeId of NODES) this.#vrrpOf(homeNodeId, id).boot(this.clock.monotonicMs());
     node.engine = new SipEngineModel(this.#network, node.liveState);
     this.#replicate();
     this.#startCalls(id);
   }
 
   freeze(id: NodeId, forMs: number): void {
-    for (const home of NODES) this.#vrrpOf(home, id).frozenUntilMs = this.clock.monotonicMs() + forMs;
+    for (const homeNodeId of NODES)
+      this.#vrrpOf(homeNodeId, id).frozenUntilMs = this.clock.monotonicMs() + forMs;
   }
 
   restartCalls(id: NodeId): void {
@@ -178,9 +181,9 @@ export class PairModel {
     this.#nodes[id].liveState.restart(forMs);
   }
 
-  move(home: NodeId): void {
-    const owner = this.#vrrp[home].find(({ state }) => state.name === 'Settled');
-    if (owner !== undefined) owner.order = `m${String(this.clock.monotonicMs())}`;
+  move(homeNodeId: NodeId): void {
+    const owner = this.#vrrp[homeNodeId].find(({ state }) => state.name === 'Settled');
+    if (owner !== undefined) owner.requestedMoveId = `m${String(this.clock.monotonicMs())}`;
   }
 
   cut(cut: Cut): void {
@@ -190,15 +193,17 @@ export class PairModel {
 
   /** True if the site is fully redundant: either node could take over everything from the other. */
   get isWhole(): boolean {
-    const isSettled = NODES.every((home) => this.#vrrp[home].some(({ state }) => state.name === 'Settled'));
-    const areBothUp = NODES.every((id) => this.#runs(id) && !this.#nodes[id].liveState.isAway);
+    const isSettled = NODES.every((homeNodeId) =>
+      this.#vrrp[homeNodeId].some(({ state }) => state.name === 'Settled'),
+    );
+    const areBothUp = NODES.every((id) => this.#runs(id) && !this.#nodes[id].liveState.isUnavailable);
     return isSettled && areBothUp && this.#cut === 'nothing' && this.#link.isUp;
   }
 
   describe(): string {
     const holders = NODES.map(
-      (home) =>
-        `${home}: ${this.#vrrp[home].map(({ id, isMaster, state }) => `${id} ${state.name} ${String(state.generation)}${isMaster ? '*' : ''}`).join(', ')}`,
+      (homeNodeId) =>
+        `${homeNodeId}: ${this.#vrrp[homeNodeId].map(({ id, isMaster, state }) => `${id} ${state.name} ${String(state.generation)}${isMaster ? '*' : ''}`).join(', ')}`,
     );
     return holders.join('; ');
   }
@@ -207,16 +212,16 @@ export class PairModel {
     return this.#cut === 'nothing' || this.#cut === 'adverts';
   }
 
-  #vrrpOf(home: string, id: NodeId): SimulatedNode {
-    return this.#vrrp[home === 'a' ? 'a' : 'b'][id === 'a' ? 0 : 1];
+  #vrrpOf(homeNodeId: string, id: NodeId): SimulatedNode {
+    return this.#vrrp[homeNodeId === 'a' ? 'a' : 'b'][id === 'a' ? 0 : 1];
   }
 
   /**
    * A node that is unsure whether its partner has failed (ADR 6) holds the address for 80 ms. The model ignores traffic
    * that arrives in that time.
    */
-  #hasAddress(home: string, id: NodeId): boolean {
-    const { isMaster, state } = this.#vrrpOf(home, id);
+  #hasAddress(homeNodeId: string, id: NodeId): boolean {
+    const { isMaster, state } = this.#vrrpOf(homeNodeId, id);
     return isMaster && state.name !== 'Doubting' && state.name !== 'Yielding';
   }
 
@@ -241,11 +246,16 @@ export class PairModel {
     const nowMs = this.clock.monotonicMs();
     const hears = (id: string): boolean =>
       this.#cut === 'nothing' || this.#cut === (id === 'a' ? 'fromA' : 'fromB');
-    for (const home of NODES) {
-      const before = NODES.filter((id) => this.#hasAddress(home, id));
-      stepPair(this.#vrrp[home], { hears, isLiveStateLinked: this.isConnected }, nowMs, this.#options.rng);
-      const now = NODES.filter((id) => this.#hasAddress(home, id));
-      for (const id of now) if (now.length === 1 || !before.includes(id)) this.#ports.set(home, id);
+    for (const homeNodeId of NODES) {
+      const before = NODES.filter((id) => this.#hasAddress(homeNodeId, id));
+      stepPair(
+        this.#vrrp[homeNodeId],
+        { hears, isLiveStateLinked: this.isConnected },
+        nowMs,
+        this.#options.rng,
+      );
+      const now = NODES.filter((id) => this.#hasAddress(homeNodeId, id));
+      for (const id of now) if (now.length === 1 || !before.includes(id)) this.#ports.set(homeNodeId, id);
     }
     this.clock.schedule(STEP_MS, () => {
       this.#step();
@@ -253,11 +263,11 @@ export class PairModel {
   }
 
   holdersAt(id: NodeId): readonly Holding[] {
-    return NODES.flatMap((home) => {
-      const { fact } = this.#vrrpOf(home, id);
-      if (fact === undefined) return [];
-      const { holder, generation, ownedFrom = generation } = fact;
-      return [{ home, holder, generation, ownedFrom }];
+    return NODES.flatMap((homeNodeId) => {
+      const { record } = this.#vrrpOf(homeNodeId, id);
+      if (record === undefined) return [];
+      const { holder, generation, ownedFrom = generation } = record;
+      return [{ homeNodeId, holder, generation, ownedFrom }];
     });
   }
 
@@ -271,7 +281,7 @@ export class PairModel {
   #startCalls(id: NodeId): void {
     const node = this.#nodes[id];
     const partner = this.#nodes[otherOf(id)];
-    const { rng, documents, observer, disguise } = this.#options;
+    const { rng, configs, observer, disguise } = this.#options;
     const clock = new ProcessClock(this.clock, () => this.#vrrpOf('a', id).frozenUntilMs);
     const { engine, liveState } = node;
     const signalling = new SignallingModel(engine, clock);
@@ -281,22 +291,22 @@ export class PairModel {
       partner: partner.id,
       clock,
       rng,
-      documents,
+      configs,
       serviceAddresses: ADDRESSES,
       signalling,
       engine: {
-        takeOver: (home, generation, isUntaken) =>
-          engine.takeOver({ home, generation, isUntaken }, partner.liveState, clock),
-        letGo: (home, generation) => {
-          engine.letGo(home, generation);
+        takeOver: (homeNodeId, generation, isNotTakenOver) =>
+          engine.takeOver({ homeNodeId, generation, isNotTakenOver }, partner.liveState, clock),
+        release: (homeNodeId, generation) => {
+          engine.release(homeNodeId, generation);
           return Promise.resolve();
         },
-        forgetLeft: (home, generation) => {
-          engine.forgetLeft(home, generation);
+        forgetReleased: (homeNodeId, generation) => {
+          engine.forgetReleased(homeNodeId, generation);
           return Promise.resolve();
         },
       },
-      facts: liveState.recordsOf(clock),
+      liveRecords: liveState.recordsOf(clock),
       partnerRecords: partner.liveState.replicaRecordsOf(clock),
       link: {
         get isUp() {
@@ -307,7 +317,7 @@ export class PairModel {
       observer: this.#observe(id),
       relay: this.#relay,
       onJoined: (one, other) => {
-        observer.onJoined(one, other, (home) => this.#runs(id) && this.#hasAddress(home, id));
+        observer.onJoined(one, other, (homeNodeId) => this.#runs(id) && this.#hasAddress(homeNodeId, id));
       },
       nextCallId: () => `${id}${String((this.#calls += 1))}`,
       holders: () => this.holdersAt(id),

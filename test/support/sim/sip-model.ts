@@ -29,7 +29,7 @@ export interface Person {
 /** One dialog from the party's point of view. */
 export interface Line {
   readonly id: string;
-  readonly home: string;
+  readonly homeNodeId: string;
   readonly person: Person;
   readonly dialled: string;
   state: 'calling' | 'ringing' | 'up' | 'over';
@@ -39,13 +39,13 @@ export interface SipNetwork {
   readonly clock: FakeClock;
   /** All lines by ID. Replicated records refer to them by ID. */
   readonly lines: Map<string, Line>;
-  /** Returns the engine that receives packets for the service address of `home`, or undefined if none does. */
-  engineAt(home: string): SipEngineModel | undefined;
-  /** Returns true if the engine can send from the service address of `home`. */
-  canSend(engine: SipEngineModel, home: string): boolean;
+  /** Returns the engine that receives packets for the service address of `homeNodeId`, or undefined if none does. */
+  engineAt(homeNodeId: string): SipEngineModel | undefined;
+  /** Returns true if the engine can send from the service address of `homeNodeId`. */
+  canSend(engine: SipEngineModel, homeNodeId: string): boolean;
   findPerson(uri: string): Person | undefined;
-  homeOf(address: string | undefined): string;
-  addressOf(home: string): string;
+  homeNodeIdOf(address: string | undefined): string;
+  addressOf(homeNodeId: string): string;
 }
 
 interface EngineLeg {
@@ -98,7 +98,7 @@ export class Telephone {
   call(line: Line): void {
     const { clock } = this.#network;
     repeat(clock, () => {
-      const engine = this.#network.engineAt(line.home);
+      const engine = this.#network.engineAt(line.homeNodeId);
       engine?.onInvite(line);
       clock.schedule(TRYING_MS, () => {
         if (line.state === 'calling' && engine?.isOn === false) this.call(line);
@@ -128,7 +128,7 @@ export class Telephone {
 
   #sendWithRetry(line: Line, act: (engine: SipEngineModel) => boolean, onGivenUp?: () => void): void {
     const attempt = (): boolean => {
-      const engine = this.#network.engineAt(line.home);
+      const engine = this.#network.engineAt(line.homeNodeId);
       return engine !== undefined && act(engine);
     };
     repeat(this.#network.clock, attempt, onGivenUp);
@@ -219,12 +219,12 @@ export class SipEngineModel {
 
   write({ line, legId, phase }: EngineLeg): void {
     this.#network.lines.set(line.id, line);
-    this.#liveState.write(`sip-${line.home} ${line.id}`, JSON.stringify({ legId, phase }));
+    this.#liveState.write(`sip-${line.homeNodeId} ${line.id}`, JSON.stringify({ legId, phase }));
   }
 
   drop({ line }: EngineLeg): void {
     this.#legs.delete(line.id);
-    this.#liveState.write(`sip-${line.home} ${line.id}`, undefined);
+    this.#liveState.write(`sip-${line.homeNodeId} ${line.id}`, undefined);
   }
 
   /** Ends a leg with CANCEL, BYE or an error response. */
@@ -242,7 +242,7 @@ export class SipEngineModel {
   send(line: Line, arrive: () => void): void {
     repeat(this.#network.clock, () => {
       if (!this.isOn) return true;
-      if (!this.#network.canSend(this, line.home)) return false;
+      if (!this.#network.canSend(this, line.homeNodeId)) return false;
       arrive();
       return true;
     });
@@ -250,24 +250,24 @@ export class SipEngineModel {
 
   async takeOver(
     {
-      home,
+      homeNodeId,
       generation,
-      isUntaken,
-    }: { readonly home: string; readonly generation: number; readonly isUntaken: boolean },
+      isNotTakenOver,
+    }: { readonly homeNodeId: string; readonly generation: number; readonly isNotTakenOver: boolean },
     partner: LiveStateModel,
     clock: ProcessClock,
   ): Promise<void> {
-    if (generation <= (this.#generations.get(home) ?? 0))
+    if (generation <= (this.#generations.get(homeNodeId) ?? 0))
       throw sipErrors.SIP_STALE_GENERATION({
-        addressId: home,
+        addressId: homeNodeId,
         generation,
-        known: this.#generations.get(home) ?? 0,
+        known: this.#generations.get(homeNodeId) ?? 0,
       });
-    this.#generations.set(home, generation);
+    this.#generations.set(homeNodeId, generation);
     await clock.sleep(IMPORT_MS);
-    if (isUntaken) this.#keepLeft(home);
-    else this.#forgetStale(home);
-    for (const [id, value] of partner.read('replica', `sip-${home} `)) {
+    if (isNotTakenOver) this.#keepLeft(homeNodeId);
+    else this.#forgetStale(homeNodeId);
+    for (const [id, value] of partner.read('replica', `sip-${homeNodeId} `)) {
       const line = this.#network.lines.get(id);
       if (line === undefined || this.#legs.has(id)) continue;
       const leg = { ...(value as LegRecord), line, owner: undefined, sinceMs: -Infinity };
@@ -277,32 +277,33 @@ export class SipEngineModel {
     }
   }
 
-  letGo(home: string, generation: number): void {
-    if ((this.#generations.get(home) ?? 0) >= generation) return;
+  release(homeNodeId: string, generation: number): void {
+    if ((this.#generations.get(homeNodeId) ?? 0) >= generation) return;
     const leftMs = this.#nowMs;
-    this.#left.set(home, leftMs);
+    this.#left.set(homeNodeId, leftMs);
     this.#network.clock.schedule(LEFT_MS_MAX, () => {
-      if (this.#left.get(home) === leftMs) this.#forgetStale(home);
+      if (this.#left.get(homeNodeId) === leftMs) this.#forgetStale(homeNodeId);
     });
   }
 
-  forgetLeft(home: string, generation: number): void {
-    if ((this.#generations.get(home) ?? 0) < generation && this.#left.has(home)) this.#forgetStale(home);
+  forgetReleased(homeNodeId: string, generation: number): void {
+    if ((this.#generations.get(homeNodeId) ?? 0) < generation && this.#left.has(homeNodeId))
+      this.#forgetStale(homeNodeId);
   }
 
-  #forgetStale(home: string): void {
-    const leftMs = this.#left.get(home) ?? this.#nowMs - HERE_MS_MAX;
-    this.#left.delete(home);
+  #forgetStale(homeNodeId: string): void {
+    const leftMs = this.#left.get(homeNodeId) ?? this.#nowMs - HERE_MS_MAX;
+    this.#left.delete(homeNodeId);
     for (const leg of [...this.#legs.values()])
-      if (leg.line.home === home && leg.sinceMs <= leftMs) this.drop(leg);
+      if (leg.line.homeNodeId === homeNodeId && leg.sinceMs <= leftMs) this.drop(leg);
   }
 
   /** Keeps the legs from before the address left and makes them available for adoption. */
-  #keepLeft(home: string): void {
-    const leftMs = this.#left.get(home) ?? -Infinity;
-    this.#left.delete(home);
+  #keepLeft(homeNodeId: string): void {
+    const leftMs = this.#left.get(homeNodeId) ?? -Infinity;
+    this.#left.delete(homeNodeId);
     for (const leg of this.#legs.values())
-      if (leg.line.home === home && leg.sinceMs <= leftMs) {
+      if (leg.line.homeNodeId === homeNodeId && leg.sinceMs <= leftMs) {
         leg.owner = undefined;
         this.write(leg);
         if (leg.phase !== 'up') this.#offer(leg);
@@ -325,7 +326,7 @@ export class SipEngineModel {
 
   #offer(leg: EngineLeg): void {
     if (leg.phase === 'incoming') {
-      if (this.#network.canSend(this, leg.line.home)) this.#application?.offer(leg);
+      if (this.#network.canSend(this, leg.line.homeNodeId)) this.#application?.offer(leg);
     } else if (leg.phase === 'outgoing')
       this.#network.clock.schedule(ORPHAN_MS, () => {
         if (this.#legs.get(leg.line.id) === leg && leg.owner === undefined) this.end(leg);
@@ -376,7 +377,7 @@ export class SignallingModel implements SignallingPort {
         to: '',
         sdp: line.person.name,
         source: { address: '10.77.0.20', port: 5060, protocol: 'udp' },
-        localAddress: this.#engine.network.addressOf(line.home),
+        localAddress: this.#engine.network.addressOf(line.homeNodeId),
         dialled: line.dialled,
         waitedMs: 0,
         claimedNumber: line.person.name,
@@ -417,11 +418,11 @@ export class SignallingModel implements SignallingPort {
     return Promise.resolve(undefined);
   }
 
-  async adoptLegs(_: unknown, homes?: ReadonlySet<string>): Promise<ReadonlySet<string>> {
+  async adoptLegs(_: unknown, homeNodeIds?: ReadonlySet<string>): Promise<ReadonlySet<string>> {
     await this.#clock.sleep(2);
     const adopted = new Set<string>();
     for (const leg of [...this.#engine.legs]) {
-      if (homes?.has(leg.line.home) === false) continue;
+      if (homeNodeIds?.has(leg.line.homeNodeId) === false) continue;
       if (leg.owner !== undefined || leg.phase !== 'up') continue;
       if (leg.legId === '' || this.#legs.has(leg.legId)) this.#engine.end(leg);
       else {
@@ -459,9 +460,9 @@ export class SignallingModel implements SignallingPort {
     const person = network.findPerson(devices[0]?.[0] ?? '');
     if (person === undefined) throw new Error(`nobody has the telephone ${String(devices[0]?.[0])}`);
     this.#made += 1;
-    const home = network.homeOf(localAddress);
+    const homeNodeId = network.homeNodeIdOf(localAddress);
     const id = `${legId} ${String(this.#clock.monotonicMs())} ${String(this.#made)}`;
-    const line: Line = { id, home, person, dialled: '', state: 'calling' };
+    const line: Line = { id, homeNodeId, person, dialled: '', state: 'calling' };
     const leg: EngineLeg = {
       line,
       legId,

@@ -36,14 +36,14 @@ export class SimulatedNode {
   lastAdvertMs = 0;
   listensFromMs = 0;
   state: OwnershipState;
-  fact: OwnershipRecord | undefined;
+  record: OwnershipRecord | undefined;
   seenPartner: OwnershipRecord | undefined;
-  beat = 0;
-  partnerBeatMs = -Infinity;
+  heartbeat = 0;
+  partnerHeartbeatMs = -Infinity;
   pollsWithoutRecords = 0;
-  hearsPartner = false;
+  receivesAdverts = false;
   changes = 0;
-  order: string | undefined;
+  requestedMoveId: string | undefined;
   /** Whether the node can reach DR, the third voter of the store. */
   reachesDr = true;
   majorityMs = 0;
@@ -66,10 +66,10 @@ export class SimulatedNode {
   }
 
   boot(nowMs: number): void {
-    Object.assign(this, { isOn: true, isMaster: false, fact: undefined, seenPartner: undefined });
+    Object.assign(this, { isOn: true, isMaster: false, record: undefined, seenPartner: undefined });
     this.listensFromMs = nowMs + 1000;
     this.lastAdvertMs = this.listensFromMs;
-    this.partnerBeatMs = -Infinity;
+    this.partnerHeartbeatMs = -Infinity;
     this.restartService(undefined);
   }
 
@@ -77,35 +77,36 @@ export class SimulatedNode {
   restartService(known: OwnershipRecord | undefined): void {
     this.state = firstOwnershipState({ own: this.id, partner: this.partner }, known, this.isMaster);
     this.seenPartner = undefined;
-    this.order = undefined;
+    this.requestedMoveId = undefined;
   }
 
-  hear(fact: OwnershipRecord | undefined, nowMs: number): void {
-    if (fact?.beat !== this.seenPartner?.beat && this.seenPartner !== undefined) this.partnerBeatMs = nowMs;
-    this.seenPartner = fact;
+  hear(record: OwnershipRecord | undefined, nowMs: number): void {
+    if (record?.heartbeat !== this.seenPartner?.heartbeat && this.seenPartner !== undefined)
+      this.partnerHeartbeatMs = nowMs;
+    this.seenPartner = record;
   }
 
   decide(nowMs: number): void {
-    const wasPartnerThere = this.decidedMs - this.partnerBeatMs < DEAD_MS_MIN;
+    const wasPartnerThere = this.decidedMs - this.partnerHeartbeatMs < DEAD_MS_MIN;
     if (nowMs - this.decidedMs >= DEAD_MS_MIN && wasPartnerThere) this.stoodStillMs = nowMs;
     this.decidedMs = nowMs;
     const view: OwnershipView = {
       isMaster: this.isMaster,
       canTake: nowMs >= this.listensFromMs,
       partner: this.seenPartner,
-      partnerSilentMs: nowMs - this.partnerBeatMs,
-      hearsPartner: this.hearsPartner,
+      partnerSilentMs: nowMs - this.partnerHeartbeatMs,
+      receivesAdverts: this.receivesAdverts,
       isOnInterface: this.isMaster || this.state.name === 'Preparing',
       isCutOff: nowMs - this.majorityMs >= CUT_OFF_MS,
       wasStalled: nowMs - this.stoodStillMs < STALL_MEMORY_MS,
-      ...(this.order === undefined ? {} : { order: this.order }),
+      ...(this.requestedMoveId === undefined ? {} : { requestedMoveId: this.requestedMoveId }),
     };
     const step = nextOwnershipState(this.state, view, { own: this.id, partner: this.partner }, nowMs);
     if (step.state.generation !== this.state.generation) this.changes += 1;
     this.state = step.state;
-    for (const effect of step.effects) if (effect.type === 'endMove') this.order = undefined;
-    this.beat += 1;
-    this.fact = { ...decideClaim(this.state, view), beat: this.beat };
+    for (const effect of step.effects) if (effect.type === 'endMove') this.requestedMoveId = undefined;
+    this.heartbeat += 1;
+    this.record = { ...decideClaim(this.state, view), heartbeat: this.heartbeat };
   }
 
   /**
@@ -114,7 +115,7 @@ export class SimulatedNode {
   vrrp(other: SimulatedNode, isLinked: boolean, nowMs: number): void {
     const isHeard = isLinked && other.runs(nowMs) && other.isMaster && other.priority > 0;
     // In FAULT state keepalived receives nothing, but the raw socket still sees advertisements.
-    this.hearsPartner = isHeard && this.state.name === 'Yielding';
+    this.receivesAdverts = isHeard && this.state.name === 'Yielding';
     if (isHeard) this.lastAdvertMs = nowMs;
     if (this.priority <= 0) this.isMaster = false;
     else if (this.isMaster) this.isMaster = !(isHeard && this.#isWeakerThan(other));
@@ -148,7 +149,7 @@ export function stepPair(
     // Records arrive late. After the partner loses power, its last record remains readable.
     const isLate = rng.integer(0, 3) === 0 && node.pollsWithoutRecords < LATE_POLLS_MAX;
     if (isLiveStateLinked && other.isOn && !isLate) {
-      node.hear(other.fact, nowMs);
+      node.hear(other.record, nowMs);
       node.pollsWithoutRecords = 0;
     } else node.pollsWithoutRecords += 1;
     if (node.reachesDr || (isLiveStateLinked && other.runs(nowMs))) node.majorityMs = nowMs;

@@ -136,14 +136,14 @@ export class ApplicationProcess {
 
   /** Waits for an unconsumed event with these fields, and consumes it. */
   expect(
-    sentence: string,
+    description: string,
     event: string,
     fields: Fields = {},
     deadlineMs = 5_000,
   ): Promise<ApplicationEvent> {
     const fits = (one: ApplicationEvent): boolean =>
       one.event === event && Object.entries(fields).every(([name, value]) => one[name] === value);
-    return this.#expectWhere(sentence, fits, deadlineMs);
+    return this.#expectWhere(description, fits, deadlineMs);
   }
 
   /** Waits for the next request that the application has yet to answer. */
@@ -170,12 +170,12 @@ export class ApplicationProcess {
   }
 
   #expectWhere(
-    sentence: string,
+    description: string,
     fits: (event: ApplicationEvent) => boolean,
     deadlineMs: number,
   ): Promise<ApplicationEvent> {
     return waitFor(
-      sentence,
+      description,
       () => {
         const found = this.events.find((one) => !this.#taken.has(one) && fits(one));
         if (found === undefined)

@@ -98,9 +98,9 @@ export class LineProcess {
    * Waits for the first matching line and returns it.
    * @throws Error with the standard error output if the process exits first.
    */
-  async line(sentence: string, fits: (line: string) => boolean, deadlineMs = 10_000): Promise<string> {
+  async line(description: string, fits: (line: string) => boolean, deadlineMs = 10_000): Promise<string> {
     const found = await waitFor(
-      sentence,
+      description,
       () => {
         const line = this.lines.find(fits);
         if (line !== undefined) return { line };
@@ -111,7 +111,7 @@ export class LineProcess {
     );
     if (found.line !== undefined) return found.line;
     throw new Error(
-      `it ended (${String(this.#exit)}) instead of: ${sentence}\n${this.#errors.slice(-SHOWN_MAX)}`,
+      `it ended (${String(this.#exit)}) instead of: ${description}\n${this.#errors.slice(-SHOWN_MAX)}`,
     );
   }
 

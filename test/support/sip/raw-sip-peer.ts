@@ -130,10 +130,12 @@ class StreamLink implements Link {
   }
 
   #connect(to: SipPort): Socket {
-    const place = { host: to.address, port: to.port };
+    const endpoint = { host: to.address, port: to.port };
     // The test chooses the server, and its certificate is self-signed.
     const socket =
-      this.#options.protocol === 'tls' ? connectTls({ ...place, rejectUnauthorized: false }) : connect(place);
+      this.#options.protocol === 'tls'
+        ? connectTls({ ...endpoint, rejectUnauthorized: false })
+        : connect(endpoint);
     this.#watch(socket);
     return socket;
   }
@@ -185,15 +187,16 @@ export class RawSipPeer {
   }
 
   static async open(options: PeerOptions = {}): Promise<RawSipPeer> {
-    const place = { protocol: options.protocol ?? 'udp', address: options.address ?? '127.0.0.1' };
+    const endpoint = { protocol: options.protocol ?? 'udp', address: options.address ?? '127.0.0.1' };
     const early: Arrival[] = [];
     let keep = (arrival: Arrival): void => void early.push(arrival);
     const onArrival = (arrival: Arrival): void => keep(arrival);
-    const stream = place.protocol === 'udp' ? undefined : new StreamLink({ ...options, ...place }, onArrival);
-    await stream?.open(place.address);
+    const stream =
+      endpoint.protocol === 'udp' ? undefined : new StreamLink({ ...options, ...endpoint }, onArrival);
+    await stream?.open(endpoint.address);
     const peer = new RawSipPeer(
-      place,
-      stream ?? (await openUdp(place.address, options.port ?? 0, onArrival)),
+      endpoint,
+      stream ?? (await openUdp(endpoint.address, options.port ?? 0, onArrival)),
     );
     keep = (arrival) => peer.#keep(arrival);
     for (const arrival of early) keep(arrival);
@@ -223,9 +226,14 @@ export class RawSipPeer {
    * @param callId Searches only this call, for peers with hundreds of calls.
    * @throws Error on timeout, listing the messages that arrived instead.
    */
-  expect(sentence: string, fits: MessageMatcher, deadlineMs = 5_000, callId?: string): Promise<ReceivedSip> {
+  expect(
+    description: string,
+    fits: MessageMatcher,
+    deadlineMs = 5_000,
+    callId?: string,
+  ): Promise<ReceivedSip> {
     return waitFor(
-      sentence,
+      description,
       () => {
         const received = callId === undefined ? this.received : (this.#byCall.get(callId) ?? []);
         const found = received.find((message) => !this.#taken.has(message) && fits(message));
@@ -242,8 +250,8 @@ export class RawSipPeer {
   }
 
   expectResponse(status: number, method?: string, deadlineMs?: number): Promise<ReceivedSip> {
-    const sentence = `a ${String(status)}${method === undefined ? '' : ` to ${method}`} arrives`;
-    return this.expect(sentence, isResponse(status, method), deadlineMs);
+    const description = `a ${String(status)}${method === undefined ? '' : ` to ${method}`} arrives`;
+    return this.expect(description, isResponse(status, method), deadlineMs);
   }
 
   /** Counts the matching messages received, consumed or not. */

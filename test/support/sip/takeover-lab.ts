@@ -47,7 +47,7 @@ export class TakeoverLab {
     shuttleProgram: fileURLToPath(new URL('../../../ops/lab/wan/shuttle-main.js', import.meta.url)),
     seed: this.#boxId,
     nodeProgram: process.execPath,
-    say: () => undefined,
+    report: () => undefined,
   });
   #farm: PhoneFarm | undefined;
 
@@ -133,10 +133,10 @@ export class TakeoverLab {
     const dir = join(this.#folder, `${id}-${String(port)}`);
     mkdirSync(dir);
     const settings = ['--save', '', '--protected-mode', 'no', '--repl-diskless-sync-delay', '0'];
-    const place = ['--port', String(port), '--bind', ...bind.split(' '), '--dir', dir];
+    const endpoint = ['--port', String(port), '--bind', ...bind.split(' '), '--dir', dir];
     return new LineProcess({
       namespace: getSpace(this.#plan, id).namespace,
-      command: ['redis-server', ...place, ...settings, ...words],
+      command: ['redis-server', ...endpoint, ...settings, ...words],
     });
   }
 

@@ -20,7 +20,7 @@ const log = openLog({ name: 'call-writer', level: 'silent' });
 const store = new RqliteClient({ host: '127.0.0.1', port: Number(port), clock });
 const { outbox, writer, records } = await openCdrs({ folder, store, clock, log, rng: systemRng() });
 
-function say(line: string): void {
+function report(line: string): void {
   process.stdout.write(`${line}\n`);
 }
 
@@ -32,7 +32,7 @@ function makeCall(number: number): void {
   if (number % 2 === 0) records.close(callId, { reason: 'completed' });
 }
 
-say(`closed ${String(records.closeOrphans('processDied', new Set()).length)}`);
+report(`closed ${String(records.closeOrphans('processDied', new Set()).length)}`);
 writer.start();
 if (mode === 'drain') {
   while (writer.backlog().entries > 0) await clock.sleep(TURN_MS);
@@ -42,7 +42,7 @@ for (let number = Number(first); ; number += CALLS_PER_TURN) {
   for (let more = 0; more < CALLS_PER_TURN; more += 1) makeCall(number + more);
   const last = number + CALLS_PER_TURN - 1;
   void outbox.whenDurable().then((isDurable) => {
-    if (isDurable) say(`durable ${String(last)}`);
+    if (isDurable) report(`durable ${String(last)}`);
   });
   await clock.sleep(TURN_MS);
 }

@@ -1,6 +1,6 @@
 /** Checks that the documentation matches the repository: ADR numbering and commands. */
 import type { ProjectFiles } from '../project-files.js';
-import { isCode, isMarkdown, isProductCode, placeOf, select } from './tidy-check.js';
+import { isCode, isMarkdown, isProductCode, positionOf, select } from './tidy-check.js';
 
 const ADR_HEADINGS = ['Context', 'Decision', 'Consequences'];
 
@@ -39,9 +39,9 @@ export function findUnknownCommands(files: ProjectFiles): string[] {
   const scripts = scriptsOf(files);
   return select(files, (path) => isMarkdown(path) || isProductCode(path)).flatMap(([path, text]) =>
     [...text.matchAll(/\bnpm (?:(test|start)\b|run(?:-script)?(?: -\S+)* ([a-z][\w:-]*))/g)]
-      .map((match) => ({ script: match[1] ?? match[2] ?? '', place: placeOf(path, text, match.index) }))
+      .map((match) => ({ script: match[1] ?? match[2] ?? '', position: positionOf(path, text, match.index) }))
       .filter(({ script }) => !scripts.includes(script))
-      .map(({ script, place }) => `${place}: package.json has no script "${script}"`),
+      .map(({ script, position }) => `${position}: package.json has no script "${script}"`),
   );
 }
 
@@ -50,7 +50,7 @@ export function findMissingPrograms(files: ProjectFiles): string[] {
   return select(files, (path) => isMarkdown(path) || isProductCode(path)).flatMap(([path, text]) =>
     [...text.matchAll(/\bdist\/([\w./-]+)\.js\b/g)]
       .filter(([, program = '']) => !files.has(`${program}.ts`))
-      .map((match) => `${placeOf(path, text, match.index)}: there is no ${match[0]}`),
+      .map((match) => `${positionOf(path, text, match.index)}: there is no ${match[0]}`),
   );
 }
 
@@ -60,7 +60,7 @@ export function findUntrackedNotes(files: ProjectFiles): string[] {
     [...text.matchAll(/\b(?:TO[D]O|FIX[M]E)\b.*/g)]
       .filter((match) => !/ADR-\d+|#\d+/.test(match[0]))
       .map(
-        (match) => `${placeOf(path, text, match.index)}: "${match[0].slice(0, 60)}" names no ADR or issue`,
+        (match) => `${positionOf(path, text, match.index)}: "${match[0].slice(0, 60)}" names no ADR or issue`,
       ),
   );
 }
@@ -69,7 +69,7 @@ export function findUntrackedNotes(files: ProjectFiles): string[] {
 export function findMachinePaths(files: ProjectFiles): string[] {
   return select(files, (path) => path !== 'package-lock.json').flatMap(([path, text]) =>
     [...text.matchAll(/(?<![\w.$}~-])\/(?:work|home|root|Users)\/[\w.-]+|\b[A-Z]:\\\\?\w/g)].map(
-      (match) => `${placeOf(path, text, match.index)}: ${match[0]} is a path of one machine`,
+      (match) => `${positionOf(path, text, match.index)}: ${match[0]} is a path of one machine`,
     ),
   );
 }

@@ -3,7 +3,7 @@ import ts from 'typescript';
 import type { ProjectFiles } from '../project-files.js';
 import { isProductCode, select } from './tidy-check.js';
 
-const DOCUMENT = 'docs/errors.md';
+const CONFIG = 'docs/errors.md';
 
 function isCatalogue(node: ts.Node): node is ts.CallExpression {
   return (
@@ -39,13 +39,13 @@ function twice(codes: readonly string[], where: string): string[] {
 
 export function findErrorCodeProblems(files: ProjectFiles): string[] {
   const defined = select(files, isProductCode).flatMap(codesIn);
-  const rows = [...(files.get(DOCUMENT) ?? '').matchAll(/^\| `([^`]+)`\s*\|/gm)].map((row) => row[1] ?? '');
+  const rows = [...(files.get(CONFIG) ?? '').matchAll(/^\| `([^`]+)`\s*\|/gm)].map((row) => row[1] ?? '');
   return [
     ...twice(defined, 'in the catalogues'),
-    ...twice(rows, `in ${DOCUMENT}`),
-    ...defined.filter((code) => !rows.includes(code)).map((code) => `${code} has no row in ${DOCUMENT}`),
+    ...twice(rows, `in ${CONFIG}`),
+    ...defined.filter((code) => !rows.includes(code)).map((code) => `${code} has no row in ${CONFIG}`),
     ...rows
       .filter((code) => !defined.includes(code))
-      .map((code) => `${DOCUMENT} has ${code}, which nothing defines`),
+      .map((code) => `${CONFIG} has ${code}, which nothing defines`),
   ];
 }

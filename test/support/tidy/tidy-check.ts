@@ -27,6 +27,6 @@ export function select(
 }
 
 /** Converts an offset in a file's text to `path:line`. */
-export function placeOf(path: string, text: string, offset: number): string {
+export function positionOf(path: string, text: string, offset: number): string {
   return `${path}:${String(text.slice(0, offset).split('\n').length)}`;
 }

@@ -63,8 +63,8 @@ function runCommand(
 
 const METRICS = "export const metrics = { startMs: { unit: 'ms', help: 'to ready' } };";
 const GOOD = `export const name = 'good'; ${METRICS}
-  export async function run({ trials, add, say }) {
-    say('begins'); for (let n = 1; n <= trials; n += 1) add('startMs', n); setInterval(() => {}, 1000); }`;
+  export async function run({ trials, add, log }) {
+    log('begins'); for (let n = 1; n <= trials; n += 1) add('startMs', n); setInterval(() => {}, 1000); }`;
 
 spec('bench command', { deadlineMs: 30_000 }, (it, before) => {
   before((t) => {
@@ -118,10 +118,10 @@ spec('bench command', { deadlineMs: 30_000 }, (it, before) => {
   it('lets the benchmark clean up on Ctrl-C and exits with 130', async (t) => {
     const main = makeBenches(t, {
       'bench/long.bench.js': `export const name = 'long'; ${METRICS}
-        export function run({ signal, say, add }) { add('startMs', 1); say('ready');
+        export function run({ signal, log, add }) { add('startMs', 1); log('ready');
           const timer = setInterval(() => {}, 1000);
           return new Promise((resolve) => signal.addEventListener('abort', () => {
-            clearInterval(timer); say('cleaned up'); resolve(); })); }`,
+            clearInterval(timer); log('cleaned up'); resolve(); })); }`,
     });
     let isStopped = false;
     const end = await runCommand(t, main, ['long'], (child, text) => {

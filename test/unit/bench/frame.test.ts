@@ -18,9 +18,9 @@ function benchWith(run: (context: BenchContext) => Promise<void>, changes: Parti
 
 const PLAN: BenchPlan = { trials: 3, quick: false, abortAtMs: 5_000, giveUpAtMs: 6_000 };
 
-function surroundings(said: string[] = [], stop = new AbortController().signal) {
+function surroundings(output: string[] = [], stop = new AbortController().signal) {
   const startMs = performance.now();
-  return { nowMs: () => performance.now() - startMs, say: (line: string) => said.push(line), stop };
+  return { nowMs: () => performance.now() - startMs, log: (line: string) => output.push(line), stop };
 }
 
 function untilAborted(signal: AbortSignal): Promise<never> {
@@ -86,12 +86,12 @@ spec('benchmark run', (it) => {
   });
 
   it('announces quick mode', async () => {
-    const said: string[] = [];
+    const output: string[] = [];
     const bench = benchWith(async ({ add }) => {
       add('startMs', 1);
     });
-    await runBench(bench, { ...PLAN, quick: true }, surroundings(said));
-    assert.match(said.join(), /quick: 3 trials, ends within 240 s/);
+    await runBench(bench, { ...PLAN, quick: true }, surroundings(output));
+    assert.match(output.join(), /quick: 3 trials, ends within 240 s/);
   });
 
   it('fails when a declared metric has no sample', async () => {
@@ -114,16 +114,16 @@ spec('benchmark run', (it) => {
   });
 
   it('aborts the signal at the deadline and accepts fewer trials', async () => {
-    const said: string[] = [];
+    const output: string[] = [];
     const bench = benchWith(async ({ add, signal, remainingMs }) => {
       add('startMs', remainingMs());
       await untilAborted(signal);
     });
-    const end = await runBench(bench, { ...PLAN, abortAtMs: 40 }, surroundings(said));
+    const end = await runBench(bench, { ...PLAN, abortAtMs: 40 }, surroundings(output));
     assert.equal(end.problems, []);
     const remaining = end.figures['startMs']?.max ?? NaN;
     assert.ok(remaining > 0 && remaining <= 40);
-    assert.match(said.join(), 'fewer trials');
+    assert.match(output.join(), 'fewer trials');
   });
 
   it('abandons a benchmark that does not return', async () => {

@@ -75,18 +75,18 @@ function assertEnd(end: ChildEnd, expected: Expected): void {
   assert.ok(end.result, `no result: ${shown}`);
   const { passed, failed, skipped } = countCases(end.result.cases);
   assert.equal([passed, failed, skipped], expected.counts, shown);
-  const told = end.result.cases.map((one) => `${one.status} ${one.suite}: ${one.name}: ${one.text}`);
+  const reported = end.result.cases.map((one) => `${one.status} ${one.suite}: ${one.name}: ${one.text}`);
   for (const pattern of expected.cases ?? []) {
     assert.ok(
-      told.some((text) => pattern.test(text)),
-      `${String(pattern)} not in:\n${told.join('\n')}`,
+      reported.some((text) => pattern.test(text)),
+      `${String(pattern)} not in:\n${reported.join('\n')}`,
     );
   }
   if (expected.output !== undefined) assert.match(end.output, expected.output);
 }
 
 interface Scenario extends Expected {
-  readonly sentence: string;
+  readonly title: string;
   readonly code: string;
   readonly slowness?: string;
 }
@@ -96,7 +96,7 @@ const KNOWN_NUMBER = seededRng('a-known-seed/s/draws').integer(0, 2 ** 32 - 1);
 
 const RAW_UVU_TRAPS: readonly Scenario[] = [
   {
-    sentence: 'a before that throws fails every test with its error',
+    title: 'a before that throws fails every test with its error',
     code: `spec('s', (it, before) => { before(() => { throw new Error('no daemon'); });
       it('one', () => assert.ok(1)); it('two', () => assert.ok(1)); });`,
     exitCode: 1,
@@ -104,7 +104,7 @@ const RAW_UVU_TRAPS: readonly Scenario[] = [
     cases: [/^failed s: one: the before hook failed: .*no daemon/, /^failed s: two: .*no daemon/],
   },
   {
-    sentence: 'a second before does not make up for the first',
+    title: 'a second before does not make up for the first',
     code: `spec('s', (it, before) => { before(() => { throw new Error('no daemon'); }); before(() => {});
       it('one', () => assert.ok(1)); });`,
     exitCode: 1,
@@ -112,21 +112,21 @@ const RAW_UVU_TRAPS: readonly Scenario[] = [
     cases: [/^failed s: one: the before hook failed: .*no daemon/],
   },
   {
-    sentence: 'nobody has to call run',
+    title: 'nobody has to call run',
     code: `spec('s', (it) => { it('fails', () => assert.ok(0)); });`,
     exitCode: 1,
     counts: [0, 1, 0],
     cases: [/^failed s: fails: Expected value to be truthy/],
   },
   {
-    sentence: 'a left-over only is an error, not a filter',
+    title: 'a left-over only is an error, not a filter',
     code: `spec('s', (it) => { it.only('one', () => assert.ok(1)); it('two', () => assert.ok(1)); });`,
     exitCode: 1,
     counts: [0, 2, 0],
     cases: [/^failed s: \(definition\): .*it\.only is not a function/, /\(no tests\)/],
   },
   {
-    sentence: 'a thrown value that is no Error fails its test and the next ones run',
+    title: 'a thrown value that is no Error fails its test and the next ones run',
     code: `spec('s', (it) => { it('text', () => { throw 'text'; }); it('nothing', () => { throw undefined; });
       it('odd', () => { throw Object.assign(new Error('odd'), { name: 7, operator: 8 }); });
       it('next', () => assert.ok(1)); });`,
@@ -139,7 +139,7 @@ const RAW_UVU_TRAPS: readonly Scenario[] = [
     ],
   },
   {
-    sentence: 'a failing clean-up fails its test and does not hide the first error',
+    title: 'a failing clean-up fails its test and does not hide the first error',
     code: `spec('s', (it) => {
       it('both', (t) => { t.defer(() => { throw new Error('second'); }); throw new Error('first'); });
       it('clean-up only', (t) => { t.defer(async () => { throw new Error('late'); }); assert.ok(1); });
@@ -152,7 +152,7 @@ const RAW_UVU_TRAPS: readonly Scenario[] = [
     ],
   },
   {
-    sentence: 'a test that never resolves is named at its deadline and the next one runs',
+    title: 'a test that never resolves is named at its deadline and the next one runs',
     code: `spec('s', (it) => { it('never', { deadlineMs: 40 }, () => new Promise(() => {}));
       it('next', () => assert.ok(1)); });`,
     exitCode: 1,
@@ -160,7 +160,7 @@ const RAW_UVU_TRAPS: readonly Scenario[] = [
     cases: [/^failed s: never: Error: not finished within its deadline of 40 ms/, /^passed s: next/],
   },
   {
-    sentence: 'a server left listening is named and does not hang the process',
+    title: 'a server left listening is named and does not hang the process',
     code: `import net from 'node:net';
       spec('s', (it) => { it('listens', () => { net.createServer().listen(0); assert.ok(1); }); });`,
     exitCode: 1,
@@ -171,35 +171,35 @@ const RAW_UVU_TRAPS: readonly Scenario[] = [
 
 const EMPTINESS: readonly Scenario[] = [
   {
-    sentence: 'a spec without tests fails',
+    title: 'a spec without tests fails',
     code: `spec('empty', () => {});`,
     exitCode: 1,
     counts: [0, 1, 0],
     cases: [/^failed empty: \(no tests\)/],
   },
   {
-    sentence: 'a file without specs fails',
+    title: 'a file without specs fails',
     code: '',
     exitCode: 1,
     counts: [0, 1, 0],
     cases: [/it defines no spec/],
   },
   {
-    sentence: 'a test without an assertion fails',
+    title: 'a test without an assertion fails',
     code: `spec('s', (it) => { it('asserts', () => assert.ok(1)); it('does nothing', () => {}); });`,
     exitCode: 1,
     counts: [1, 1, 0],
     cases: [/^failed s: does nothing: it made no assertion/],
   },
   {
-    sentence: 'a throws with a text instead of a pattern fails',
+    title: 'a throws with a text instead of a pattern fails',
     code: `spec('s', (it) => { it('loose', () => assert.throws(() => { throw new Error('other'); }, 'disk full')); });`,
     exitCode: 1,
     counts: [0, 1, 0],
     cases: [/"disk full" would only be the message/],
   },
   {
-    sentence: 'a throws with an error class looks at the class',
+    title: 'a throws with an error class looks at the class',
     code: `const throwing = () => { throw new TypeError('x'); };
       spec('s', (it) => { it('right', () => assert.throws(throwing, TypeError));
       it('wrong', () => assert.throws(throwing, RangeError)); });`,
@@ -208,21 +208,21 @@ const EMPTINESS: readonly Scenario[] = [
     cases: [/^passed s: right/, /^failed s: wrong/],
   },
   {
-    sentence: 'two tests with one name fail',
+    title: 'two tests with one name fail',
     code: `spec('s', (it) => { it('same', () => assert.ok(1)); it('same', () => assert.ok(1)); });`,
     exitCode: 1,
     counts: [2, 1, 0],
     cases: [/two tests of this spec have the same name/],
   },
   {
-    sentence: 'a definition that throws, or is asynchronous, fails',
+    title: 'a definition that throws, or is asynchronous, fails',
     code: `spec('a', () => { throw new Error('broken'); }); spec('b', async (it) => { it('x', () => assert.ok(1)); });`,
     exitCode: 1,
     counts: [1, 3, 0],
     cases: [/^failed a: \(definition\): Error: broken/, /^failed b: \(definition\): it is asynchronous/],
   },
   {
-    sentence: 'a file that throws after its specs fails although their tests pass',
+    title: 'a file that throws after its specs fails although their tests pass',
     code: `spec('s', (it) => { it('passes', () => assert.ok(1)); }); throw new Error('at the end');`,
     exitCode: 1,
     counts: [1, 1, 0],
@@ -232,14 +232,14 @@ const EMPTINESS: readonly Scenario[] = [
 
 const ENDINGS: readonly Scenario[] = [
   {
-    sentence: 'a test that ends the process with 0 fails the file by name',
+    title: 'a test that ends the process with 0 fails the file by name',
     code: `spec('s', (it) => { it('leaves', () => { process.exit(0); }); it('next', () => assert.ok(1)); });`,
     exitCode: 1,
     counts: [0, 1, 0],
     cases: [/\(ended early\): the process ended during "s: leaves"/],
   },
   {
-    sentence: 'an error out of a timer fails the running test and the next one runs',
+    title: 'an error out of a timer fails the running test and the next one runs',
     code: `spec('s', (it) => {
       it('stray', () => new Promise(() => { setTimeout(() => { throw new Error('out of nowhere'); }, 5); }));
       it('next', () => assert.ok(1)); });`,
@@ -248,7 +248,7 @@ const ENDINGS: readonly Scenario[] = [
     cases: [/^failed s: stray: Error: out of nowhere/, /^passed s: next/],
   },
   {
-    sentence: 'a rejection that nobody waits for fails the running test',
+    title: 'a rejection that nobody waits for fails the running test',
     code: `spec('s', (it) => { it('stray', async () => { assert.ok(1); void Promise.reject(new Error('dropped'));
       await new Promise((resolve) => setTimeout(resolve, 20)); }); });`,
     exitCode: 1,
@@ -256,7 +256,7 @@ const ENDINGS: readonly Scenario[] = [
     cases: [/^failed s: stray: Error: dropped/],
   },
   {
-    sentence: 'an error after the last test fails the file',
+    title: 'an error after the last test fails the file',
     code: `spec('s', (it) => { it('passes', () => { assert.ok(1);
       setTimeout(() => { throw new Error('too late'); }, 100); }); });`,
     exitCode: 1,
@@ -264,7 +264,7 @@ const ENDINGS: readonly Scenario[] = [
     cases: [/\(error outside of any test\): Error: too late/],
   },
   {
-    sentence: 'a clean-up that never ends is given up',
+    title: 'a clean-up that never ends is given up',
     slowness: '0.1',
     code: `spec('s', (it) => { it('hangs', (t) => { t.defer(() => new Promise(() => {})); assert.ok(1); });
       it('next', () => assert.ok(1)); });`,
@@ -276,7 +276,7 @@ const ENDINGS: readonly Scenario[] = [
 
 const GOOD: readonly Scenario[] = [
   {
-    sentence: 'passing tests end with 0',
+    title: 'passing tests end with 0',
     code: `await 0; spec('a', (it) => { it('x', () => assert.ok(1)); }); await new Promise((r) => setTimeout(r, 20));
       spec('b', (it) => { it('y', async () => assert.is(1, 1)); });`,
     exitCode: 0,
@@ -284,7 +284,7 @@ const GOOD: readonly Scenario[] = [
     output: /2 passed, 0 failed, 0 skipped/,
   },
   {
-    sentence: 'a skipped test is counted as skipped with its reason, also from a before',
+    title: 'a skipped test is counted as skipped with its reason, also from a before',
     code: `spec('s', (it) => { it('x', (t) => t.skip('needs root')); it('y', () => assert.ok(1)); });
       spec('r', (it, before) => { before((t) => t.skip('no rqlited')); it('z', () => assert.ok(0)); });`,
     exitCode: 0,
@@ -293,7 +293,7 @@ const GOOD: readonly Scenario[] = [
     output: /skipped: s: x: needs root/,
   },
   {
-    sentence: 'clean-ups run in reverse order, those of a before after the last test',
+    title: 'clean-ups run in reverse order, those of a before after the last test',
     code: `const order = []; process.on('exit', () => console.log('order', order.join(' ')));
       spec('s', (it, before) => { before((t) => { t.defer(() => order.push('frame')); });
       it('x', (t) => { t.defer(() => order.push('first')); t.defer(() => order.push('second')); assert.ok(1); });
@@ -303,7 +303,7 @@ const GOOD: readonly Scenario[] = [
     output: /order second first y frame/,
   },
   {
-    sentence: 'the deadline aborts the signal and the clean-ups run all the same',
+    title: 'the deadline aborts the signal and the clean-ups run all the same',
     code: `spec('s', (it) => { it('x', { deadlineMs: 30 }, async (t) => {
       t.signal.addEventListener('abort', () => console.log(t.signal.reason.message));
       t.defer(() => console.log('cleaned')); await new Promise(() => {}); }); });`,
@@ -312,7 +312,7 @@ const GOOD: readonly Scenario[] = [
     output: /not finished within its deadline of 30 ms\ncleaned/,
   },
   {
-    sentence: 'the seed is taken from the environment, printed on failure and gives the same numbers',
+    title: 'the seed is taken from the environment, printed on failure and gives the same numbers',
     code: `spec('s', (it) => { it('draws', (t) => { console.log('drew', t.rng.integer(0, 4294967295)); assert.is(t.seed, 'no'); }); });`,
     exitCode: 1,
     counts: [0, 1, 0],
@@ -322,7 +322,7 @@ const GOOD: readonly Scenario[] = [
 
 function defineAll(scenarios: readonly Scenario[], it: Define): void {
   for (const scenario of scenarios) {
-    it(scenario.sentence, { deadlineMs: 20_000 }, async (t) => {
+    it(scenario.title, { deadlineMs: 20_000 }, async (t) => {
       assertEnd(await runTestFile(t, scenario), scenario);
     });
   }

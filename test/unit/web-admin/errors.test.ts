@@ -12,20 +12,20 @@ import { assert, spec } from '../../support/spec.js';
  * conflicts and are listed in `HTTP_STATUS`.
  */
 const UNAVAILABLE_CODES = [
-  'LIVE_STATE_AWAY',
+  'LIVE_STATE_UNAVAILABLE',
   'NODE_MOVE_FAILED',
   'NODE_RESTART_FAILED',
   'PANEL_CANNOT_LISTEN',
-  'PANEL_DIRECTORY_AWAY',
-  'PANEL_NODE_AWAY',
+  'PANEL_DIRECTORY_UNAVAILABLE',
+  'PANEL_NODE_UNAVAILABLE',
   'RETRY_ATTEMPTS_EXHAUSTED',
   'RETRY_DEADLINE_EXCEEDED',
-  'RPC_NO_ANSWER',
+  'RPC_TIMEOUT',
   'RPC_UNREACHABLE',
-  'STORE_AWAY',
   'STORE_CLOSED',
   'STORE_NO_LEADER',
   'STORE_NO_TABLES',
+  'STORE_UNAVAILABLE',
 ];
 
 /** Supplies a value for any detail that an error message uses. */

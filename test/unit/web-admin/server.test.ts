@@ -132,9 +132,9 @@ spec('panel HTTP server', (it) => {
     await server.listen({ host: '127.0.0.1', port: 0 });
     const { port } = server.server.address() as AddressInfo;
     const answer = await fetch(`http://127.0.0.1:${String(port)}/api/status`);
-    const { light, home } = (await answer.json()) as { light: string; home: string };
+    const { light, homeNodeId } = (await answer.json()) as { light: string; homeNodeId: string };
     assert.is(light, 'home');
-    assert.is(home, 'a');
+    assert.is(homeNodeId, 'a');
   });
 
   it('accepts only TLS 1.2 or later', async (t) => {

@@ -16,7 +16,7 @@ const TEXTS = [zh, en];
 
 /** Error codes that occur only at start-up or internally and never reach a page. */
 const NOT_AT_A_PAGE =
-  /^(PANEL_CANNOT_LISTEN|CONFIG_(BAD_ARGUMENT|FORGETS_CHANGES|UNREADABLE)|COMMAND_FAILED|RPC_BAD_REQUEST|RETRY_\w+)$/;
+  /^(PANEL_CANNOT_LISTEN|CONFIG_(BAD_ARGUMENT|DISCARDS_CHANGES|UNREADABLE)|COMMAND_FAILED|RPC_BAD_REQUEST|RETRY_\w+)$/;
 
 /** Returns the string literals of the first union type after `start`, up to the next semicolon. */
 function wordsOf(path: string, start: string): readonly string[] {
@@ -62,7 +62,7 @@ spec('UI text', (it) => {
       .filter((path) => /^auth\/.*\.ts$|(routes|route-registry|primary-site-commands)\.ts$/.test(path))
       .map((path) => `web-admin/${path}`);
     const actions = files.flatMap((file) => [
-      ...read(file).matchAll(/(?:audit\([^']*|orderOf\(parts, '\w+', |\? )'([a-z]+(?:[A-Z][a-z]+)+)'/g),
+      ...read(file).matchAll(/(?:audit\([^']*|commandOf\(parts, '\w+', |\? )'([a-z]+(?:[A-Z][a-z]+)+)'/g),
     ]);
     hasTexts('audit', [...new Set(actions.map(([, word = '']) => word))]);
   });

@@ -13,20 +13,20 @@ export interface ApprovalContext {
 }
 
 export interface ApprovalAction {
-  readonly asks: readonly Role[];
+  readonly requesters: readonly Role[];
   /** Roles that may approve. The requester never may, regardless of role. */
-  readonly approves: readonly Role[];
+  readonly approvers: readonly Role[];
   /** The kind of object that `subject` identifies. If absent, `subject` is free text. */
   readonly about?: 'node';
   /** The description stored in the record. The pages show a translated text instead. */
-  readonly sentence: (subject: string) => string;
+  readonly summary: (subject: string) => string;
   /** Validates the subject before the request is accepted. */
   readonly isKnown?: (subject: string, context: ApprovalContext) => boolean;
   /**
    * Executes the approved action. If it rejects, the request can be approved again. If absent, staff perform the action
    * by hand and the approval is their authorisation.
    */
-  readonly carryOut?: (subject: string, context: ApprovalContext) => Promise<unknown>;
+  readonly execute?: (subject: string, context: ApprovalContext) => Promise<unknown>;
 }
 
 const DECIDERS = [
@@ -38,17 +38,17 @@ const DECIDERS = [
 ] as const;
 
 export const APPROVAL_ACTIONS = {
-  general: { asks: DECIDERS, approves: DECIDERS, sentence: (subject) => subject },
+  general: { requesters: DECIDERS, approvers: DECIDERS, summary: (subject) => subject },
   /**
    * Two users confirm that the DR site is not serving the hospital, which ends a node's isolation (continuity rule 6).
    */
   endIsolation: {
-    asks: OPERATOR_ROLES,
-    approves: OPERATOR_ROLES,
+    requesters: OPERATOR_ROLES,
+    approvers: OPERATOR_ROLES,
     about: 'node',
-    sentence: (node) => `end the isolation of node ${node}: the DR site is not active`,
+    summary: (node) => `end the isolation of node ${node}: the DR site is not active`,
     isKnown: (node, { isNode }) => isNode(node),
-    carryOut: (node, { commandNode }) => commandNode(node, 'confirm'),
+    execute: (node, { commandNode }) => commandNode(node, 'confirm'),
   },
 } as const satisfies Readonly<Record<string, ApprovalAction>>;
 
@@ -57,7 +57,9 @@ export const APPROVAL_KINDS = Object.keys(APPROVAL_ACTIONS) as ApprovalKind[];
 
 /** Roles that may request or approve at least one action. */
 export const APPROVAL_ROLES: readonly Role[] = [
-  ...new Set(Object.values(APPROVAL_ACTIONS).flatMap(({ asks, approves }) => [...asks, ...approves])),
+  ...new Set(
+    Object.values(APPROVAL_ACTIONS).flatMap(({ requesters, approvers }) => [...requesters, ...approvers]),
+  ),
 ];
 
 /** Roles that may read approvals: requesters, approvers and auditors. */
@@ -72,12 +74,12 @@ export function findApprovalAction(kind: string): ApprovalAction | undefined {
 }
 
 export function mayRequest(kind: ApprovalKind, roles: readonly string[]): boolean {
-  return APPROVAL_ACTIONS[kind].asks.some((role) => roles.includes(role));
+  return APPROVAL_ACTIONS[kind].requesters.some((role) => roles.includes(role));
 }
 
 /**
  * Returns true if the roles may decide on this kind of action. Always false for a kind that this release does not know.
  */
 export function mayDecide(kind: string, roles: readonly string[]): boolean {
-  return findApprovalAction(kind)?.approves.some((role) => roles.includes(role)) === true;
+  return findApprovalAction(kind)?.approvers.some((role) => roles.includes(role)) === true;
 }

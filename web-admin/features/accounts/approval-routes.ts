@@ -35,14 +35,14 @@ const AUDITED = {
   withdraw: 'approvalWithdrawn',
 } as const;
 
-function subjectOf({ kind, details, sentence }: ApprovalRecord): string {
-  return details[findApprovalAction(kind)?.about ?? ''] ?? sentence;
+function subjectOf({ kind, details, summary }: ApprovalRecord): string {
+  return details[findApprovalAction(kind)?.about ?? ''] ?? summary;
 }
 
 function viewApproval(identity: Identity, record: ApprovalRecord, nowWallMs: number): ApprovalView {
   const { approvalId, revision, kind, reason, requestedBy, requestedWallMs, expiresWallMs } = record;
   const { decidedBy, decidedWallMs, decisionNote } = record;
-  const { book } = identity.options;
+  const { cache } = identity.options;
   return {
     approvalId,
     revision,
@@ -56,28 +56,28 @@ function viewApproval(identity: Identity, record: ApprovalRecord, nowWallMs: num
     decisionNote,
     state: approvalStateOf(record, nowWallMs),
     subject: subjectOf(record),
-    requestedByName: book.nameOf(requestedBy),
-    decidedByName: decidedBy === null ? null : book.nameOf(decidedBy),
+    requestedByName: cache.nameOf(requestedBy),
+    decidedByName: decidedBy === null ? null : cache.nameOf(decidedBy),
   };
 }
 
 /** Returns the request's details for the audit log, so that an entry is readable without the approval itself. */
 function auditDetailOf({ options }: Identity, record: ApprovalRecord): Readonly<Record<string, string>> {
-  const { kind, sentence, reason, requestedBy } = record;
+  const { kind, summary, reason, requestedBy } = record;
   return {
     kind,
     subject: subjectOf(record),
-    sentence,
+    summary,
     reason,
-    requestedBy: options.book.nameOf(requestedBy),
+    requestedBy: options.cache.nameOf(requestedBy),
   };
 }
 
-function contextOf({ orders, peers, settings, live }: RouteParts): ApprovalContext {
+function contextOf({ commands, peers, settings, live }: RouteParts): ApprovalContext {
   return {
-    isNode: (id) => live.picture().nodes.some(({ nodeId }) => nodeId === id),
+    isNode: (id) => live.siteSnapshot().nodes.some(({ nodeId }) => nodeId === id),
     commandNode: (id, method) =>
-      id === settings.node ? orders.ask('node', method) : peers.command(id, 'node', method, {}),
+      id === settings.node ? commands.ask('node', method) : peers.command(id, 'node', method, {}),
   };
 }
 
@@ -92,14 +92,14 @@ function planRequest(
 ): Omit<ApprovalRecord, 'approvalId' | 'requestedWallMs' | 'expiresWallMs'> & { readonly hours: number } {
   const action: ApprovalAction = APPROVAL_ACTIONS[kind];
   if (!mayRequest(kind, account.roles))
-    throw panelErrors.PANEL_NOT_ALLOWED({ roles: action.asks.join(', ') });
-  const { about, sentence, isKnown } = action;
+    throw panelErrors.PANEL_NOT_ALLOWED({ roles: action.requesters.join(', ') });
+  const { about, summary, isKnown } = action;
   if (isKnown?.(subject, context) === false)
     throw panelErrors.PANEL_NOT_FOUND({ what: about ?? 'subject', id: subject });
   return {
     revision: 1,
     kind,
-    sentence: sentence(subject),
+    summary: summary(subject),
     reason,
     requestedBy: account.accountId,
     hours,
@@ -121,13 +121,13 @@ function getAction({ kind }: ApprovalRecord): ApprovalAction {
   return action;
 }
 
-export function addApprovalRoutes(book: RouteRegistry, parts: RouteParts): void {
-  addReading(book, parts);
+export function addApprovalRoutes(cache: RouteRegistry, parts: RouteParts): void {
+  addReading(cache, parts);
   const { identity, clock } = parts;
   const context = contextOf(parts);
   /** IDs of the requests whose action is being executed. No other decision on them is accepted meanwhile. */
   const executing = new Set<string>();
-  const { book: known, journal, nextId } = identity.options;
+  const { cache: known, journal, nextId } = identity.options;
   const keep = (record: ApprovalRecord): void => {
     known.merge({ approvals: [record] });
     journal.approval(record);
@@ -143,11 +143,11 @@ export function addApprovalRoutes(book: RouteRegistry, parts: RouteParts): void 
     identity.audit(by, AUDITED[decision], record.approvalId, outcome, detail);
   };
   /** Executes the action before the approval is recorded, so that a failed action can be approved again. */
-  const carryOut = async (record: ApprovalRecord, by: string): Promise<void> => {
+  const execute = async (record: ApprovalRecord, by: string): Promise<void> => {
     const { approvalId } = record;
     executing.add(approvalId);
     try {
-      await getAction(record).carryOut?.(subjectOf(record), context);
+      await getAction(record).execute?.(subjectOf(record), context);
     } catch (error) {
       auditDecision(record, by, 'approve', 'failed');
       throw error;
@@ -155,7 +155,7 @@ export function addApprovalRoutes(book: RouteRegistry, parts: RouteParts): void 
       executing.delete(approvalId);
     }
   };
-  book.add('POST /api/approvals', ({ body, session }) => {
+  cache.add('POST /api/approvals', ({ body, session }) => {
     const requestedWallMs = Math.floor(clock.wallMs());
     const { hours, ...planned } = planRequest(body, session, context);
     const expiresWallMs = requestedWallMs + hours * HOUR_MS;
@@ -165,16 +165,16 @@ export function addApprovalRoutes(book: RouteRegistry, parts: RouteParts): void 
     identity.audit(record.requestedBy, 'approvalRequested', record.approvalId, 'done', detail);
     return viewApproval(identity, record, requestedWallMs);
   });
-  book.add('POST /api/approvals/:approvalId/decision', async ({ params, body, session }) => {
+  cache.add('POST /api/approvals/:approvalId/decision', async ({ params, body, session }) => {
     const record = known.approvals.find((one) => one.approvalId === params.approvalId);
     if (record === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'request', id: params.approvalId });
     if (executing.has(record.approvalId))
       throw panelErrors.PANEL_APPROVAL_REFUSED({ problem: REFUSALS.decided });
     const { accountId: by, roles } = session.account;
     const { decision: kind, note = '' } = body;
-    const { approves } = getAction(record);
+    const { approvers } = getAction(record);
     if (kind !== 'withdraw' && !mayDecide(record.kind, roles))
-      throw panelErrors.PANEL_NOT_ALLOWED({ roles: approves.join(', ') });
+      throw panelErrors.PANEL_NOT_ALLOWED({ roles: approvers.join(', ') });
     const event: ApprovalEvent =
       kind === 'withdraw' ? { kind, by } : { kind, by, note: note === '' ? null : note };
     const step = nextApprovalState(record, event, clock.wallMs());
@@ -182,16 +182,16 @@ export function addApprovalRoutes(book: RouteRegistry, parts: RouteParts): void 
       auditDecision(record, by, kind, 'refused', { why: step.refusal });
       throw panelErrors.PANEL_APPROVAL_REFUSED({ problem: REFUSALS[step.refusal] });
     }
-    if (kind === 'approve') await carryOut(step.record, by);
+    if (kind === 'approve') await execute(step.record, by);
     keep(step.record);
     auditDecision(record, by, kind, 'done');
     return viewApproval(identity, step.record, clock.wallMs());
   });
 }
 
-function addReading(book: RouteRegistry, { identity, clock }: RouteParts): void {
-  const { book: known, store } = identity.options;
-  book.add('GET /api/approvals', async ({ query: { before, limit } }) => {
+function addReading(cache: RouteRegistry, { identity, clock }: RouteParts): void {
+  const { cache: known, store } = identity.options;
+  cache.add('GET /api/approvals', async ({ query: { before, limit } }) => {
     const wallMs = before ?? Number.MAX_SAFE_INTEGER;
     const older = await store.findApprovals(wallMs, limit).catch((error: unknown) => {
       // The cache has the recent requests, so the first page works without the store. For older pages, report the
@@ -203,7 +203,7 @@ function addReading(book: RouteRegistry, { identity, clock }: RouteParts): void 
     const found = mergeApprovals(recent, older).slice(0, limit);
     return found.map((record) => viewApproval(identity, record, clock.wallMs()));
   });
-  book.add('GET /api/audit', async ({ query }) => {
+  cache.add('GET /api/audit', async ({ query }) => {
     const { before: wallMs = Number.MAX_SAFE_INTEGER, beforeId: entryId = '', limit } = query;
     const entries = await store.findAudit({ wallMs, entryId }, limit);
     return entries.map((entry) => ({ ...entry, actorName: known.nameOf(entry.actor) }));

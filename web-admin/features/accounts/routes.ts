@@ -19,7 +19,7 @@ function hasSameRoles(before: Pick<AccountRecord, 'roles'>, after: Pick<AccountR
 }
 
 function getAccount(identity: Identity, accountId: string): AccountRecord {
-  const account = identity.options.book.findAccount(accountId);
+  const account = identity.options.cache.findAccount(accountId);
   if (account === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'account', id: accountId });
   return account;
 }
@@ -38,13 +38,13 @@ function rejectDirectoryManagedChange(before: AccountRecord, after: AccountRecor
   const keptOf = ({ displayName, roles, departments }: AccountRecord): string =>
     JSON.stringify([displayName, roles.toSorted(), departments.toSorted()]);
   if (password !== undefined || keptOf(before) !== keptOf(after))
-    throw panelErrors.PANEL_KEPT_ELSEWHERE({ name: before.name });
+    throw panelErrors.PANEL_MANAGED_EXTERNALLY({ name: before.name });
 }
 
 /** Rejects a change that would leave the site without a security administrator. */
 function refuseLastAdministrator(identity: Identity, before: AccountRecord, after: AccountRecord): void {
   if (!isLocalSecurityAdministrator(before) || isLocalSecurityAdministrator(after)) return;
-  const others = identity.options.book.accounts.filter((one) => one.accountId !== before.accountId);
+  const others = identity.options.cache.accounts.filter((one) => one.accountId !== before.accountId);
   if (!others.some(isLocalSecurityAdministrator)) throw panelErrors.PANEL_LAST_ADMINISTRATOR();
 }
 
@@ -78,7 +78,7 @@ function changed(
   };
 }
 
-function addKeys(book: RouteRegistry, identity: Identity): void {
+function addKeys(cache: RouteRegistry, identity: Identity): void {
   const { rng } = identity.options;
   /** Replaces or removes the API key, and ends the streams opened with the previous one. */
   const setKey = async (before: AccountRecord, key: string | undefined, by: string): Promise<void> => {
@@ -86,23 +86,23 @@ function addKeys(book: RouteRegistry, identity: Identity): void {
     identity.revokeAll(await identity.change(before, { keyHash }, by), by);
     identity.audit(by, key === undefined ? 'keyRemoved' : 'keyMade', before.name, 'done', {});
   };
-  book.add('POST /api/accounts/:accountId/key', async ({ params, session }) => {
+  cache.add('POST /api/accounts/:accountId/key', async ({ params, session }) => {
     const account = getAccount(identity, params.accountId);
-    if (!isApiClient(account.roles)) throw panelErrors.PANEL_NO_PROGRAM({ name: account.name });
+    if (!isApiClient(account.roles)) throw panelErrors.PANEL_NOT_INTEGRATION_ACCOUNT({ name: account.name });
     const key = generateApiKey(rng);
     await setKey(account, key, session.account.accountId);
     return { key };
   });
-  book.add('DELETE /api/accounts/:accountId/key', async ({ params, session }) => {
+  cache.add('DELETE /api/accounts/:accountId/key', async ({ params, session }) => {
     await setKey(getAccount(identity, params.accountId), undefined, session.account.accountId);
     return { done: true };
   });
 }
 
-export function addAccountRoutes(book: RouteRegistry, { identity }: RouteParts): void {
-  const { book: accounts, store } = identity.options;
-  book.add('GET /api/accounts', () => accounts.accounts.map(viewAccount));
-  book.add('POST /api/accounts', async ({ body, session }) => {
+export function addAccountRoutes(cache: RouteRegistry, { identity }: RouteParts): void {
+  const { cache: accounts, store } = identity.options;
+  cache.add('GET /api/accounts', () => accounts.accounts.map(viewAccount));
+  cache.add('POST /api/accounts', async ({ body, session }) => {
     const { password, ...fields } = body;
     refuseCombination(fields.roles);
     const by = session.account.accountId;
@@ -121,10 +121,10 @@ export function addAccountRoutes(book: RouteRegistry, { identity }: RouteParts):
     });
     return viewAccount(account);
   });
-  book.add('PATCH /api/accounts/:accountId', async ({ params, body, session }) => {
+  cache.add('PATCH /api/accounts/:accountId', async ({ params, body, session }) => {
     const before = getAccount(identity, params.accountId);
     const { revision, password, resetSecondFactor = false, ...changes } = body;
-    if (revision !== before.revision) throw panelErrors.PANEL_CHANGED_MEANWHILE({ what: before.name });
+    if (revision !== before.revision) throw panelErrors.PANEL_CONFLICT({ what: before.name });
     const { totpKey, ...after } = changed(before, changes);
     rejectDirectoryManagedChange(before, after, password);
     // Check the combination only if the roles change, so that the first account can keep its setup roles.
@@ -149,9 +149,9 @@ export function addAccountRoutes(book: RouteRegistry, { identity }: RouteParts):
     identity.audit(by, 'accountChanged', done.name, 'done', describeChange(before, done));
     return viewAccount(done);
   });
-  book.add('POST /api/accounts/:accountId/revoke', ({ params, session }) => {
+  cache.add('POST /api/accounts/:accountId/revoke', ({ params, session }) => {
     identity.revokeAll(getAccount(identity, params.accountId), session.account.accountId);
     return { done: true };
   });
-  addKeys(book, identity);
+  addKeys(cache, identity);
 }

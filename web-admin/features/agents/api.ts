@@ -38,8 +38,8 @@ const SeatCommand = Type.Union(
   { description: 'Enter a command such as {"kind": "ready"}.' },
 );
 
-export const PEOPLE_API = {
-  'POST /api/people/agents/:agentId': {
+export const STAFF_API = {
+  'POST /api/staff/agents/:agentId': {
     summary: 'Create or update an agent; omit the PIN to keep the current one',
     access: OPERATOR_ROLES,
     params: agentParams,
@@ -60,13 +60,13 @@ export const PEOPLE_API = {
     ),
     response: Done,
   },
-  'DELETE /api/people/agents/:agentId': {
+  'DELETE /api/staff/agents/:agentId': {
     summary: 'Delete an agent; a call in progress is not interrupted',
     access: OPERATOR_ROLES,
     params: agentParams,
     response: Done,
   },
-  'POST /api/people/seats/:seatId': {
+  'POST /api/staff/seats/:seatId': {
     summary: 'Update the assignments of a seat',
     access: OPERATOR_ROLES,
     params: Type.Object({ seatId }, strict),

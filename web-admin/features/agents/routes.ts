@@ -11,14 +11,14 @@ function seenOf(revision: string | undefined): { readonly seen?: string } {
   return revision === undefined ? {} : { seen: revision };
 }
 
-function addStaff(routes: RouteRegistry, { orders, identity, live }: RouteParts): void {
+function addStaff(routes: RouteRegistry, { commands, identity, live }: RouteParts): void {
   const change = async (
     { account }: Session,
-    order: StaffChangeRequest,
+    command: StaffChangeRequest,
     [action, subject]: readonly [string, string],
   ): Promise<{ done: boolean }> => {
     try {
-      await orders.ask('calls', 'changeStaff', { change: order, by: account.name });
+      await commands.ask('calls', 'changeStaff', { change: command, by: account.name });
       identity.audit(account.accountId, action, subject, 'done', {});
     } finally {
       // Reload even after a rejection, so that the user sees the conflicting change.
@@ -26,22 +26,22 @@ function addStaff(routes: RouteRegistry, { orders, identity, live }: RouteParts)
     }
     return { done: true };
   };
-  routes.add('POST /api/people/agents/:agentId', ({ params, body, session }) => {
+  routes.add('POST /api/staff/agents/:agentId', ({ params, body, session }) => {
     const { pin, isNew = false, revision, ...agent } = body;
     const known = live.directory.agents.find(({ id }) => id === params.agentId);
     if (isNew && known !== undefined)
       throw panelErrors.PANEL_NUMBER_TAKEN({ number: known.id, name: known.name });
-    const order: StaffChangeRequest = { kind: 'putAgent', agent: { id: params.agentId, ...agent } };
-    const withPin = pin === undefined ? order : { ...order, pin };
+    const command: StaffChangeRequest = { kind: 'putAgent', agent: { id: params.agentId, ...agent } };
+    const withPin = pin === undefined ? command : { ...command, pin };
     return change(session, { ...withPin, ...seenOf(revision) }, ['agentChanged', params.agentId]);
   });
-  routes.add('DELETE /api/people/agents/:agentId', ({ params: { agentId: id }, session }) =>
+  routes.add('DELETE /api/staff/agents/:agentId', ({ params: { agentId: id }, session }) =>
     change(session, { kind: 'removeAgent', id }, ['agentRemoved', id]),
   );
-  routes.add('POST /api/people/seats/:seatId', ({ params: { seatId: id }, body, session }) => {
+  routes.add('POST /api/staff/seats/:seatId', ({ params: { seatId: id }, body, session }) => {
     const { revision, ...duties } = body;
-    const order: StaffChangeRequest = { kind: 'putSeat', seat: { id, ...duties }, ...seenOf(revision) };
-    return change(session, order, ['seatChanged', id]);
+    const command: StaffChangeRequest = { kind: 'putSeat', seat: { id, ...duties }, ...seenOf(revision) };
+    return change(session, command, ['seatChanged', id]);
   });
 }
 
@@ -70,23 +70,23 @@ export function addAgentRoutes(routes: RouteRegistry, parts: RouteParts): void {
    * Runs a seat command as the account's agent.
    * @throws PANEL_NOT_FOUND if the account has no agent, or the agent is not logged in at a seat.
    */
-  const order = async (account: string, command: SeatCommand): Promise<{ outcome: string }> => {
+  const params = async (account: string, command: SeatCommand): Promise<{ outcome: string }> => {
     const own = findAgent(live.directory, account);
     if (own === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'agent with the account', id: account });
     const seat =
       command.kind === 'login'
         ? command.seatId
-        : findOwnSeat(live.directory, live.picture(), account)?.seatId;
+        : findOwnSeat(live.directory, live.siteSnapshot(), account)?.seatId;
     if (seat === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'seat of agent', id: own.id });
     // At the phone, an agent sees which colleague is being replaced. From the panel, one user could log out all the
     // others.
-    if (command.kind === 'login' && isOccupiedByOther(live.picture(), seat, own.id))
+    if (command.kind === 'login' && isOccupiedByOther(live.siteSnapshot(), seat, own.id))
       return { outcome: 'seatTaken' };
     const numbers = numbersOf(command, own.id);
     return commandPrimarySite(parts, 'commandSeat', { seat, command: command.kind, numbers });
   };
   routes.add('POST /api/seat', async ({ body, session: { account } }) => {
-    const answer = await order(account.name, body);
+    const answer = await params(account.name, body);
     if (body.kind === 'login') {
       const outcome = answer.outcome === 'loginOk' ? 'done' : 'refused';
       identity.audit(account.accountId, 'seatLogin', body.seatId, outcome, {});

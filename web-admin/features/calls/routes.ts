@@ -113,13 +113,13 @@ function getLiveCall({ live }: RouteParts, session: Session, callId: string): { 
 }
 
 function sendCallCommand<Name extends MethodName<CallControlContract>>(
-  { orders, peers, identity }: RouteParts,
+  { commands, peers, identity }: RouteParts,
   node: string,
   method: Name,
   ...args: ArgsOf<CallControlContract[Name]>
 ): Promise<ResultOf<CallControlContract[Name]>> {
   const isHere = node === identity.options.node;
-  return isHere ? orders.ask('calls', method, ...args) : peers.command(node, 'calls', method, ...args);
+  return isHere ? commands.ask('calls', method, ...args) : peers.command(node, 'calls', method, ...args);
 }
 
 function addCommands(routes: RouteRegistry, parts: RouteParts): void {

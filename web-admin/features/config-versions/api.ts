@@ -42,14 +42,14 @@ export const VersionView = frozen(
 export type VersionView = Static<typeof VersionView>;
 
 /** Schema of the version that the responding node is using. */
-const acceptedOf = <S extends TSchema>(document: S) =>
+const acceptedOf = <S extends TSchema>(config: S) =>
   Type.Object({
     version: Type.Integer({
       description: 'Version number; 0 is the config that the node was installed with.',
     }),
     sha256: Type.String(),
     acceptedWallMs: Type.Number(),
-    document,
+    config,
     refused: nullable(
       Type.Object(
         { version: Type.Integer(), problem: Type.String() },
@@ -60,13 +60,13 @@ const acceptedOf = <S extends TSchema>(document: S) =>
   });
 
 /** Schema of all versions of a configuration, plus the one in use on the responding node. */
-export const versionsOf = <S extends TSchema>(document: S) =>
+export const versionsOf = <S extends TSchema>(config: S) =>
   frozen(
     Type.Object({
       isEditable: Type.Boolean({
         description: 'False if call control and the panel run different releases.',
       }),
-      status: Type.Optional(acceptedOf(document)),
+      status: Type.Optional(acceptedOf(config)),
       versions: Type.Optional(Type.Array(VersionView, { description: 'Newest first.' })),
     }),
   );

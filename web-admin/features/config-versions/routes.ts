@@ -10,7 +10,7 @@ import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
 /**
  * Waits for a command to call control and audits it.
  * @param action The audit action; its subject is the version number.
- * @throws PANEL_CHANGED_MEANWHILE if another user has activated a version, or call control's error.
+ * @throws PANEL_CONFLICT if another user has activated a version, or call control's error.
  */
 async function audited<Result extends { readonly version: number }>(
   { identity }: RouteParts,
@@ -19,8 +19,8 @@ async function audited<Result extends { readonly version: number }>(
   command: Promise<Result>,
 ): Promise<Result> {
   const result = await command.catch((error: unknown) => {
-    const isConflict = isOperatingError(error, 'CONFIG_CHANGED_MEANWHILE');
-    throw isConflict ? panelErrors.PANEL_CHANGED_MEANWHILE({ what: 'the active version' }) : error;
+    const isConflict = isOperatingError(error, 'CONFIG_CONFLICT');
+    throw isConflict ? panelErrors.PANEL_CONFLICT({ what: 'the active version' }) : error;
   });
   identity.audit(account.accountId, action, String(result.version), 'done', {});
   return result;
@@ -48,19 +48,19 @@ function latestOf(runs: readonly (ControlDryRun | null | undefined)[]): ControlD
 }
 
 function addRouting(routes: RouteRegistry, parts: RouteParts): void {
-  const { orders } = parts;
+  const { commands } = parts;
   routes.add('GET /api/routing', () =>
     readConfig(async () => {
       const [status, versions] = await Promise.all([
-        orders.ask('calls', 'routing'),
-        orders.ask('calls', 'routingVersions'),
+        commands.ask('calls', 'routing'),
+        commands.ask('calls', 'routingVersions'),
       ]);
       return { isEditable: true, status, versions };
     }),
   );
   routes.add('POST /api/routing/versions', ({ body, session }) => {
-    const command = orders.ask('calls', 'proposeRouting', {
-      document: body.document,
+    const command = commands.ask('calls', 'proposeRouting', {
+      config: body.config,
       by: session.account.name,
     });
     return audited(parts, session, 'routingProposed', command);
@@ -69,21 +69,25 @@ function addRouting(routes: RouteRegistry, parts: RouteParts): void {
     dryRun: latestOf(await queryAllNodes(parts, 'routingDryRun')),
   }));
   routes.add('POST /api/routing/versions/:version/dry-run', ({ params, session }) => {
-    const command = orders.ask('calls', 'dryRunRouting', { ...params, by: session.account.name });
+    const command = commands.ask('calls', 'dryRunRouting', { ...params, by: session.account.name });
     return audited(parts, session, 'routingDryRun', command);
   });
   routes.add('POST /api/routing/versions/:version/activate', ({ params, query, session }) => {
-    const command = orders.ask('calls', 'activateRouting', { ...params, ...query, by: session.account.name });
+    const command = commands.ask('calls', 'activateRouting', {
+      ...params,
+      ...query,
+      by: session.account.name,
+    });
     return audited(parts, session, 'routingActivated', command);
   });
   routes.add('POST /api/routing/roll-back', ({ query, session }) => {
-    const command = orders.ask('calls', 'rollBackRouting', { ...query, by: session.account.name });
+    const command = commands.ask('calls', 'rollBackRouting', { ...query, by: session.account.name });
     return audited(parts, session, 'routingRolledBack', command);
   });
 }
 
 function addSettings(routes: RouteRegistry, parts: RouteParts): void {
-  const { orders, live } = parts;
+  const { commands, live } = parts;
   /** Reloads the directory after an activation, because the settings contain names that every page shows. */
   const withDirectoryRefresh = async (version: Promise<ConfigVersion>): Promise<ConfigVersion> => {
     const activated = await version;
@@ -94,21 +98,21 @@ function addSettings(routes: RouteRegistry, parts: RouteParts): void {
   routes.add('GET /api/settings/versions', () =>
     readConfig(async () => {
       const [status, versions] = await Promise.all([
-        orders.ask('calls', 'settings'),
-        orders.ask('calls', 'settingsVersions'),
+        commands.ask('calls', 'settings'),
+        commands.ask('calls', 'settingsVersions'),
       ]);
       return { isEditable: true, status, versions };
     }),
   );
   routes.add('POST /api/settings/versions', ({ body, session }) => {
-    const command = orders.ask('calls', 'proposeSettings', {
-      document: body.document,
+    const command = commands.ask('calls', 'proposeSettings', {
+      config: body.config,
       by: session.account.name,
     });
     return audited(parts, session, 'settingsProposed', command);
   });
   routes.add('POST /api/settings/versions/:version/activate', ({ params, query, session }) => {
-    const command = orders.ask('calls', 'activateSettings', {
+    const command = commands.ask('calls', 'activateSettings', {
       ...params,
       ...query,
       by: session.account.name,
@@ -116,7 +120,7 @@ function addSettings(routes: RouteRegistry, parts: RouteParts): void {
     return withDirectoryRefresh(audited(parts, session, 'settingsActivated', command));
   });
   routes.add('POST /api/settings/roll-back', ({ query, session }) => {
-    const command = orders.ask('calls', 'rollBackSettings', { ...query, by: session.account.name });
+    const command = commands.ask('calls', 'rollBackSettings', { ...query, by: session.account.name });
     return withDirectoryRefresh(audited(parts, session, 'settingsRolledBack', command));
   });
 }

@@ -42,13 +42,13 @@ export const AccountView = Type.Object({
 export type AccountView = Static<typeof AccountView>;
 
 export const SessionView = Type.Object({
-  /** `none`: not logged in. `second`: password verified, 2FA pending. `open`: logged in. */
-  state: Type.Enum(['none', 'second', 'open']),
+  /** `none`: not logged in. `twoFactor`: password verified, 2FA pending. `open`: logged in. */
+  state: Type.Enum(['none', 'twoFactor', 'open']),
   /** True if no account exists yet. The first one is created with the site's one-time code. */
   isFirst: Type.Boolean(),
   node: Type.String(),
-  /** In state `second`: the available 2FA methods, and whether one must be enrolled first. */
-  second: Type.Optional(
+  /** In state `twoFactor`: the available 2FA methods, and whether one must be enrolled first. */
+  twoFactor: Type.Optional(
     Type.Object({ totp: Type.Boolean(), passkey: Type.Boolean(), enrol: Type.Boolean() }),
   ),
   /** Label of the single sign-on button, if single sign-on is configured. */
@@ -94,12 +94,12 @@ export const SESSION_API = {
     ),
     response: SessionView,
   },
-  'POST /api/session/house': {
+  'POST /api/session/sso': {
     summary: 'Start single sign-on and get the authorisation URL (OpenID Connect)',
     access: 'public',
     response: Type.Object({ url: Type.String() }),
   },
-  'POST /api/session/house/answer': {
+  'POST /api/session/sso/answer': {
     summary: "Complete single sign-on with the provider's redirect",
     access: 'public',
     body: Type.Object(
@@ -114,30 +114,30 @@ export const SESSION_API = {
     ),
     response: SessionView,
   },
-  'DELETE /api/session/second': {
+  'DELETE /api/session/two-factor': {
     summary: 'Cancel the pending 2FA step and return to the login form',
-    access: 'second',
+    access: 'twoFactor',
     response: Done,
   },
   'POST /api/session/totp/enrol': {
     summary: 'Create a TOTP secret for enrolment',
-    access: 'second',
+    access: 'twoFactor',
     response: Type.Object({ key: Type.String(), uri: Type.String() }),
   },
   'POST /api/session/totp': {
     summary: 'Verify a TOTP code',
-    access: 'second',
+    access: 'twoFactor',
     body: Type.Object({ code: totpCode }, strict),
     response: SessionView,
   },
   'POST /api/session/passkey/options': {
     summary: 'Get the options for passkey authentication',
-    access: 'second',
+    access: 'twoFactor',
     response: opaqueObject<object>(),
   },
   'POST /api/session/passkey': {
     summary: 'Verify a passkey response',
-    access: 'second',
+    access: 'twoFactor',
     body: passkeyAnswer,
     response: SessionView,
   },

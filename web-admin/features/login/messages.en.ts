@@ -21,16 +21,16 @@ export const en: Record<keyof typeof zh, string> = {
 
   'given.intro': 'Your password was set by an administrator. Change it to continue.',
 
-  'second.title': 'Two-factor check',
-  'second.enrol':
+  'twoFactor.title': 'Two-factor check',
+  'twoFactor.enrol':
     'Scan the QR code with an authenticator app, then enter the 6-digit code. If the app already has an entry for this account, delete it first.',
-  'second.picture': 'QR code for the authenticator app. You can also enter the key next to it manually.',
-  'second.over': 'Verification timed out after five minutes. Log in again.',
-  'second.back': 'Use another account',
-  'second.code': '6-digit verification code',
-  'second.codeNeeded': 'Enter the 6-digit code',
-  'second.finish': 'Log in',
-  'second.passkey': 'Use a passkey',
+  'twoFactor.qrCode': 'QR code for the authenticator app. You can also enter the key next to it manually.',
+  'twoFactor.over': 'Verification timed out after five minutes. Log in again.',
+  'twoFactor.back': 'Use another account',
+  'twoFactor.code': '6-digit verification code',
+  'twoFactor.codeNeeded': 'Enter the 6-digit code',
+  'twoFactor.finish': 'Log in',
+  'twoFactor.passkey': 'Use a passkey',
 
   'demo.intro': 'This is a demo site. Choose a role to log in without a password.',
   'demo.approvals':

@@ -55,9 +55,9 @@ async function describeSession(identity: Identity, request: FastifyRequest): Pro
   const { node } = identity.options;
   const session = await identity.findSession(findCookie(request, 'session'));
   if (session !== undefined) return viewOpen(identity, session);
-  const second = await identity.findPendingLogin(findCookie(request, 'second'));
-  if (second !== undefined) return viewSecond(identity, second.account);
-  const { settings } = identity.options.house;
+  const twoFactor = await identity.findPendingLogin(findCookie(request, 'twoFactor'));
+  if (twoFactor !== undefined) return viewSecond(identity, twoFactor.account);
+  const { settings } = identity.options.providers;
   const signInPage = settings.oidc?.names;
   const offersDemo = identity.options.hasDemoLogin === true && isAddressedDirectly(request);
   return {
@@ -71,8 +71,8 @@ async function describeSession(identity: Identity, request: FastifyRequest): Pro
 
 function viewSecond(identity: Identity, account: AccountRecord): SessionView {
   const [totp, passkey] = [account.totpKey !== undefined, account.passkeys.length > 0];
-  const second = { totp, passkey, enrol: !totp && !passkey };
-  return { state: 'second', isFirst: false, node: identity.options.node, second };
+  const twoFactor = { totp, passkey, enrol: !totp && !passkey };
+  return { state: 'twoFactor', isFirst: false, node: identity.options.node, twoFactor };
 }
 
 function viewOpen(identity: Identity, { account, claims }: Session): SessionView {
@@ -97,7 +97,7 @@ function setSession(reply: FastifyReply, { account }: Session, token: string): v
 async function respondWithToken(
   identity: Identity,
   reply: FastifyReply,
-  kind: 'session' | 'second',
+  kind: 'session' | 'twoFactor',
   token: string,
 ): Promise<SessionView> {
   const find = kind === 'session' ? identity.findSession(token) : identity.findPendingLogin(token);
@@ -121,10 +121,10 @@ function addFirstStep(routes: RouteRegistry, identity: Identity): void {
   routes.add('GET /api/session', ({ request }) => describeSession(identity, request));
   routes.add('POST /api/session', async ({ body, request, reply }) => {
     const token = await identity.verifyPassword(body.name, body.password, request.ip);
-    return respondWithToken(identity, reply, 'second', token);
+    return respondWithToken(identity, reply, 'twoFactor', token);
   });
   routes.add('POST /api/session/first', async ({ body, request, reply }) =>
-    respondWithToken(identity, reply, 'second', await identity.createFirstAccount(body, request.ip)),
+    respondWithToken(identity, reply, 'twoFactor', await identity.createFirstAccount(body, request.ip)),
   );
   routes.add('POST /api/session/demo', async ({ body, request, reply }) => {
     if (!isAddressedDirectly(request))
@@ -138,13 +138,13 @@ function addFirstStep(routes: RouteRegistry, identity: Identity): void {
  * cookies suffice.
  */
 function addSso(routes: RouteRegistry, identity: Identity): void {
-  routes.add('POST /api/session/house', async ({ request, reply }) => {
+  routes.add('POST /api/session/sso', async ({ request, reply }) => {
     const { url, pending } = await identity.beginSso(`${relyingPartyOf(request).origin}/`);
-    setCookie(reply, 'house', Object.values(pending).join('.'), SSO_TIMEOUT_SECONDS);
+    setCookie(reply, 'sso', Object.values(pending).join('.'), SSO_TIMEOUT_SECONDS);
     return { url };
   });
-  routes.add('POST /api/session/house/answer', async ({ body, request, reply }) => {
-    const [state = '', nonce = '', verifier = ''] = findCookie(request, 'house').split('.');
+  routes.add('POST /api/session/sso/answer', async ({ body, request, reply }) => {
+    const [state = '', nonce = '', verifier = ''] = findCookie(request, 'sso').split('.');
     // This browser did not start the flow, so this may be a login CSRF attempt.
     if (verifier === '') throw panelErrors.PANEL_SIGN_IN_REFUSED();
     const url = `${relyingPartyOf(request).origin}/${body.query}`;
@@ -154,7 +154,7 @@ function addSso(routes: RouteRegistry, identity: Identity): void {
 }
 
 function addSecondStep(routes: RouteRegistry, identity: Identity): void {
-  routes.add('DELETE /api/session/second', ({ session, reply }) => {
+  routes.add('DELETE /api/session/two-factor', ({ session, reply }) => {
     identity.cancelPendingLogin(session);
     clearCookies(reply);
     return { done: true };

@@ -6,7 +6,7 @@ import type { NodeSnapshot } from '../../site-state/node-snapshot.js';
 import { SiteSnapshotView } from '../../site-state/site-snapshot.js';
 import { PanelStatusView } from '../../site-state/panel-status.js';
 import {
-  DOCUMENT_BYTES_MAX,
+  CONFIG_BYTES_MAX,
   Done,
   strict,
   text,
@@ -45,10 +45,10 @@ export const SITE_API = {
     response: DirectoryView,
     isPassThrough: true,
   },
-  'POST /api/addresses/:home/move': {
+  'POST /api/addresses/:homeNodeId/move': {
     summary: "Move a node's service address to its partner without packet loss",
     access: ['operations', 'systemAdministrator'],
-    params: Type.Object({ home: text(8, 'Enter the home node of the address.') }, strict),
+    params: Type.Object({ homeNodeId: text(8, 'Enter the home node of the address.') }, strict),
     response: Done,
   },
   'POST /api/nodes/:node/drain': {
@@ -78,10 +78,10 @@ export const SITE_API = {
     response: opaqueObject<NodeSnapshot>(),
     isPassThrough: true,
   },
-  'POST /api/peer/order': {
+  'POST /api/peer/command': {
     summary: 'Execute a command on this node (node to node)',
     access: 'peer',
-    bodyBytesMax: DOCUMENT_BYTES_MAX,
+    bodyBytesMax: CONFIG_BYTES_MAX,
     body: Type.Object(
       {
         service: Type.Enum(['calls', 'node']),

@@ -22,7 +22,7 @@ export const en: Record<keyof typeof zh, string> = {
 
   'reconciled.title': 'Consistency check',
   'reconciled.relay': 'media sessions',
-  'reconciled.copies': 'partner replicas',
+  'reconciled.replicas': 'partner replicas',
   'reconciled.dialogs': 'SIP dialogs',
   'reconciled.seats': 'agent phones',
   'reconciled.notYet': 'pending',
@@ -49,7 +49,7 @@ export const en: Record<keyof typeof zh, string> = {
   'daemonRole.keepalived': 'VIP failover',
 
   'daemonDetail.partnerFollows': 'Replicating to partner',
-  'daemonDetail.nobodyFollows': 'No replica connected',
+  'daemonDetail.noReplica': 'No replica connected',
   'daemonDetail.inSync': 'In sync with {of}',
   'daemonDetail.cannotReach': 'Cannot reach {of}; keeping last data',
   'daemonDetail.answers': 'Responding',
@@ -105,29 +105,29 @@ export const en: Record<keyof typeof zh, string> = {
     'Active calls continue. The panel on this node is unavailable for a few seconds; open pages reconnect automatically.',
   'restart.done': 'Restarting {service}',
 
-  'island.title': 'Isolated: no quorum',
-  'island.text':
+  'isolated.title': 'Isolated: no quorum',
+  'isolated.text':
     'This node started without confirmation from its partner or the DR site. It still handles calls, including emergency calls. Call records are buffered on disk, settings are read-only, and trunks that require registration receive no calls.',
-  'island.ask': 'Confirm DR site is inactive',
-  'island.why': 'How did you verify this?',
-  'island.asked': 'Request submitted. A second user must approve it under Approvals.',
+  'isolated.ask': 'Confirm DR site is inactive',
+  'isolated.why': 'How did you verify this?',
+  'isolated.requested': 'Request submitted. A second user must approve it under Approvals.',
 
   'fenced.title': 'Fenced: the DR site is active',
   'fenced.text':
     'Active calls continue, and emergency and internal calls are accepted. Other calls are rejected so that the carrier sends them to the DR site. This node is read-only. Fencing can be lifted by two-person approval, but only while the DR site is unreachable.',
 
-  'move.away': 'Switch over',
-  'move.home': 'Fail back',
+  'move.switchOver': 'Switch over',
+  'move.failBack': 'Fail back',
   'move.sure': 'Move this service address to the other node?',
   'move.effect': 'Active calls continue without packet loss.',
-  'move.unheard': 'This page uses the address being moved. It will reconnect and show the result.',
+  'move.reconnecting': 'This page uses the address being moved. It will reconnect and show the result.',
   'move.done': 'Service address moved',
 
   'address.title': 'Service addresses (VIPs)',
   'address.address': 'Address',
-  'address.home': 'Home node',
+  'address.homeNodeId': 'Home node',
   'address.holder': 'Active node',
-  'address.nobody': 'None',
+  'address.none': 'None',
   'address.generation': 'Generation',
 
   'takeover.title': 'Recent takeovers',
@@ -140,7 +140,7 @@ export const en: Record<keyof typeof zh, string> = {
   'takeover.lost': 'Calls dropped',
   'takeover.took': 'Duration',
 
-  'place.site': 'On-premises',
-  'place.dr': 'DR site',
-  'place.witness': 'Witness',
+  'location.site': 'On-premises',
+  'location.dr': 'DR site',
+  'location.witness': 'Witness',
 };

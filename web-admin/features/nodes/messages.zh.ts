@@ -20,7 +20,7 @@ export const zh = {
 
   'reconciled.title': '一致性检查',
   'reconciled.relay': '媒体会话',
-  'reconciled.copies': '对端副本',
+  'reconciled.replicas': '对端副本',
   'reconciled.dialogs': 'SIP 会话',
   'reconciled.seats': '坐席话机',
   'reconciled.notYet': '未检查',
@@ -47,7 +47,7 @@ export const zh = {
   'daemonRole.keepalived': '虚拟IP切换',
 
   'daemonDetail.partnerFollows': '正在向对端节点同步',
-  'daemonDetail.nobodyFollows': '无副本连接',
+  'daemonDetail.noReplica': '无副本连接',
   'daemonDetail.inSync': '已与 {of} 同步',
   'daemonDetail.cannotReach': '无法连接 {of}，保留现有数据',
   'daemonDetail.answers': '响应正常',
@@ -93,29 +93,29 @@ export const zh = {
   'restart.effect.admin': '现有通话不受影响。本节点的管理后台将中断数秒，页面会自动重连。',
   'restart.done': '{service} 正在重启',
 
-  'island.title': '孤岛运行',
-  'island.text':
+  'isolated.title': '孤岛运行',
+  'isolated.text':
     '本节点启动后未得到对端节点或灾备站点的确认。急救和普通来电照常接听；通话记录暂存本地磁盘，配置无法保存，注册型中继无法呼入。',
-  'island.ask': '确认灾备站点未接管',
-  'island.why': '确认依据',
-  'island.asked': '申请已提交，需由另一名用户在“审批”页批准。',
+  'isolated.ask': '确认灾备站点未接管',
+  'isolated.why': '确认依据',
+  'isolated.requested': '申请已提交，需由另一名用户在“审批”页批准。',
 
   'fenced.title': '已隔离：灾备站点已接管',
   'fenced.text':
     '现有通话、急救来电和分机呼叫不受影响；其他来电将被拒绝，由运营商转送灾备站点。本节点为只读。仅当灾备站点无法连接时，才可经双人审批解除隔离。',
 
-  'move.away': '切换',
-  'move.home': '回切',
+  'move.switchOver': '切换',
+  'move.failBack': '回切',
   'move.sure': '确定将此虚拟IP切换到另一节点？',
   'move.effect': '计划内切换不丢包，通话不中断。',
-  'move.unheard': '本页面正通过该虚拟IP访问，将自动重连并显示切换结果。',
+  'move.reconnecting': '本页面正通过该虚拟IP访问，将自动重连并显示切换结果。',
   'move.done': '虚拟IP已切换',
 
   'address.title': '虚拟IP',
   'address.address': '地址',
-  'address.home': '归属节点',
+  'address.homeNodeId': '归属节点',
   'address.holder': '当前节点',
-  'address.nobody': '无',
+  'address.none': '无',
   'address.generation': '切换序号',
 
   'takeover.title': '最近切换记录',
@@ -128,7 +128,7 @@ export const zh = {
   'takeover.lost': '中断通话数',
   'takeover.took': '耗时',
 
-  'place.site': '院内',
-  'place.dr': '灾备站点',
-  'place.witness': '仲裁节点',
+  'location.site': '院内',
+  'location.dr': '灾备站点',
+  'location.witness': '仲裁节点',
 };

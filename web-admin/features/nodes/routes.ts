@@ -59,14 +59,14 @@ class Streams {
     raw.writeHead(200, { ...reply.getHeaders(), ...HEAD } as Record<string, string>);
     raw.write('retry: 1000\n\n');
     const stream = new EventStream(raw);
-    const send = (picture: SiteSnapshot): void => {
+    const send = (snapshot: SiteSnapshot): void => {
       // The account's roles may have changed since the stream was opened.
-      const account = identity.options.book.findAccount(session.account.accountId);
-      if (account !== undefined) stream.send(live.snapshotOf(account, picture));
+      const account = identity.options.cache.findAccount(session.account.accountId);
+      if (account !== undefined) stream.send(live.snapshotOf(account, snapshot));
     };
     this.#count += 1;
     const stopListening = live.onChange(send);
-    send(live.picture());
+    send(live.siteSnapshot());
     raw.on('drain', () => {
       if (!raw.writableEnded) stream.drained();
     });
@@ -109,7 +109,7 @@ function directoryFor({ account }: Session, directory: Directory): Directory {
 }
 
 function addLive(routes: RouteRegistry, parts: RouteParts): void {
-  const { live, orders } = parts;
+  const { live, commands } = parts;
   const streams = new Streams(parts);
   const sendText = (reply: FastifyReply, value: object): FastifyReply =>
     reply.type('application/json; charset=utf-8').send(jsonTextOf(value));
@@ -122,53 +122,56 @@ function addLive(routes: RouteRegistry, parts: RouteParts): void {
     sendText(reply, directoryFor(session, live.directory)),
   );
   routes.add('GET /api/peer/snapshot', () => live.snapshot());
-  routes.add('POST /api/peer/order', async ({ body }) => {
+  routes.add('POST /api/peer/command', async ({ body }) => {
     const service = body.service;
     if (!PEER_COMMANDS[service].has(body.method))
       throw panelErrors.PANEL_BAD_REQUEST({ problem: `"${body.method}" is not a node-to-node command` });
-    return { result: await orders.forward(service, body.method, body.params) };
+    return { result: await commands.forward(service, body.method, body.params) };
   });
 }
 
-function addAddresses(routes: RouteRegistry, { live, orders, peers, identity, settings }: RouteParts): void {
-  routes.add('POST /api/addresses/:home/move', async ({ params, session }) => {
-    const { home } = params;
-    const address = live.picture().addresses.find((one) => one.home === home);
+function addAddresses(
+  routes: RouteRegistry,
+  { live, commands, peers, identity, settings }: RouteParts,
+): void {
+  routes.add('POST /api/addresses/:homeNodeId/move', async ({ params, session }) => {
+    const { homeNodeId } = params;
+    const address = live.siteSnapshot().addresses.find((one) => one.homeNodeId === homeNodeId);
     if (address?.holder == null)
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'held address of node', id: home });
+      throw panelErrors.PANEL_NOT_FOUND({ what: 'held address of node', id: homeNodeId });
     const { holder } = address;
-    const command = { home };
+    const command = { homeNodeId };
     await (holder === settings.node
-      ? orders.ask('node', 'move', command)
+      ? commands.ask('node', 'move', command)
       : peers.command(holder, 'node', 'move', command));
-    identity.audit(session.account.accountId, 'addressMoved', home, 'done', { from: holder });
+    identity.audit(session.account.accountId, 'addressMoved', homeNodeId, 'done', { from: holder });
     return { done: true };
   });
 }
 
-function addDrain(routes: RouteRegistry, { orders, peers, live, identity, settings }: RouteParts): void {
+function addDrain(routes: RouteRegistry, { commands, peers, live, identity, settings }: RouteParts): void {
   routes.add('POST /api/nodes/:node/drain', async ({ params: { node }, body: { isDraining }, session }) => {
-    if (!live.picture().nodes.some(({ nodeId, role }) => nodeId === node && role !== 'witness'))
+    if (!live.siteSnapshot().nodes.some(({ nodeId, role }) => nodeId === node && role !== 'witness'))
       throw panelErrors.PANEL_NOT_FOUND({ what: 'node', id: node });
     const command = { isDraining };
     await (node === settings.node
-      ? orders.ask('calls', 'drain', command)
+      ? commands.ask('calls', 'drain', command)
       : peers.command(node, 'calls', 'drain', command));
     identity.audit(session.account.accountId, isDraining ? 'nodeDrained' : 'nodeOpened', node, 'done', {});
     return { done: true };
   });
 }
 
-function addRestart(routes: RouteRegistry, { orders, peers, live, identity, settings }: RouteParts): void {
+function addRestart(routes: RouteRegistry, { commands, peers, live, identity, settings }: RouteParts): void {
   routes.add('POST /api/nodes/:node/services/:service/restart', async ({ params, session }) => {
     const { node, service } = params;
-    if (!live.picture().nodes.some(({ nodeId, role }) => nodeId === node && role !== 'witness'))
+    if (!live.siteSnapshot().nodes.some(({ nodeId, role }) => nodeId === node && role !== 'witness'))
       throw panelErrors.PANEL_NOT_FOUND({ what: 'node', id: node });
     const command = { service };
     // Audit first, because the restarted service may be the panel itself.
-    identity.audit(session.account.accountId, 'restartOrdered', `${node} ${service}`, 'done', {});
+    identity.audit(session.account.accountId, 'restartRequested', `${node} ${service}`, 'done', {});
     await (node === settings.node
-      ? orders.ask('node', 'restart', command)
+      ? commands.ask('node', 'restart', command)
       : peers.command(node, 'node', 'restart', command));
     return { done: true };
   });

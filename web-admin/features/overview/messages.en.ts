@@ -25,7 +25,7 @@ export const en: Record<keyof typeof zh, string> = {
   'figure.waiting': 'Waiting',
   'figure.ready': 'Ready / logged in',
 
-  'queue.nobody': 'queue empty',
+  'queue.empty': 'queue empty',
   'queue.seats': '{ready}\u00a0ready · {talking}\u00a0on\u00a0call · {in}\u00a0logged\u00a0in',
   'queue.callbacks': 'callbacks: {count}',
   'queue.noSeat': 'No agents logged in',
@@ -34,7 +34,7 @@ export const en: Record<keyof typeof zh, string> = {
   'flow.failed': 'The chart could not be loaded. The rest of this page is not affected.',
 
   'capacity.title': 'Single-node capacity',
-  'capacity.text': 'One node can carry {alone} calls. Current load: {now}.',
+  'capacity.text': 'One node can carry {noRedundancy} calls. Current load: {now}.',
   'capacity.bound.mediaPorts': 'Limited by media ports',
   'capacity.bound.trunkLines': 'Limited by trunk channels',
   'capacity.bound.machine': 'Limited by hardware (media.callsMax in the site config)',
@@ -46,27 +46,28 @@ export const en: Record<keyof typeof zh, string> = {
   'site.wanUp': 'WAN up',
   'site.wanDown': 'WAN down',
 
-  'alarm.emergencyWaits': 'An emergency call has been waiting for over 10 s',
-  'alarm.emergencyWaits.next': 'Have any agent answer it now. See Calls.',
+  'alarm.emergencyWaiting': 'An emergency call has been waiting for over 10 s',
+  'alarm.emergencyWaiting.next': 'Have any agent answer it now. See Calls.',
   'alarm.emergencyUnreached': 'An emergency call dropped and repeated callbacks failed',
   'alarm.emergencyUnreached.next':
     'A duty manager, supervisor or agent should open the call under Calls, dial the number or send help, then select “Handle manually”.',
   'alarm.emergencyUnstaffed': 'No agents logged in to {department}, which takes emergency calls',
   'alarm.emergencyUnstaffed.next':
     'Have an agent log in to this department now. Until then, its emergency calls ring elsewhere.',
-  'alarm.phonesAway': '{phones} of {all} logged-in agents’ phones are unregistered and cannot ring',
-  'alarm.phonesAway.next':
+  'alarm.phonesUnreachable': '{phones} of {all} logged-in agents’ phones are unregistered and cannot ring',
+  'alarm.phonesUnreachable.next':
     'Check power and the network switch for these phones; they are marked under Agents. The agents can log in at other phones in the meantime.',
-  'alarm.addressUnheld': 'Service address {address} is not active on any node',
-  'alarm.addressUnheld.next': 'Calls to this address fail. Check power and network cabling on node {home}.',
-  'alarm.panelAway': 'The admin service on node {node} is not responding; calls are not affected',
-  'alarm.panelAway.next':
+  'alarm.addressUnassigned': 'Service address {address} is not active on any node',
+  'alarm.addressUnassigned.next':
+    'Calls to this address fail. Check power and network cabling on node {homeNodeId}.',
+  'alarm.panelUnreachable': 'The admin service on node {node} is not responding; calls are not affected',
+  'alarm.panelUnreachable.next':
     'If it is restarting, no action is needed. Otherwise run systemctl status wardline-admin on the node and check its clock.',
-  'alarm.houseSilent': 'All on-premises nodes are unreachable: power failure or WAN outage',
-  'alarm.houseSilent.next':
+  'alarm.primarySiteDown': 'All on-premises nodes are unreachable: power failure or WAN outage',
+  'alarm.primarySiteDown.next':
     'Ask the hospital whether its phones work. If they do, only the WAN link needs repair. If not, restore power immediately; until then the DR site answers emergency calls only.',
-  'alarm.nodeSilent': 'Node {node} is offline',
-  'alarm.nodeSilent.next':
+  'alarm.nodeOffline': 'Node {node} is offline',
+  'alarm.nodeOffline.next':
     'Check its power and network cabling. Its service address fails over to the partner.',
   'alarm.callsDown': 'Call control on node {node} is not responding',
   'alarm.callsDown.next':
@@ -78,20 +79,20 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.mediaDown': 'The media relay on node {node} is not responding',
   'alarm.mediaDown.next':
     'It restarts automatically. If it stays down for 8 s, the service address fails over. If that does not happen, see Nodes.',
-  'alarm.drSilent': 'The DR site (node {node}) is offline',
-  'alarm.drSilent.next':
+  'alarm.drOffline': 'The DR site (node {node}) is offline',
+  'alarm.drOffline.next':
     'Calls are not affected, but a server room outage would not be covered. Check the DR site’s power and WAN link.',
-  'alarm.alone': 'Node {node} has no redundancy: its calls would drop if it failed',
-  'alarm.alone.next': 'Restore the partner node or the network between the nodes. See Nodes.',
+  'alarm.noRedundancy': 'Node {node} has no redundancy: its calls would drop if it failed',
+  'alarm.noRedundancy.next': 'Restore the partner node or the network between the nodes. See Nodes.',
   'alarm.fenced': 'Node {node} is fenced: the DR site is active',
   'alarm.fenced.next':
     'It is read-only and rejects external calls except emergency calls. Use the panel at the DR site.',
-  'alarm.island': 'Node {node} is isolated: no quorum',
-  'alarm.island.next':
+  'alarm.isolated': 'Node {node} is isolated: no quorum',
+  'alarm.isolated.next':
     'It handles calls but is read-only. Restore the DR site or its WAN link, or request two-person approval under Nodes.',
   'alarm.noQuorum': 'No quorum: most nodes are offline and changes cannot be saved',
-  'alarm.storesAway': 'The database is down on most nodes: changes cannot be saved',
-  'alarm.storesAway.next':
+  'alarm.storeUnavailable': 'The database is down on most nodes: changes cannot be saved',
+  'alarm.storeUnavailable.next':
     'Ask operations or a system administrator to restart rqlited under Nodes, and check its log if that fails. No call records, logins or approvals are lost.',
   'alarm.noQuorum.next':
     'Bring any offline node back to restore quorum. No call records, logins or approvals are lost.',
@@ -104,21 +105,21 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.heartbeatLost': 'Node {node} receives no heartbeat for {address}, although its partner is online',
   'alarm.heartbeatLost.next':
     'Calls are not affected. Allow VRRP (IP protocol 112) on the network between the nodes.',
-  'alarm.clocksApart': 'The clocks on nodes {node} and {from} differ by {seconds} s',
-  'alarm.clocksApart.next':
+  'alarm.clockSkew': 'The clocks on nodes {node} and {from} differ by {seconds} s',
+  'alarm.clockSkew.next':
     'Calls are not affected, but manual switchover is blocked and further drift will break logins. Run chronyc tracking on both nodes and restore time synchronisation.',
   'alarm.routingRefused': 'Node {node} rejected routing version {version} and is using older rules',
   'alarm.routingRefused.next':
     'Roll back under Routing, or give all nodes the same site and telephony config files.',
-  'alarm.addressAway': '{address} is running on node {holder} instead of its home node {home}',
-  'alarm.addressAway.next':
-    'When node {home} is healthy, operations or a system administrator can fail it back under Nodes.',
+  'alarm.addressFailedOver': '{address} is running on node {holder} instead of its home node {homeNodeId}',
+  'alarm.addressFailedOver.next':
+    'When node {homeNodeId} is healthy, operations or a system administrator can fail it back under Nodes.',
   'alarm.takenOver':
     '{address} failed over from node {from} to {to} in {seconds} s. Calls preserved: {kept}, dropped: {lost}',
   'alarm.takenOver.next':
     'Check under Nodes that node {from} has recovered. This alarm clears after 15 minutes.',
-  'alarm.voterSilent': 'Witness {node} is offline',
-  'alarm.voterSilent.next':
+  'alarm.witnessOffline': 'Witness {node} is offline',
+  'alarm.witnessOffline.next':
     'Calls are not affected. Restore the witness or its link soon: if another node fails, changes cannot be saved.',
   'alarm.daemonDown': '{daemon} on node {node} is down',
   'alarm.daemonDown.next': 'It restarts automatically. See Nodes for details.',
@@ -130,9 +131,11 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.trunkUntrusted': 'Trunk {trunk} has an untrusted certificate: outbound calls fail (nodes: {nodes})',
   'alarm.trunkUntrusted.next':
     'The certificate may have expired; contact the carrier. If the carrier uses a private CA, set sipTls.caFile in the node config.',
-  'alarm.cutOff': 'All trunks are down ({trunks}): no external calls in or out',
-  'alarm.cutOff.next': 'Contact the carrier now and check the network uplink. Internal calls still work.',
-  'alarm.trunkUnregistered': 'Trunk {trunk} failed to register the service address of node {home} ({status})',
+  'alarm.allTrunksDown': 'All trunks are down ({trunks}): no external calls in or out',
+  'alarm.allTrunksDown.next':
+    'Contact the carrier now and check the network uplink. Internal calls still work.',
+  'alarm.trunkUnregistered':
+    'Trunk {trunk} failed to register the service address of node {homeNodeId} ({status})',
   'alarm.trunkUnregistered.next':
     'This address receives no calls from the trunk. For 401 or 403, check the trunk’s username and password file, then restart the calls service under Nodes. For 408, check the network. Otherwise contact the carrier.',
   'alarm.testCallFails': 'Test calls to {number} on trunk {trunk} are failing',
@@ -154,8 +157,8 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.diskFull': 'The disk on node {node} is {percent}% full',
   'alarm.diskFull.next':
     'Calls are not affected, but call records need space. Free up space or install a larger disk.',
-  'alarm.certificateEnds': 'The {of} certificate on node {node} expires in {days} days',
-  'alarm.certificateEnds.next':
+  'alarm.certificateExpiring': 'The {of} certificate on node {node} expires in {days} days',
+  'alarm.certificateExpiring.next':
     'Install a new certificate, then restart admin (panel) or sip-engine (SIP TLS) under Nodes. After expiry, browsers show warnings and TLS phones cannot register.',
   'alarm.unknown': 'Unknown alarm from a newer version: {code}',
   'alarm.unknown.next': 'Reload the page to see the details.',

@@ -23,7 +23,7 @@ export const zh = {
   'figure.waiting': '排队中',
   'figure.ready': '空闲 / 已签入坐席',
 
-  'queue.nobody': '无人排队',
+  'queue.empty': '无人排队',
   'queue.seats': '空闲\u00a0{ready} · 通话\u00a0{talking} · 签入\u00a0{in}',
   'queue.callbacks': '待回拨 {count}',
   'queue.noSeat': '无坐席签入',
@@ -32,7 +32,7 @@ export const zh = {
   'flow.failed': '趋势图加载失败，其他内容不受影响。',
 
   'capacity.title': '单节点容量',
-  'capacity.text': '单节点可承载 {alone} 路并发通话，当前 {now} 路。',
+  'capacity.text': '单节点可承载 {noRedundancy} 路并发通话，当前 {now} 路。',
   'capacity.bound.mediaPorts': '受媒体端口数限制',
   'capacity.bound.trunkLines': '受中继并发数限制',
   'capacity.bound.machine': '受服务器性能限制（站点配置文件中的 media.callsMax）',
@@ -44,26 +44,26 @@ export const zh = {
   'site.wanUp': '广域网正常',
   'site.wanDown': '广域网中断',
 
-  'alarm.emergencyWaits': '急救来电排队超过 10 秒',
-  'alarm.emergencyWaits.next': '请立即安排坐席接听，详见“通话”页。',
+  'alarm.emergencyWaiting': '急救来电排队超过 10 秒',
+  'alarm.emergencyWaiting.next': '请立即安排坐席接听，详见“通话”页。',
   'alarm.emergencyUnreached': '急救来电中断，多次回拨均未接通',
   'alarm.emergencyUnreached.next':
     '请值班主任、主管或坐席在“通话”页打开该来电，再次拨打或派人前往，然后点击“人工处理”。',
   'alarm.emergencyUnstaffed': '{department}负责接听急救来电，但当前无坐席签入',
   'alarm.emergencyUnstaffed.next': '请立即安排该科室的坐席签入。在此之前，急救来电将转至别处振铃。',
-  'alarm.phonesAway': '已签入的 {all} 部话机中有 {phones} 部未注册，无法接听来电',
-  'alarm.phonesAway.next':
+  'alarm.phonesUnreachable': '已签入的 {all} 部话机中有 {phones} 部未注册，无法接听来电',
+  'alarm.phonesUnreachable.next':
     '请检查话机的供电和交换机，具体话机见“分机与坐席”页。恢复前，坐席可在其他话机签入。',
-  'alarm.addressUnheld': '虚拟IP {address} 未在任何节点上生效',
-  'alarm.addressUnheld.next': '该地址无法呼入，请检查节点 {home} 的电源和网线。',
-  'alarm.panelAway': '节点 {node} 的管理服务无响应，通话不受影响',
-  'alarm.panelAway.next':
+  'alarm.addressUnassigned': '虚拟IP {address} 未在任何节点上生效',
+  'alarm.addressUnassigned.next': '该地址无法呼入，请检查节点 {homeNodeId} 的电源和网线。',
+  'alarm.panelUnreachable': '节点 {node} 的管理服务无响应，通话不受影响',
+  'alarm.panelUnreachable.next':
     '如正在重启，稍后会自动恢复。否则请在该节点执行 systemctl status wardline-admin，并检查系统时间。',
-  'alarm.houseSilent': '院内节点全部离线：机房断电或广域网中断',
-  'alarm.houseSilent.next':
+  'alarm.primarySiteDown': '院内节点全部离线：机房断电或广域网中断',
+  'alarm.primarySiteDown.next':
     '请先确认院内电话是否可用。如可用，只需修复广域网线路；如不可用，请立即恢复机房供电，在此之前灾备站点仅受理急救来电。',
-  'alarm.nodeSilent': '节点 {node} 离线',
-  'alarm.nodeSilent.next': '请检查该节点的电源和网线。其虚拟IP由对端节点接管。',
+  'alarm.nodeOffline': '节点 {node} 离线',
+  'alarm.nodeOffline.next': '请检查该节点的电源和网线。其虚拟IP由对端节点接管。',
   'alarm.callsDown': '节点 {node} 的呼叫控制服务无响应',
   'alarm.callsDown.next':
     '服务将自动重启，期间急救来电转至对端节点或外线。8 秒内未恢复则自动切换虚拟IP；如未切换，请查看“节点”页。',
@@ -72,17 +72,17 @@ export const zh = {
   'alarm.engineDown.next': '服务将自动重启。8 秒内未恢复则自动切换虚拟IP；如未切换，请查看“节点”页。',
   'alarm.mediaDown': '节点 {node} 的媒体转发服务无响应',
   'alarm.mediaDown.next': '服务将自动重启。8 秒内未恢复则自动切换虚拟IP；如未切换，请查看“节点”页。',
-  'alarm.drSilent': '灾备站点（节点 {node}）离线',
-  'alarm.drSilent.next': '院内通话不受影响，但机房故障时将无法切换到灾备。请检查灾备站点的供电和线路。',
-  'alarm.alone': '节点 {node} 单机运行，故障时通话将中断',
-  'alarm.alone.next': '请恢复对端节点或节点间网络，详见“节点”页。',
+  'alarm.drOffline': '灾备站点（节点 {node}）离线',
+  'alarm.drOffline.next': '院内通话不受影响，但机房故障时将无法切换到灾备。请检查灾备站点的供电和线路。',
+  'alarm.noRedundancy': '节点 {node} 单机运行，故障时通话将中断',
+  'alarm.noRedundancy.next': '请恢复对端节点或节点间网络，详见“节点”页。',
   'alarm.fenced': '节点 {node} 已隔离：灾备站点已接管',
   'alarm.fenced.next': '该节点为只读，外线仅受理急救来电。请改用灾备站点的管理后台。',
-  'alarm.island': '节点 {node} 孤岛运行：未获得仲裁确认',
-  'alarm.island.next': '通话正常，但无法保存数据。请恢复灾备站点或其线路，或在“节点”页发起双人审批。',
+  'alarm.isolated': '节点 {node} 孤岛运行：未获得仲裁确认',
+  'alarm.isolated.next': '通话正常，但无法保存数据。请恢复灾备站点或其线路，或在“节点”页发起双人审批。',
   'alarm.noQuorum': '多数节点离线，无法保存更改',
-  'alarm.storesAway': '多数节点的数据库无响应，无法保存更改',
-  'alarm.storesAway.next':
+  'alarm.storeUnavailable': '多数节点的数据库无响应，无法保存更改',
+  'alarm.storeUnavailable.next':
     '请运维或系统管理员在“节点”页重启 rqlited，如仍未恢复请查看其日志。期间的通话、登录和审批记录不会丢失。',
   'alarm.noQuorum.next': '恢复任一离线节点后即可保存。期间的通话、登录和审批记录不会丢失。',
   'alarm.notReplicated': '节点 {node} 尚未同步对端节点的通话状态',
@@ -91,18 +91,18 @@ export const zh = {
   'alarm.notHeld.next': '系统将自动重试。如持续超过 1 分钟，请检查节点间网络。',
   'alarm.heartbeatLost': '节点 {node} 收不到 {address} 的心跳，但对端节点在线',
   'alarm.heartbeatLost.next': '通话不受影响。请在节点间网络上放行 VRRP（IP 协议号 112）。',
-  'alarm.clocksApart': '节点 {node} 与节点 {from} 的时钟相差 {seconds} 秒',
-  'alarm.clocksApart.next':
+  'alarm.clockSkew': '节点 {node} 与节点 {from} 的时钟相差 {seconds} 秒',
+  'alarm.clockSkew.next':
     '通话不受影响，但无法手动切换虚拟IP，偏差继续增大将导致无法登录。请在两个节点上执行 chronyc tracking，并恢复时间同步。',
   'alarm.routingRefused': '节点 {node} 无法加载路由版本 {version}，仍在使用旧规则',
   'alarm.routingRefused.next': '请在“路由”页回滚，或确保各节点的站点和话务配置文件一致。',
-  'alarm.addressAway': '虚拟IP {address} 当前在节点 {holder}，未回切到归属节点 {home}',
-  'alarm.addressAway.next': '节点 {home} 恢复后，请运维或系统管理员在“节点”页执行回切。',
+  'alarm.addressFailedOver': '虚拟IP {address} 当前在节点 {holder}，未回切到归属节点 {homeNodeId}',
+  'alarm.addressFailedOver.next': '节点 {homeNodeId} 恢复后，请运维或系统管理员在“节点”页执行回切。',
   'alarm.takenOver':
     '{address} 已从节点 {from} 切换到节点 {to}，耗时 {seconds} 秒：{kept} 路通话保持，{lost} 路中断',
   'alarm.takenOver.next': '请在“节点”页确认节点 {from} 是否已恢复。此告警 15 分钟后自动清除。',
-  'alarm.voterSilent': '仲裁节点 {node} 离线',
-  'alarm.voterSilent.next': '通话不受影响。请尽快恢复该节点或其线路，否则再有节点故障时将无法保存更改。',
+  'alarm.witnessOffline': '仲裁节点 {node} 离线',
+  'alarm.witnessOffline.next': '通话不受影响。请尽快恢复该节点或其线路，否则再有节点故障时将无法保存更改。',
   'alarm.daemonDown': '节点 {node} 的 {daemon} 服务已停止',
   'alarm.daemonDown.next': '服务将自动重启，详见“节点”页。',
   'alarm.trunkDown': '中继 {trunk} 不可达（节点 {nodes}）',
@@ -113,9 +113,9 @@ export const zh = {
   'alarm.trunkUntrusted': '中继 {trunk} 的证书不受信任，无法呼出（节点 {nodes}）',
   'alarm.trunkUntrusted.next':
     '证书可能已过期，请联系运营商。如运营商使用私有 CA，请在节点配置文件中设置 sipTls.caFile。',
-  'alarm.cutOff': '所有中继均不可达（{trunks}），外线无法呼入呼出',
-  'alarm.cutOff.next': '请立即联系运营商并检查出口网络。院内通话不受影响。',
-  'alarm.trunkUnregistered': '节点 {home} 的虚拟IP在中继 {trunk} 上注册失败（{status}）',
+  'alarm.allTrunksDown': '所有中继均不可达（{trunks}），外线无法呼入呼出',
+  'alarm.allTrunksDown.next': '请立即联系运营商并检查出口网络。院内通话不受影响。',
+  'alarm.trunkUnregistered': '节点 {homeNodeId} 的虚拟IP在中继 {trunk} 上注册失败（{status}）',
   'alarm.trunkUnregistered.next':
     '该中继无法呼入此地址。401 或 403：请检查中继的用户名和密码文件，然后在“节点”页重启 calls；408：请检查网络；其他错误请联系运营商。',
   'alarm.testCallFails': '经中继 {trunk} 拨测 {number} 失败',
@@ -131,8 +131,8 @@ export const zh = {
   'alarm.storeBehind.next': '记录已暂存在该节点的磁盘上，不会丢失。请确认多数节点在线。',
   'alarm.diskFull': '节点 {node} 的磁盘使用率达 {percent}%',
   'alarm.diskFull.next': '通话不受影响，但保存记录需要空间。请清理磁盘或扩容。',
-  'alarm.certificateEnds': '节点 {node} 的证书（{of}）将在 {days} 天后到期',
-  'alarm.certificateEnds.next':
+  'alarm.certificateExpiring': '节点 {node} 的证书（{of}）将在 {days} 天后到期',
+  'alarm.certificateExpiring.next':
     '请更换证书，然后在“节点”页重启 admin（管理后台）或 sip-engine（SIP TLS）。到期后浏览器将提示不安全，加密话机将无法注册。',
   'alarm.unknown': '来自新版本节点的未知告警：{code}',
   'alarm.unknown.next': '请刷新页面查看详情。',

@@ -27,7 +27,7 @@ type Recordings = Readonly<Record<string, Recording>>;
 export interface PromptStoreOptions {
   readonly builtIn: Pick<PromptFolder, 'list' | 'find'>;
   readonly folder: RecordingFolderPort;
-  readonly documents: Pick<ConfigVersionsPort, 'findActive' | 'change'>;
+  readonly configVersions: Pick<ConfigVersionsPort, 'findActive' | 'change'>;
   /** Fetches a recording from any other panel of the site. Resolves to undefined if none has it. */
   readonly fetch: (sha256: string) => Promise<Buffer | undefined>;
   readonly clock: Clock;
@@ -140,8 +140,8 @@ export class PromptStore implements PromptsPort {
   }
 
   async #change(change: (before: Recordings) => Recordings, by: string): Promise<void> {
-    const { documents, clock } = this.#options;
-    const { version } = await documents.change(
+    const { configVersions, clock } = this.#options;
+    const { version } = await configVersions.change(
       KIND,
       (json) => JSON.stringify(change(readRecordings(json))),
       by,
@@ -156,8 +156,8 @@ export class PromptStore implements PromptsPort {
   }
 
   async #sync(): Promise<void> {
-    const { documents, folder, log } = this.#options;
-    const active = await documents.findActive(KIND);
+    const { configVersions, folder, log } = this.#options;
+    const active = await configVersions.findActive(KIND);
     // An empty or uninitialised store must not remove any recording.
     if (active === undefined) return;
     this.#version = active.version;

@@ -2,11 +2,11 @@
 import Type, { type Static } from 'typebox';
 import { RoutingConfigSchema } from '../../../firmware-config/schema/routing.js';
 import { OPERATOR_ROLES } from '../../auth/model/roles.js';
-import { DOCUMENT_BYTES_MAX, frozen, nullable, strict, type Endpoint } from '../../http/endpoint.js';
+import { CONFIG_BYTES_MAX, frozen, nullable, strict, type Endpoint } from '../../http/endpoint.js';
 import { insteadOf, version, versionsOf, VersionView } from '../config-versions/api.js';
 
 /** A routing configuration. Call control validates its content and reports the path and fix of each problem. */
-const document = Type.Unsafe<object>({ type: 'object', description: 'Provide a routing config.' });
+const config = Type.Unsafe<object>({ type: 'object', description: 'Provide a routing config.' });
 
 const RoutingResponse = versionsOf(RoutingConfigSchema);
 export type RoutingResponse = Static<typeof RoutingResponse>;
@@ -67,8 +67,8 @@ export const ROUTING_API = {
   'POST /api/routing/versions': {
     summary: 'Propose a routing config',
     access: OPERATOR_ROLES,
-    bodyBytesMax: DOCUMENT_BYTES_MAX,
-    body: Type.Object({ document }, strict),
+    bodyBytesMax: CONFIG_BYTES_MAX,
+    body: Type.Object({ config }, strict),
     response: VersionView,
     isPassThrough: true,
   },

@@ -2,7 +2,7 @@
 import Type, { type Static } from 'typebox';
 import { SettingsSchema, type Settings } from '../../../firmware-config/schema/settings.js';
 import { OPERATOR_ROLES } from '../../auth/model/roles.js';
-import { DOCUMENT_BYTES_MAX, strict, VIEWERS, type Endpoint } from '../../http/endpoint.js';
+import { CONFIG_BYTES_MAX, strict, VIEWERS, type Endpoint } from '../../http/endpoint.js';
 import { insteadOf, version, versionsOf, VersionView } from '../config-versions/api.js';
 
 export const SettingsView = Type.Object({
@@ -34,11 +34,11 @@ export const SETTINGS_API = {
   'POST /api/settings/versions': {
     summary: 'Propose settings',
     access: OPERATOR_ROLES,
-    bodyBytesMax: DOCUMENT_BYTES_MAX,
+    bodyBytesMax: CONFIG_BYTES_MAX,
     body: Type.Object(
       {
         /** Call control validates the content and reports the path and fix of each problem. */
-        document: Type.Unsafe<Settings>({ type: 'object', description: 'Provide a settings config.' }),
+        config: Type.Unsafe<Settings>({ type: 'object', description: 'Provide a settings config.' }),
       },
       strict,
     ),

@@ -48,20 +48,22 @@ function limitsOf({
 /** Counts the voters that would remain. An unreachable voter counts as lost, to err on the side of warning. */
 function votersLeft(
   node: SnapshotNode,
-  picture: SiteSnapshot,
+  snapshot: SiteSnapshot,
 ): { readonly left: number; readonly all: number } {
-  const all = picture.nodes.length;
+  const all = snapshot.nodes.length;
   const isVoting = (one: SnapshotNode): boolean => one.state === 'voter' || isInState(one, 'rqlited', 'up');
-  const left = picture.nodes.filter((one) => one.nodeId !== node.nodeId && isVoting(one)).length;
+  const left = snapshot.nodes.filter((one) => one.nodeId !== node.nodeId && isVoting(one)).length;
   return { left, all };
 }
 
-function pairImpact(node: SnapshotNode, picture: SiteSnapshot): readonly FailureImpact[] {
-  const partner = picture.nodes.find(
-    ({ place, nodeId, role }) => place === node.place && nodeId !== node.nodeId && role === 'full',
+function pairImpact(node: SnapshotNode, snapshot: SiteSnapshot): readonly FailureImpact[] {
+  const partner = snapshot.nodes.find(
+    ({ location, nodeId, role }) => location === node.location && nodeId !== node.nodeId && role === 'full',
   );
   const isPartnerUp = partner !== undefined && partner.state === 'fresh' && partner.isControlReachable;
-  const held = picture.addresses.filter(({ holder }) => holder === node.nodeId).map(({ address }) => address);
+  const held = snapshot.addresses
+    .filter(({ holder }) => holder === node.nodeId)
+    .map(({ address }) => address);
   if (!isPartnerUp) return [{ code: 'noPartner', params: { count: node.calls } }];
   const other = partner.nodeId.toUpperCase();
   const addresses: FailureImpact =
@@ -72,9 +74,9 @@ function pairImpact(node: SnapshotNode, picture: SiteSnapshot): readonly Failure
   return [addresses, calls, ...limitsOf(partner)];
 }
 
-export function decideFailureImpact(node: SnapshotNode, picture: SiteSnapshot): readonly FailureImpact[] {
+export function decideFailureImpact(node: SnapshotNode, snapshot: SiteSnapshot): readonly FailureImpact[] {
   if (node.state === 'silent') return [{ code: 'already', params: {} }];
-  const { left, all } = votersLeft(node, picture);
+  const { left, all } = votersLeft(node, snapshot);
   const quorum: FailureImpact = { code: left * 2 > all ? 'quorumKept' : 'quorumLost', params: { left, all } };
-  return [...(node.place === 'site' ? pairImpact(node, picture) : []), quorum];
+  return [...(node.location === 'site' ? pairImpact(node, snapshot) : []), quorum];
 }

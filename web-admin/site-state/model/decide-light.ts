@@ -3,22 +3,22 @@ import type { SiteSnapshot } from '../site-snapshot.js';
 
 export type StatusLight =
   /** No live data is available. */
-  | { readonly mood: 'unknown' }
+  | { readonly severity: 'unknown' }
   /** Emergency calls are waiting. This takes precedence at once, long before it becomes an alarm. */
-  | { readonly mood: 'emergency'; readonly count: number; readonly sinceWallMs: number }
-  | { readonly mood: 'bad' | 'warn'; readonly count: number }
-  | { readonly mood: 'good' };
+  | { readonly severity: 'emergency'; readonly count: number; readonly sinceWallMs: number }
+  | { readonly severity: 'bad' | 'warn'; readonly count: number }
+  | { readonly severity: 'good' };
 
 /**
  * Returns the state of the status light.
- * @param picture The site snapshot, or undefined if it is not live.
+ * @param snapshot The site snapshot, or undefined if it is not live.
  */
-export function decideLight(picture: SiteSnapshot | undefined): StatusLight {
-  if (picture === undefined) return { mood: 'unknown' };
-  const { emergencies, alarms, atWallMs } = picture;
+export function decideLight(snapshot: SiteSnapshot | undefined): StatusLight {
+  if (snapshot === undefined) return { severity: 'unknown' };
+  const { emergencies, alarms, atWallMs } = snapshot;
   const { waiting, oldestWallMs } = emergencies;
-  if (waiting > 0) return { mood: 'emergency', count: waiting, sinceWallMs: oldestWallMs ?? atWallMs };
+  if (waiting > 0) return { severity: 'emergency', count: waiting, sinceWallMs: oldestWallMs ?? atWallMs };
   const critical = alarms.filter(({ severity }) => severity === 'critical').length;
-  if (critical > 0) return { mood: 'bad', count: critical };
-  return alarms.length > 0 ? { mood: 'warn', count: alarms.length } : { mood: 'good' };
+  if (critical > 0) return { severity: 'bad', count: critical };
+  return alarms.length > 0 ? { severity: 'warn', count: alarms.length } : { severity: 'good' };
 }

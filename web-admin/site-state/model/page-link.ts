@@ -9,7 +9,7 @@ import type { SiteSnapshot } from '../site-snapshot.js';
 
 export interface PageState {
   /** Undefined until the first snapshot arrives. */
-  readonly picture: SiteSnapshot | undefined;
+  readonly snapshot: SiteSnapshot | undefined;
   /**
    * `open`: the data is live. `opening`: waiting for the first event. `lost`: the data was current at `heardAtWallMs`.
    */
@@ -24,7 +24,7 @@ export interface PageState {
   readonly isRefused: boolean;
 }
 
-export type StreamEvent = 'picture' | 'beat' | 'over';
+export type StreamEvent = 'snapshot' | 'heartbeat' | 'over';
 
 export interface PageStream {
   /**
@@ -52,7 +52,7 @@ const HIDDEN_TIMEOUT_MS = 30_000;
 const MOVED_MS_SHOWN = 5 * 60_000;
 
 const NOTHING: PageState = {
-  picture: undefined,
+  snapshot: undefined,
   link: 'opening',
   heardAtWallMs: 0,
   skewMs: 0,
@@ -141,7 +141,7 @@ export class PageLink {
 
   #onEvent(event: StreamEvent, data: string): void {
     if (event === 'over') this.#set({ isRefused: true });
-    else if (event === 'beat') this.#set(this.#markAlive(Number(data)));
+    else if (event === 'heartbeat') this.#set(this.#markAlive(Number(data)));
     else this.#applySnapshot(JSON.parse(data) as Partial<SiteSnapshot>);
   }
 
@@ -153,11 +153,11 @@ export class PageLink {
   }
 
   #applySnapshot(part: Partial<SiteSnapshot>): void {
-    const before = this.#state.picture;
+    const before = this.#state.snapshot;
     const hasMoved = before !== undefined && part.node !== undefined && part.node !== before.node;
     if (hasMoved) this.#movedAtMs = this.#options.nowMs();
     this.#set({
-      picture: { ...before, ...part } as SiteSnapshot,
+      snapshot: { ...before, ...part } as SiteSnapshot,
       ...this.#markAlive(part.atWallMs),
       ...(hasMoved ? { servedBefore: before.node } : {}),
     });

@@ -27,7 +27,7 @@ export interface DispatchSettings {
    */
   readonly reserve: number;
   readonly emergencyRingAllAfterMs: number;
-  readonly emergencyOutsideAfterMs: number;
+  readonly emergencyExternalAfterMs: number;
   /** A call's priority rises by one after each such period of waiting, which prevents starvation. */
   readonly ageingMs: number;
   /** A seat that misses this many consecutive calls is set to not ready. */
@@ -37,7 +37,7 @@ export interface DispatchSettings {
 export const DEFAULT_DISPATCH = {
   reserve: 1,
   emergencyRingAllAfterMs: 5000,
-  emergencyOutsideAfterMs: 15_000,
+  emergencyExternalAfterMs: 15_000,
   ageingMs: 60_000,
   unansweredMax: 2,
 } as const;

@@ -118,7 +118,7 @@ function applyToEntry(draft: DispatchDraft, event: EntryEvent): void {
     draft.entries.delete(callId);
   } else if (event.kind === 'entryMoved') move(draft, entry, event);
   else if (event.kind === 'emergencyRaised') raise(draft, entry, event.trigger);
-  else if (event.kind === 'emergencyExternalFailed') ringOutsideAgain(draft, entry);
+  else if (event.kind === 'emergencyExternalFailed') ringExternalAgain(draft, entry);
   else undo(draft, entry);
 }
 
@@ -181,7 +181,7 @@ function raise(
 }
 
 /** Retries the external number after a delay, indefinitely, because a busy line may become free. */
-function ringOutsideAgain(draft: DispatchDraft, entry: QueueEntry): void {
+function ringExternalAgain(draft: DispatchDraft, entry: QueueEntry): void {
   const { emergency } = entry;
   if (emergency?.isExternalRinging !== true) {
     draft.ignore('emergencyExternalFailed', 'no external number is ringing for the call');
@@ -203,7 +203,7 @@ function applyToOffer(draft: DispatchDraft, event: OfferEvent): void {
   const entry = draft.findByOffer(offerId);
   if (entry?.offer?.seatIds.includes(seatId) !== true) draft.ignore(kind, 'the offer has ended');
   else if (event.kind === 'offerAccepted') accept(draft, entry, offerId, seatId);
-  else if (event.kind === 'offerUnheard') skipUnresponsiveSeat(draft, entry, seatId);
+  else if (event.kind === 'offerNoResponse') skipUnresponsiveSeat(draft, entry, seatId);
   else refuse(draft, entry, event);
 }
 
@@ -231,18 +231,18 @@ function refuse(
  */
 function skipUnresponsiveSeat(draft: DispatchDraft, entry: QueueEntry, seatId: string): void {
   if (entry.emergency !== undefined || !isAnotherFree(draft, entry)) {
-    draft.ignore('offerUnheard', 'the call is an emergency or no other seat is free');
+    draft.ignore('offerNoResponse', 'the call is an emergency or no other seat is free');
     return;
   }
   draft.setSeat(seatId, { idleSinceWallMs: draft.nowWallMs });
   draft.skipSeat(draft.withdraw(entry, seatId, 'noAnswer'), seatId);
 }
 
-function changeSeat(draft: DispatchDraft, facts: SeatUpdate): void {
-  const before = draft.seats.get(facts.seatId);
-  const seat = { ...facts, ...countsAfter(before, facts.state === 'ready', draft.nowWallMs) };
+function changeSeat(draft: DispatchDraft, update: SeatUpdate): void {
+  const before = draft.seats.get(update.seatId);
+  const seat = { ...update, ...countsAfter(before, update.state === 'ready', draft.nowWallMs) };
   // Skip an unchanged seat, which would otherwise be published to the partner again.
-  if (JSON.stringify(seat) !== JSON.stringify(before)) draft.seats.set(facts.seatId, seat);
+  if (JSON.stringify(seat) !== JSON.stringify(before)) draft.seats.set(update.seatId, seat);
   draft.withdrawIfUnavailable(seat);
 }
 

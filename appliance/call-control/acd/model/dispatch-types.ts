@@ -83,7 +83,7 @@ export type DispatchEvent =
       readonly why?: 'forNow' | 'unrung' | undefined;
     }
   /** The phone has sent no response to the INVITE. */
-  | { readonly kind: 'offerUnheard'; readonly offerId: string; readonly seatId: string }
+  | { readonly kind: 'offerNoResponse'; readonly offerId: string; readonly seatId: string }
   /** A call of the department has ended; the duration includes wrap-up. */
   | { readonly kind: 'callHandled'; readonly departmentId: string; readonly durationMs: number }
   /** The partner's current version of one of its queue entries. */
@@ -94,7 +94,7 @@ export type DispatchEvent =
   /** The partner offers a free seat to a local caller. */
   | { readonly kind: 'partnerAsks'; readonly callId: string; readonly seatId: string }
   /** The partner declines a seat because its caller already has one or has gone. */
-  | { readonly kind: 'partnerTurnedDown'; readonly callId: string; readonly seatId: string }
+  | { readonly kind: 'partnerDeclined'; readonly callId: string; readonly seatId: string }
   /** A local seat rang for one of the partner's callers. */
   | { readonly kind: 'partnerRang'; readonly seatId: string; readonly outcome: SeatOutcome }
   /** The department's handling times as measured by the partner. */
@@ -123,7 +123,7 @@ export type DispatchEffect =
   /** The seat gets the call and the entry is removed. */
   | { readonly kind: 'connect'; readonly callId: string; readonly seatId: string; readonly offerId: string }
   /** Rings the external number while seats keep ringing. The first to answer gets the call. */
-  | { readonly kind: 'ringOutside'; readonly callId: string }
+  | { readonly kind: 'ringExternal'; readonly callId: string }
   | {
       readonly kind: 'announce';
       readonly callId: string;
@@ -138,9 +138,9 @@ export type DispatchEffect =
   | { readonly kind: 'expired'; readonly callId: string }
   | { readonly kind: 'seatMissedCalls'; readonly seatId: string }
   /** To the partner: a local seat is free for its caller. */
-  | { readonly kind: 'askPartner'; readonly callId: string; readonly seatId: string }
+  | { readonly kind: 'offerSeatToPartner'; readonly callId: string; readonly seatId: string }
   /** To the partner: the local caller does not need its seat. */
-  | { readonly kind: 'turnDown'; readonly callId: string; readonly seatId: string }
+  | { readonly kind: 'declinePartnerSeat'; readonly callId: string; readonly seatId: string }
   /** To the partner: its seat rang for a local caller. */
   | { readonly kind: 'rang'; readonly seatId: string; readonly outcome: SeatOutcome }
   /** The event had no effect; the reason is logged. */

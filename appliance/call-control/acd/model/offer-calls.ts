@@ -86,7 +86,7 @@ export function isAnotherFree(draft: DispatchDraft, entry: QueueEntry): boolean 
 
 function offerToPartner(draft: DispatchDraft, callId: string, seatId: string): void {
   draft.asked.set(seatId, { callId, untilWallMs: draft.nowWallMs + PARTNER_OFFER_TIMEOUT_MS });
-  draft.effects.push({ kind: 'askPartner', callId, seatId });
+  draft.effects.push({ kind: 'offerSeatToPartner', callId, seatId });
 }
 
 /**

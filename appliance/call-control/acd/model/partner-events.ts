@@ -2,9 +2,9 @@
  * Handles the partner's updates about its callers and seats, and its seat offers (continuity.md, rule 16).
  *
  *     dispatches the seat                     has the caller
- *         │  askPartner(call, seat) ─────────────► │  if first in the queue and not ringing: ring the seat
+ *         │  offerSeatToPartner(call, seat) ─────────────► │  if first in the queue and not ringing: ring the seat
  *         │ ◄─────── partnerEntry, with the offer  │
- *         │ ◄─────── turnDown(call, seat)          │  otherwise
+ *         │ ◄─────── declinePartnerSeat(call, seat)          │  otherwise
  *         │ ◄─────── rang(seat, outcome)           │
  *
  * Any message may be duplicated, delayed or lost. The partner's state is therefore replaced as a whole, and an
@@ -35,7 +35,7 @@ export function applyPartner(draft: DispatchDraft, event: PartnerEvent): void {
     case 'partnerAsks':
       onSeatOffered(draft, event.callId, event.seatId);
       break;
-    case 'partnerTurnedDown':
+    case 'partnerDeclined':
       onSeatDeclined(draft, event.callId, event.seatId);
       break;
     case 'partnerRang': {
@@ -107,8 +107,8 @@ function onSeatOffered(draft: DispatchDraft, callId: string, seatId: string): vo
   // A duplicate offer; the response to the first is on its way.
   if (isWanted && ringsFor === entry) return;
   if (!isWanted || seat === undefined || department === undefined || ringsFor !== undefined)
-    draft.effects.push({ kind: 'turnDown', callId, seatId });
+    draft.effects.push({ kind: 'declinePartnerSeat', callId, seatId });
   else if (entry.offer === undefined) draft.ring(entry, [seat], department.ringMs);
   else if (department.strategy === 'ringAll') draft.addSeats(entry, entry.offer, [seat]);
-  else draft.effects.push({ kind: 'turnDown', callId, seatId });
+  else draft.effects.push({ kind: 'declinePartnerSeat', callId, seatId });
 }

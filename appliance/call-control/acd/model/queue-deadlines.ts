@@ -75,7 +75,7 @@ export function escalateEmergency(draft: DispatchDraft, entry: QueueEntry): void
   if (emergency.isExternalRinging || draft.nowWallMs < externalDueOf(entry, emergency, draft.settings))
     return;
   draft.put(entry, { emergency: { ...emergency, isExternalRinging: true } });
-  draft.effects.push({ kind: 'ringOutside', callId: entry.callId });
+  draft.effects.push({ kind: 'ringExternal', callId: entry.callId });
 }
 
 /** Records since when no seat has rung. This does not count during a takeover, when the seats may not be known yet. */
@@ -91,12 +91,12 @@ function noteUnrung(draft: DispatchDraft, entry: QueueEntry, emergency: Emergenc
 function externalDueOf(
   entry: QueueEntry,
   emergency: EmergencyMark,
-  { emergencyOutsideAfterMs }: DispatchSettings,
+  { emergencyExternalAfterMs }: DispatchSettings,
 ): number {
   const { unrungSinceWallMs = Infinity, externalRetryWallMs = 0 } = emergency;
   const sinceWallMs = ringsSince(emergency, entry);
   const unrungWallMs = Math.max(sinceWallMs, unrungSinceWallMs) + NO_SEAT_TIMEOUT_MS;
-  return Math.max(Math.min(sinceWallMs + emergencyOutsideAfterMs, unrungWallMs), externalRetryWallMs);
+  return Math.max(Math.min(sinceWallMs + emergencyExternalAfterMs, unrungWallMs), externalRetryWallMs);
 }
 
 function applyWaitDeadlines(draft: DispatchDraft, entry: QueueEntry): void {

@@ -32,14 +32,14 @@ export interface Callback {
   /** The trunk on which the original call arrived. */
   readonly trunkId: string;
   /**
-   * `asked`: the caller requested it by DTMF. `lost`: the call was dropped, or an emergency caller hung up before being
+   * `requested`: the caller requested it by DTMF. `lost`: the call was dropped, or an emergency caller hung up before being
    * answered.
    */
-  readonly reason: 'asked' | 'lost';
+  readonly reason: 'requested' | 'lost';
   /** The original call. */
   readonly ofCallId: string;
   /** The home node of the service address on which the call arrived. The entry moves with that address. */
-  readonly home: string;
+  readonly homeNodeId: string;
   /** Number of unanswered attempts. */
   readonly attempts: number;
   /** The earliest time for the next attempt. */

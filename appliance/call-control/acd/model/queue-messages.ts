@@ -17,6 +17,6 @@ export type QueueMessage =
   /** A seat that the sender dispatches. `seat` is for the ACD; `seatState` is the agent state shown to users. */
   | { readonly kind: 'seat'; readonly seat: Seat }
   /** Offers one of the sender's free seats to a caller on the receiver. The next two messages report the outcome. */
-  | { readonly kind: 'askPartner'; readonly callId: string; readonly seatId: string }
-  | { readonly kind: 'turnDown'; readonly callId: string; readonly seatId: string }
+  | { readonly kind: 'offerSeatToPartner'; readonly callId: string; readonly seatId: string }
+  | { readonly kind: 'declinePartnerSeat'; readonly callId: string; readonly seatId: string }
   | { readonly kind: 'rang'; readonly seatId: string; readonly outcome: SeatOutcome };

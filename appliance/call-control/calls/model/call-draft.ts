@@ -125,13 +125,13 @@ export class CallDraft {
 
   /** Ends the call and all its legs. Legs that have already ended must be absent from the state or passed as `gone`. */
   end(reason: EndReason, gone?: string): void {
-    const { caller, other, place, transfer, joining, isEmergency } = this.state;
+    const { caller, other, queuePosition, transfer, joining, isEmergency } = this.state;
     this.stopRinging();
-    if (place !== undefined)
+    if (queuePosition !== undefined)
       this.do({ kind: 'leaveQueue', why: reason === 'abandoned' ? 'abandoned' : 'elsewhere' });
     // If the call ends because the caller requested the callback again, it already exists.
-    if (place?.isPromised === true && place.trigger === undefined && reason !== 'callback')
-      this.do({ kind: 'requestCallback', place });
+    if (queuePosition?.isPromised === true && queuePosition.trigger === undefined && reason !== 'callback')
+      this.do({ kind: 'requestCallback', queuePosition });
     if (transfer?.isReferred === true && transfer.byLegId !== gone)
       this.do({ kind: 'notifyTransfer', legId: transfer.byLegId, status: 487 });
     for (const leg of [caller, other, joining?.leg])
@@ -141,8 +141,8 @@ export class CallDraft {
       name: 'ended',
       endReason: reason,
       // An abandoned call has no queue entry any more but must stay marked as an emergency.
-      isEmergency: isEmergency || place?.trigger !== undefined,
-      place: undefined,
+      isEmergency: isEmergency || queuePosition?.trigger !== undefined,
+      queuePosition: undefined,
       joining: undefined,
       transfer: undefined,
     });

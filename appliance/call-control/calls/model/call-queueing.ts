@@ -1,25 +1,26 @@
 /** Transitions of a call that is not connected yet: its queue position and the legs that are ringing for it. */
 import { staysConnected, type CallDraft } from './call-draft.js';
-import type { CallEvent, EndReason, Leg, Party, Place, RingingLeg, Target } from './call-types.js';
+import type { CallEvent, EndReason, Leg, Party, QueuePosition, RingingLeg, Target } from './call-types.js';
 import type { EarlyMedia } from '../../ports/signalling-port.js';
 
 /** Number of consecutive rtpengine failures after which a call is ended. */
 const JOIN_FAILURES_MAX = 3;
 
-export function queue(draft: CallDraft, wanted: Place, rule?: string): void {
-  const place = wanted.trigger === undefined ? wanted : { ...wanted, urgentSinceWallMs: draft.nowWallMs };
-  const { departmentId: department, priority } = place;
+export function queue(draft: CallDraft, wanted: QueuePosition, rule?: string): void {
+  const queuePosition =
+    wanted.trigger === undefined ? wanted : { ...wanted, urgentSinceWallMs: draft.nowWallMs };
+  const { departmentId: department, priority } = queuePosition;
   draft.note('queued', { department, priority: String(priority), ...(rule === undefined ? {} : { rule }) });
-  draft.change({ place, departmentId: place.departmentId });
-  draft.do({ kind: 'enqueue', place });
-  if (!draft.state.caller.isAnswered) playInitialTreatment(draft, place);
+  draft.change({ queuePosition, departmentId: queuePosition.departmentId });
+  draft.do({ kind: 'enqueue', queuePosition });
+  if (!draft.state.caller.isAnswered) playInitialTreatment(draft, queuePosition);
 }
 
 /**
  * An emergency caller hears ringback until a person answers. Any other caller is answered after a while and hears music
  * on hold.
  */
-export function playInitialTreatment(draft: CallDraft, { trigger }: Place): void {
+export function playInitialTreatment(draft: CallDraft, { trigger }: QueuePosition): void {
   draft.do({ kind: trigger === undefined ? 'greetCaller' : 'ringBack' });
 }
 
@@ -30,12 +31,12 @@ export function describeTarget(target: Target): Readonly<Record<string, string>>
 type OfferEvent = Extract<CallEvent, { readonly kind: 'seatOffered' | `offer${string}` }>;
 
 export function applyToOffer(draft: CallDraft, event: OfferEvent): void {
-  const { name, place, joining } = draft.state;
+  const { name, queuePosition, joining } = draft.state;
   const { offerId, seatId } = event;
   const leg = draft.findRinging(offerId, seatId);
   if (event.kind === 'seatOffered') {
     if (leg !== undefined) draft.ignore(event, 'the seat is already ringing');
-    else if (name === 'seeking' && place !== undefined) {
+    else if (name === 'waiting' && queuePosition !== undefined) {
       draft.note('offered', { seat: seatId });
       draft.ring({ kind: 'seat', seatId }, offerId);
     } else draft.do({ kind: 'refuseOffer', offerId, seatId, status: 0 });
@@ -69,9 +70,9 @@ function settleClaim(draft: CallDraft, leg: Leg, { kind }: OfferEvent): void {
 
 function join(draft: CallDraft, leg: Leg): void {
   draft.stopRinging(true);
-  const { caller, place, joining } = draft.state;
+  const { caller, queuePosition, joining } = draft.state;
   // A leg that answers without a queue offer, such as the external fallback number, takes the call out of the queue.
-  if (place !== undefined && joining?.offerId === undefined)
+  if (queuePosition !== undefined && joining?.offerId === undefined)
     draft.do({ kind: 'leaveQueue', why: 'elsewhere' });
   if (caller.isAnswered) draft.do({ kind: 'stopMusic', legId: caller.legId });
   draft.do({ kind: 'join', legId: leg.legId, sdp: leg.sdp });
@@ -82,12 +83,13 @@ function join(draft: CallDraft, leg: Leg): void {
  * waiting time.
  */
 export function returnToWaiting(draft: CallDraft, reason: EndReason = 'noAnswer', status = 480): void {
-  const { place, caller } = draft.state;
-  draft.change({ name: 'seeking', joining: undefined });
-  if (place !== undefined) draft.do({ kind: 'enqueue', place });
-  if (staysConnected(draft.state)) draft.do({ kind: 'restoreTalk' });
-  else if (place !== undefined && caller.isAnswered) draft.do({ kind: 'startMusic', legId: caller.legId });
-  else if (place !== undefined) playInitialTreatment(draft, place);
+  const { queuePosition, caller } = draft.state;
+  draft.change({ name: 'waiting', joining: undefined });
+  if (queuePosition !== undefined) draft.do({ kind: 'enqueue', queuePosition });
+  if (staysConnected(draft.state)) draft.do({ kind: 'restoreBridge' });
+  else if (queuePosition !== undefined && caller.isAnswered)
+    draft.do({ kind: 'startMusic', legId: caller.legId });
+  else if (queuePosition !== undefined) playInitialTreatment(draft, queuePosition);
   endIfNoTargets(draft, reason, status);
 }
 
@@ -105,11 +107,11 @@ export function applyToRinging(draft: CallDraft, event: RingingEvent): void {
 }
 
 function hasRung(draft: CallDraft, leg: RingingLeg, early: EarlyMedia | undefined): void {
-  const { ringing, caller, place, transfer } = draft.state;
+  const { ringing, caller, queuePosition, transfer } = draft.state;
   draft.change({
     ringing: { ...ringing, [leg.legId]: { ...leg, hasRung: leg.hasRung || early === undefined } },
   });
-  const isCallerListening = place === undefined && !caller.isAnswered;
+  const isCallerListening = queuePosition === undefined && !caller.isAnswered;
   if (transfer?.isReferred === true) notifyTransfer(draft, 180);
   else if (isCallerListening && early !== undefined)
     draft.do({ kind: 'playEarlyMedia', legId: leg.legId, early });
@@ -146,11 +148,14 @@ export function failed(draft: CallDraft, leg: RingingLeg, answered: number): voi
     const unrung = leg.hasRung || status === 408 ? {} : ({ isUnrung: true } as const);
     if (offerId !== undefined)
       draft.do({ kind: 'refuseOffer', offerId, seatId: target.seatId, status, ...unrung });
-  } else if ((isTrunkFailure(status) || draft.state.place !== undefined) && target.trunkIds.length > 1) {
+  } else if (
+    (isTrunkFailure(status) || draft.state.queuePosition !== undefined) &&
+    target.trunkIds.length > 1
+  ) {
     // Try every trunk for an emergency: "busy" may only mean that the carrier has no free line.
     draft.ring({ ...target, trunkIds: target.trunkIds.slice(1) }, offerId);
     return;
-  } else if (draft.state.place !== undefined) draft.do({ kind: 'outsideFailed' });
+  } else if (draft.state.queuePosition !== undefined) draft.do({ kind: 'externalFailed' });
   endIfNoTargets(draft, reasonOf(status), status);
 }
 
@@ -171,8 +176,8 @@ export function reasonOf(status: number): EndReason {
 
 /** If the call is neither queued nor ringing anywhere, returns it to the transferor or ends it. */
 function endIfNoTargets(draft: CallDraft, reason: EndReason, status = 480): void {
-  const { name, place, ringing, caller, transfer, other } = draft.state;
-  if (name !== 'seeking' || place !== undefined || Object.keys(ringing).length > 0) return;
+  const { name, queuePosition, ringing, caller, transfer, other } = draft.state;
+  if (name !== 'waiting' || queuePosition !== undefined || Object.keys(ringing).length > 0) return;
   if (transfer !== undefined) {
     transferFailed(draft, transfer.recallSeatId, other, status);
     return;
@@ -210,7 +215,7 @@ function transferFailed(
   if (other !== undefined) {
     // The music has already stopped if the transfer target had answered.
     draft.do({ kind: other.isHolding ? 'startMusic' : 'stopMusic', legId: draft.state.caller.legId });
-    draft.do({ kind: 'restoreTalk' });
+    draft.do({ kind: 'restoreBridge' });
     draft.change({ name: 'talking' });
   } else if (recallSeatId !== undefined) draft.ring({ kind: 'seat', seatId: recallSeatId }, undefined);
   else if (!requeue(draft)) draft.end('noAnswer');
@@ -242,7 +247,7 @@ export function applyToJoin(draft: CallDraft, event: JoinEvent): void {
 }
 
 function joined(draft: CallDraft, leg: Leg): void {
-  const { caller, other, answeredWallMs, isEmergency, place } = draft.state;
+  const { caller, other, answeredWallMs, isEmergency, queuePosition } = draft.state;
   draft.note('answered', describeParty(leg.party));
   notifyTransfer(draft, 200);
   // The transferor is no longer needed.
@@ -251,12 +256,12 @@ function joined(draft: CallDraft, leg: Leg): void {
     name: 'talking',
     other: leg,
     joining: undefined,
-    place: undefined,
+    queuePosition: undefined,
     transfer: undefined,
     joinsFailed: 0,
     caller: { ...caller, isAnswered: true },
     answeredWallMs: answeredWallMs ?? draft.nowWallMs,
-    isEmergency: isEmergency || place?.trigger !== undefined,
+    isEmergency: isEmergency || queuePosition?.trigger !== undefined,
   });
   if (caller.isHolding) draft.do({ kind: 'startMusic', legId: leg.legId });
 }
@@ -269,11 +274,11 @@ export function describeParty(party: Party): Readonly<Record<string, string>> {
 function resumeConversation(draft: CallDraft): void {
   draft.stopRinging();
   draft.do({ kind: 'leaveQueue', why: 'elsewhere' });
-  draft.change({ name: 'talking', place: undefined, transfer: undefined });
+  draft.change({ name: 'talking', queuePosition: undefined, transfer: undefined });
 }
 
 /** Cancels the external legs. The ACD withdraws its own seat offers but does not know about these. */
-function stopRingingOutside(draft: CallDraft): void {
+function stopRingingExternal(draft: CallDraft): void {
   for (const { legId, target } of Object.values(draft.state.ringing)) {
     if (target.kind !== 'trunk') continue;
     draft.do({ kind: 'endLeg', legId });
@@ -281,13 +286,13 @@ function stopRingingOutside(draft: CallDraft): void {
   }
 }
 
-type PlaceEvent = Extract<
+type QueuePositionEvent = Extract<
   CallEvent,
   { readonly kind: 'overflowed' | 'movedByTrigger' | 'emergencyRaised' | 'emergencyUndone' }
 >;
 
 /** Sets or clears the emergency flag of a call that is not queued. It stays with the agent who answered it. */
-function markConnectedCall(draft: CallDraft, event: PlaceEvent): void {
+function markConnectedCall(draft: CallDraft, event: QueuePositionEvent): void {
   const { name, isEmergency } = draft.state;
   if (event.kind === 'emergencyRaised' && name === 'talking') {
     draft.note('emergencyRaised', { trigger: event.trigger });
@@ -298,35 +303,37 @@ function markConnectedCall(draft: CallDraft, event: PlaceEvent): void {
   } else draft.ignore(event, 'the call is not queued');
 }
 
-export function applyToPlace(draft: CallDraft, event: PlaceEvent): void {
-  const { place } = draft.state;
-  if (place === undefined) {
+export function applyToQueuePosition(draft: CallDraft, event: QueuePositionEvent): void {
+  const { queuePosition } = draft.state;
+  if (queuePosition === undefined) {
     markConnectedCall(draft, event);
     return;
   }
   if (event.kind === 'overflowed') {
     draft.note('overflowed', { department: event.departmentId });
     const { departmentId } = event;
-    draft.change({ place: { ...place, departmentId, skills: [] }, departmentId });
+    draft.change({ queuePosition: { ...queuePosition, departmentId, skills: [] }, departmentId });
   } else if (event.kind === 'movedByTrigger') {
-    const moved = { ...event.place, arrivedWallMs: place.arrivedWallMs };
+    const moved = { ...event.queuePosition, arrivedWallMs: queuePosition.arrivedWallMs };
     draft.note('moved', { department: moved.departmentId });
-    draft.change({ place: moved, departmentId: moved.departmentId });
-    draft.do({ kind: 'moveInQueue', place: moved });
+    draft.change({ queuePosition: moved, departmentId: moved.departmentId });
+    draft.do({ kind: 'moveInQueue', queuePosition: moved });
   } else if (event.kind === 'emergencyRaised') {
     draft.note('emergencyRaised', { trigger: event.trigger });
-    draft.change({ place: { ...place, trigger: event.trigger, urgentSinceWallMs: draft.nowWallMs } });
+    draft.change({
+      queuePosition: { ...queuePosition, trigger: event.trigger, urgentSinceWallMs: draft.nowWallMs },
+    });
     draft.do({ kind: 'raiseEmergency', trigger: event.trigger });
   } else {
     draft.note('emergencyUndone');
     draft.change({ isEmergency: false });
-    if (draft.state.name === 'seeking' && staysConnected(draft.state)) {
+    if (draft.state.name === 'waiting' && staysConnected(draft.state)) {
       resumeConversation(draft);
       return;
     }
-    draft.change({ place: { ...place, trigger: undefined, urgentSinceWallMs: undefined } });
-    stopRingingOutside(draft);
+    draft.change({ queuePosition: { ...queuePosition, trigger: undefined, urgentSinceWallMs: undefined } });
+    stopRingingExternal(draft);
     draft.do({ kind: 'undoEmergency' });
-    if (!draft.state.caller.isAnswered) playInitialTreatment(draft, { ...place, trigger: undefined });
+    if (!draft.state.caller.isAnswered) playInitialTreatment(draft, { ...queuePosition, trigger: undefined });
   }
 }

@@ -6,7 +6,7 @@ import { staysConnected, type CallDraft } from './call-draft.js';
 import { describeParty, notifyTransfer, queue } from './call-queueing.js';
 import type { CallEvent } from './call-types.js';
 
-type TransferEvent = Extract<CallEvent, { readonly kind: 'transferAsked' | 'legTaken' | 'legGiven' }>;
+type TransferEvent = Extract<CallEvent, { readonly kind: 'transferRequested' | 'legTaken' | 'legGiven' }>;
 
 export function applyTransfer(draft: CallDraft, event: TransferEvent): void {
   if (event.kind === 'legGiven') {
@@ -24,8 +24,8 @@ export function applyTransfer(draft: CallDraft, event: TransferEvent): void {
   const recallSeatId = by.party.kind === 'seat' ? by.party.seatId : undefined;
   const transfer = { byLegId, isReferred: event.isReferred, recallSeatId };
   // The transferee becomes the caller leg, whose media continues. The transferor leaves when the target answers.
-  draft.change({ caller: stays, other: by, transfer, name: 'seeking' });
-  draft.note('transferAsked', describeParty(by.party));
+  draft.change({ caller: stays, other: by, transfer, name: 'waiting' });
+  draft.note('transferRequested', describeParty(by.party));
   if (event.kind === 'legTaken') {
     const { isEmergency, departmentId } = draft.state;
     draft.change({
@@ -45,7 +45,7 @@ export function applyTransfer(draft: CallDraft, event: TransferEvent): void {
     draft.ring(event.to, undefined);
     return;
   }
-  queue(draft, event.to.place);
+  queue(draft, event.to.queuePosition);
   // After a REFER to a queue the transferor leaves at once. An agent who escalates an emergency stays until it is
   // answered.
   if (!event.isReferred) return;

@@ -46,7 +46,7 @@ export interface RingingLeg {
 }
 
 /** A call's position in a queue. */
-export interface Place {
+export interface QueuePosition {
   readonly departmentId: string;
   readonly priority: number;
   readonly skills: readonly string[];
@@ -60,7 +60,7 @@ export interface Place {
    */
   readonly urgentSinceWallMs?: number | undefined;
   /** The position before a DTMF or keyword trigger moved the call. */
-  readonly movedFrom?: Pick<Place, 'departmentId' | 'priority' | 'skills'> | undefined;
+  readonly movedFrom?: Pick<QueuePosition, 'departmentId' | 'priority' | 'skills'> | undefined;
   /**
    * The caller requested a callback and called again before it was made. The callback is reinstated unless this call is
    * answered.
@@ -70,7 +70,7 @@ export interface Place {
 
 export type CallDirection = 'inbound' | 'internal' | 'outbound';
 
-export type CallStateName = 'seeking' | 'connecting' | 'talking' | 'ended';
+export type CallStateName = 'waiting' | 'connecting' | 'talking' | 'ended';
 
 /** Why a call ended. These values are stable because CDRs and statistics use them. */
 export type EndReason =
@@ -97,12 +97,12 @@ export type EndReason =
 /** A callback request: the queue position of a caller who is no longer on the line. */
 export interface CallbackRequest {
   readonly entryId: string;
-  readonly place: Place;
+  readonly queuePosition: QueuePosition;
   /** The caller's number in the trunk's format. */
   readonly number: string;
   readonly trunkId: string;
   /** `lost` means that the call was dropped. */
-  readonly reason: 'asked' | 'lost';
+  readonly reason: 'requested' | 'lost';
   /** The call that originally held the queue position. */
   readonly ofCallId: string;
   /** Number of attempts, including this one. */
@@ -116,7 +116,7 @@ export interface CallState {
   /** Call-ID of the initial INVITE. */
   readonly sipCallId: string;
   /** The home node of the service address on which the call arrived. The call moves with that address. */
-  readonly home: string;
+  readonly homeNodeId: string;
   readonly name: CallStateName;
   readonly direction: CallDirection;
   /** User part of the Request-URI of the first INVITE. */
@@ -129,7 +129,7 @@ export interface CallState {
   /** Ringing legs, keyed by leg ID. */
   readonly ringing: Readonly<Record<string, RingingLeg>>;
   /** Undefined if the call is not queued. */
-  readonly place: Place | undefined;
+  readonly queuePosition: QueuePosition | undefined;
   /** The leg being bridged; set in the `connecting` state. */
   readonly joining: Joining | undefined;
   /** The pending transfer: the leg that requested it and the seat to recall if the target fails. */
@@ -187,7 +187,7 @@ export interface ConsultedLeg {
 
 export type CallEvent =
   /** `rule` is the ID of the routing rule that chose the queue, if any. */
-  | { readonly kind: 'queued'; readonly place: Place; readonly rule?: string }
+  | { readonly kind: 'queued'; readonly queuePosition: QueuePosition; readonly rule?: string }
   | { readonly kind: 'dialled'; readonly target: Target }
   /** The caller's INVITE, first received by the previous process, has been redelivered to this one. */
   | { readonly kind: 'callerBack'; readonly isAnswered: boolean }
@@ -232,10 +232,10 @@ export type CallEvent =
       readonly isHold: boolean;
     }
   | {
-      readonly kind: 'transferAsked';
+      readonly kind: 'transferRequested';
       readonly legId: string;
       readonly isReferred: boolean;
-      readonly to: Target | { readonly kind: 'queue'; readonly place: Place };
+      readonly to: Target | { readonly kind: 'queue'; readonly queuePosition: QueuePosition };
     }
   /** Attended transfer: the consulted leg joins from the consultation call. */
   | ({ readonly kind: 'legTaken'; readonly byLegId: string; readonly isReferred: boolean } & ConsultedLeg)
@@ -243,16 +243,16 @@ export type CallEvent =
   | { readonly kind: 'legGiven'; readonly legId: string }
   /** The ACD moved the call to its overflow department. */
   | { readonly kind: 'overflowed'; readonly departmentId: string }
-  | { readonly kind: 'movedByTrigger'; readonly place: Place }
+  | { readonly kind: 'movedByTrigger'; readonly queuePosition: QueuePosition }
   | { readonly kind: 'emergencyRaised'; readonly trigger: string }
   | { readonly kind: 'triggerNoted'; readonly triggerId: string }
   | { readonly kind: 'emergencyUndone' }
   /** Rings the external fallback number while seats keep ringing. */
-  | { readonly kind: 'outsideAsked'; readonly target: Target }
+  | { readonly kind: 'externalRequested'; readonly target: Target }
   | { readonly kind: 'waitedTooLong' }
   | { readonly kind: 'departmentClosed' }
   /** The caller requested a callback instead of waiting. */
-  | { readonly kind: 'callbackAsked' }
+  | { readonly kind: 'callbackRequested' }
   /** The call has a new rtpengine session, and this leg has answered a re-INVITE for it. */
   | {
       readonly kind: 'mediaRenewed';
@@ -283,7 +283,11 @@ export type CallEffect =
   | { readonly kind: 'answerCaller' }
   | { readonly kind: 'refuseCaller'; readonly status: number }
   /** Plays a closing announcement with the reason, then hangs up the leg. */
-  | { readonly kind: 'farewell'; readonly legId: string; readonly reason: 'maxWait' | 'closed' | 'callback' }
+  | {
+      readonly kind: 'closingAnnouncement';
+      readonly legId: string;
+      readonly reason: 'maxWait' | 'closed' | 'callback';
+    }
   | { readonly kind: 'ring'; readonly legId: string; readonly target: Target }
   /** Bridges the caller with an answered leg, answering the caller if necessary. */
   | { readonly kind: 'join'; readonly legId: string; readonly sdp: string }
@@ -295,10 +299,10 @@ export type CallEffect =
   /** @property legId The leg that hears the music. */
   | { readonly kind: 'startMusic'; readonly legId: string }
   | { readonly kind: 'stopMusic'; readonly legId: string }
-  | { readonly kind: 'enqueue'; readonly place: Place }
+  | { readonly kind: 'enqueue'; readonly queuePosition: QueuePosition }
   | { readonly kind: 'leaveQueue'; readonly why: 'abandoned' | 'elsewhere' }
   /** Keeps the caller's queue position as a callback request. */
-  | { readonly kind: 'requestCallback'; readonly place: Place }
+  | { readonly kind: 'requestCallback'; readonly queuePosition: QueuePosition }
   /** Claims an offer for a seat that has answered. Results in `offerGranted` or `offerOver`. */
   | { readonly kind: 'claimOffer'; readonly offerId: string; readonly seatId: string }
   /**
@@ -314,8 +318,8 @@ export type CallEffect =
       readonly isUnrung?: true;
     }
   /** The external fallback number did not answer the emergency and must be tried again. */
-  | { readonly kind: 'outsideFailed' }
-  | { readonly kind: 'moveInQueue'; readonly place: Place }
+  | { readonly kind: 'externalFailed' }
+  | { readonly kind: 'moveInQueue'; readonly queuePosition: QueuePosition }
   | { readonly kind: 'raiseEmergency'; readonly trigger: string }
   | { readonly kind: 'undoEmergency' }
   | { readonly kind: 'seatBusy'; readonly seatId: string }
@@ -325,7 +329,7 @@ export type CallEffect =
   /** Removes any media block from the legs of the call. */
   | { readonly kind: 'unblockMedia' }
   /** Reconnects the two original parties after a transfer or escalation was not answered. */
-  | { readonly kind: 'restoreTalk' }
+  | { readonly kind: 'restoreBridge' }
   /** Recreates the call's media session in rtpengine. */
   | { readonly kind: 'rebuildMedia' }
   | { readonly kind: 'note'; readonly step: CallStep }
@@ -343,11 +347,11 @@ export interface CallStep {
     | 'answered'
     | 'held'
     | 'resumed'
-    | 'transferAsked'
+    | 'transferRequested'
     | 'transferFailed'
     | 'dialled'
     | 'overflowed'
-    | 'callbackAsked'
+    | 'callbackRequested'
     | 'emergencyRaised'
     | 'emergencyUndone'
     | 'moved'

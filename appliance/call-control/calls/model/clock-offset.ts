@@ -4,7 +4,7 @@
  */
 import type { LiveRecordKind, LiveRecordsPort } from '../../../../cluster/live-state/live-records-port.js';
 
-type Facts = Pick<LiveRecordsPort, 'all'>;
+type Records = Pick<LiveRecordsPort, 'all'>;
 
 /** Shifts every field whose name ends in `WallMs`, and the deadlines in `skippedUntil`. */
 function shift(value: unknown, byMs: number, isTime = false): unknown {
@@ -32,11 +32,11 @@ export function toLocalClock<T>(value: T, aheadMs: number): T {
 }
 
 /** Wraps the partner's live state so that its timestamps are read in local time. */
-export function withLocalClock(facts: Facts, aheadMs: () => number): Facts {
+export function withLocalClock(liveRecords: Records, aheadMs: () => number): Records {
   return {
     all: async (kind: LiveRecordKind) => {
-      const all = await facts.all(kind);
-      return new Map([...all].map(([id, fact]) => [id, toLocalClock(fact, aheadMs())]));
+      const all = await liveRecords.all(kind);
+      return new Map([...all].map(([id, record]) => [id, toLocalClock(record, aheadMs())]));
     },
   };
 }

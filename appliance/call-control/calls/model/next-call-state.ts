@@ -2,15 +2,15 @@
  * The state machine of one call, from its first INVITE to its end. Pure: the call session executes the effects and
  * reports their results as events. The caller's media stays the same when the other party changes (media-port.ts).
  *
- *     open ──► seeking ──a leg answers──► connecting ──joined──► talking ──BYE──► ended
+ *     open ──► waiting ──a leg answers──► connecting ──joined──► talking ──BYE──► ended
  *                 ▲  │                        │                   │
- *                 │  │ no target left, caller │ joinFailed        │ transferAsked
+ *                 │  │ no target left, caller │ joinFailed        │ transferRequested
  *                 │  ▼ gone, or timeout       ▼                   ▼
- *                 │ ended ◄──────────── (seeking) ◄───────────────┘
+ *                 │ ended ◄──────────── (waiting) ◄───────────────┘
  *                 └── transfer target failed and the transferor has left: that seat is recalled once
  *
- * - seeking: the caller is not connected yet, and has a queue position, ringing legs or both. The caller hears
- *   ringback, or music on hold once the INVITE is answered. After `transferAsked` the transferor is still present as
+ * - waiting: the caller is not connected yet, and has a queue position, ringing legs or both. The caller hears
+ *   ringback, or music on hold once the INVITE is answered. After `transferRequested` the transferor is still present as
  *   `other`.
  * - connecting: a leg has answered. The ACD confirms that the seat gets the call, then rtpengine bridges the legs.
  * - talking: two parties are connected; either may put the call on hold.
@@ -23,7 +23,7 @@ import { CallDraft, callerLegId, staysConnected } from './call-draft.js';
 import {
   applyToJoin,
   applyToOffer,
-  applyToPlace,
+  applyToQueuePosition,
   applyToRinging,
   describeParty,
   describeTarget,
@@ -40,7 +40,7 @@ import type { CallDirection, CallEvent, CallState, CallTransition, Leg, Party } 
 export interface NewCall {
   readonly callId: string;
   readonly sipCallId: string;
-  readonly home: string;
+  readonly homeNodeId: string;
   readonly direction: CallDirection;
   readonly mediaCallId: string;
   readonly party: Party;
@@ -50,15 +50,15 @@ export interface NewCall {
 }
 
 export function openCall(
-  { callId, sipCallId, home, direction, mediaCallId, party, sdp, dialled }: NewCall,
+  { callId, sipCallId, homeNodeId, direction, mediaCallId, party, sdp, dialled }: NewCall,
   nowWallMs: number,
 ): CallState {
   const legId = callerLegId(callId);
   return {
     callId,
     sipCallId,
-    home,
-    name: 'seeking',
+    homeNodeId,
+    name: 'waiting',
     direction,
     mediaCallId,
     ringing: {},
@@ -70,7 +70,7 @@ export function openCall(
     dialled,
     caller: { legId, party, sdp, isAnswered: false, isHolding: false },
     other: undefined,
-    place: undefined,
+    queuePosition: undefined,
     joining: undefined,
     transfer: undefined,
     answeredWallMs: undefined,
@@ -109,16 +109,16 @@ type Handlers = {
 
 const HANDLERS: Handlers = {
   queued: (draft, event) => {
-    if (draft.state.name === 'seeking') {
+    if (draft.state.name === 'waiting') {
       // If the caller is an agent calling a department or the emergency number, the seat must not be offered calls
       // meanwhile.
       draft.occupySeat(draft.state.caller.party);
       leaveTransfer(draft);
-      queue(draft, event.place, event.rule);
+      queue(draft, event.queuePosition, event.rule);
     } else draft.ignore(event, 'the call is no longer waiting');
   },
   dialled: dial,
-  outsideAsked: dial,
+  externalRequested: dial,
   callerBack: (draft, event) => {
     const { legId, isAnswered } = draft.state.caller;
     if (isAnswered) draft.ignore(event, 'the caller is already answered');
@@ -130,7 +130,7 @@ const HANDLERS: Handlers = {
   callerAnswered: (draft) => {
     const { legId } = draft.state.caller;
     draft.changeLeg(legId, { isAnswered: true });
-    if (draft.state.name === 'seeking') draft.do({ kind: 'startMusic', legId });
+    if (draft.state.name === 'waiting') draft.do({ kind: 'startMusic', legId });
   },
   callerAnswerFailed: (draft, { status }) => {
     draft.do({ kind: 'refuseCaller', status });
@@ -147,41 +147,46 @@ const HANDLERS: Handlers = {
   joinFailed: applyToJoin,
   legEnded,
   legRenegotiated: renegotiated,
-  transferAsked: applyTransfer,
+  transferRequested: applyTransfer,
   legTaken: applyTransfer,
   legGiven: applyTransfer,
-  overflowed: applyToPlace,
-  movedByTrigger: applyToPlace,
-  emergencyRaised: applyToPlace,
+  overflowed: applyToQueuePosition,
+  movedByTrigger: applyToQueuePosition,
+  emergencyRaised: applyToQueuePosition,
   triggerNoted: (draft, { triggerId }) => {
     draft.change({ triggerId });
   },
-  emergencyUndone: applyToPlace,
+  emergencyUndone: applyToQueuePosition,
   waitedTooLong: (draft, event) => {
-    const { name, isEmergency, place } = draft.state;
+    const { name, isEmergency, queuePosition } = draft.state;
     // The timeout crossed with an answer.
-    if (name !== 'seeking') draft.ignore(event, 'the call is no longer waiting');
-    else if (isEmergency && place !== undefined) {
+    if (name !== 'waiting') draft.ignore(event, 'the call is no longer waiting');
+    else if (isEmergency && queuePosition !== undefined) {
       // An emergency seat transferred the call to a department that did not answer it.
-      draft.do({ kind: 'enqueue', place });
-      applyToPlace(draft, { kind: 'emergencyRaised', trigger: 'transferFailed' });
+      draft.do({ kind: 'enqueue', queuePosition });
+      applyToQueuePosition(draft, { kind: 'emergencyRaised', trigger: 'transferFailed' });
     } else endWithAnnouncement(draft, 'maxWait');
   },
   departmentClosed: (draft) => {
-    const { isEmergency, place } = draft.state;
+    const { isEmergency, queuePosition } = draft.state;
     // An emergency seat transferred the call to a department that has since closed.
-    if (isEmergency && place !== undefined)
-      applyToPlace(draft, { kind: 'emergencyRaised', trigger: 'transferFailed' });
+    if (isEmergency && queuePosition !== undefined)
+      applyToQueuePosition(draft, { kind: 'emergencyRaised', trigger: 'transferFailed' });
     else endWithAnnouncement(draft, 'closed');
   },
-  callbackAsked: (draft, event) => {
-    const { name, place, caller } = draft.state;
-    if (name !== 'seeking' || place === undefined || place.trigger !== undefined || !caller.isAnswered) {
+  callbackRequested: (draft, event) => {
+    const { name, queuePosition, caller } = draft.state;
+    if (
+      name !== 'waiting' ||
+      queuePosition === undefined ||
+      queuePosition.trigger !== undefined ||
+      !caller.isAnswered
+    ) {
       draft.ignore(event, 'the caller is not answered and queued, or the call is an emergency');
       return;
     }
-    draft.note('callbackAsked');
-    draft.do({ kind: 'requestCallback', place });
+    draft.note('callbackRequested');
+    draft.do({ kind: 'requestCallback', queuePosition });
     endWithAnnouncement(draft, 'callback');
   },
   mediaRenewed: (draft, { mediaCallId, legId, sdp }) => {
@@ -205,9 +210,9 @@ function apply(draft: CallDraft, event: CallEvent): void {
   (HANDLERS[event.kind] as (draft: CallDraft, event: CallEvent) => void)(draft, event);
 }
 
-function dial(draft: CallDraft, event: Extract<CallEvent, { kind: 'dialled' | 'outsideAsked' }>): void {
+function dial(draft: CallDraft, event: Extract<CallEvent, { kind: 'dialled' | 'externalRequested' }>): void {
   const { name, caller } = draft.state;
-  if (name !== 'seeking') {
+  if (name !== 'waiting') {
     draft.ignore(event, 'the call is no longer waiting');
     return;
   }
@@ -221,7 +226,7 @@ function dial(draft: CallDraft, event: Extract<CallEvent, { kind: 'dialled' | 'o
 function endWithAnnouncement(draft: CallDraft, reason: 'maxWait' | 'closed' | 'callback'): void {
   const { legId, isAnswered } = draft.state.caller;
   if (!isAnswered) draft.do({ kind: 'answerCaller' });
-  draft.do({ kind: 'farewell', legId, reason });
+  draft.do({ kind: 'closingAnnouncement', legId, reason });
   draft.end(reason, legId);
 }
 
@@ -246,7 +251,7 @@ function legEnded(draft: CallDraft, event: Extract<CallEvent, { kind: 'legEnded'
     const { transfer } = draft.state;
     if (transfer !== undefined) draft.change({ transfer: { ...transfer, isReferred: false } });
     // The caller is now alone and needs music on hold, unless a leg is already being bridged.
-    if (draft.state.place !== undefined && name === 'seeking')
+    if (draft.state.queuePosition !== undefined && name === 'waiting')
       draft.do({ kind: 'startMusic', legId: caller.legId });
   }
 }
@@ -270,7 +275,7 @@ function onConnectedLegLost(draft: CallDraft, lost: Leg): void {
   }
   const caller = other ?? lost;
   draft.dismiss(lost, false);
-  draft.change({ name: 'seeking', caller, other: undefined });
+  draft.change({ name: 'waiting', caller, other: undefined });
   if (!requeue(draft)) draft.end('completed');
 }
 

@@ -13,7 +13,7 @@ export function resume(draft: CallDraft): void {
   else if (joining !== undefined && other !== undefined)
     draft.do({ kind: 'rejoin', legId: joining.leg.legId });
   else if (joining !== undefined) draft.do({ kind: 'join', legId: joining.leg.legId, sdp: joining.leg.sdp });
-  else if (name === 'seeking') resumeWaiting(draft, ringing);
+  else if (name === 'waiting') resumeWaiting(draft, ringing);
 }
 
 function playToHeld(draft: CallDraft): void {
@@ -26,17 +26,17 @@ function playToHeld(draft: CallDraft): void {
 
 /** Resumes a waiting call. The ACD offers seats again; directly dialled targets are rung again here. */
 function resumeWaiting(draft: CallDraft, ringing: CallState['ringing']): void {
-  const { place, caller } = draft.state;
+  const { queuePosition, caller } = draft.state;
   const dialled = Object.values(ringing).filter(({ offerId }) => offerId === undefined);
-  if (place === undefined && dialled.length === 0) {
+  if (queuePosition === undefined && dialled.length === 0) {
     if (!caller.isAnswered) draft.do({ kind: 'refuseCaller', status: 480 });
     draft.end('noAnswer', caller.isAnswered ? undefined : caller.legId);
     return;
   }
-  if (place !== undefined) draft.do({ kind: 'enqueue', place });
+  if (queuePosition !== undefined) draft.do({ kind: 'enqueue', queuePosition });
   if (staysConnected(draft.state)) playToHeld(draft);
   else if (caller.isAnswered) draft.do({ kind: 'startMusic', legId: caller.legId });
-  else if (place !== undefined) playInitialTreatment(draft, place);
+  else if (queuePosition !== undefined) playInitialTreatment(draft, queuePosition);
   else draft.do({ kind: 'ringBack' });
   for (const { target } of dialled) draft.ring(target, undefined);
 }

@@ -2,8 +2,8 @@
 import type { CallState, Party } from './call-types.js';
 
 /** Whether the call is an emergency, including the callback of one. */
-export function isUrgent({ isEmergency, place, callback }: CallState): boolean {
-  return isEmergency || (place ?? callback?.place)?.trigger !== undefined;
+export function isUrgent({ isEmergency, queuePosition, callback }: CallState): boolean {
+  return isEmergency || (queuePosition ?? callback?.queuePosition)?.trigger !== undefined;
 }
 
 /**

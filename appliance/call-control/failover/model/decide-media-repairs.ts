@@ -12,14 +12,14 @@ export interface MediaMismatches {
   /** Sessions that the local rtpengine owns but that belong to no local call. */
   readonly unknown: ReadonlySet<string>;
   /** Local calls of which the partner has no replica. */
-  readonly uncopied: ReadonlySet<string>;
+  readonly unreplicated: ReadonlySet<string>;
   /** Replicas of calls that the partner no longer has. */
   readonly outlived: ReadonlySet<string>;
 }
 
 export const NO_MISMATCHES: MediaMismatches = {
   unknown: new Set(),
-  uncopied: new Set(),
+  unreplicated: new Set(),
   outlived: new Set(),
 };
 
@@ -52,17 +52,17 @@ export function findUnknown(
 
 /**
  * Finds calls that must be published to the partner's rtpengine again.
- * @param copies The local calls that the partner's rtpengine has replicas of.
+ * @param replicas The local calls that the partner's rtpengine has replicas of.
  */
 export function findUnreplicated(
   doubts: MediaMismatches,
-  copies: readonly string[],
+  replicas: readonly string[],
   open: ReadonlySet<string>,
 ): Repairs {
-  const held = new Set(copies);
+  const held = new Set(replicas);
   return repair(
     doubts,
-    'uncopied',
+    'unreplicated',
     [...open].filter((id) => !held.has(id)),
   );
 }
@@ -74,9 +74,9 @@ export function findUnreplicated(
 export function findStaleReplicas(
   doubts: MediaMismatches,
   over: readonly string[],
-  { copies }: RelaySessions,
+  { replicas }: RelaySessions,
 ): Repairs {
-  const held = new Set(copies);
+  const held = new Set(replicas);
   return repair(
     doubts,
     'outlived',

@@ -3,7 +3,7 @@ import type { AuditEntry } from '../../../../cluster/store/identity/identity-por
 
 export interface TakeoverReport {
   /** Home node ID of the address. */
-  readonly home: string;
+  readonly homeNodeId: string;
   /** The previous holder. */
   readonly from: string;
   readonly to: string;
@@ -20,14 +20,14 @@ export interface TakeoverReport {
 
 /** Builds the audit entry. Deterministic, because it may be written twice. */
 export function auditTakeover(note: TakeoverReport): AuditEntry {
-  const { home, from, to, generation, isPlanned, kept, lost, tookMs } = note;
+  const { homeNodeId, from, to, generation, isPlanned, kept, lost, tookMs } = note;
   const wallMs = Math.floor(note.atWallMs);
   return {
-    entryId: ['takeover', home, to, String(generation), String(wallMs)].join('-'),
+    entryId: ['takeover', homeNodeId, to, String(generation), String(wallMs)].join('-'),
     node: to,
     wallMs,
     actor: '',
-    subject: home,
+    subject: homeNodeId,
     outcome: 'done',
     action: isPlanned ? 'callsMoved' : 'callsTakenOver',
     detail: { from, to, kept: String(kept), lost: String(lost), tookMs: String(tookMs) },

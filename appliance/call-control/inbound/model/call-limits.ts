@@ -7,7 +7,7 @@ import type { CallState, Party } from '../../calls/model/call-types.js';
 import { isPublicEmergencyNumber, type RoutePlan, type RouteQuery } from '../../routing/model/plan-route.js';
 
 /** Concurrent external calls per seat. An attended transfer needs two. */
-const OUTSIDE_CALLS_MAX = 4;
+const EXTERNAL_CALLS_MAX = 4;
 
 /**
  * A company, a ward or a misconfigured gateway presents one number for many callers. On each node one number may use a
@@ -15,7 +15,7 @@ const OUTSIDE_CALLS_MAX = 4;
  */
 const SAME_NUMBER_MIN = 10;
 
-type Documents = Pick<RouteQuery, 'telephony' | 'routing'>;
+type Configs = Pick<RouteQuery, 'telephony' | 'routing'>;
 
 /**
  * Checks whether a new call would exceed the party's limit.
@@ -26,24 +26,24 @@ export function findExceededLimit(
   party: Party,
   plan: RoutePlan,
   calls: readonly CallState[],
-  documents: Documents,
+  configs: Configs,
 ): string | undefined {
-  if (party.kind === 'trunk') return findSameNumber(party.number, calls, documents);
+  if (party.kind === 'trunk') return findSameNumber(party.number, calls, configs);
   return plan.kind === 'dial' && plan.target.kind === 'trunk' && !isPublicEmergencyNumber(plan.target.number)
-    ? findOutside(party.seatId, calls)
+    ? findExternal(party.seatId, calls)
     : undefined;
 }
 
-function findOutside(seatId: string, calls: readonly CallState[]): string | undefined {
-  const isOutside = ({ direction, caller, other, ringing }: CallState): boolean => {
+function findExternal(seatId: string, calls: readonly CallState[]): string | undefined {
+  const isExternal = ({ direction, caller, other, ringing }: CallState): boolean => {
     const isFromSeat = caller.party.kind === 'seat' && caller.party.seatId === seatId;
     // An internal call also counts if the callee has transferred or forwarded it to an external number.
     const others = [other?.party, ...Object.values(ringing).map(({ target }) => target)];
     return isFromSeat && (direction === 'outbound' || others.some((one) => one?.kind === 'trunk'));
   };
-  return calls.filter(isOutside).length < OUTSIDE_CALLS_MAX
+  return calls.filter(isExternal).length < EXTERNAL_CALLS_MAX
     ? undefined
-    : `${seatId} already has ${String(OUTSIDE_CALLS_MAX)} external calls`;
+    : `${seatId} already has ${String(EXTERNAL_CALLS_MAX)} external calls`;
 }
 
 /**
@@ -53,13 +53,13 @@ function findOutside(seatId: string, calls: readonly CallState[]): string | unde
 export function mayTransfer({ direction }: CallState, calls: readonly CallState[]): boolean {
   const isTrunkToTrunk = (call: CallState): boolean =>
     call.direction === 'outbound' && call.caller.party.kind === 'trunk' && call.other?.party.kind === 'trunk';
-  return direction !== 'outbound' || calls.filter(isTrunkToTrunk).length < OUTSIDE_CALLS_MAX;
+  return direction !== 'outbound' || calls.filter(isTrunkToTrunk).length < EXTERNAL_CALLS_MAX;
 }
 
 function findSameNumber(
   number: string,
   calls: readonly CallState[],
-  { telephony, routing }: Documents,
+  { telephony, routing }: Configs,
 ): string | undefined {
   const isSame = ({ caller }: CallState): boolean =>
     caller.party.kind === 'trunk' && caller.party.number === number;

@@ -13,7 +13,7 @@ import type {
   CallStateName,
   Leg,
   Party,
-  Place,
+  QueuePosition,
   RingingLeg,
 } from '../../calls/model/call-types.js';
 import { openEntry, type NewEntry, type QueueEntry } from '../../acd/model/queue-entry.js';
@@ -21,7 +21,7 @@ import type { PersistedSeat } from '../../agents/model/stored-seat.js';
 
 type Fields = Readonly<Record<string, unknown>>;
 
-const CALL_STATES: readonly CallStateName[] = ['seeking', 'connecting', 'talking', 'ended'];
+const CALL_STATES: readonly CallStateName[] = ['waiting', 'connecting', 'talking', 'ended'];
 const SEAT_STATES: readonly AgentStateName[] = ['loggedOut', 'ready', 'notReady', 'talking', 'wrapUp'];
 /** Higher than any real leg count, so that a new leg never reuses an existing ID. */
 const LEGS_MADE = 1000;
@@ -44,11 +44,11 @@ function readLeg(value: unknown): Leg | undefined {
   return { ...known, party: readParty(fields['party']) };
 }
 
-function readPlace(value: unknown, sinceWallMs: number): Place | undefined {
+function readQueuePosition(value: unknown, sinceWallMs: number): QueuePosition | undefined {
   const fields = fieldsOf(value);
   if (typeof fields['departmentId'] !== 'string') return undefined;
   const known = { priority: 0, skills: [], arrivedWallMs: sinceWallMs, trigger: undefined };
-  return { ...known, ...(fields as unknown as Place) };
+  return { ...known, ...(fields as unknown as QueuePosition) };
 }
 
 /** Drops ringing legs whose target kind this release does not know. */
@@ -64,15 +64,15 @@ function nameOf(name: unknown, other: Leg | undefined, joining: CallState['joini
   const known = CALL_STATES.find((one) => one === name);
   if (known !== undefined) return known;
   if (other !== undefined) return 'talking';
-  return joining === undefined ? 'seeking' : 'connecting';
+  return joining === undefined ? 'waiting' : 'connecting';
 }
 
 /** Decodes a call; returns undefined if it cannot be resumed. */
 export function readCall(value: unknown): CallState | undefined {
   const fields = fieldsOf(value);
-  const { callId, home } = fields;
+  const { callId, homeNodeId } = fields;
   const caller = readLeg(fields['caller']);
-  if (typeof callId !== 'string' || typeof home !== 'string' || caller === undefined) return undefined;
+  if (typeof callId !== 'string' || typeof homeNodeId !== 'string' || caller === undefined) return undefined;
   const defaults = {
     sipCallId: '',
     direction: 'inbound',
@@ -101,7 +101,7 @@ export function readCall(value: unknown): CallState | undefined {
     joining,
     name: nameOf(fields['name'], other, joining),
     ringing: readRinging(fields['ringing']),
-    place: readPlace(fields['place'], known.openedWallMs),
+    queuePosition: readQueuePosition(fields['queuePosition'], known.openedWallMs),
   };
 }
 

@@ -4,7 +4,7 @@ import { isOpen, type LocalTime } from './business-hours.js';
 import { findNumberRule } from './find-number-rule.js';
 import type { CallerRule, Department, Reason, RoutingConfig, Target } from './routing-types.js';
 
-export interface CallFacts {
+export interface CallAttributes {
   /** The user part of the Request-URI. */
   readonly dialled: string;
   /** The caller number from the trunk; empty if withheld. */
@@ -33,8 +33,8 @@ interface Found extends Target {
 
 type Otherwise = RoutingConfig['otherwise'];
 
-function findTarget(document: RoutingConfig, dialled: string, otherwise: Otherwise): Found | undefined {
-  const rule = findNumberRule(document.numbers, dialled);
+function findTarget(config: RoutingConfig, dialled: string, otherwise: Otherwise): Found | undefined {
+  const rule = findNumberRule(config.numbers, dialled);
   if (rule !== undefined) {
     const reason = { key: 'route.number', ruleId: rule.id, values: { number: dialled } };
     return { ...targetOf(rule), isEmergency: rule.isEmergency, reason };
@@ -61,12 +61,8 @@ function withCaller(found: Found, rule: CallerRule | undefined): Found {
 }
 
 /** Follows the chain of covering departments to the first open one; returns undefined at a dead end or a cycle. */
-export function findOpen(
-  document: RoutingConfig,
-  departmentId: string,
-  at: LocalTime,
-): Department | undefined {
-  const byId = new Map(document.departments.map((one) => [one.id, one]));
+export function findOpen(config: RoutingConfig, departmentId: string, at: LocalTime): Department | undefined {
+  const byId = new Map(config.departments.map((one) => [one.id, one]));
   const seen = new Set<string>();
   for (let id: string | undefined = departmentId; id !== undefined && !seen.has(id);) {
     seen.add(id);
@@ -78,27 +74,27 @@ export function findOpen(
   return undefined;
 }
 
-export function decideRoute(document: RoutingConfig, facts: CallFacts): Route {
-  return decide(document, facts, document.otherwise);
+export function decideRoute(config: RoutingConfig, attributes: CallAttributes): Route {
+  return decide(config, attributes, config.otherwise);
 }
 
 /** Like `decideRoute`, but ignores the catch-all `otherwise` rule. */
-export function decideNamedRoute(document: RoutingConfig, facts: CallFacts): Route {
-  return decide(document, facts, undefined);
+export function decideNamedRoute(config: RoutingConfig, attributes: CallAttributes): Route {
+  return decide(config, attributes, undefined);
 }
 
-function decide(document: RoutingConfig, { dialled, caller, at }: CallFacts, otherwise: Otherwise): Route {
-  const number = normaliseNumber(dialled, document.numberPlan);
-  const target = number === undefined ? undefined : findTarget(document, number, otherwise);
+function decide(config: RoutingConfig, { dialled, caller, at }: CallAttributes, otherwise: Otherwise): Route {
+  const number = normaliseNumber(dialled, config.numberPlan);
+  const target = number === undefined ? undefined : findTarget(config, number, otherwise);
   if (target === undefined) {
     const reason = { key: 'route.unknown', ruleId: undefined, values: { number: number ?? dialled } };
     return { kind: 'unknown', reason };
   }
-  const from = normaliseNumber(caller, document.numberPlan);
-  const found = withCaller(target, from === undefined ? undefined : findNumberRule(document.callers, from));
+  const from = normaliseNumber(caller, config.numberPlan);
+  const found = withCaller(target, from === undefined ? undefined : findNumberRule(config.callers, from));
   const { departmentId, priority, skills, isEmergency, reason } = found;
   if (isEmergency) return { kind: 'queue', departmentId, priority, skills, isEmergency, reason };
-  const open = findOpen(document, departmentId, at);
+  const open = findOpen(config, departmentId, at);
   if (open === undefined) {
     const { ruleId } = reason;
     return { kind: 'closed', departmentId, reason: { key: 'route.closed', ruleId, values: reason.values } };
@@ -120,9 +116,9 @@ export type OutboundRoute =
   | { readonly kind: 'refused'; readonly reason: Reason };
 
 /** Chooses the trunks for an agent's outbound call. */
-export function decideOutbound(document: RoutingConfig, dialled: string): OutboundRoute {
-  const number = normaliseNumber(dialled, document.numberPlan);
-  const rule = number === undefined ? undefined : findNumberRule(document.outbound, number);
+export function decideOutbound(config: RoutingConfig, dialled: string): OutboundRoute {
+  const number = normaliseNumber(dialled, config.numberPlan);
+  const rule = number === undefined ? undefined : findNumberRule(config.outbound, number);
   if (number === undefined || rule === undefined) {
     const reason = { key: 'outbound.unknown', ruleId: undefined, values: { number: number ?? dialled } };
     return { kind: 'refused', reason };

@@ -2,7 +2,7 @@
  * Decides what a DTMF digit, a keyword or an agent's hot key does to a queued or connected call. Pure. Every input is
  * evaluated and recorded, even if it has no effect, so that the accuracy of triggers can be measured.
  */
-import { matchWord, readText } from './match-keywords.js';
+import { matchKeyword, readText } from './match-keywords.js';
 import type { Reason, RoutingConfig, TriggerAction } from './routing-types.js';
 
 export type TriggerInput =
@@ -28,12 +28,12 @@ export interface TriggerDecision {
 
 const NONE = { kind: 'none' } as const;
 
-export function decideTrigger(document: RoutingConfig, input: TriggerInput): TriggerDecision {
+export function decideTrigger(config: RoutingConfig, input: TriggerInput): TriggerDecision {
   switch (input.kind) {
     case 'key':
-      return decideKey(document, input.key, input.departmentId);
+      return decideKey(config, input.key, input.departmentId);
     case 'text':
-      return decideText(document, input);
+      return decideText(config, input);
     case 'hotKey':
       return {
         action: { kind: 'emergency' },
@@ -43,8 +43,8 @@ export function decideTrigger(document: RoutingConfig, input: TriggerInput): Tri
 }
 
 /** A department's own rule takes precedence over a global one. */
-function decideKey(document: RoutingConfig, key: string, departmentId: string): TriggerDecision {
-  const fitting = document.keys.filter((rule) => rule.key === key);
+function decideKey(config: RoutingConfig, key: string, departmentId: string): TriggerDecision {
+  const fitting = config.dtmf.filter((rule) => rule.key === key);
   const rule =
     fitting.find((one) => one.departmentId === departmentId) ??
     fitting.find((one) => one.departmentId === undefined);
@@ -56,15 +56,15 @@ function decideKey(document: RoutingConfig, key: string, departmentId: string): 
 
 /** Emergency rules are tried first, then the others in table order. */
 function decideText(
-  document: RoutingConfig,
+  config: RoutingConfig,
   { text, source, confidence }: Extract<TriggerInput, { kind: 'text' }>,
 ): TriggerDecision {
   const read = readText(text);
   let weaker: TriggerDecision | undefined;
-  const inOrder = [...document.words].sort((a, b) => rank(a.action) - rank(b.action));
+  const inOrder = [...config.keywords].sort((a, b) => rank(a.action) - rank(b.action));
   for (const rule of inOrder) {
-    for (const word of rule.words) {
-      const match = matchWord(word, read);
+    for (const word of rule.keywords) {
+      const match = matchKeyword(word, read);
       if (match === undefined) continue;
       const values = { word, source, confidence: String(confidence) };
       if (match.isDenied)
@@ -74,7 +74,7 @@ function decideText(
       else return { action: rule.action, reason: { key: 'trigger.word', ruleId: rule.id, values } };
     }
   }
-  const nothing = { key: 'trigger.noWord', ruleId: undefined, values: { source } };
+  const nothing = { key: 'trigger.noKeyword', ruleId: undefined, values: { source } };
   return weaker ?? { action: NONE, reason: nothing };
 }
 

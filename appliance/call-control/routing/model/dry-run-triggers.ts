@@ -49,16 +49,12 @@ export const NO_TRIGGERS: TriggerReport = { triggers: 0, same: 0, moves: [], eme
  */
 const BY_RULES = new Set(['done', 'nothing']);
 
-function decideAgain(
-  document: RoutingConfig,
-  { call, input, word, source, confidence }: PastTrigger,
-): Action {
-  if (input === 'text')
-    return decideTrigger(document, { kind: 'text', text: word, source, confidence }).action;
+function decideAgain(config: RoutingConfig, { call, input, word, source, confidence }: PastTrigger): Action {
+  if (input === 'text') return decideTrigger(config, { kind: 'text', text: word, source, confidence }).action;
   // The effect of a digit depends on the caller's queue.
-  const route = decideRoute(document, call);
+  const route = decideRoute(config, call);
   const departmentId = route.kind === 'queue' ? route.departmentId : '';
-  return decideTrigger(document, { kind: 'key', key: word, departmentId }).action;
+  return decideTrigger(config, { kind: 'key', key: word, departmentId }).action;
 }
 
 function outcomeOf(action: Action): string {

@@ -1,8 +1,8 @@
 /** Replays past calls against a proposed routing version before it is activated. Pure. */
-import { decideRoute, type CallFacts, type Route } from './decide-route.js';
+import { decideRoute, type CallAttributes, type Route } from './decide-route.js';
 import type { RoutingConfig } from './routing-types.js';
 
-export interface PastCall extends CallFacts {
+export interface PastCall extends CallAttributes {
   readonly callId: string;
 }
 

@@ -24,7 +24,7 @@ const LATIN_MAX = 0x24f;
 /** Length of the longest negation, including the surrounding spaces. */
 const NEGATION_CHARACTERS_MAX = 10;
 
-export interface WordMatch {
+export interface KeywordMatch {
   readonly word: string;
   readonly isDenied: boolean;
 }
@@ -113,7 +113,7 @@ function findLatin(tokens: string, wanted: string): boolean | undefined {
 }
 
 /** Matches a keyword; returns undefined if the text does not contain it. */
-export function matchWord(word: string, { plain, tokens }: ReadText): WordMatch | undefined {
+export function matchKeyword(word: string, { plain, tokens }: ReadText): KeywordMatch | undefined {
   const wanted = normalised(word);
   const isDenied = isLatin(wanted)
     ? findLatin(tokens, tokensOf(wanted))

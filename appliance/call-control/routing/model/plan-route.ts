@@ -1,7 +1,7 @@
 /** Decides where a new call goes, from the caller, the dialled number and the configuration. Pure. */
 import { normaliseNumber } from '../../../../cluster/base/telephone-number.js';
 import type { Telephony, TelephonySeat } from '../../../../firmware-config/schema/telephony.js';
-import type { CallEvent, Place, Target } from '../../calls/model/call-types.js';
+import type { CallEvent, QueuePosition, Target } from '../../calls/model/call-types.js';
 import { findFeatureCommand, isCode, type FeatureCommand } from './feature-codes.js';
 import type { LocalTime } from './business-hours.js';
 import { decideNamedRoute, decideOutbound, decideRoute, findOpen } from './decide-route.js';
@@ -15,14 +15,14 @@ export interface RouteQuery {
   /** The claimed caller number; trusted only from a trunk. */
   readonly callerNumber: string;
   /** Whether the phone may call external numbers. */
-  readonly callsOutside: boolean;
+  readonly allowExternalCalls: boolean;
   readonly at: LocalTime;
   readonly nowWallMs: number;
   findByExtension(extension: string): TelephonySeat | undefined;
 }
 
 export type RoutePlan =
-  | { readonly kind: 'queue'; readonly place: Place; readonly reason: Reason }
+  | { readonly kind: 'queue'; readonly queuePosition: QueuePosition; readonly reason: Reason }
   | { readonly kind: 'dial'; readonly target: Target; readonly isOutbound: boolean }
   | { readonly kind: 'command'; readonly command: FeatureCommand }
   | { readonly kind: 'closed'; readonly departmentId: string; readonly reason: Reason }
@@ -87,24 +87,28 @@ export function mayCallBack(question: RouteQuery, isUrgent: boolean): boolean {
 export function planOverflow(
   routing: RoutingConfig,
   to: string,
-  place: Place | undefined,
+  queuePosition: QueuePosition | undefined,
   at: LocalTime,
 ): readonly CallEvent[] {
-  const departmentId = place?.trigger === undefined ? findOpen(routing, to, at)?.id : to;
+  const departmentId = queuePosition?.trigger === undefined ? findOpen(routing, to, at)?.id : to;
   if (departmentId === undefined) return [{ kind: 'waitedTooLong' }];
   const overflowed: CallEvent = { kind: 'overflowed', departmentId: to };
-  return departmentId === to || place === undefined
+  return departmentId === to || queuePosition === undefined
     ? [overflowed]
-    : [overflowed, { kind: 'movedByTrigger', place: { ...place, departmentId, skills: [] } }];
+    : [overflowed, { kind: 'movedByTrigger', queuePosition: { ...queuePosition, departmentId, skills: [] } }];
 }
 
 /** Returns the events for a call queued in a department with no agent logged in; none while the department is open. */
-export function planClosing(routing: RoutingConfig, place: Place, at: LocalTime): readonly CallEvent[] {
-  const departmentId = findOpen(routing, place.departmentId, at)?.id;
+export function planClosing(
+  routing: RoutingConfig,
+  queuePosition: QueuePosition,
+  at: LocalTime,
+): readonly CallEvent[] {
+  const departmentId = findOpen(routing, queuePosition.departmentId, at)?.id;
   if (departmentId === undefined) return [{ kind: 'departmentClosed' }];
-  return departmentId === place.departmentId
+  return departmentId === queuePosition.departmentId
     ? []
-    : [{ kind: 'movedByTrigger', place: { ...place, departmentId } }];
+    : [{ kind: 'movedByTrigger', queuePosition: { ...queuePosition, departmentId } }];
 }
 
 /**
@@ -125,16 +129,16 @@ function planQueue(question: RouteQuery, decide = decideRoute): RoutePlan {
   const trigger = isEmergency ? `number ${dialled}` : undefined;
   return {
     kind: 'queue',
-    place: { departmentId, priority, skills, arrivedWallMs: nowWallMs, trigger },
+    queuePosition: { departmentId, priority, skills, arrivedWallMs: nowWallMs, trigger },
     reason,
   };
 }
 
-function planOutbound({ routing, dialled, callsOutside }: RouteQuery): RoutePlan {
+function planOutbound({ routing, dialled, allowExternalCalls }: RouteQuery): RoutePlan {
   const outbound = decideOutbound(routing, dialled);
   if (outbound.kind === 'refused') return { kind: 'refuse', status: 404, reason: outbound.reason };
   const { trunkIds, number, reason } = outbound;
-  if (!callsOutside && !isPublicEmergencyNumber(number))
+  if (!allowExternalCalls && !isPublicEmergencyNumber(number))
     return { kind: 'refuse', status: 403, reason: { ...reason, key: 'outbound.seat' } };
   return { kind: 'dial', target: { kind: 'trunk', trunkIds, number }, isOutbound: true };
 }

@@ -56,7 +56,7 @@ export interface CallerRule {
 export type TriggerAction =
   { readonly kind: 'emergency' } | ({ readonly kind: 'department' } & Target) | { readonly kind: 'callback' };
 
-export interface KeyRule {
+export interface DtmfRule {
   readonly id: string;
   readonly key: string;
   /** Undefined means every queue. */
@@ -64,10 +64,10 @@ export interface KeyRule {
   readonly action: TriggerAction;
 }
 
-export interface WordRule {
+export interface KeywordRule {
   readonly id: string;
   /** Chinese keywords match anywhere in a text; others match whole words. */
-  readonly words: readonly string[];
+  readonly keywords: readonly string[];
   readonly action: TriggerAction;
   /** Minimum recogniser confidence, from 0 to 1. A less certain match is only recorded. */
   readonly confidenceMin: number;
@@ -86,8 +86,8 @@ export interface RoutingConfig {
   readonly departments: readonly Department[];
   readonly numbers: readonly NumberRule[];
   readonly callers: readonly CallerRule[];
-  readonly keys: readonly KeyRule[];
-  readonly words: readonly WordRule[];
+  readonly dtmf: readonly DtmfRule[];
+  readonly keywords: readonly KeywordRule[];
   readonly outbound: readonly OutboundRule[];
   /** The target for numbers that match no rule; if undefined, they are rejected with 404. */
   readonly otherwise?: Target;

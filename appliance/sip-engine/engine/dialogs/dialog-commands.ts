@@ -59,13 +59,13 @@ export class DialogCommands {
    * Excludes dialogs whose service address has moved. They continue on the partner, and an application that adopted
    * them here would end them.
    */
-  #findOrphans({ tag, homes, kind }: ListDialogsCommand): readonly string[] {
+  #findOrphans({ tag, homeNodeIds, kind }: ListDialogsCommand): readonly string[] {
     const { router, dialogs, identities } = this.#parts.context;
     return router.orphansOf(tag).filter((id) => {
       const dialog = dialogs.findById(id);
       if (dialog === undefined || !identities.holdsAddressId(dialog.addressId)) return false;
       if (kind !== '' && kind !== dialog.kind) return false;
-      return homes.length === 0 || homes.includes(dialog.addressId);
+      return homeNodeIds.length === 0 || homeNodeIds.includes(dialog.addressId);
     });
   }
 

@@ -116,8 +116,8 @@ export class DialogKeeper {
     const { seq, transactionId } = success;
     const waiting = { seq, bytes, flow, transactionId, repeater };
     this.#successes.set(dialog, [...this.#waitingOf(dialog), waiting]);
-    dialog.underWay.ackTransactionId = success.transactionId;
-    dialog.underWay.equalSeqUntilMs = Math.min(dialog.underWay.equalSeqUntilMs, clock.monotonicMs());
+    dialog.pending.ackTransactionId = success.transactionId;
+    dialog.pending.equalSeqUntilMs = Math.min(dialog.pending.equalSeqUntilMs, clock.monotonicMs());
   }
 
   /** @returns The transaction ID to report to the application, or undefined for a duplicate ACK. */
@@ -185,7 +185,7 @@ export class DialogKeeper {
     if (dialog.isOver) return;
     dialog.state = 'terminated';
     this.#forgetSuccesses(dialog);
-    dialog.underWay.acknowledge();
+    dialog.pending.acknowledge();
     this.setSessionTimer(dialog, undefined);
     this.#context.dialogs.remove(dialog);
     // Another branch of a fork may have the same ID.
@@ -227,7 +227,7 @@ export class DialogKeeper {
    * leak if it never does.
    */
   #giveUpInvites(dialog: Dialog): void {
-    if (dialog.underWay.outgoingInvites === 0) return;
+    if (dialog.pending.outgoingInvites === 0) return;
     const onDue = new Deadline(() => this.#requests?.cancelWithin(dialog));
     this.#context.wheel.schedule(64 * this.#context.settings.t1Ms, onDue);
   }

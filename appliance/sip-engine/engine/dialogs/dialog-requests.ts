@@ -35,12 +35,12 @@ const DELIVERED_WITHOUT_DIALOG = new Set(['INFO', 'NOTIFY', 'MESSAGE', 'PUBLISH'
 /** Well above the time call control needs to learn of an address and to take over the calls of the other address. */
 const IMPORT_DUE_MS = 1500;
 
-function hasOwnInvite({ underWay, state, role }: Dialog): boolean {
-  return underWay.outgoingInvites > 0 || (state === 'early' && role === 'uac');
+function hasOwnInvite({ pending, state, role }: Dialog): boolean {
+  return pending.outgoingInvites > 0 || (state === 'early' && role === 'uac');
 }
 
-function hasOwnOffer({ underWay, state }: Dialog): boolean {
-  return underWay.outgoingUpdates > 0 || (underWay.outgoingInvites > 0 && state !== 'early');
+function hasOwnOffer({ pending, state }: Dialog): boolean {
+  return pending.outgoingUpdates > 0 || (pending.outgoingInvites > 0 && state !== 'early');
 }
 
 export interface DialogRequestsParts {
@@ -117,7 +117,7 @@ export class DialogRequests {
   #learnConnection(dialog: Dialog, flow: SipFlow): void {
     if (flow.connectionId === undefined || this.#context.routes.isAlive(dialog.flow)) return;
     dialog.flow = flow;
-    dialog.underWay.route = undefined;
+    dialog.pending.route = undefined;
     this.#keeper.publish(dialog);
   }
 
@@ -176,7 +176,7 @@ export class DialogRequests {
   adopt(request: ServerRequest, dialog: Dialog, seq: number): void {
     this.#table.keep(request);
     dialog.remoteSeq = Math.max(dialog.remoteSeq ?? 0, seq);
-    dialog.underWay.incomingInvite = request.id;
+    dialog.pending.incomingInvite = request.id;
     this.offer(request);
   }
 
@@ -238,7 +238,7 @@ export class DialogRequests {
     }
     dialog.remoteSeq = Math.max(dialog.remoteSeq ?? 0, message.cseq.number);
     if (message.method === 'INVITE') {
-      dialog.underWay.incomingInvite = request.id;
+      dialog.pending.incomingInvite = request.id;
       this.#table.sendTrying(request);
     }
     if (message.method === 'UPDATE') this.#noteUpdate(request, dialog);
@@ -266,9 +266,9 @@ export class DialogRequests {
   /** Checks CSeq order (RFC 3261 12.2.2), glare and the session interval (RFC 4028 9). */
   #findRejection(dialog: Dialog, message: SipMessage): Rejection | undefined {
     const { clock, settings } = this.#context;
-    const { underWay, remoteSeq } = dialog;
+    const { pending, remoteSeq } = dialog;
     const { number } = message.cseq;
-    const mayBeEqual = underWay.equalSeqUntilMs > clock.monotonicMs();
+    const mayBeEqual = pending.equalSeqUntilMs > clock.monotonicMs();
     const isOld = remoteSeq !== undefined && (mayBeEqual ? number < remoteSeq : number <= remoteSeq);
     if (isOld) return { status: 500, reason: 'CSeq out of order' };
     const glare = this.#findGlare(dialog, message);
@@ -287,7 +287,7 @@ export class DialogRequests {
     const { method, body } = message;
     if (method !== 'INVITE' && method !== 'UPDATE') return undefined;
     // RFC 5407 3.1.3: after we have sent a BYE there is no session left to modify.
-    if (dialog.underWay.outgoingByes > 0) return NOT_FOUND;
+    if (dialog.pending.outgoingByes > 0) return NOT_FOUND;
     const isOurs = method === 'INVITE' ? hasOwnInvite(dialog) : body.length > 0 && hasOwnOffer(dialog);
     const isTheirs = method === 'INVITE' ? this.#owesFinal(dialog) : this.#owesAnswer(dialog, message);
     if (isTheirs) {
@@ -298,20 +298,20 @@ export class DialogRequests {
   }
 
   /** Checks whether an INVITE from the peer is still unanswered in this dialog. */
-  #owesFinal({ underWay, state, role }: Dialog): boolean {
-    return underWay.incomingInvite !== undefined || (state === 'early' && role === 'uas');
+  #owesFinal({ pending, state, role }: Dialog): boolean {
+    return pending.incomingInvite !== undefined || (state === 'early' && role === 'uas');
   }
 
   /** Checks whether the peer's UPDATE overlaps its own pending UPDATE or offer (RFC 3311 5.2). */
-  #owesAnswer({ underWay }: Dialog, update: SipMessage): boolean {
-    if (underWay.incomingUpdate !== undefined) return true;
-    const { incomingInvite } = underWay;
+  #owesAnswer({ pending }: Dialog, update: SipMessage): boolean {
+    if (pending.incomingUpdate !== undefined) return true;
+    const { incomingInvite } = pending;
     const reinvite = incomingInvite === undefined ? undefined : this.#table.find(incomingInvite)?.message;
     return update.body.length > 0 && reinvite !== undefined && reinvite.body.length > 0;
   }
 
   #noteUpdate(request: ServerRequest, dialog: Dialog): void {
-    dialog.underWay.incomingUpdate = request.id;
+    dialog.pending.incomingUpdate = request.id;
     const invite = this.#inviteOf(dialog);
     if (invite !== undefined) invite.pendingUpdate = request;
   }
@@ -319,7 +319,7 @@ export class DialogRequests {
   /** Returns the unanswered INVITE that created this early dialog. */
   #inviteOf(dialog: Dialog): ServerRequest | undefined {
     if (dialog.state !== 'early' || dialog.role !== 'uas') return undefined;
-    const { initialInvite } = dialog.underWay;
+    const { initialInvite } = dialog.pending;
     const request = initialInvite === undefined ? undefined : this.#table.find(initialInvite);
     return request?.isAnswered === false ? request : undefined;
   }
@@ -327,7 +327,7 @@ export class DialogRequests {
   #acceptPrack(dialog: Dialog, message: SipMessage): boolean {
     const rack = ignoringSyntax(() => message.rack);
     // Accept it even after the final response: the PRACK may have been in flight (RFC 3262 3).
-    const { initialInvite, equalSeqUntilMs } = dialog.underWay;
+    const { initialInvite, equalSeqUntilMs } = dialog.pending;
     const reliable = initialInvite === undefined ? undefined : this.#table.find(initialInvite)?.reliable;
     // After a takeover, the PRACK may acknowledge a response that the previous engine sent.
     const isFromPreviousEngine =
@@ -394,14 +394,14 @@ export class DialogRequests {
   }
 
   /** Responds to pending INVITEs before the dialog is removed (RFC 3261 15.1.2). */
-  #terminatePending({ underWay }: Dialog): void {
-    for (const id of [underWay.initialInvite, underWay.incomingInvite]) {
+  #terminatePending({ pending }: Dialog): void {
+    for (const id of [pending.initialInvite, pending.incomingInvite]) {
       const invite = id === undefined ? undefined : this.#table.find(id);
       if (invite === undefined) continue;
       // The BYE produces the CDR stop event.
       invite.isRecorded = false;
       // Report a CANCEL: the application has no dialog object yet that could receive the BYE.
-      if (id === underWay.initialInvite) this.#table.withdraw(invite);
+      if (id === pending.initialInvite) this.#table.withdraw(invite);
       this.#table.reject(invite, TERMINATED);
     }
   }

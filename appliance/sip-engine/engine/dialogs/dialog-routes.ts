@@ -31,7 +31,7 @@ export class DialogRoutes {
   findFlow(dialog: Dialog): SipFlow | undefined | Promise<SipFlow | undefined> {
     const { routes } = this.#context;
     const { nextHop } = dialog.planRoute();
-    const { route } = dialog.underWay;
+    const { route } = dialog.pending;
     if (route?.nextHop === nextHop && routes.isAlive(route.flow)) return route.flow;
     // A phone behind NAT or on a connection is reached over its incoming flow while that flow is open.
     const isDirect = dialog.routeSet.length === 0 && (dialog.isNated || dialog.flow.isReliable);
@@ -63,7 +63,7 @@ export class DialogRoutes {
   }
 
   #keepRoute(dialog: Dialog, nextHop: string, flow: SipFlow | undefined): SipFlow | undefined {
-    if (flow !== undefined) dialog.underWay.route = { nextHop, flow };
+    if (flow !== undefined) dialog.pending.route = { nextHop, flow };
     return flow;
   }
 }

@@ -63,7 +63,7 @@ function recordRoutes(message: SipMessage): string[] {
   return message.headerList('Record-Route').map(detachedText);
 }
 
-function takesUpdate(message: SipMessage): boolean {
+function supportsUpdate(message: SipMessage): boolean {
   return message.headerList('Allow').includes('UPDATE');
 }
 
@@ -106,7 +106,7 @@ export function makeUasDialog(options: UasDialogOptions): Dialog {
     isSecure: source.protocol === 'tls' && request.requestUri.startsWith('sips:'),
     flow: source,
     isNated: natDetection && isBehindNat(contact, source, routeSet.length > 0),
-    takesUpdate: takesUpdate(request),
+    supportsUpdate: supportsUpdate(request),
     sessionTimer: undefined,
     localSdp: undefined,
     remoteSdp: findDescription(request),
@@ -163,7 +163,7 @@ function newUacDialog(options: Omit<UacDialogOptions, 'response'>, remoteTag: st
     isSecure: request.requestUri.startsWith('sips:'),
     flow,
     isNated: false,
-    takesUpdate: false,
+    supportsUpdate: false,
     sessionTimer: undefined,
     localSdp: findDescription(request),
     remoteSdp: undefined,
@@ -179,13 +179,13 @@ function newUacDialog(options: Omit<UacDialogOptions, 'response'>, remoteTag: st
 export function learnFromResponse(dialog: Dialog, response: SipMessage, natDetection: boolean): void {
   const contact = findContact(response)?.uri;
   dialog.routeSet = recordRoutes(response).reverse();
-  dialog.takesUpdate = takesUpdate(response);
+  dialog.supportsUpdate = supportsUpdate(response);
   if (contact !== undefined) dialog.remoteTarget = detachedText(contact);
   const hasRoute = dialog.routeSet.length > 0;
   dialog.isNated = natDetection && contact !== undefined && isBehindNat(contact, dialog.flow, hasRoute);
   const description = findDescription(response);
   if (description !== undefined) dialog.remoteSdp = description;
-  dialog.underWay.route = undefined;
+  dialog.pending.route = undefined;
 }
 
 /** Applies a target refresh (12.2.1.2, 12.2.2) from the Contact of a re-INVITE, an UPDATE or their 2xx. */
@@ -201,5 +201,5 @@ export function refreshTarget(
   dialog.isNated = natDetection && isBehindNat(contact, source, dialog.routeSet.length > 0);
   if (contact === dialog.remoteTarget) return;
   dialog.remoteTarget = detachedText(contact);
-  dialog.underWay.route = undefined;
+  dialog.pending.route = undefined;
 }

@@ -44,7 +44,7 @@ export class DialogHandover {
     const dialog = known ?? resumeDialog(fields);
     dialog.addressId = addressId;
     dialog.flow = { ...dialog.flow, localAddress: address.address, localPort: address.port };
-    dialog.underWay.route = undefined;
+    dialog.pending.route = undefined;
     const shown = ignoringSyntax(() => parseSipUri(parseNameAddress(dialog.localContact, 'Contact').uri));
     const { scheme = 'sip', user } = shown ?? {};
     dialog.localContact = `<${contactUri(identities.of(dialog.flow), `${scheme}:`, user)}>`;

@@ -279,7 +279,7 @@ export class Takeover {
     const { callId, localTag, remoteTag } = snapshot.dialog;
     if (context.dialogs.find(callId, localTag, remoteTag) !== undefined) return 'refused';
     const dialog = resumeDialog(snapshot.dialog);
-    dialog.underWay.equalSeqUntilMs = context.clock.monotonicMs() + EQUAL_SEQ_MS;
+    dialog.pending.equalSeqUntilMs = context.clock.monotonicMs() + EQUAL_SEQ_MS;
     keeper.add(dialog, undefined);
     this.#resumeSession(dialog);
     if (snapshot.success !== undefined) {
@@ -312,10 +312,10 @@ export class Takeover {
     const bytes = loadMessage(success.bytes);
     const { flow, transactionId } = success;
     keeper.awaitAck(dialog, { seq: dialog.inviteSeq, bytes, flow, transactionId });
-    dialog.underWay.equalSeqUntilMs = context.clock.monotonicMs() + EQUAL_SEQ_MS;
+    dialog.pending.equalSeqUntilMs = context.clock.monotonicMs() + EQUAL_SEQ_MS;
     this.#sender.add({
       priority: 0,
-      bornMs: dialog.createdWallMs,
+      createdMs: dialog.createdWallMs,
       run: () => {
         if (keeper.findSuccess(dialog) !== undefined) {
           context.wire.send(bytes, flow, { onSendError: () => undefined });
@@ -380,7 +380,7 @@ export class Takeover {
     const early = dialogs.find(message.callId, localTag, message.from.tag ?? '');
     if (early !== undefined) {
       request.dialog = early;
-      early.underWay.initialInvite = request.id;
+      early.pending.initialInvite = request.id;
     }
     return request;
   }

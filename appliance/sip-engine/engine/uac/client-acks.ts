@@ -48,7 +48,7 @@ export class ClientAcks {
     dialog: Dialog | undefined,
     message: ApplicationMessage,
   ): void {
-    const due = dialog?.underWay.unacknowledged;
+    const due = dialog?.pending.unacknowledged;
     if (dialog === undefined || due === undefined) {
       application.send(writeNok(ids, CONTROL_TEXTS.ackIsAutomatic));
       return;
@@ -58,7 +58,7 @@ export class ClientAcks {
       application.send(writeNok(ids, problem));
       return;
     }
-    dialog.underWay.acknowledge();
+    dialog.pending.acknowledge();
     this.#parts.routes.withFlow(dialog, (flow) => {
       if (flow === undefined) {
         application.send(writeNok(ids, CONTROL_TEXTS.noTransport));
@@ -80,7 +80,7 @@ export class ClientAcks {
 
   /** Resends the ACK in response to a retransmitted 2xx. */
   repeat(dialog: Dialog, seq: number): void {
-    const { lastAck } = dialog.underWay;
+    const { lastAck } = dialog.pending;
     if (lastAck?.seq === seq) this.#sendBytes(lastAck.bytes, lastAck.flow);
   }
 
@@ -92,14 +92,14 @@ export class ClientAcks {
     body: Buffer,
   ): Buffer {
     const { planner, keeper } = this.#parts;
-    const credentials = dialog.underWay.credentials.filter(
+    const credentials = dialog.pending.credentials.filter(
       ({ name }) => !headers.some((header) => header.name === name),
     );
     const content = { method: 'ACK', headers: [...headers, ...credentials], body };
     const plan = planner.planInDialog(dialog, content, seq, flow);
     const bytes = buildRequest(plan, planner.via(dialog, flow));
-    dialog.underWay.acknowledge();
-    dialog.underWay.lastAck = { seq, bytes, flow };
+    dialog.pending.acknowledge();
+    dialog.pending.lastAck = { seq, bytes, flow };
     if (dialog.state === 'confirmedNoAck') dialog.state = 'confirmed';
     recordLocalSdp(dialog, { headers, body });
     this.#sendBytes(bytes, flow);
@@ -108,7 +108,7 @@ export class ClientAcks {
   }
 
   #endAfterAck(dialog: Dialog): void {
-    const text = dialog.underWay.byeAfterAck;
+    const text = dialog.pending.byeAfterAck;
     if (text === undefined) return;
     this.#parts.keeper.endByEngine(dialog, { cause: 200, text, record: 'call-canceled' });
   }

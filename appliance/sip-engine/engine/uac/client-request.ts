@@ -51,7 +51,7 @@ export class ClientRequest {
   /** The response is no longer wanted, for example because the application has disconnected. */
   isAbandoned = false;
   /** The latest attempt has received a response, so it reached the peer. */
-  isHeard = false;
+  hasResponse = false;
   /** A final response, received or locally generated, has been reported. */
   isFinished = false;
   /**

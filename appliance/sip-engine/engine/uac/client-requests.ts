@@ -249,7 +249,7 @@ export class ClientRequests {
   }
 
   cancelWithin(dialog: Dialog): void {
-    if (dialog.underWay.outgoingInvites === 0) return;
+    if (dialog.pending.outgoingInvites === 0) return;
     for (const request of this.#byTx.values()) {
       if (request.dialog === dialog && request.isInvite && !request.isFinished) request.tx?.cancel();
     }
@@ -287,7 +287,7 @@ export class ClientRequests {
   onConnectionClosed(connectionId: number): void {
     for (const [tx, request] of [...this.#byTx]) {
       const isOfIt = request.tx === tx && request.flow?.connectionId === connectionId;
-      if (!isOfIt || request.isHeard) continue;
+      if (!isOfIt || request.hasResponse) continue;
       if (!this.retryElsewhere(request)) this.#onInternalFailure?.(request, 503, 'Service Unavailable');
       tx.abandon();
     }
@@ -349,7 +349,7 @@ export class ClientRequests {
     this.#keeper.bind(dialog, application);
     if (message.method === 'PRACK') recordLocalSdp(dialog, message);
     const hasGlare = message.method === 'INVITE' && this.#isInviteUnderWay(dialog);
-    dialog.underWay.count(message.method, 1);
+    dialog.pending.count(message.method, 1);
     request.fallback = this.#routes.findContactFlow(dialog, flow);
     if (hasGlare) this.#rejectGlare(application, ids, request, flow);
     else
@@ -357,8 +357,8 @@ export class ClientRequests {
   }
 
   /** RFC 3261 14.1: a new INVITE is not allowed while one is in progress in either direction. */
-  #isInviteUnderWay({ underWay }: Dialog): boolean {
-    return underWay.outgoingInvites > 0 || underWay.incomingInvite !== undefined;
+  #isInviteUnderWay({ pending }: Dialog): boolean {
+    return pending.outgoingInvites > 0 || pending.incomingInvite !== undefined;
   }
 
   /** Gives the application the 491 that the peer would have sent, without sending the request. */
@@ -402,7 +402,7 @@ export class ClientRequests {
     if (request.others.length === 0) return;
     const { wheel, settings } = this.#context;
     const onDue = new Deadline(() => {
-      if (request.tx === tx && !request.isHeard && this.tryNextAddress(request))
+      if (request.tx === tx && !request.hasResponse && this.tryNextAddress(request))
         this.#giveUpTransaction(request, tx);
     });
     wheel.schedule(FIRST_RESPONSE_TIMEOUT_T1 * settings.t1Ms, onDue);
@@ -433,7 +433,7 @@ export class ClientRequests {
     request.message = message;
     request.startedWallMs = this.#context.clock.wallMs();
     request.isStarting = true;
-    request.isHeard = false;
+    request.hasResponse = false;
     this.#starting = request;
     const result = layer.sendRequest(message, bytes, flow);
     this.#starting = undefined;
@@ -466,7 +466,7 @@ export class ClientRequests {
   #rollBack(request: ClientRequest): void {
     if (request.tx !== undefined) return;
     request.isFinished = true;
-    request.dialog?.underWay.count(request.method, -1);
+    request.dialog?.pending.count(request.method, -1);
   }
 
   /**

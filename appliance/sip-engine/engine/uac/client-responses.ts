@@ -83,7 +83,7 @@ export class ClientResponses {
       if (request.isInvite && isSuccess(status)) this.#onLateSuccess(request, response, arrival);
       return;
     }
-    request.isHeard = true;
+    request.hasResponse = true;
     if (this.#failOverOn503(request, status)) return;
     if (request.isInvite && isSuccess(status)) this.#onInviteSuccess(request, response, arrival);
     else if (request.isFinished) return;
@@ -102,7 +102,7 @@ export class ClientResponses {
     const dialog = this.#context.dialogs.findOfResponse(response);
     const { method, number } = response.cseq;
     if (dialog === undefined || !isSuccess(response.status) || method !== 'INVITE') return;
-    const { lastAck, unacknowledged } = dialog.underWay;
+    const { lastAck, unacknowledged } = dialog.pending;
     if (lastAck?.seq === number) this.#acks.repeat(dialog, number);
     else if (dialog.state !== 'early' && unacknowledged === undefined)
       this.#acks.acknowledgeOwn(dialog, number);
@@ -256,8 +256,8 @@ export class ClientResponses {
     // Forked early dialogs share an ID. Make it refer to the answered one.
     this.#keeper.add(dialog, this.#context.router.findTransactionOwner(request.id));
     this.#startSessionTimer(dialog, response);
-    if (lacksContact(response)) dialog.underWay.byeAfterAck = 'no Contact in the response';
-    if (request.isCancelled) dialog.underWay.byeAfterAck = 'call was canceled';
+    if (lacksContact(response)) dialog.pending.byeAfterAck = 'no Contact in the response';
+    if (request.isCancelled) dialog.pending.byeAfterAck = 'call was canceled';
     this.#keeper.publish(dialog);
     this.#context.records.start('network', 'uac', response);
     this.#deliverOrAcknowledge(request, dialog, response, arrival, seq);
@@ -269,7 +269,7 @@ export class ClientResponses {
    */
   #onRepeatedSuccess(request: ClientRequest, dialog: Dialog, seq: number): void {
     const isLeft = this.#context.router.findTransactionOwner(request.id) === undefined;
-    if (dialog.underWay.unacknowledged === undefined || !isLeft) {
+    if (dialog.pending.unacknowledged === undefined || !isLeft) {
       this.#acks.repeat(dialog, seq);
       return;
     }
@@ -310,19 +310,19 @@ export class ClientResponses {
 
   #awaitAck(request: ClientRequest, dialog: Dialog, seq: number): void {
     const { headers } = request.plan;
-    dialog.underWay.credentials = headers.filter(({ name }) => CREDENTIALS.includes(name));
+    dialog.pending.credentials = headers.filter(({ name }) => CREDENTIALS.includes(name));
     const { wheel, settings, names } = this.#context;
     const onDue = new Deadline(() => {
       this.#onUnacknowledged(dialog, seq);
     });
     const deadline = wheel.schedule(64 * settings.t1Ms, onDue);
-    dialog.underWay.acknowledge();
-    dialog.underWay.unacknowledged = { seq, transactionId: names.id(), deadline };
+    dialog.pending.acknowledge();
+    dialog.pending.unacknowledged = { seq, transactionId: names.id(), deadline };
   }
 
   /** Ends a dialog whose application never sent the ACK because it disconnected or lost the call. */
   #onUnacknowledged(dialog: Dialog, seq: number): void {
-    if (dialog.isOver || dialog.underWay.unacknowledged?.seq !== seq) return;
+    if (dialog.isOver || dialog.pending.unacknowledged?.seq !== seq) return;
     this.#acks.acknowledgeOwn(dialog, seq);
     this.#keeper.endByEngine(dialog, NOT_ACKNOWLEDGED);
   }
@@ -412,7 +412,7 @@ export class ClientResponses {
     request.isFinished = true;
     const { dialog } = request;
     if (dialog === undefined) return;
-    dialog.underWay.count(request.method, -1);
+    dialog.pending.count(request.method, -1);
   }
 
   #learnSession(request: ClientRequest, dialog: Dialog, response: SipMessage): void {

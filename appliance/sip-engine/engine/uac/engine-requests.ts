@@ -56,8 +56,8 @@ export class EngineRequests implements OwnRequests {
     if (dialog === undefined || flow?.isReliable !== true) return;
     const { clock, wheel, settings, routes, identities } = this.#parts.context;
     const nowMs = clock.monotonicMs();
-    dialog.underWay.byeUntilMs ??= nowMs + 64 * settings.t1Ms;
-    if (nowMs >= dialog.underWay.byeUntilMs) return;
+    dialog.pending.byeUntilMs ??= nowMs + 64 * settings.t1Ms;
+    if (nowMs >= dialog.pending.byeUntilMs) return;
     const onDue = new Deadline(() => {
       const reconnected = routes.findReconnected(dialog.planRoute().nextHop, dialog.flow.localAddress);
       // The address may have moved to the partner, where the call continues.
@@ -71,11 +71,11 @@ export class EngineRequests implements OwnRequests {
    * Refreshes the session, preferring UPDATE if the peer supports it (RFC 4028 7.4). The answer to a re-INVITE may
    * change the media, such as the SRTP key, without any application being notified.
    */
-  refresh(dialog: Dialog, method = dialog.takesUpdate ? 'UPDATE' : 'INVITE'): void {
+  refresh(dialog: Dialog, method = dialog.supportsUpdate ? 'UPDATE' : 'INVITE'): void {
     const { sessionTimer } = dialog;
     if (sessionTimer === undefined) return;
     // A re-INVITE is in progress in either direction and will refresh the session if it succeeds (RFC 4028 7.4).
-    const isBusy = dialog.underWay.outgoingInvites > 0 || dialog.underWay.incomingInvite !== undefined;
+    const isBusy = dialog.pending.outgoingInvites > 0 || dialog.pending.incomingInvite !== undefined;
     const { settings, clock } = this.#parts.context;
     const reschedule: Reschedule = (seconds, changes = {}) => {
       const deadlineWallMs = clock.wallMs() + seconds * 1000;
@@ -135,7 +135,7 @@ export class EngineRequests implements OwnRequests {
     const plan = this.#parts.planner.planInDialog(dialog, { method, ...content }, dialog.nextSeq(), flow);
     const { localTag, addressId } = dialog;
     const request = new ClientRequest({ id: names.id(), plan, localTag, addressId, dialog, watcher });
-    dialog.underWay.count(method, 1);
+    dialog.pending.count(method, 1);
     const bytes = this.#parts.clients.startOwn(request, flow);
     return bytes && { bytes, flow };
   }

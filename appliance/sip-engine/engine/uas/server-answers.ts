@@ -282,7 +282,7 @@ export class ServerAnswers {
       appTags: application.tags,
       wallMs: clock.wallMs(),
     });
-    dialog.underWay.initialInvite = request.id;
+    dialog.pending.initialInvite = request.id;
     request.dialog = dialog;
     this.#keeper.add(dialog, application);
     return dialog;

@@ -202,9 +202,9 @@ export class ServerRequestTable {
   }
 
   #forgetUnderWay(request: ServerRequest): void {
-    const underWay = request.dialog?.underWay;
-    if (underWay === undefined) return;
-    if (underWay.incomingInvite === request.id) underWay.incomingInvite = undefined;
-    if (underWay.incomingUpdate === request.id) underWay.incomingUpdate = undefined;
+    const pending = request.dialog?.pending;
+    if (pending === undefined) return;
+    if (pending.incomingInvite === request.id) pending.incomingInvite = undefined;
+    if (pending.incomingUpdate === request.id) pending.incomingUpdate = undefined;
   }
 }

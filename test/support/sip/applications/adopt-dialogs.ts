@@ -20,7 +20,7 @@ export async function adoptDialogs(srf: SrfApi, tag: string): Promise<SrfDialog[
   await adopt(
     srf as unknown as OurApi,
     tag,
-    { homes: [], kind: 'INVITE' },
+    { homeNodeIds: [], kind: 'INVITE' },
     () => false,
     ({ dialog }) => {
       adopted.push(dialog as unknown as SrfDialog);

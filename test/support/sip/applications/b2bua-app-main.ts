@@ -6,14 +6,14 @@ const args = parseApplicationArguments();
 const srf = connectSrf(args);
 const { quiet, ...options } = args.options;
 
-function say(event: string, fields: object): void {
+function print(event: string, fields: object): void {
   if (quiet !== true) report(event, fields);
 }
 
 /** Hangs up `other` when `dialog` ends. */
 function endTogether(dialog: SrfDialog, other: SrfDialog): void {
   dialog.on('destroy', () => {
-    say('ended', { dialog: dialog.id });
+    print('ended', { dialog: dialog.id });
     other.destroy().catch((error: unknown) => report('failed', errorFields(error)));
   });
 }
@@ -21,10 +21,10 @@ function endTogether(dialog: SrfDialog, other: SrfDialog): void {
 onMethod(srf, 'invite', (request, response) => {
   srf.createB2BUA(request, response, args.uri, { ...options }).then(
     ({ uas, uac }) => {
-      say('connected-call', { uas: uas.id, uac: uac.id });
+      print('connected-call', { uas: uas.id, uac: uac.id });
       endTogether(uas, uac);
       endTogether(uac, uas);
     },
-    (error: unknown) => say('failed', errorFields(error)),
+    (error: unknown) => print('failed', errorFields(error)),
   );
 });

@@ -7,15 +7,15 @@ const args = parseApplicationArguments();
 const srf = connectSrf(args);
 const isQuiet = args.options['quiet'] === true;
 
-function say(event: string, fields: object): void {
+function print(event: string, fields: object): void {
   if (!isQuiet) report(event, fields);
 }
 
 onMethod(srf, 'invite', (request, response) => {
   srf.createUAS(request, response, { localSdp: sdp(50_000) }).then(
     (dialog) => {
-      say('answered', { dialog: dialog.id });
-      dialog.on('destroy', () => say('ended', { dialog: dialog.id }));
+      print('answered', { dialog: dialog.id });
+      dialog.on('destroy', () => print('ended', { dialog: dialog.id }));
     },
     (error: unknown) => report('failed', errorFields(error)),
   );

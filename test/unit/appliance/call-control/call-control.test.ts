@@ -135,10 +135,10 @@ spec('PIN lockout', (it) => {
     a.connect(b);
     await clock.advance(SOON_MS);
     assert.is(await logIn(b, '8006', '1005'), 'loginLocked');
-    const next = new FakeCallNode('a', clock, a.facts);
+    const next = new FakeCallNode('a', clock, a.liveRecords);
     await restoreLiveState({
       node: 'a',
-      facts: a.facts,
+      liveRecords: a.liveRecords,
       control: next.control,
       clock,
       holdings: () => Promise.resolve([]),
@@ -169,7 +169,7 @@ spec('a call offered to an unplugged phone', (it) => {
     }
     const callId = a.calls(PATIENT, MAIN);
     await clock.advance(SOON_MS);
-    a.control.sip.onLeg({ kind: 'unheard', legId: `${callId}-1` });
+    a.control.sip.onLeg({ kind: 'noResponse', legId: `${callId}-1` });
     await clock.advance(SOON_MS);
     return { clock, a, callId };
   }
@@ -177,7 +177,7 @@ spec('a call offered to an unplugged phone', (it) => {
   for (const next of ['8011', '8006'] as const)
     it(`moves to the next seat immediately (${next})`, async () => {
       const { a, callId } = await openRing(next);
-      assert.ok(a.said.includes(`end ${callId}-1`));
+      assert.ok(a.recorded.includes(`end ${callId}-1`));
       assert.is(a.addresses.get(`${callId}-2`), `sip:${next}@10.77.0.100`);
     });
 
@@ -206,16 +206,16 @@ spec('feature-code calls', (it) => {
   it('keep the PIN of a mistyped code out of the CDR', async () => {
     const { a } = await openPair();
     const callId = a.calls('8005', `*11*1005**${examplePin('1005')}#`);
-    assert.equal([a.said.at(-1), a.dialled.get(callId)], [`404 ${callId}-0`, '*11']);
+    assert.equal([a.recorded.at(-1), a.dialled.get(callId)], [`404 ${callId}-0`, '*11']);
   });
 
   it('are answered when the INVITE has no SDP', async () => {
     const { clock, a } = await openPair();
     const callId = a.calls('8005', '*13', 'a', '');
     await clock.advance(SOON_MS);
-    assert.is(a.said.at(-1), `200 ${callId}-0`);
+    assert.is(a.recorded.at(-1), `200 ${callId}-0`);
     await clock.advance(5000);
-    assert.is(a.said.at(-1), `end ${callId}-0`);
+    assert.is(a.recorded.at(-1), `end ${callId}-0`);
   });
 });
 
@@ -231,10 +231,10 @@ spec('an agent who goes ready by feature code', (it) => {
       const dialled = pair[node].calls('8005', '*13');
       await clock.advance(SOON_MS);
       assert.is(a.control.seats.list().find(({ extension }) => extension === '8005')?.state, 'ready');
-      assert.not.ok(a.said.includes(`INVITE ${callId}-1`), 'the agent is still hearing the confirmation');
+      assert.not.ok(a.recorded.includes(`INVITE ${callId}-1`), 'the agent is still hearing the confirmation');
       pair[node].control.sip.onLeg({ kind: 'ended', legId: `${dialled}-0`, cause: 'hung up' });
       await clock.advance(SOON_MS);
-      assert.ok(a.said.includes(`INVITE ${callId}-1`));
+      assert.ok(a.recorded.includes(`INVITE ${callId}-1`));
     });
 });
 
@@ -246,11 +246,11 @@ spec('an overloaded node', (it) => {
     await clock.advance(2000);
     const patients = Array.from({ length: 20 }, () => a.calls(PATIENT, MAIN));
     const [last = ''] = patients.slice(-1);
-    assert.ok(a.said.includes(`503 ${last}-0`), a.said.join(', '));
+    assert.ok(a.recorded.includes(`503 ${last}-0`), a.recorded.join(', '));
     for (const dialled of ['8001', '01088880000']) {
       const callId = a.calls('8005', dialled);
       await clock.advance(SOON_MS);
-      assert.ok(a.said.includes(`INVITE ${callId}-1`), `${dialled}: ${a.said.join(', ')}`);
+      assert.ok(a.recorded.includes(`INVITE ${callId}-1`), `${dialled}: ${a.recorded.join(', ')}`);
     }
   });
 });
@@ -258,14 +258,14 @@ spec('an overloaded node', (it) => {
 spec('a seat that is in a call', (it) => {
   /**
    * Connects a patient to the agent at 8005, a seat of node a.
-   * @param home Home node of the address that the patient calls.
+   * @param homeNodeId Home node of the address that the patient calls.
    */
-  async function openConnectedCall(at: 'a' | 'b', home: 'a' | 'b') {
+  async function openConnectedCall(at: 'a' | 'b', homeNodeId: 'a' | 'b') {
     const pair = await openPair();
     const { clock, a } = pair;
     await logIn(a, '8005', '1005');
     await clock.advance(SOON_MS);
-    const callId = pair[at].calls(PATIENT, MAIN, home);
+    const callId = pair[at].calls(PATIENT, MAIN, homeNodeId);
     await clock.advance(SOON_MS);
     pair[at].answers(`${callId}-1`);
     await clock.advance(SOON_MS);
@@ -278,10 +278,10 @@ spec('a seat that is in a call', (it) => {
   it('stays busy while call control restarts on the partner that has the call', async () => {
     const { clock, a, b, state } = await openConnectedCall('b', 'b');
     a.disconnect();
-    const next = new FakeCallNode('b', clock, b.facts);
+    const next = new FakeCallNode('b', clock, b.liveRecords);
     await restoreLiveState({
       node: 'b',
-      facts: b.facts,
+      liveRecords: b.liveRecords,
       control: next.control,
       clock,
       holdings: () => Promise.resolve([]),
@@ -354,7 +354,7 @@ spec('an internal error', (it) => {
     assert.is(b.control.sip.callIdFor(sipCallId, false), callId);
     b.receiveInvite(callId, sipCallId, PATIENT, EMERGENCY);
     await clock.advance(1000);
-    assert.equal(b.said, [`500 ${callId}-0`, `end ${callId}-0`]);
+    assert.equal(b.recorded, [`500 ${callId}-0`, `end ${callId}-0`]);
   });
 });
 
@@ -377,7 +377,7 @@ spec("an INVITE that arrives before the partner's call state", (it) => {
   });
 
   it('rings no seat if the caller hangs up before the state arrives', async () => {
-    for (const areFactsRead of [false, true]) {
+    for (const areRecordsRead of [false, true]) {
       const { clock, a, b } = await openPair();
       await logIn(b, '8006', '1006');
       const callId = a.calls(PATIENT, MAIN);
@@ -385,14 +385,14 @@ spec("an INVITE that arrives before the partner's call state", (it) => {
       const [left] = a.control.calls.states;
       assert.ok(left);
       a.disconnect();
-      b.said.length = 0;
+      b.recorded.length = 0;
       b.receiveInvite(callId, left.sipCallId, PATIENT, MAIN, 'a');
       b.control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'cancelled' });
-      if (areFactsRead) b.control.recovery.expect([left], new Map());
+      if (areRecordsRead) b.control.recovery.expect([left], new Map());
       await clock.advance(1000);
       assert.equal(b.control.calls.states, []);
-      assert.not.match(b.said.join(), /INVITE/);
-      assert.equal([...b.records], areFactsRead ? [[callId, 'abandoned']] : []);
+      assert.not.match(b.recorded.join(), /INVITE/);
+      assert.equal([...b.records], areRecordsRead ? [[callId, 'abandoned']] : []);
     }
   });
 });
@@ -435,7 +435,7 @@ spec('handling times', (it) => {
     assert.is(Object.keys(learned).length, 1);
     assert.equal(b.control.acd.state.handling, learned);
     a.disconnect();
-    const next = new FakeCallNode('a', clock, a.facts);
+    const next = new FakeCallNode('a', clock, a.liveRecords);
     next.connect(b);
     await clock.advance(SOON_MS);
     assert.equal(next.control.acd.state.handling, learned);
@@ -448,10 +448,10 @@ spec('undoing an emergency', (it) => {
     const a = new FakeCallNode('a', clock);
     const callId = a.calls(PATIENT, EMERGENCY);
     await clock.advance(SOON_MS);
-    const next = new FakeCallNode('a', clock, a.facts);
+    const next = new FakeCallNode('a', clock, a.liveRecords);
     const { calls, entries } = await restoreLiveState({
       node: 'a',
-      facts: a.facts,
+      liveRecords: a.liveRecords,
       control: next.control,
       clock,
       holdings: () => Promise.resolve([]),
@@ -481,21 +481,25 @@ spec('a call that a keyword moved to another department', (it) => {
     const { clock, a } = await openPair();
     const callId = a.calls(PATIENT, MAIN);
     await clock.advance(SOON_MS);
-    const places = (): readonly unknown[] =>
+    const queuePositions = (): readonly unknown[] =>
       a.control.queue.waiting.map(({ departmentId, arrivedWallMs }) => [departmentId, arrivedWallMs]);
-    const before = places();
+    const before = queuePositions();
     for (const text of ['发烧', '发烧'])
       assert.is(a.control.triggers.trigger(callId, typed(text))?.outcome, 'done');
-    assert.not.equal(places(), before);
+    assert.not.equal(queuePositions(), before);
     assert.equal([a.control.triggers.undo(callId), a.control.triggers.undo(callId)], [true, false]);
-    assert.equal(places(), before);
+    assert.equal(queuePositions(), before);
     assert.equal(a.undone, [`trigger of ${callId}`]);
   });
 });
 
 spec('escalating a call to an emergency', (it) => {
   const describeCalls = ({ control }: FakeCallNode): readonly unknown[] =>
-    control.calls.states.map(({ name, isEmergency, place }) => [name, isEmergency, place?.trigger]);
+    control.calls.states.map(({ name, isEmergency, queuePosition }) => [
+      name,
+      isEmergency,
+      queuePosition?.trigger,
+    ]);
 
   it('leaves the patient with an agent at an emergency seat', async () => {
     const { clock, a } = await openPair();
@@ -517,7 +521,7 @@ spec('escalating a call to an emergency', (it) => {
     const { a } = await openConnectedCall();
     assert.is(a.control.triggers.hotKey('seat-8005'), 'emergencyRaised');
     assert.is(a.control.triggers.hotKey('seat-8005'), 'emergencyRaised');
-    assert.equal(describeCalls(a), [['seeking', false, 'hotKey']]);
+    assert.equal(describeCalls(a), [['waiting', false, 'hotKey']]);
   });
 
   it('does not wait for the target of a pending transfer', async () => {
@@ -526,8 +530,8 @@ spec('escalating a call to an emergency', (it) => {
     a.control.sip.onReferral(`${callId}-1`, { number: '8006', replaced: undefined });
     await clock.advance(SOON_MS);
     a.control.sip.onLeg({ kind: 'key', legId: `${callId}-0`, key: '1' });
-    assert.equal(describeCalls(a), [['seeking', false, 'key 1']]);
-    for (const legId of [`${callId}-1`, `${callId}-2`]) assert.ok(a.said.includes(`end ${legId}`), legId);
+    assert.equal(describeCalls(a), [['waiting', false, 'key 1']]);
+    for (const legId of [`${callId}-1`, `${callId}-2`]) assert.ok(a.recorded.includes(`end ${legId}`), legId);
   });
 
   it("works after a restart, before the caller's dialog is confirmed", async () => {
@@ -536,10 +540,10 @@ spec('escalating a call to an emergency', (it) => {
     const callId = a.calls(PATIENT, MAIN);
     await clock.advance(5000);
     assert.ok(a.control.calls.states[0]?.caller.isAnswered);
-    const next = new FakeCallNode('a', clock, a.facts);
+    const next = new FakeCallNode('a', clock, a.liveRecords);
     const { calls, entries } = await restoreLiveState({
       node: 'a',
-      facts: a.facts,
+      liveRecords: a.liveRecords,
       control: next.control,
       clock,
       holdings: () => Promise.resolve([]),
@@ -565,7 +569,7 @@ spec('a failed emergency test call', (it) => {
     await fail(a);
     assert.is(failures(b), 1);
     a.disconnect();
-    const next = new FakeCallNode('a', clock, a.facts);
+    const next = new FakeCallNode('a', clock, a.liveRecords);
     next.connect(b);
     await clock.advance(SOON_MS);
     await fail(next);
@@ -589,10 +593,10 @@ spec('a seat that answered while the caller still hears ringback', (it) => {
     a.answers(`${callId}-1`);
     const [before] = a.control.calls.states;
     assert.equal([before?.name, before?.caller.isAnswered], ['connecting', false]);
-    const next = new FakeCallNode('a', clock, a.facts);
+    const next = new FakeCallNode('a', clock, a.liveRecords);
     const { calls, entries } = await restoreLiveState({
       node: 'a',
-      facts: a.facts,
+      liveRecords: a.liveRecords,
       control: next.control,
       clock,
       holdings: () => Promise.resolve([]),
@@ -610,7 +614,7 @@ spec('a seat that answered while the caller still hears ringback', (it) => {
   });
 
   it('returns the call to waiting if its dialog is gone', async () => {
-    assert.equal(await restart(false), [['seeking', false]]);
+    assert.equal(await restart(false), [['waiting', false]]);
   });
 });
 
@@ -637,7 +641,7 @@ spec('INVITE with Replaces (RFC 3891)', (it) => {
       a.replaced = { sipCallId, toTag: 't', fromTag: 'f' };
       const refusedId = a.calls('8011', '8006');
       await clock.advance(SOON_MS);
-      return a.said.at(-1)?.replace(refusedId, 'c');
+      return a.recorded.at(-1)?.replace(refusedId, 'c');
     };
     assert.is(await answer(a.control.calls.states[0]?.sipCallId), '488 c-0');
     assert.is(await answer('another'), '481 c-0');
@@ -675,12 +679,12 @@ spec('a transfer to a department that the agent has called', (it) => {
     const askedId = a.calls('8005', COMPLAINTS);
     await clock.advance(5000);
     const asked = a.control.calls.states.find((call) => call.callId === askedId);
-    assert.equal([asked?.name, asked?.caller.isAnswered], ['seeking', true]);
+    assert.equal([asked?.name, asked?.caller.isAnswered], ['waiting', true]);
     const replaced = { sipCallId: asked?.sipCallId ?? '', toTag: 'to', fromTag: 'from' };
     assert.is(a.control.sip.onReferral(`${callId}-1`, { number: COMPLAINTS, replaced }), 202);
     await clock.advance(SOON_MS);
     assert.equal(
-      a.control.calls.states.map((call) => [call.callId, call.place?.departmentId]),
+      a.control.calls.states.map((call) => [call.callId, call.queuePosition?.departmentId]),
       [[callId, 'complaints']],
     );
   });
@@ -704,7 +708,7 @@ spec('transferring an emergency call', (it) => {
     a.control.lines.choose = (trunkIds, isEmergency) => (isEmergency ? trunkIds : []);
     a.control.sip.onReferral(`${callId}-1`, { number: `0${OTHER}`, replaced: undefined });
     await clock.advance(SOON_MS);
-    assert.ok(a.said.includes(`INVITE ${callId}-2`), a.said.join());
+    assert.ok(a.recorded.includes(`INVITE ${callId}-2`), a.recorded.join());
   });
 
   it('escalates again instead of ending the call if the department does not answer', async () => {
@@ -713,7 +717,7 @@ spec('transferring an emergency call', (it) => {
     await clock.advance(SOON_MS);
     const triggers = async (afterMs: number): Promise<readonly (string | undefined)[]> => {
       await clock.advance(afterMs);
-      return a.control.calls.states.map(({ place }) => place?.trigger);
+      return a.control.calls.states.map(({ queuePosition }) => queuePosition?.trigger);
     };
     assert.equal(await triggers(SOON_MS), [undefined]);
     assert.equal(await triggers(HOUR_MS), ['transferFailed']);
@@ -769,7 +773,7 @@ spec('a phone that forwards its calls', (it) => {
     assert.is(a.addresses.get(`${callId}-2`), 'sip:8004@10.77.0.100');
     forwards(a, `${callId}-2`, `0${OTHER}`);
     await clock.advance(SOON_MS);
-    assert.ok(a.said.includes(`480 ${callId}-0`), a.said.join());
+    assert.ok(a.recorded.includes(`480 ${callId}-0`), a.recorded.join());
   });
 
   it("forwards a call to a department's queue", async () => {
@@ -779,7 +783,7 @@ spec('a phone that forwards its calls', (it) => {
     await clock.advance(SOON_MS);
     forwards(a, `${callId}-1`, COMPLAINTS);
     assert.equal(
-      a.control.calls.states.map(({ place }) => place?.departmentId),
+      a.control.calls.states.map(({ queuePosition }) => queuePosition?.departmentId),
       ['complaints'],
     );
   });
@@ -791,7 +795,7 @@ spec('a phone that forwards its calls', (it) => {
     await clock.advance(SOON_MS);
     forwards(a, `${callId}-1`, `0${OTHER}`);
     await clock.advance(SOON_MS);
-    assert.not.ok(a.said.includes(`INVITE ${callId}-2`), a.said.join());
+    assert.not.ok(a.recorded.includes(`INVITE ${callId}-2`), a.recorded.join());
   });
 });
 
@@ -800,16 +804,16 @@ spec("an agent's phone that loses power during a call", (it) => {
     const { clock, a, b, callId } = await openConnectedCall();
     const ask = `UPDATE ${callId}-1`;
     a.register('8005', 'the same');
-    a.said.length = 0;
+    a.recorded.length = 0;
     a.register('8005', 'the same');
     b.register('8005', 'anew');
-    assert.equal(a.said, []);
+    assert.equal(a.recorded, []);
     await clock.advance(SOON_MS);
-    assert.equal(a.said, [ask], 'the partner reported the new registration');
+    assert.equal(a.recorded, [ask], 'the partner reported the new registration');
     a.register('8005', 'anew');
-    assert.equal(a.said, [ask, ask]);
+    assert.equal(a.recorded, [ask, ask]);
     await clock.advance(140_000);
-    assert.ok(a.said.length > 2, 'the registration has expired');
+    assert.ok(a.recorded.length > 2, 'the registration has expired');
   });
 
   it('has its patient offered to a colleague', async () => {
@@ -817,8 +821,8 @@ spec("an agent's phone that loses power during a call", (it) => {
     await logIn(b, '8006', '1006');
     a.control.sip.onLeg({ kind: 'ended', legId: `${callId}-1`, cause: 'forgotten', isLost: true });
     await clock.advance(SOON_MS);
-    assert.ok(a.said.includes(`INVITE ${callId}-2`), a.said.join());
-    assert.not.ok(a.said.includes(`end ${callId}-0`));
+    assert.ok(a.recorded.includes(`INVITE ${callId}-2`), a.recorded.join());
+    assert.not.ok(a.recorded.includes(`end ${callId}-0`));
   });
 });
 
@@ -866,7 +870,10 @@ spec('an emergency caller who hangs up before being answered', (it) => {
     a.control.lines.isFull = () => true;
     const [other, again] = [a.calls(OTHER, MAIN), a.calls(PATIENT, MAIN)];
     await clock.advance(SOON_MS);
-    assert.equal([a.said.includes(`503 ${other}-0`), a.said.includes(`503 ${again}-0`)], [true, false]);
+    assert.equal(
+      [a.recorded.includes(`503 ${other}-0`), a.recorded.includes(`503 ${again}-0`)],
+      [true, false],
+    );
   });
 
   it('is treated as an emergency when calling a closed department', async () => {
@@ -908,7 +915,7 @@ spec('an emergency caller who hangs up before being answered', (it) => {
       await clock.advance(SOON_MS);
       const past = a.control.calls.states;
       a.disconnect();
-      const next = new FakeCallNode('a', clock, a.facts);
+      const next = new FakeCallNode('a', clock, a.liveRecords);
       next.connect(b);
       next.control.recovery.expect(past, new Map());
       // The fake restarts its ID sequence; skip the first ID, which the earlier call has.
@@ -962,8 +969,13 @@ spec('a patient with a pending callback', (it) => {
     const { clock, a, b } = await openConnectedCall();
     const [state] = a.control.calls.states;
     assert.ok(state);
-    const place = { departmentId: state.departmentId ?? '', priority: 0, skills: [], arrivedWallMs: 0 };
-    a.control.callbacks.keep(state, { ...place, trigger: undefined }, 'asked');
+    const queuePosition = {
+      departmentId: state.departmentId ?? '',
+      priority: 0,
+      skills: [],
+      arrivedWallMs: 0,
+    };
+    a.control.callbacks.keep(state, { ...queuePosition, trigger: undefined }, 'requested');
     await logIn(b, '8006', '1006');
     const again = b.calls(`86${PATIENT}`, MAIN);
     await clock.advance(SOON_MS);
@@ -985,7 +997,7 @@ spec('a patient with a pending callback', (it) => {
     const again = a.calls(`86${OTHER}`, MAIN);
     assert.equal([a.control.queue.waiting[0]?.callId, a.control.queue.waiting.length], [again, 2]);
     a.control.sip.onLeg({ kind: 'ended', legId: `${again}-0`, cause: 'hung up' });
-    assert.is(a.control.queue.waiting[0]?.callback?.reason, 'asked');
+    assert.is(a.control.queue.waiting[0]?.callback?.reason, 'requested');
   });
 });
 
@@ -999,7 +1011,7 @@ spec('calling back a dropped call', (it) => {
      */
     const pickUp = async (afterMs: number): Promise<string> => {
       await clock.advance(afterMs);
-      const [, seatLeg = ''] = /^INVITE (.*)/.exec(a.said.at(-1) ?? '') ?? [];
+      const [, seatLeg = ''] = /^INVITE (.*)/.exec(a.recorded.at(-1) ?? '') ?? [];
       a.answers(seatLeg);
       await clock.advance(SOON_MS);
       return a.addresses.get(seatLeg.replace(/0$/, '1')) ?? 'nowhere';
@@ -1028,7 +1040,7 @@ spec('calling back a dropped call', (it) => {
   it('is not retried when the number does not exist', async () => {
     const { a, pickUp, attempts } = await openCallback(PATIENT, MAIN);
     await pickUp(31_000);
-    const legId = (a.said.at(-1) ?? '').replace('INVITE ', '');
+    const legId = (a.recorded.at(-1) ?? '').replace('INVITE ', '');
     a.control.sip.onLeg({ kind: 'failed', legId, status: 404 });
     await pickUp(0);
     assert.equal(attempts(), []);
@@ -1050,14 +1062,14 @@ spec('calling back a dropped call', (it) => {
 });
 
 spec('an INVITE without SDP', (it) => {
-  async function openNode(changes: Partial<Pick<FakeCallNode, 'isRelayUnhealthy' | 'isHasty'>>) {
+  async function openNode(changes: Partial<Pick<FakeCallNode, 'isRelayUnhealthy' | 'hangsUpBeforeAnswer'>>) {
     const clock = new FakeClock();
     const a = new FakeCallNode('a', clock);
     Object.assign(a, changes);
     a.register('8001');
     await logIn(a, '8001', '1001');
     const call = async (dialled: string): Promise<string> => {
-      a.said.length = 0;
+      a.recorded.length = 0;
       const callId = a.calls(PATIENT, dialled, 'a', '');
       await clock.advance(SOON_MS);
       return callId;
@@ -1068,14 +1080,14 @@ spec('an INVITE without SDP', (it) => {
   it('is rejected with 503 and gets a CDR while rtpengine is failing', async () => {
     const { a, call } = await openNode({ isRelayUnhealthy: true });
     const callId = await call(MAIN);
-    assert.is(a.said[0], `503 ${callId}-0`);
+    assert.is(a.recorded[0], `503 ${callId}-0`);
     assert.is(a.records.get(callId), 'refused');
   });
 
   it('bypasses a failing rtpengine for an emergency', async () => {
     const { a, call } = await openNode({ isRelayUnhealthy: true });
     const callId = await call(EMERGENCY);
-    assert.equal(a.said, [`200 ${callId}-0`, `INVITE ${callId}-1`]);
+    assert.equal(a.recorded, [`200 ${callId}-0`, `INVITE ${callId}-1`]);
   });
 
   it('is rejected with 415 if its body is unsupported, except for an emergency (RFC 3261 8.2.3)', async () => {
@@ -1085,14 +1097,14 @@ spec('an INVITE without SDP', (it) => {
       onIncoming({ ...incoming, isUnreadable: true });
     };
     const refused = await call(MAIN);
-    assert.equal(a.said, [`415 ${refused}-0`]);
+    assert.equal(a.recorded, [`415 ${refused}-0`]);
     assert.is(a.records.get(refused), 'refused');
     const heard = await call(EMERGENCY);
-    assert.is(a.said[0], `200 ${heard}-0`);
+    assert.is(a.recorded[0], `200 ${heard}-0`);
   });
 
   it('gets a CDR but no queue entry if the caller hangs up immediately', async () => {
-    const { a, call } = await openNode({ isHasty: true });
+    const { a, call } = await openNode({ hangsUpBeforeAnswer: true });
     const callId = await call(MAIN);
     assert.equal([a.control.queue.waiting.length, a.control.calls.states.length], [0, 0]);
     assert.is(a.records.get(callId), 'abandoned');
@@ -1108,7 +1120,7 @@ spec('an emergency that no seat can take without rtpengine', (it) => {
       const legId = `${a.calls(PATIENT, EMERGENCY, 'a', 'm=audio 4000 RTP/SAVP 8')}-0`;
       await clock.advance(SOON_MS);
       a.control.sip.onLeg({ kind: 'ended', legId, cause: 'cancelled' });
-      return a.said.includes(`elsewhere ${legId}`);
+      return a.recorded.includes(`elsewhere ${legId}`);
     };
     assert.is(await isSentElsewhere(), true);
     a.control.seats.setHolder('b', 'a', 2);
@@ -1126,7 +1138,9 @@ spec('concurrent call limits', (it) => {
     const statusOf = async (dialled: string): Promise<string | undefined> => {
       const callId = a.calls(from, dialled);
       await clock.advance(SOON_MS);
-      return a.said.find((said) => /^\d+ /.test(said) && said.endsWith(` ${callId}-0`))?.split(' ')[0];
+      return a.recorded
+        .find((recorded) => /^\d+ /.test(recorded) && recorded.endsWith(` ${callId}-0`))
+        ?.split(' ')[0];
     };
     const call = async (dialled: string, times: number): Promise<void> => {
       for (let count = 0; count < times; count += 1) assert.is.not(await statusOf(dialled), '486');

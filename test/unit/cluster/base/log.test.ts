@@ -5,8 +5,8 @@ import { assert, spec } from '../../../support/spec.js';
 const NAME = 'Wang Xiaoming 王小明';
 const PASSWORD = 'correct horse battery staple';
 
-const { STORE_AWAY } = defineErrors({
-  STORE_AWAY: { message: 'the store is away', action: 'Start the store.', retryable: true },
+const { STORE_UNAVAILABLE } = defineErrors({
+  STORE_UNAVAILABLE: { message: 'the store is away', action: 'Start the store.', retryable: true },
 });
 
 function openTestLog(options: { level?: 'debug' | 'info' } = {}) {
@@ -109,13 +109,13 @@ spec('the log', (it) => {
 
   it('redacts secrets at any depth of an error', () => {
     assertNothingLeaks((log, secret) => {
-      log.warn({ err: STORE_AWAY(secret) }, 'x');
+      log.warn({ err: STORE_UNAVAILABLE(secret) }, 'x');
     });
     assertNothingLeaks((log, secret) => {
-      log.warn({ err: STORE_AWAY({ request: { headers: { list: [secret] } } }) }, 'x');
+      log.warn({ err: STORE_UNAVAILABLE({ request: { headers: { list: [secret] } } }) }, 'x');
     });
     assertNothingLeaks((log, secret) => {
-      log.warn({ err: new Error('outer', { cause: STORE_AWAY({ call: { caller: secret } }) }) }, 'x');
+      log.warn({ err: new Error('outer', { cause: STORE_UNAVAILABLE({ call: { caller: secret } }) }) }, 'x');
     });
     assertNothingLeaks((log, secret) => {
       log.error(Object.assign(new Error('kept'), { config: { headers: secret }, ...secret }), 'x');
@@ -139,12 +139,12 @@ spec('the log', (it) => {
     const { log, records } = openTestLog();
     const refused = Object.assign(new Error('connect refused'), { code: 'ECONNREFUSED' });
     log.warn(
-      { err: STORE_AWAY({ node: 'b' }, new Error('cannot send', { cause: refused })) },
+      { err: STORE_UNAVAILABLE({ node: 'b' }, new Error('cannot send', { cause: refused })) },
       'write failed',
     );
     const err = records()[0]?.['err'] as Record<string, unknown>;
     assert.is(err['message'], 'the store is away: cannot send: connect refused');
-    assert.is(err['code'], 'STORE_AWAY');
+    assert.is(err['code'], 'STORE_UNAVAILABLE');
     assert.is(err['action'], 'Start the store.');
     assert.is(err['retryable'], true);
     assert.equal(err['details'], { node: 'b' });
@@ -163,7 +163,7 @@ spec('the log', (it) => {
     const { log, lines } = openTestLog();
     const ring: Record<string, unknown> = { bytes: new Uint8Array(5), at: new Date(0) };
     ring['self'] = ring;
-    log.warn({ err: STORE_AWAY({ ring, cause: new Error('inner') }) }, 'x');
+    log.warn({ err: STORE_UNAVAILABLE({ ring, cause: new Error('inner') }) }, 'x');
     log.warn({ err: 'a string' }, 'x');
     log.warn({ err: undefined }, 'x');
     log.warn({ err: null }, 'x');

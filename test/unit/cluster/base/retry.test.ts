@@ -5,8 +5,8 @@ import type { Rng } from '../../../../cluster/base/rng.js';
 import { seededRng } from '../../../../cluster/base/rng.js';
 import { assert, spec } from '../../../support/spec.js';
 
-const { AWAY, REFUSED } = defineErrors({
-  AWAY: { message: 'away', action: 'Wait.', retryable: true },
+const { UNAVAILABLE, REFUSED } = defineErrors({
+  UNAVAILABLE: { message: 'unavailable', action: 'Wait.', retryable: true },
   REFUSED: { message: 'refused', action: 'Ask.', retryable: false },
 });
 
@@ -67,7 +67,7 @@ spec('retry', (it) => {
     const outcome = run(
       () => {
         startedAt.push(clock.monotonicMs());
-        return Promise.reject(AWAY());
+        return Promise.reject(UNAVAILABLE());
       },
       { attemptsMax: 6, delayMsMax: 500 },
     );
@@ -83,7 +83,7 @@ spec('retry', (it) => {
     run(
       () => {
         startedAt.push(clock.monotonicMs());
-        return Promise.reject(AWAY());
+        return Promise.reject(UNAVAILABLE());
       },
       { rng: seededRng('jitter'), attemptsMax: 1000, delayMs: 100, delayMsMax: 100, deadlineMs: 1_000_000 },
     );
@@ -100,7 +100,7 @@ spec('retry', (it) => {
     const attempts: [number, number][] = [];
     run(({ attempt, remainingMs }) => {
       attempts.push([attempt, remainingMs]);
-      return Promise.reject(AWAY());
+      return Promise.reject(UNAVAILABLE());
     });
     await clock.advance(10_000);
     assert.equal(attempts, [
@@ -114,7 +114,7 @@ spec('retry', (it) => {
 
   it('keeps the last failure as the cause when its attempts are used up', async () => {
     const { clock, run } = bench();
-    const failures = [AWAY(), AWAY()];
+    const failures = [UNAVAILABLE(), UNAVAILABLE()];
     const outcome = run(({ attempt }) => Promise.reject(failures[attempt - 1] ?? new Error('one too many')), {
       attemptsMax: 2,
       what: 'writing to the store',
@@ -163,7 +163,7 @@ spec('retry', (it) => {
 
   it('cancels the running attempt at the deadline, and does not wait for it', async () => {
     const { clock, run } = bench();
-    const failure = AWAY();
+    const failure = UNAVAILABLE();
     let isCancelled = false;
     const outcome = run(
       ({ attempt, signal }) => {
@@ -187,7 +187,11 @@ spec('retry', (it) => {
 
   it('ends a wait between attempts at the deadline', async () => {
     const { clock, run } = bench();
-    const outcome = run(() => Promise.reject(AWAY()), { delayMs: 800, delayMsMax: 800, deadlineMs: 1000 });
+    const outcome = run(() => Promise.reject(UNAVAILABLE()), {
+      delayMs: 800,
+      delayMsMax: 800,
+      deadlineMs: 1000,
+    });
     await clock.advance(1000);
     assert.ok(isOperatingError(errorOf(outcome()), 'RETRY_DEADLINE_EXCEEDED'));
     assert.is(clock.pendingTimers, 0);
@@ -198,7 +202,7 @@ spec('retry', (it) => {
     let attempts = 0;
     const operation = (): Promise<never> => {
       attempts += 1;
-      return Promise.reject(AWAY());
+      return Promise.reject(UNAVAILABLE());
     };
     const outcomes = [0, -5].map((deadlineMs) => run(operation, { deadlineMs }));
     // The delay and the deadline expire together, and either timer may fire first.
@@ -222,7 +226,7 @@ spec('retry', (it) => {
     const outcome = run(
       () => {
         attempts += 1;
-        return Promise.reject(AWAY());
+        return Promise.reject(UNAVAILABLE());
       },
       { clock: lateClock },
     );
@@ -234,7 +238,10 @@ spec('retry', (it) => {
   });
 
   it('rejects with the abort reason, both during an attempt and during a delay', async () => {
-    for (const operation of [() => new Promise<never>(() => undefined), () => Promise.reject(AWAY())]) {
+    for (const operation of [
+      () => new Promise<never>(() => undefined),
+      () => Promise.reject(UNAVAILABLE()),
+    ]) {
       const { clock, run } = bench();
       const aborting = new AbortController();
       const reason = new Error('the caller hung up');
@@ -270,7 +277,7 @@ spec('retry', (it) => {
   it('survives thousands of attempts without a NaN delay', async () => {
     const { clock, run } = bench();
     const outcome = run(
-      ({ attempt }) => (attempt < 3000 ? Promise.reject(AWAY()) : Promise.resolve(attempt)),
+      ({ attempt }) => (attempt < 3000 ? Promise.reject(UNAVAILABLE()) : Promise.resolve(attempt)),
       { attemptsMax: Infinity, delayMs: 0 },
     );
     await clock.advance(0);

@@ -38,13 +38,13 @@ class Heard {
 
   until(pattern: RegExp): Promise<void> {
     return new Promise((resolve) => {
-      const look = (): void => {
+      const poll = (): void => {
         if (!pattern.test(this.text)) return;
-        this.#listeners.delete(look);
+        this.#listeners.delete(poll);
         resolve();
       };
-      this.#listeners.add(look);
-      look();
+      this.#listeners.add(poll);
+      poll();
     });
   }
 
@@ -74,13 +74,13 @@ function setVariable(name: string, value: string, t: Cleaning): void {
 /** Resolves once the file is there. */
 async function untilExists(folder: string, name: string): Promise<void> {
   await new Promise<void>((resolve) => {
-    const look = (): void => {
+    const poll = (): void => {
       if (!existsSync(join(folder, name))) return;
       watcher.close();
       resolve();
     };
-    const watcher = watch(folder, look);
-    look();
+    const watcher = watch(folder, poll);
+    poll();
   });
 }
 
@@ -264,7 +264,7 @@ spec('service notification', (it) => {
     const { calls, heard } = standInForProgram('', t);
     const { notify } = open('/nowhere', undefined, t);
     notify.ready('one');
-    for (const sentence of ['two', 'three', 'four']) notify.status(sentence);
+    for (const summary of ['two', 'three', 'four']) notify.status(summary);
     await heard.until(/four/);
     assert.match(calls(), /^\[--ready --pid=\d+ --status=one\]\n\[--pid=\d+ --status=four\]\n$/);
   });
@@ -284,22 +284,22 @@ spec('service notification failures', (it) => {
   it('logs the first failure only, until a message gets through', async (t) => {
     const { heard, program } = standInForProgram('[ -e "$0.works" ]', t);
     const { notify, log } = open('/nowhere', undefined, t);
-    const say = async (sentence: string): Promise<void> => {
-      notify.status(sentence);
-      await heard.until(new RegExp(sentence));
+    const report = async (summary: string): Promise<void> => {
+      notify.status(summary);
+      await heard.until(new RegExp(summary));
     };
-    await say('one');
+    await report('one');
     await log.until(/could not notify/);
-    await say('two');
+    await report('two');
     writeFileSync(`${program}.works`, '');
-    await say('three');
+    await report('three');
     assert.is(log.count(/could not notify/), 1);
     // This is sent only after "three" has been delivered.
-    await say('four');
+    await report('four');
     rmSync(`${program}.works`);
-    await say('five');
+    await report('five');
     await log.until(/could not notify[^]*could not notify/);
-    await say('six');
+    await report('six');
     assert.is(log.count(/could not notify/), 2);
   });
 

@@ -38,7 +38,7 @@ spec('node report', (it) => {
     t.defer(() => rm(folder, { recursive: true }));
     const path = join(folder, 'status.json');
     const report = {
-      sentence: 'one',
+      summary: 'one',
       daemons: [up],
       serviceAddresses: [held],
       voters: [],
@@ -46,8 +46,8 @@ spec('node report', (it) => {
       isFenced: false,
     };
     await writeNodeReport(path, report);
-    await writeNodeReport(path, { ...report, sentence: 'two' });
-    assert.equal(JSON.parse(await readFile(path, 'utf8')), { ...report, sentence: 'two' });
+    await writeNodeReport(path, { ...report, summary: 'two' });
+    assert.equal(JSON.parse(await readFile(path, 'utf8')), { ...report, summary: 'two' });
     assert.equal(await readdir(folder), ['status.json']);
   });
 
@@ -71,13 +71,13 @@ spec('node report', (it) => {
     const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));
     t.defer(() => rm(folder, { recursive: true }));
     const path = join(folder, 'admin.sock');
-    const look = (): Promise<DaemonHealth> => probeDaemon(listenerProbe('calls', { path }), clock);
+    const poll = (): Promise<DaemonHealth> => probeDaemon(listenerProbe('calls', { path }), clock);
     const gone = { name: 'calls', state: 'down', detail: 'process not running' };
-    assert.equal(await look(), gone);
+    assert.equal(await poll(), gone);
     const server = createServer().listen(path);
     await once(server, 'listening');
     t.defer(() => void server.close());
-    assert.equal(await look(), { name: 'calls', state: 'up', detail: 'running' });
+    assert.equal(await poll(), { name: 'calls', state: 'up', detail: 'running' });
     const noFolder = await probeDaemon(listenerProbe('calls', { path: join(path, 'x') }), clock);
     assert.ok(noFolder.isSilent, noFolder.detail);
   });

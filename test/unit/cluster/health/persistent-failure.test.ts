@@ -19,7 +19,7 @@ function watch(seen: string): string {
       const health = HEALTH[letter];
       assert.ok(health);
       failure.observe([{ name: 'sip-engine', ...health }, ...well]);
-      if (failure.away !== undefined) return 'A';
+      if (failure.down !== undefined) return 'A';
       return failure.failing === undefined ? '-' : 'f';
     })
     .join('');

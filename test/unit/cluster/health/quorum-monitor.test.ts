@@ -7,16 +7,16 @@ spec('quorum monitor', (it) => {
   it('reports no quorum after 3 s without a store leader, until there is one again', async () => {
     const clock = new FakeClock();
     const watch = new QuorumMonitor(clock);
-    const look = (state: DaemonHealth['state']): boolean => {
+    const poll = (state: DaemonHealth['state']): boolean => {
       watch.observe([{ name: 'rqlited', state, detail: '' }]);
       return watch.isCutOff;
     };
-    assert.is(look('up'), false);
-    assert.is(look('down'), false);
+    assert.is(poll('up'), false);
+    assert.is(poll('down'), false);
     await clock.advance(2900);
-    assert.is(look('starting'), false);
+    assert.is(poll('starting'), false);
     await clock.advance(100);
-    assert.is(look('starting'), true);
-    assert.is(look('up'), false);
+    assert.is(poll('starting'), true);
+    assert.is(poll('up'), false);
   });
 });

@@ -30,7 +30,7 @@ spec('node readiness', (it) => {
       await check('{"why":"a call through its media relay is silent"}'),
       'a call through its media relay is silent',
     );
-    assert.match(await check(new Error('away')), /live state is not responding/);
+    assert.match(await check(new Error('unavailable')), /live state is not responding/);
     assert.match(await check('{"why":null}', true), /another machine is using its IP address/);
     const fault = 'its rtpengine service is down';
     assert.is(await check('{"why":null}', false, fault), fault);

@@ -11,24 +11,24 @@ spec('service restart request', (it) => {
     const [folder, clock] = [makeFolder(t), new FakeClock()];
     const file = `${folder}/rtpengine`;
     let isDone = false;
-    const order = requestRestart('rtpengine', { folder, services, clock }).then(() => (isDone = true));
+    const request = requestRestart('rtpengine', { folder, services, clock }).then(() => (isDone = true));
     while (!existsSync(file)) await clock.advance(1);
     await clock.advance(1000);
     assert.not.ok(isDone);
     rmSync(file);
     await clock.advance(100);
-    await order;
+    await request;
     assert.ok(isDone);
   });
 
   it('is withdrawn if it is not picked up', async (t) => {
     const [folder, clock] = [makeFolder(t), new FakeClock()];
-    const order = assertRejects(
+    const request = assertRejects(
       requestRestart('calls', { folder, services, clock }),
       /calls was not restarted/,
     );
     const end = { isOver: false };
-    void order.then(() => (end.isOver = true));
+    void request.then(() => (end.isOver = true));
     while (!end.isOver) await clock.advance(100);
     assert.not.ok(existsSync(`${folder}/calls`));
   });

@@ -6,7 +6,7 @@ interface Rig {
   readonly clock: FakeClock;
   readonly rounds: AckRounds;
   /** Events in order: `ack`, `miss` and `caller: outcome @ time`. */
-  readonly told: string[];
+  readonly reported: string[];
   readonly join: (caller: string, deadlineMs: number) => void;
 }
 
@@ -18,7 +18,7 @@ function makeRig(): Rig {
   return {
     clock,
     rounds,
-    told: events,
+    reported: events,
     join: (caller, deadlineMs) => {
       void rounds.join(deadlineMs).then((outcome) => {
         events.push(`${caller}: ${outcome} @ ${String(clock.monotonicMs())}`);
@@ -29,7 +29,7 @@ function makeRig(): Rig {
 
 spec('acknowledgement rounds', (it) => {
   it('share one request among all earlier waiters', async () => {
-    const { clock, rounds, told: events, join } = makeRig();
+    const { clock, rounds, reported: events, join } = makeRig();
     assert.not(rounds.hasPendingRound);
     join('first', 30);
     join('second', 30);
@@ -50,7 +50,7 @@ spec('acknowledgement rounds', (it) => {
   });
 
   it('count as one miss each, regardless of the waiters and their deadlines', async () => {
-    const { clock, rounds, told: events, join } = makeRig();
+    const { clock, rounds, reported: events, join } = makeRig();
     join('short', 5);
     join('long', 150);
     rounds.startRound();
@@ -63,7 +63,7 @@ spec('acknowledgement rounds', (it) => {
   });
 
   it('retry after a negative reply for waiters that have time left', async () => {
-    const { clock, rounds, told: events, join } = makeRig();
+    const { clock, rounds, reported: events, join } = makeRig();
     join('short', 30);
     join('long', 150);
     rounds.startRound();
@@ -79,7 +79,7 @@ spec('acknowledgement rounds', (it) => {
   });
 
   it('count an early negative reply as a miss immediately', async () => {
-    const { clock, rounds, told: events, join } = makeRig();
+    const { clock, rounds, reported: events, join } = makeRig();
     join('caller', 30);
     rounds.startRound();
     await clock.advance(29);
@@ -88,7 +88,7 @@ spec('acknowledgement rounds', (it) => {
   });
 
   it('count a late acknowledgement as a miss', async () => {
-    const { clock, rounds, told: events, join } = makeRig();
+    const { clock, rounds, reported: events, join } = makeRig();
     join('caller', 150);
     rounds.startRound();
     await clock.advance(40);
@@ -98,7 +98,7 @@ spec('acknowledgement rounds', (it) => {
   });
 
   it('release all waiters and discard the request in flight', async () => {
-    const { clock, rounds, told: events, join } = makeRig();
+    const { clock, rounds, reported: events, join } = makeRig();
     join('first', 30);
     rounds.startRound();
     join('second', 30);

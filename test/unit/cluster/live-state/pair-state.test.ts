@@ -2,7 +2,7 @@ import { nextPairState, type PairEvent, type PairState } from '../../../../clust
 import { assert, spec } from '../../../support/spec.js';
 
 const STATES: Readonly<Record<string, PairState>> = {
-  away: { name: 'away' },
+  unavailable: { name: 'unavailable' },
   alone: { name: 'alone' },
   'paired(0)': { name: 'paired', misses: 0 },
   'paired(1)': { name: 'paired', misses: 1 },
@@ -20,18 +20,18 @@ const EVENTS: Readonly<Record<string, PairEvent>> = {
 
 /** Each row is a starting state and each column an event, in the order above. `-` means no change. */
 const MATRIX: Readonly<Record<string, readonly string[]>> = {
-  away: ['-', 'alone', '-', '-', '-', '-', '-'],
-  alone: ['away', '-', '-', '-', 'paired(0)', '-', '-'],
-  'paired(0)': ['away', '-', '-', 'paired(1)', '-', '-', '-'],
-  'paired(1)': ['away', '-', 'paired(0)', 'alone', '-', '-', '-'],
+  unavailable: ['-', 'alone', '-', '-', '-', '-', '-'],
+  alone: ['unavailable', '-', '-', '-', 'paired(0)', '-', '-'],
+  'paired(0)': ['unavailable', '-', '-', 'paired(1)', '-', '-', '-'],
+  'paired(1)': ['unavailable', '-', 'paired(0)', 'alone', '-', '-', '-'],
 };
 
 spec('pair state', (it) => {
   for (const [before, row] of Object.entries(MATRIX)) {
     it(`makes the expected transition from ${before} for every event`, () => {
-      Object.entries(EVENTS).forEach(([sentence, event], index) => {
+      Object.entries(EVENTS).forEach(([title, event], index) => {
         const after = row[index] === '-' ? before : row[index]!;
-        assert.equal(nextPairState(STATES[before]!, event), STATES[after], `${before}, ${sentence}`);
+        assert.equal(nextPairState(STATES[before]!, event), STATES[after], `${before}, ${title}`);
       });
     });
   }

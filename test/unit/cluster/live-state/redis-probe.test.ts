@@ -39,7 +39,7 @@ spec('Redis health probes', (it) => {
     const known = await readFile(join(projectRoot, 'web-admin/features/nodes/ui/daemon-texts.ts'), 'utf8');
     const patterns = [...known.matchAll(/\[\/(.+)\/, '/g)].map(([, source = '']) => new RegExp(source));
     assert.ok(
-      patterns.some((said) => said.test(detail)),
+      patterns.some((pattern) => pattern.test(detail)),
       'the message is translated into both languages',
     );
   });

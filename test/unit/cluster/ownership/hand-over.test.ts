@@ -7,7 +7,7 @@ import { assert, spec } from '../../../support/spec.js';
 const READY = { partnerSilentMs: 20 };
 const PARTNERS: Readonly<Record<string, Omit<HandOverView, 'state'>>> = {
   fit: READY,
-  unfit: { ...READY, partnerUnreadyReason: 'its sip-engine service is down' },
+  unready: { ...READY, partnerUnreadyReason: 'its sip-engine service is down' },
   silent: { partnerSilentMs: 500 },
   unknown: {},
 };
@@ -25,10 +25,10 @@ const TABLE: Readonly<Record<OwnershipStateName, string>> = {
   Superseded: 'nothing nothing nothing nothing',
 };
 
-function statusOf(home: string, more: Partial<OwnershipStatus> = {}): OwnershipStatus {
-  const address = `10.77.0.1${home === 'a' ? '1' : '2'}`;
+function statusOf(homeNodeId: string, more: Partial<OwnershipStatus> = {}): OwnershipStatus {
+  const address = `10.77.0.1${homeNodeId === 'a' ? '1' : '2'}`;
   const held = { isMaster: true, isOnInterface: true, isPathLost: false };
-  return { home, address, state: 'Settled', generation: 1, holder: 'a', ...held, ...READY, ...more };
+  return { homeNodeId, address, state: 'Settled', generation: 1, holder: 'a', ...held, ...READY, ...more };
 }
 
 class Bench {
@@ -39,8 +39,8 @@ class Bench {
   readonly handOver = new HandOver({
     ownership: {
       status: () => this.statuses,
-      move: (home, _id, isUrgent) => {
-        this.moves.push(`${home}${isUrgent === true ? ' at once' : ''}`);
+      move: (homeNodeId, _id, isUrgent) => {
+        this.moves.push(`${homeNodeId}${isUrgent === true ? ' at once' : ''}`);
         return Promise.resolve(this.how);
       },
     },
@@ -48,8 +48,8 @@ class Bench {
     log: openLog({ name: 'test', destination: { write: (line: string) => this.lines.push(line) } }),
   });
 
-  async check(away?: string, failing = away): Promise<void> {
-    this.handOver.check({ away, failing });
+  async check(down?: string, failing = down): Promise<void> {
+    this.handOver.check({ down, failing });
     await Promise.resolve();
   }
 }

@@ -7,7 +7,7 @@ spec('ownership record', (it) => {
       generation: 3,
       holder: 'a',
       isHeld: true,
-      beat: 9,
+      heartbeat: 9,
       yields: 2,
       offer: 'm1',
       prepared: 'm2',
@@ -18,14 +18,14 @@ spec('ownership record', (it) => {
   });
 
   it('ignores fields added by a newer release', () => {
-    const text = '{"generation":1,"holder":"a","isHeld":false,"beat":4,"yields":0,"mood":"good"}';
-    const record = { generation: 1, holder: 'a', isHeld: false, beat: 4, yields: 0 };
+    const text = '{"generation":1,"holder":"a","isHeld":false,"heartbeat":4,"yields":0,"mood":"good"}';
+    const record = { generation: 1, holder: 'a', isHeld: false, heartbeat: 4, yields: 0 };
     assert.equal(parseOwnershipRecord(text), record);
   });
 
   it('defaults the heartbeat to 0 for an older release, so that it never advances', () => {
     const record = parseOwnershipRecord('{"generation":1,"holder":"a","isHeld":false}');
-    assert.equal([record?.beat, record?.yields], [0, 0]);
+    assert.equal([record?.heartbeat, record?.yields], [0, 0]);
   });
 
   it('shows a takeover when the partner holds the address in an unknown generation', () => {

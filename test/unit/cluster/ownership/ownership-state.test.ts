@@ -174,7 +174,7 @@ function viewOf(seen: Partial<OwnershipView>): OwnershipView {
     canTake: true,
     partner: undefined,
     partnerSilentMs: 0,
-    hearsPartner: false,
+    receivesAdverts: false,
     isOnInterface: false,
     isCutOff: false,
     wasStalled: false,
@@ -213,9 +213,9 @@ spec('ownership-state', (it) => {
     for (const name of NAMES) {
       const rows = Object.values(PARTNERS).map((partner) => rowOf(name, { partner }));
       assert.equal(rows, MATRIX[name], name);
-      const silent = Object.entries(PARTNERS).flatMap(([said, partner], index) => {
+      const silent = Object.entries(PARTNERS).flatMap(([output, partner], index) => {
         const row = rowOf(name, { partner, partnerSilentMs: 1000 });
-        return row === rows[index] ? [] : [[said, row] as const];
+        return row === rows[index] ? [] : [[output, row] as const];
       });
       assert.equal(Object.fromEntries(silent), SILENT_ROWS[name] ?? {}, name);
     }
@@ -229,7 +229,7 @@ spec('ownership-state', (it) => {
     const yielding = nextOwnershipState(doubting.state, master, IDENTITY, EARLY_MS + DOUBT_TIMEOUT_MS).state;
     assert.equal([yielding.name, decideWeight(yielding, undefined), yielding.yields], ['Yielding', -254, 1]);
     assert.equal([yielding.generation, yielding.holder], [6, 'b'], 'no generation is raised');
-    const heard = nextOwnershipState(yielding, viewOf({ partner, hearsPartner: true }), IDENTITY, 500);
+    const heard = nextOwnershipState(yielding, viewOf({ partner, receivesAdverts: true }), IDENTITY, 500);
     assert.is(heard.state.name, 'Other');
 
     const owner = { ...inState('Settled'), generation: 6, holder: 'b' };
@@ -279,7 +279,7 @@ spec('ownership-state', (it) => {
 
   it('is stable when the same view is applied again', () => {
     for (const name of NAMES) {
-      for (const [said, partner] of Object.entries(PARTNERS)) {
+      for (const [output, partner] of Object.entries(PARTNERS)) {
         for (const isMaster of [false, true]) {
           const view = viewOf({ isMaster, partner });
           const settled = [1, 2, 3].reduce(
@@ -287,11 +287,11 @@ spec('ownership-state', (it) => {
             inState(name),
           );
           const again = nextOwnershipState(settled, view, IDENTITY, EARLY_MS);
-          // Settled starts a move only through `order`; all other transitions have finished.
+          // Settled starts a move only through `requestedMoveId`; all other transitions have finished.
           assert.equal(
             again,
             { state: settled, effects: [] },
-            `${name}, partner ${said}, ${String(isMaster)}`,
+            `${name}, partner ${output}, ${String(isMaster)}`,
           );
         }
       }
@@ -317,8 +317,8 @@ spec('ownership-state', (it) => {
   });
 
   it('ranks a taker above a settled owner only if its generation is known to be higher', () => {
-    const weights = Object.entries(PARTNERS).map(([said, partner]) => [
-      said,
+    const weights = Object.entries(PARTNERS).map(([output, partner]) => [
+      output,
       decideWeight(inState('Taker'), partner) > decideWeight(inState('Settled'), partner),
     ]);
     assert.equal(Object.fromEntries(weights), {
@@ -362,7 +362,7 @@ spec('ownership-state', (it) => {
   it('runs a planned move through offer, preparation and leaving, ending in one generation on both nodes', () => {
     const offering = step(
       'Settled',
-      viewOf({ isMaster: true, partner: PARTNERS['confirms'], order: 'm1' }),
+      viewOf({ isMaster: true, partner: PARTNERS['confirms'], requestedMoveId: 'm1' }),
     ).state;
     const offer = decideClaim(offering, viewOf({ isMaster: true, partner: PARTNERS['confirms'] }));
     assert.is(offer.offer, 'm1');

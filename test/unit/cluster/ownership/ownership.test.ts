@@ -11,7 +11,7 @@ import {
 } from '../../../../cluster/ownership/ownership-record.js';
 import { Ownership } from '../../../../cluster/ownership/ownership.js';
 import type { ServiceAddressPort } from '../../../../cluster/ownership/service-address-port.js';
-import { FakeOwnershipRecords } from '../../../support/fakes/fake-ownership-facts.js';
+import { FakeOwnershipRecords } from '../../../support/fakes/fake-ownership-records.js';
 import { ProcessClock } from '../../../support/sim/process-clock.js';
 import { assert, assertRejects, spec, type TestContext } from '../../../support/spec.js';
 
@@ -51,18 +51,18 @@ const REPAIRED_MS = 300;
 
 class Side {
   readonly addresses = new FakeAddresses();
-  readonly facts: FakeOwnershipRecords;
+  readonly records: FakeOwnershipRecords;
   readonly lines: string[] = [];
   isMaster = false;
   isHeard = false;
-  unfit: string | undefined;
+  unreadyReason: string | undefined;
   isIsolated = false;
   isCutOff = false;
   ownership!: Ownership;
   readonly weightFile: string;
 
-  constructor(folder: string, id: string, facts: FakeOwnershipRecords) {
-    this.facts = facts;
+  constructor(folder: string, id: string, records: FakeOwnershipRecords) {
+    this.records = records;
     this.weightFile = join(folder, `${id}.weight`);
   }
 
@@ -78,13 +78,13 @@ class Side {
     const log = openLog({ name: own, destination: { write: (line: string) => this.lines.push(line) } });
     this.ownership = await Ownership.start({
       identity: { own, partner },
-      addresses: [{ home: 'a', address: ADDRESS, weightFile: this.weightFile }],
-      facts: this.facts,
+      addresses: [{ homeNodeId: 'a', address: ADDRESS, weightFile: this.weightFile }],
+      records: this.records,
       interface: this.addresses,
       heartbeat: { isHeard: () => Promise.resolve(this.isHeard) },
       isMaster: () => this.isMaster,
       canTake: () => true,
-      whyUnready: () => this.unfit,
+      whyUnready: () => this.unreadyReason,
       isIsolated: () => this.isIsolated,
       isCutOff: () => this.isCutOff,
       clock,
@@ -108,8 +108,12 @@ interface Pair {
 async function settledPair(t: TestContext): Promise<Pair> {
   const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));
   t.defer(() => rm(folder, { recursive: true }));
-  const [factsA, factsB] = FakeOwnershipRecords.pair();
-  const pair = { a: new Side(folder, 'a', factsA), b: new Side(folder, 'b', factsB), clock: new FakeClock() };
+  const [recordsA, recordsB] = FakeOwnershipRecords.pair();
+  const pair = {
+    a: new Side(folder, 'a', recordsA),
+    b: new Side(folder, 'b', recordsB),
+    clock: new FakeClock(),
+  };
   await pair.a.start('a', 'b', pair.clock);
   await pair.b.start('b', 'a', pair.clock);
   t.defer(() => {
@@ -121,19 +125,19 @@ async function settledPair(t: TestContext): Promise<Pair> {
   return pair;
 }
 
-let beat = 1_000_000;
+let heartbeat = 1_000_000;
 
 /** Publishes a record with a skewed clock twice, because the first may be treated as stale. */
 async function publishTwice(
   side: Side,
-  said: OwnershipRecord,
+  output: OwnershipRecord,
   aheadMs: number,
   clock: FakeClock,
 ): Promise<void> {
   for (let times = 0; times < 2; times += 1) {
-    beat += 1;
-    const record = { ...said, beat, wallMs: clock.wallMs() + aheadMs };
-    await side.facts.publish(new Map([['a', writeOwnershipRecord(record)]]));
+    heartbeat += 1;
+    const record = { ...output, heartbeat, wallMs: clock.wallMs() + aheadMs };
+    await side.records.publish(new Map([['a', writeOwnershipRecord(record)]]));
     await clock.advance(40);
   }
 }
@@ -147,7 +151,7 @@ spec('ownership', (it) => {
 
   it("writes keepalived's weight immediately, even without Redis", async (t) => {
     const { b, clock } = await settledPair(t);
-    b.facts.setAway(true);
+    b.records.setUnavailable(true);
     await clock.advance(100);
     b.setMaster(true);
     assert.equal([b.state(), b.weight()], ['Taker', 150]);
@@ -157,7 +161,7 @@ spec('ownership', (it) => {
 
   it('delays neither decisions nor interface changes when Redis hangs', async (t) => {
     const { b, clock } = await settledPair(t);
-    b.facts.hang();
+    b.records.hang();
     await clock.advance(100);
     b.setMaster(true);
     assert.equal([b.state(), b.weight()], ['Taker', 150]);
@@ -168,11 +172,11 @@ spec('ownership', (it) => {
 
   it('publishes pending records when Redis returns', async (t) => {
     const { a, b, clock } = await settledPair(t);
-    b.facts.setAway(true);
+    b.records.setUnavailable(true);
     await clock.advance(100);
     b.setMaster(true);
     await clock.advance(300);
-    b.facts.setAway(false);
+    b.records.setUnavailable(false);
     await clock.advance(500);
     assert.is(a.state(), 'Superseded');
     assert.is(a.weight(), -254);
@@ -237,20 +241,20 @@ spec('ownership', (it) => {
 
   it('rejects a move with a reason if the partner is not ready or its clock is wrong', async (t) => {
     const { a, b, clock } = await settledPair(t);
-    b.unfit = 'another machine is using its IP address';
+    b.unreadyReason = 'another machine is using its IP address';
     await clock.advance(100);
     await assertRejects(a.ownership.move('a', 'm1'), /cannot take it: another machine is using/);
     b.ownership.stop();
-    const published = parseOwnershipRecord((await b.facts.readOwn()).get('a'));
+    const published = parseOwnershipRecord((await b.records.readOwn()).get('a'));
     assert.ok(published);
     const fit: OwnershipRecord = JSON.parse(
-      JSON.stringify({ ...published, unfit: undefined }),
+      JSON.stringify({ ...published, unreadyReason: undefined }),
     ) as OwnershipRecord;
     const publish = async (aheadMs: number): Promise<void> => {
       await publishTwice(b, fit, aheadMs, clock);
     };
     const publishedAhead = async (): Promise<number | undefined> =>
-      parseOwnershipRecord((await a.facts.readOwn()).get('a'))?.partnerAheadMs;
+      parseOwnershipRecord((await a.records.readOwn()).get('a'))?.partnerAheadMs;
     await publish(-37_000);
     await assertRejects(a.ownership.move('a', 'm2'), /clock is 37 s behind/);
     const aheadMs = (await publishedAhead()) ?? 0;
@@ -263,7 +267,7 @@ spec('ownership', (it) => {
 
   it('rejects a move when the partner has been silent for half a second', async (t) => {
     const { a, b, clock } = await settledPair(t);
-    b.facts.setAway(true);
+    b.records.setUnavailable(true);
     await clock.advance(600);
     await assertRejects(a.ownership.move('a', 'm1'), /no status has been received from the partner/);
     assert.is(a.state(), 'Settled');
@@ -272,7 +276,7 @@ spec('ownership', (it) => {
   it('ignores clock skew for an urgent move', async (t) => {
     const { a, b, clock } = await settledPair(t);
     b.ownership.stop();
-    const published = parseOwnershipRecord((await b.facts.readOwn()).get('a'));
+    const published = parseOwnershipRecord((await b.records.readOwn()).get('a'));
     assert.ok(published);
     await publishTwice(b, published, 3_600_000, clock);
     await assertRejects(a.ownership.move('a', 'm1'), /clock is 3600 s ahead/);
@@ -288,13 +292,13 @@ spec('ownership', (it) => {
       await a.start('a', 'b', new ProcessClock(clock, () => thawsMs));
       await clock.advance(500);
       assert.is(a.state(), 'Settled');
-      a.facts.setAway(wasCutOff);
+      a.records.setUnavailable(wasCutOff);
       await clock.advance(600);
       b.isCutOff = true;
       b.setMaster(true);
       thawsMs = clock.monotonicMs() + 700;
       await clock.advance(700);
-      a.facts.setAway(false);
+      a.records.setUnavailable(false);
       await clock.advance(100);
       assert.is(a.state(), wasCutOff ? 'Settled' : 'Superseded');
     }
@@ -303,7 +307,7 @@ spec('ownership', (it) => {
   it('ignores stale partner records that are replayed when the link recovers', async (t) => {
     const { a, b, clock } = await settledPair(t);
     const cutWallMs = clock.wallMs();
-    const published = parseOwnershipRecord((await b.facts.readOwn()).get('a'));
+    const published = parseOwnershipRecord((await b.records.readOwn()).get('a'));
     assert.ok(published);
     b.ownership.stop();
     await clock.advance(9000);
@@ -311,8 +315,13 @@ spec('ownership', (it) => {
     for (let afterMs = 1000; afterMs <= 9000; afterMs += 1000) {
       const claim = { ...published, generation: 2, holder: 'b', isHeld: afterMs < 9000 };
       const cutOff = afterMs > 3000 ? { isCutOff: true as const } : {};
-      const record = { ...claim, ...cutOff, beat: published.beat + afterMs, wallMs: cutWallMs + afterMs };
-      await b.facts.publish(new Map([['a', writeOwnershipRecord(record)]]));
+      const record = {
+        ...claim,
+        ...cutOff,
+        heartbeat: published.heartbeat + afterMs,
+        wallMs: cutWallMs + afterMs,
+      };
+      await b.records.publish(new Map([['a', writeOwnershipRecord(record)]]));
       await clock.advance(20);
     }
     assert.equal([a.state(), a.ownership.status()[0]?.generation], ['Settled', 1]);
@@ -322,9 +331,9 @@ spec('ownership', (it) => {
 
   it('publishes everything again after Redis restarts empty', async (t) => {
     const { a, clock } = await settledPair(t);
-    a.facts.restartEmpty();
+    a.records.restartEmpty();
     await clock.advance(200);
-    assert.match((await a.facts.readOwn()).get('a') ?? '', /"isHeld":true/);
+    assert.match((await a.records.readOwn()).get('a') ?? '', /"isHeld":true/);
   });
 
   it('removes a leftover address from a node that does not own it', async (t) => {
@@ -349,7 +358,7 @@ spec('ownership', (it) => {
     const moved = a.ownership.move('a', 'm1');
     while (!b.addresses.has(ADDRESS)) await clock.advance(1);
     b.ownership.stop();
-    b.facts.setAway(true);
+    b.records.setUnavailable(true);
     await b.start('b', 'a', clock);
     await clock.advance(6000);
     assert.is(await moved, 'notPrepared');
@@ -406,10 +415,10 @@ spec('ownership', (it) => {
     const { a, b, clock } = await settledPair(t);
     for (let round = 0; round < 3; round += 1) {
       a.ownership.stop();
-      a.facts.setAway(true);
+      a.records.setUnavailable(true);
       await a.start('a', 'b', clock);
       assert.equal([a.state(), a.ownership.status()[0]?.generation], ['Taker', 1]);
-      a.facts.setAway(false);
+      a.records.setUnavailable(false);
       await clock.advance(1000);
       assert.equal([a.state(), b.state()], ['Settled', 'Other'], `round ${String(round)}`);
     }

@@ -2,7 +2,7 @@ import { FakeClock } from '../../../../cluster/base/clock.js';
 import { openLog } from '../../../../cluster/base/log.js';
 import type { OpenConnection } from '../../../../cluster/ownership/open-connections.js';
 import { StrandedConnections } from '../../../../cluster/ownership/stranded-connections.js';
-import { FakeOwnershipRecords } from '../../../support/fakes/fake-ownership-facts.js';
+import { FakeOwnershipRecords } from '../../../support/fakes/fake-ownership-records.js';
 import { assert, spec } from '../../../support/spec.js';
 
 const [OF_A, OF_B] = ['10.77.0.11', '10.77.0.12'];
@@ -17,13 +17,13 @@ class Node {
   /** The kernel's connection list. */
   listed: string;
 
-  constructor(facts: FakeOwnershipRecords, here: readonly string[], listed: string) {
+  constructor(records: FakeOwnershipRecords, here: readonly string[], listed: string) {
     this.here = new Set(here);
     this.listed = listed;
     this.stranded = new StrandedConnections({
       addresses: [OF_A, OF_B],
       isHere: (address) => this.here.has(address),
-      facts,
+      records,
       list: () => Promise.resolve(this.listed),
       probe: (address, connections) => {
         this.asked.push([address, connections]);
@@ -37,9 +37,9 @@ class Node {
 
 spec('stranded TCP connections', (it) => {
   it('are probed once by the node that receives the address, and only for that address', async () => {
-    const [factsOfA, factsOfB] = FakeOwnershipRecords.pair();
-    const a = new Node(factsOfA, [OF_A], PHONE_AT_A);
-    const b = new Node(factsOfB, [OF_B], '');
+    const [recordsOfA, recordsOfB] = FakeOwnershipRecords.pair();
+    const a = new Node(recordsOfA, [OF_A], PHONE_AT_A);
+    const b = new Node(recordsOfB, [OF_B], '');
     await a.stranded.poll();
     await b.stranded.poll();
     b.here.add(OF_A);
@@ -52,9 +52,9 @@ spec('stranded TCP connections', (it) => {
   });
 
   it('are probed even if they were opened in the last second before the move', async () => {
-    const [factsOfA, factsOfB] = FakeOwnershipRecords.pair();
-    const a = new Node(factsOfA, [OF_A], '');
-    const b = new Node(factsOfB, [OF_B], '');
+    const [recordsOfA, recordsOfB] = FakeOwnershipRecords.pair();
+    const a = new Node(recordsOfA, [OF_A], '');
+    const b = new Node(recordsOfB, [OF_B], '');
     await a.stranded.poll();
     await b.stranded.poll();
     a.listed = PHONE_AT_A;
@@ -67,10 +67,10 @@ spec('stranded TCP connections', (it) => {
   });
 
   it('are left alone with a logged warning when Redis is unavailable', async () => {
-    const [facts] = FakeOwnershipRecords.pair();
-    const { stranded, here, clock, lines } = new Node(facts, [OF_A], PHONE_AT_A);
+    const [records] = FakeOwnershipRecords.pair();
+    const { stranded, here, clock, lines } = new Node(records, [OF_A], PHONE_AT_A);
     await stranded.poll();
-    facts.setAway(true);
+    records.setUnavailable(true);
     here.add(OF_B);
     await stranded.poll();
     await clock.advance(0);

@@ -2,7 +2,7 @@ import { decideSiteRole, type SiteRoleView } from '../../../../cluster/site-role
 import { assert, spec } from '../../../support/spec.js';
 
 const ALONE: SiteRoleView = {
-  before: 'island',
+  before: 'isolated',
   hasDrSite: true,
   isPartnerFull: false,
   drSite: undefined,
@@ -10,7 +10,7 @@ const ALONE: SiteRoleView = {
 };
 
 const CASES: readonly (readonly [string, Partial<SiteRoleView>, string])[] = [
-  ['nobody answers it', {}, 'island'],
+  ['nobody answers it', {}, 'isolated'],
   ['its partner has gone on all the time', { isPartnerFull: true }, 'full'],
   ['the DR site says that it waits', { drSite: 'waiting' }, 'full'],
   ['the DR site serves the hospital', { drSite: 'serving' }, 'fenced'],
@@ -26,8 +26,8 @@ const CASES: readonly (readonly [string, Partial<SiteRoleView>, string])[] = [
 ];
 
 spec("a node's site role", (it) => {
-  for (const [when, seen, standing] of CASES)
-    it(`is ${standing === 'island' ? 'an island' : standing} when ${when}`, () => {
-      assert.is(decideSiteRole({ ...ALONE, ...seen }), standing);
+  for (const [when, seen, siteRole] of CASES)
+    it(`is ${siteRole === 'isolated' ? 'an island' : siteRole} when ${when}`, () => {
+      assert.is(decideSiteRole({ ...ALONE, ...seen }), siteRole);
     });
 });

@@ -24,10 +24,10 @@ class Node {
   hasReported = false;
   clock: Clock = clock;
   readonly logged: string[] = [];
-  looks = 0;
+  checks = 0;
 
   private constructor(folder: string) {
-    this.file = join(folder, 'standing');
+    this.file = join(folder, 'site-role');
   }
 
   static async make(t: TestContext): Promise<Node> {
@@ -45,7 +45,7 @@ class Node {
       isPartnerFull: () => this.isPartnerFull,
       hasReported: () => Promise.resolve(this.hasReported),
       queryDrSite: () => {
-        this.looks += 1;
+        this.checks += 1;
         return Promise.resolve(this.drSite);
       },
     });
@@ -73,7 +73,7 @@ spec('site role monitor', (it) => {
     assert.ok(monitor.isolatedSinceWallMs);
     node.drSite = 'waiting';
     await node.isFull();
-    assert.equal([monitor.standing, monitor.isolatedSinceWallMs], ['full', null]);
+    assert.equal([monitor.siteRole, monitor.isolatedSinceWallMs], ['full', null]);
   });
 
   it("logs isolation as an error only if it outlasts a site's start-up", async (t) => {
@@ -82,7 +82,7 @@ spec('site role monitor', (it) => {
     node.clock = time;
     await node.start(t);
     await time.advance(9000);
-    assert.ok(node.looks > 2);
+    assert.ok(node.checks > 2);
     assert.equal(node.logged, []);
     await time.advance(9000);
     assert.is(node.logged.length, 1);
@@ -94,14 +94,14 @@ spec('site role monitor', (it) => {
     node.isPartnerFull = true;
     await node.start(t);
     node.isPartnerFull = false;
-    assert.is((await node.start(t)).standing, 'full');
+    assert.is((await node.start(t)).siteRole, 'full');
     assert.is(await isIsolated(node.file), false);
   });
 
   it('assumes the full role if an older release has run since boot', async (t) => {
     const node = await Node.make(t);
     node.hasReported = true;
-    assert.is((await node.start(t)).standing, 'full');
+    assert.is((await node.start(t)).siteRole, 'full');
   });
 
   it('keeps a node fenced across a process restart, regardless of its partner', async (t) => {
@@ -112,7 +112,7 @@ spec('site role monitor', (it) => {
     first.stop();
     node.drSite = undefined;
     node.isPartnerFull = true;
-    assert.is((await node.start(t)).standing, 'fenced');
+    assert.is((await node.start(t)).siteRole, 'fenced');
     assert.is(await isIsolated(node.file), true);
   });
 
@@ -130,10 +130,10 @@ spec('DR site query', (it) => {
     const address = '127.0.0.1';
     const options = (siteKey: string) => ({ own: { id: 'a', address }, port, siteKey, clock, log });
     assert.is(await queryDrSite(options('right'), address), undefined, 'no server is listening');
-    let standing: DrRole = 'waiting';
-    t.defer(serveDrQueries(options('right'), () => standing));
+    let siteRole: DrRole = 'waiting';
+    t.defer(serveDrQueries(options('right'), () => siteRole));
     await waitFor('it answers', async () => (await queryDrSite(options('right'), address)) === 'waiting');
-    standing = 'serving';
+    siteRole = 'serving';
     assert.is(await queryDrSite(options('right'), address), 'serving');
     assert.is(await queryDrSite(options('wrong'), address), undefined);
   });

@@ -115,7 +115,7 @@ spec('BatchingWriter', (it) => {
 
   it('reports its backlog during a store outage and loses nothing', async (t) => {
     const { clock, store, put, written, writer } = await openBench(t);
-    store.state = 'away';
+    store.state = 'unavailable';
     for (let minute = 0; minute < 60; minute += 1) {
       put(String(minute));
       await clock.advance(60_000);
@@ -142,7 +142,7 @@ spec('BatchingWriter', (it) => {
       await clock.sleep(20);
       return execute(statements);
     };
-    store.state = 'away';
+    store.state = 'unavailable';
     put(...Array.from({ length: 10_000 }, String));
     await clock.advance(1000);
     store.state = 'up';
@@ -160,16 +160,16 @@ spec('BatchingWriter', (it) => {
     const lines: string[] = [];
     const log = openLog({ name: 'test', destination: { write: (line: string) => void lines.push(line) } });
     const { clock, store, put } = await openBench(t, { log });
-    const isAwayFor = async (ms: number): Promise<void> => {
-      store.state = 'away';
+    const isUnavailableFor = async (ms: number): Promise<void> => {
+      store.state = 'unavailable';
       put('a');
       await clock.advance(ms);
       store.state = 'up';
       await clock.advance(5100);
     };
-    await isAwayFor(2000);
+    await isUnavailableFor(2000);
     assert.equal(lines, []);
-    await isAwayFor(60_000);
+    await isUnavailableFor(60_000);
     assert.match(
       lines.join(''),
       /"level":"warn".*entries remain queued"}\n.*the store is accepting entries again"}\n$/,
@@ -251,7 +251,7 @@ spec('BatchingWriter', (it) => {
 
   it('leaves unwritten entries in the outbox when it is stopped', async (t) => {
     const { clock, store, put, writer, outbox } = await openBench(t);
-    store.state = 'away';
+    store.state = 'unavailable';
     put('a');
     await clock.advance(1000);
     await writer.stop();

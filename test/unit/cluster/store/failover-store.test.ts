@@ -8,8 +8,8 @@ spec('FailoverStore', (it) => {
     const clock = new FakeClock();
     const [own, partner] = [new FakeStore(), new FakeStore()];
     const store = new FailoverStore({ stores: [own, partner], clock, returnMs: 1000 });
-    own.state = 'away';
-    await assertRejects(store.execute([['A']], 100), /away/);
+    own.state = 'unavailable';
+    await assertRejects(store.execute([['A']], 100), /unavailable/);
     await store.execute([['A']], 100);
     assert.equal([own.attempts, partner.requests.length], [1, 1]);
     await clock.advance(999);
@@ -50,7 +50,7 @@ spec('FailoverStore', (it) => {
     const [own, ...others] = [new FakeStore(), new FakeStore(), new FakeStore()] as const;
     const store = new FailoverStore({ stores: [own, ...others], clock: new FakeClock() });
     own.state = 'unknown';
-    for (const other of others) other.state = 'away';
+    for (const other of others) other.state = 'unavailable';
     for (let attempt = 0; attempt < 4; attempt += 1) {
       await assertRejects(store.execute([['A']], 100), /has no leader/);
       await store.query(['B'], 'none', 100);
@@ -64,8 +64,9 @@ spec('FailoverStore', (it) => {
   it('wraps around to the first store when all are unavailable', async () => {
     const [own, partner] = [new FakeStore(), new FakeStore()];
     const store = new FailoverStore({ stores: [own, partner], clock: new FakeClock() });
-    own.state = partner.state = 'away';
-    for (let attempt = 0; attempt < 4; attempt += 1) await assertRejects(store.execute([['A']], 100), /away/);
+    own.state = partner.state = 'unavailable';
+    for (let attempt = 0; attempt < 4; attempt += 1)
+      await assertRejects(store.execute([['A']], 100), /unavailable/);
     assert.equal([own.attempts, partner.attempts], [2, 2]);
   });
 });

@@ -57,8 +57,8 @@ spec('hospital settings', (it) => {
 
   it('are sealed when valid', () => {
     const changed: Settings = { ...settings, queues: [QUEUE], wrapUpMs: 5000 };
-    const { document, isSealed } = openSealed('settings', JSON.parse(check(changed)));
-    assert.equal([document, isSealed], [changed, true]);
+    const { config, isSealed } = openSealed('settings', JSON.parse(check(changed)));
+    assert.equal([config, isSealed], [changed, true]);
   });
 
   it('are rejected by field when out of range, inconsistent, unknown or not editable', () => {
@@ -87,8 +87,8 @@ spec('hospital settings', (it) => {
     const queues = [{ ...QUEUE, departmentId: travel.id }];
     const more = { ...routing, departments: [...routing.departments, travel] };
     const sealed = checkSettingsChange({ ...settings, queues }, telephony, { routing: more, site });
-    const { document } = openSealed('settings', JSON.parse(sealed));
-    const served = withSettings(telephony, document as Settings);
+    const { config } = openSealed('settings', JSON.parse(sealed));
+    const served = withSettings(telephony, config as Settings);
     assert.equal(
       pathsOf(() => checkRoutingChange(routing, served, site)),
       [],

@@ -5,7 +5,7 @@ import { describeProblem, type Problem } from '../../../../firmware-config/valid
 import { assert, spec } from '../../../support/spec.js';
 
 type Json = Record<string, unknown>;
-type Lists = Json & Record<'departments' | 'numbers' | 'callers' | 'keys' | 'words' | 'outbound', Json[]>;
+type Lists = Json & Record<'departments' | 'numbers' | 'callers' | 'dtmf' | 'keywords' | 'outbound', Json[]>;
 
 function changed(change: (routing: Lists) => void): unknown {
   const routing = { callers: [], ...structuredClone(exampleRouting) } as unknown as Lists;
@@ -25,7 +25,7 @@ function problemsOf(input: unknown): readonly Problem[] {
 
 const target = { departmentId: 'reception' };
 
-const REFUSALS: readonly (readonly [sentence: string, input: unknown, path: string])[] = [
+const REFUSALS: readonly (readonly [title: string, input: unknown, path: string])[] = [
   [
     'a number for a department that is not there',
     changed((all) => (all.numbers[2] = { ...all.numbers[2], departmentId: 'ghost' })),
@@ -34,9 +34,10 @@ const REFUSALS: readonly (readonly [sentence: string, input: unknown, path: stri
   [
     'a word that leads nowhere',
     changed(
-      (all) => (all.words[1] = { ...all.words[1], action: { kind: 'department', departmentId: 'ghost' } }),
+      (all) =>
+        (all.keywords[1] = { ...all.keywords[1], action: { kind: 'department', departmentId: 'ghost' } }),
     ),
-    'words[1].action.departmentId',
+    'keywords[1].action.departmentId',
   ],
   [
     'a stand-in that is not there',
@@ -45,8 +46,8 @@ const REFUSALS: readonly (readonly [sentence: string, input: unknown, path: stri
   ],
   [
     'two rules of one name',
-    changed((all) => all.keys.push({ id: 'key-fever', key: '5', action: { kind: 'emergency' } })),
-    'keys[3].id',
+    changed((all) => all.dtmf.push({ id: 'key-fever', key: '5', action: { kind: 'emergency' } })),
+    'dtmf[3].id',
   ],
   [
     'a number that stands twice',
@@ -55,8 +56,8 @@ const REFUSALS: readonly (readonly [sentence: string, input: unknown, path: stri
   ],
   [
     'one key twice in the same queue',
-    changed((all) => all.keys.push({ id: 'again', key: '1', action: { kind: 'callback' } })),
-    'keys[3].key',
+    changed((all) => all.dtmf.push({ id: 'again', key: '1', action: { kind: 'callback' } })),
+    'dtmf[3].key',
   ],
   [
     'no number for emergencies',
@@ -98,8 +99,8 @@ const REFUSALS: readonly (readonly [sentence: string, input: unknown, path: stri
   ],
   [
     'an action that is none',
-    changed((all) => (all.keys[0] = { ...all.keys[0], action: { kind: 'explode' } })),
-    'keys[0].action',
+    changed((all) => (all.dtmf[0] = { ...all.dtmf[0], action: { kind: 'explode' } })),
+    'dtmf[0].action',
   ],
 ];
 
@@ -107,7 +108,7 @@ spec('a routing config', (it) => {
   it('is returned complete and frozen when valid', () => {
     const routing = parseRouting(exampleRouting);
     assert.equal(routing.numbers[2]?.skills, []);
-    assert.is(routing.words[0]?.confidenceMin, 0.5);
+    assert.is(routing.keywords[0]?.confidenceMin, 0.5);
     assert.throws(() => (routing.numbers as unknown[]).pop(), /read only|not extensible|Cannot delete/);
   });
 
@@ -159,8 +160,8 @@ spec('a routing config', (it) => {
     assert.equal(parseRouting(structuredClone(routing)), routing);
   });
 
-  for (const [sentence, input, path] of REFUSALS) {
-    it(`with ${sentence} is rejected at ${path} with a fix`, () => {
+  for (const [title, input, path] of REFUSALS) {
+    it(`with ${title} is rejected at ${path} with a fix`, () => {
       const problem = problemsOf(input).find((one) => one.path === path);
       assert.ok(problem, JSON.stringify(problemsOf(input)));
       assert.ok(problem.fix.length > 5);
@@ -169,16 +170,16 @@ spec('a routing config', (it) => {
 
   it('with one mistake in an action reports one problem', () => {
     const lines = (action: unknown): readonly string[] =>
-      problemsOf(changed((all) => (all.words[1] = { ...all.words[1], action }))).map(describeProblem);
+      problemsOf(changed((all) => (all.keywords[1] = { ...all.keywords[1], action }))).map(describeProblem);
     const forms =
-      'words[1].action: does not match any allowed form. Use {"kind": "emergency"}, {"kind": "callback"} or {"kind": "department", "departmentId": ...}.';
+      'keywords[1].action: does not match any allowed form. Use {"kind": "emergency"}, {"kind": "callback"} or {"kind": "department", "departmentId": ...}.';
     for (const action of [{ kind: 'departmnt', departmentId: 'reception' }, {}, 'emergency'])
       assert.equal(lines(action), [forms]);
     assert.equal(lines({ kind: 'department', departmentId: 'Reception' }), [
-      'words[1].action.departmentId: must match pattern "^[a-z][a-z0-9-]{0,31}$". Enter an ID for the department using a-z, 0-9 and "-", starting with a letter.',
+      'keywords[1].action.departmentId: must match pattern "^[a-z][a-z0-9-]{0,31}$". Enter an ID for the department using a-z, 0-9 and "-", starting with a letter.',
     ]);
     assert.equal(lines({ kind: 'emergency', departmentId: 'reception' }), [
-      'words[1].action.departmentId: unknown key. Remove it; known keys are kind.',
+      'keywords[1].action.departmentId: unknown key. Remove it; known keys are kind.',
     ]);
   });
 

@@ -9,8 +9,8 @@ import { assert, spec } from '../../../support/spec.js';
 type Json = Record<string, unknown>;
 
 /** Returns the example site with a change applied. */
-function changed(change: (site: Json & { nodes: Json[]; places: Json[] }) => void): unknown {
-  const site = exampleSite() as Json & { nodes: Json[]; places: Json[] };
+function changed(change: (site: Json & { nodes: Json[]; locations: Json[] }) => void): unknown {
+  const site = exampleSite() as Json & { nodes: Json[]; locations: Json[] };
   change(site);
   return site;
 }
@@ -26,7 +26,7 @@ function problemsOf(parse: (input: unknown) => unknown, input: unknown): readonl
 }
 
 interface Refusal {
-  readonly sentence: string;
+  readonly title: string;
   readonly input: unknown;
   readonly path: string;
   readonly fix: RegExp;
@@ -34,7 +34,7 @@ interface Refusal {
 
 const LDAP = {
   servers: ['ldaps://dc1.hospital.example'],
-  peopleDn: 'ou=people,dc=hospital',
+  userBaseDn: 'ou=people,dc=hospital',
   readerDn: 'cn=reader,dc=hospital',
   readerPasswordFile: '/etc/wardline/secrets/ldap',
 };
@@ -47,25 +47,25 @@ function withDirectory(groups: readonly object[], more: object = {}): unknown {
 
 const REFUSALS: readonly Refusal[] = [
   {
-    sentence: 'a time zone is one that the clock knows',
+    title: 'a time zone is one that the clock knows',
     input: changed((site) => (site['timeZone'] = 'Asia/Schanghai')),
     path: 'timeZone',
     fix: /Asia\/Shanghai/,
   },
   {
-    sentence: 'a group of the directory makes nobody duty manager',
+    title: 'a group of the directory makes nobody duty manager',
     input: withDirectory([{ group: NURSES, roles: ['dutyManager'] }]),
     path: 'signIn.ldap.groups[0].roles[0]',
     fix: /a duty manager must have a local account/,
   },
   {
-    sentence: 'a group of the directory does not combine administrators',
+    title: 'a group of the directory does not combine administrators',
     input: withDirectory([{ group: HEADS, roles: ['systemAdministrator', 'auditAdministrator'] }]),
     path: 'signIn.ldap.groups[0].roles',
     fix: /different groups/,
   },
   {
-    sentence: 'a group of the directory stands once',
+    title: 'a group of the directory stands once',
     input: withDirectory([
       { group: NURSES, roles: ['agent'] },
       { group: NURSES.toUpperCase(), roles: ['supervisor'] },
@@ -74,7 +74,7 @@ const REFUSALS: readonly Refusal[] = [
     fix: /in one entry/,
   },
   {
-    sentence: 'a directory is not asked without TLS',
+    title: 'a directory is not asked without TLS',
     input: withDirectory([{ group: NURSES, roles: ['agent'] }], {
       servers: ['ldap://dc1.hospital.example'],
     }),
@@ -82,71 +82,71 @@ const REFUSALS: readonly Refusal[] = [
     fix: /ldaps:/,
   },
   {
-    sentence: 'an unknown key is refused with the nearest known one',
+    title: 'an unknown key is refused with the nearest known one',
     input: changed((site) => (site['layuot'] = 'pair+dr')),
     path: 'layuot',
     fix: /Did you mean "layout"/,
   },
   {
-    sentence: 'an unknown key deep in a node is refused',
+    title: 'an unknown key deep in a node is refused',
     input: changed((site) => (site.nodes[1] = { ...site.nodes[1], colour: 'red' })),
     path: 'nodes[1].colour',
-    fix: /known keys are id, place/,
+    fix: /known keys are id, location/,
   },
   {
-    sentence: 'an address outside the subnet is refused',
+    title: 'an address outside the subnet is refused',
     input: changed((site) => (site.nodes[0] = { ...site.nodes[0], address: '10.99.0.1' })),
     path: 'nodes[0].address',
     fix: /within the subnet of "site"/,
   },
   {
-    sentence: "the subnet's broadcast address is refused",
+    title: "the subnet's broadcast address is refused",
     input: changed((site) => (site.nodes[0] = { ...site.nodes[0], address: '10.77.0.255' })),
     path: 'nodes[0].address',
     fix: /within the subnet/,
   },
   {
-    sentence: 'two nodes with one name are refused',
+    title: 'two nodes with one name are refused',
     input: changed((site) => (site.nodes[1] = { ...site.nodes[1], id: 'a' })),
     path: 'nodes[1].id',
     fix: /a unique name/,
   },
   {
-    sentence: 'a service address that is a gateway is refused',
+    title: 'a service address that is a gateway is refused',
     input: changed((site) => (site.nodes[1] = { ...site.nodes[1], serviceAddress: '10.77.0.254' })),
     path: 'nodes[1].serviceAddress',
     fix: /an unused address/,
   },
   {
-    sentence: 'a full node without a service address is refused',
+    title: 'a full node without a service address is refused',
     input: changed((site) => delete site.nodes[0]?.['serviceAddress']),
     path: 'nodes[0].serviceAddress',
     fix: /has this node as its home node/,
   },
   {
-    sentence: 'a port inside the RTP range is refused',
+    title: 'a port inside the RTP range is refused',
     input: changed((site) => (site['ports'] = { panel: 30_001 })),
     path: 'ports.panel',
     fix: /outside 30000 to 39999/,
   },
   {
-    sentence: 'two equal ports are refused',
+    title: 'two equal ports are refused',
     input: changed((site) => (site['ports'] = { redisOwn: 4001 })),
     path: 'ports.redisOwn',
     fix: /a different port/,
   },
   {
-    sentence: 'an empty RTP range is refused',
+    title: 'an empty RTP range is refused',
     input: changed((site) => (site['rtp'] = { portMin: 30_000, portMax: 30_000 })),
     path: 'rtp.portMax',
     fix: /above 30000/,
   },
   {
-    sentence: 'an even number of voters is refused',
+    title: 'an even number of voters is refused',
     input: changed((site) =>
       site.nodes.push({
         id: 'e',
-        place: 'dr',
+        location: 'dr',
         role: 'full',
         address: '10.78.0.2',
         serviceAddress: '10.78.0.12',
@@ -156,33 +156,34 @@ const REFUSALS: readonly Refusal[] = [
     fix: /even number of voters/,
   },
   {
-    sentence: 'overlapping subnets are refused',
+    title: 'overlapping subnets are refused',
     input: changed(
-      (site) => (site.places[1] = { ...site.places[1], subnet: '10.76.0.0/14', gateway: '10.78.0.254' }),
+      (site) =>
+        (site.locations[1] = { ...site.locations[1], subnet: '10.76.0.0/14', gateway: '10.78.0.254' }),
     ),
-    path: 'places[1].subnet',
+    path: 'locations[1].subnet',
     fix: /a separate subnet/,
   },
   {
-    sentence: 'an advert interval that flaps or is slow is refused',
+    title: 'an advert interval that flaps or is slow is refused',
     input: changed((site) => (site['vrrp'] = { advertIntervalMs: 5 })),
     path: 'vrrp.advertIntervalMs',
     fix: /from 20 to 100/,
   },
   {
-    sentence: 'a Raft lease longer than the heartbeat is refused',
+    title: 'a Raft lease longer than the heartbeat is refused',
     input: changed((site) => (site['raft'] = { leaderLeaseMs: 400 })),
     path: 'raft.leaderLeaseMs',
     fix: /at most 300/,
   },
   {
-    sentence: 'a missing field is named with what belongs there',
+    title: 'a missing field is named with what belongs there',
     input: changed((site) => delete site['siteId']),
     path: 'siteId',
     fix: /short name/,
   },
   {
-    sentence: 'something that is no document is refused',
+    title: 'something that is no document is refused',
     input: 'hello',
     path: '',
     fix: /docs\/administrator\/installation\.md/,
@@ -199,8 +200,8 @@ spec('parse-site', (it) => {
     }
   });
 
-  for (const { sentence, input, path, fix } of REFUSALS) {
-    it(sentence, () => {
+  for (const { title, input, path, fix } of REFUSALS) {
+    it(title, () => {
       const problem = problemsOf(parseSite, input).find((candidate) => candidate.path === path);
       assert.ok(problem, `a problem at "${path}" in ${JSON.stringify(problemsOf(parseSite, input))}`);
       assert.match(problem.fix, fix);

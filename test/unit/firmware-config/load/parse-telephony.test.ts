@@ -32,14 +32,14 @@ function problemsOf(input: unknown, of = routing): readonly Problem[] {
   return [];
 }
 
-type Refusal = readonly [sentence: string, path: string, change: (all: Lists) => void];
+type Refusal = readonly [title: string, path: string, change: (all: Lists) => void];
 
 const WITH_SCHEMA: readonly Refusal[] = [
   ['an unknown key', 'trnuks', (all) => (all['trnuks'] = [])],
   ['an unknown key of a seat', 'seats[0].exten', (all) => (all.seats[0]!['exten'] = '8001')],
   ['no seat', 'seats', (all) => (all['seats'] = [])],
   ['no trunk', 'trunks', (all) => (all['trunks'] = [])],
-  ['no outside line for emergencies', 'emergencyOutside', (all) => delete all['emergencyOutside']],
+  ['no outside line for emergencies', 'emergencyExternal', (all) => delete all['emergencyExternal']],
   ['a password in place of its hash', 'seats[0].ha1', (all) => (all.seats[0]!['ha1'] = 'demo-8001')],
   ['a hash that is cut', 'seats[1].ha1.sha256', (all) => (all.seats[1]!['ha1'] = { sha256: 'ab' })],
   ['a PIN in place of its hash', 'agents[0].pinHash', (all) => (all.agents[0]!['pinHash'] = '4001')],
@@ -104,8 +104,8 @@ const BETWEEN_FIELDS: readonly Refusal[] = [
   ['backups that lead in a circle', 'trunks[0].backupFor', (all) => (all.trunks[0]!['backupFor'] = 'backup')],
   [
     'an outside line over no trunk',
-    'emergencyOutside.trunkIds[0]',
-    (all) => (all['emergencyOutside'] = { trunkIds: ['ghost'], number: '120' }),
+    'emergencyExternal.trunkIds[0]',
+    (all) => (all['emergencyExternal'] = { trunkIds: ['ghost'], number: '120' }),
   ],
   [
     'a routing that names a trunk which is not there',
@@ -133,8 +133,8 @@ const BETWEEN_FIELDS: readonly Refusal[] = [
   ['a trunk that registers as nobody', 'trunks[0].user', (all) => (all.trunks[0]!['kind'] = 'registering')],
   [
     'an outside line before all seats ring',
-    'dispatch.emergencyOutsideAfterMs',
-    (all) => (all['dispatch'] = { emergencyRingAllAfterMs: 10_000, emergencyOutsideAfterMs: 5000 }),
+    'dispatch.emergencyExternalAfterMs',
+    (all) => (all['dispatch'] = { emergencyRingAllAfterMs: 10_000, emergencyExternalAfterMs: 5000 }),
   ],
   [
     'a lock that shrinks',
@@ -164,8 +164,8 @@ spec('a telephony config', (it) => {
     assert.ok(Object.isFrozen(telephony.seats[0]?.ha1));
   });
 
-  for (const [sentence, path, change] of [...WITH_SCHEMA, ...BETWEEN_FIELDS]) {
-    it(`with ${sentence} is rejected at ${path} with a fix`, () => {
+  for (const [title, path, change] of [...WITH_SCHEMA, ...BETWEEN_FIELDS]) {
+    it(`with ${title} is rejected at ${path} with a fix`, () => {
       const problems = problemsOf(changed(change));
       const problem = problems.find((one) => one.path === path);
       assert.ok(problem, JSON.stringify(problems));

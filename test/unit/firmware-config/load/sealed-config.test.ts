@@ -19,7 +19,7 @@ const node = parseNode({ version: 1, nodeId: 'a', paths: {} });
 const { telephony, routing } = parseExampleCalls(site);
 
 /** Digest of the schemas at the last increment of `SCHEMA_RELEASE`. */
-const SCHEMAS_OF_RELEASE = '8f098a2b82f2f2da';
+const SCHEMAS_OF_RELEASE = '9f77710ec34d2d5d';
 
 async function writeConfigs(t: TestContext, siteText: string, nodeText: string): Promise<string[]> {
   const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));
@@ -34,7 +34,7 @@ spec('sealed configs', (it) => {
   it('recognises an unchanged config as validated, but not an edited one', () => {
     const text = sealConfig('site', site);
     const opened = openSealed('site', JSON.parse(text));
-    assert.equal(opened, { document: site, isSealed: true });
+    assert.equal(opened, { config: site, isSealed: true });
     const edited = openSealed('site', JSON.parse(text.replace('10.77.0.11', '10.77.0.13')));
     assert.is(edited.isSealed, false);
     assert.is(openSealed('node', JSON.parse(text)).isSealed, false, 'a site config is not a node config');
@@ -42,7 +42,7 @@ spec('sealed configs', (it) => {
 
   it('reads an unsealed config unchanged', () => {
     for (const input of [exampleSite(), null, 7, { seal: 'x' }]) {
-      assert.equal(openSealed('site', input), { document: input, isSealed: false });
+      assert.equal(openSealed('site', input), { config: input, isSealed: false });
     }
   });
 
@@ -87,8 +87,8 @@ spec('sealed configs', (it) => {
     }
     // Both seals are valid, but the two configs were never validated together.
     const other = { ...routing, departments: routing.departments.filter(({ id }) => id !== 'complaints') };
-    const unfit = await write(sealed[0], sealConfig('routing', other));
-    await assertRejects(readApplianceConfigs(unfit), /seats\[10\]\.departments\[0\]: .*"complaints"/);
+    const invalid = await write(sealed[0], sealConfig('routing', other));
+    await assertRejects(readApplianceConfigs(invalid), /seats\[10\]\.departments\[0\]: .*"complaints"/);
     await assertRejects(readApplianceConfigs(args), /--telephony is missing/);
   });
 
@@ -102,8 +102,8 @@ spec('sealed configs', (it) => {
     );
     const notJson = await writeConfigs(t, sealConfig('site', site), 'nonsense');
     await assertRejects(readConfigs(notJson), /node config at/);
-    const stranger = sealConfig('node', { ...node, nodeId: 'z' });
-    const args = await writeConfigs(t, sealConfig('site', site), stranger);
+    const untrusted = sealConfig('node', { ...node, nodeId: 'z' });
+    const args = await writeConfigs(t, sealConfig('site', site), untrusted);
     await assertRejects(readConfigs(args), /no node "z"/);
   });
 });

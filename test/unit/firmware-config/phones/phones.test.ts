@@ -88,7 +88,7 @@ spec('desk phone settings', (it) => {
       writeFileSync(join(folder, name), content);
       return join(folder, name);
     };
-    const documents = [
+    const configs = [
       // Sealed, as in /etc/wardline.
       put('site.json', sealConfig('site', site)),
       '--telephony',
@@ -97,7 +97,7 @@ spec('desk phone settings', (it) => {
       put('routing.json', JSON.stringify(exampleRouting)),
     ];
     const program = join(projectRoot, 'dist/firmware-config/phones/phones-main.js');
-    const words = [program, ...documents, '--kind', 'yealink', '--to', join(folder, 'out'), '--phones'];
+    const words = [program, ...configs, '--kind', 'yealink', '--to', join(folder, 'out'), '--phones'];
     const list = put('phones', '# reception\n8001 demo-8001\n8003  demo-8003\n');
     assert.match(execFileSync(process.execPath, [...words, list], { encoding: 'utf8' }), /^2 phones/);
     assert.match(readFileSync(join(folder, 'out/8003.cfg'), 'utf8'), /account\.1\.user_name = 8003/);

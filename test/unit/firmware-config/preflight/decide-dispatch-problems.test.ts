@@ -35,10 +35,10 @@ spec('one-sided seat dispatch', (it) => {
   });
 
   it('assigns the default node by extension alone, so that differing configs agree', () => {
-    const homes = ['8001', '8002', '8009', '8010'].map((extension) =>
+    const homeNodeIds = ['8001', '8002', '8009', '8010'].map((extension) =>
       dispatchNodeOfSeat({ extension }, ['a', 'b']),
     );
-    assert.equal(homes, ['b', 'a', 'b', 'b']);
+    assert.equal(homeNodeIds, ['b', 'a', 'b', 'b']);
   });
 
   it('is reported with a fix when one node has all seats of a department', () => {

@@ -56,168 +56,176 @@ const held = (change: Partial<HeldPort>): Partial<HostFacts> => ({
 });
 
 interface Finding {
-  readonly sentence: string;
+  readonly title: string;
   readonly facts: Partial<HostFacts>;
-  readonly said: RegExp;
+  readonly expected: RegExp;
 }
 
 const FINDINGS: readonly Finding[] = [
   {
-    sentence: 'a program that a package brings is named with its package',
+    title: 'a program that a package brings is named with its package',
     facts: without('/usr/bin/rtpengine'),
-    said: /^machine\.packages: \/usr\/bin\/rtpengine does not exist\. Run "apt-get install rtpengine-daemon"\.$/,
+    expected:
+      /^machine\.packages: \/usr\/bin\/rtpengine does not exist\. Run "apt-get install rtpengine-daemon"\.$/,
   },
   {
-    sentence: 'a store without its program is named',
+    title: 'a store without its program is named',
     facts: without('/usr/local/bin/rqlited'),
-    said: /^node\.paths\.rqlited: \/usr\/local\/bin\/rqlited does not exist\. /,
+    expected: /^node\.paths\.rqlited: \/usr\/local\/bin\/rqlited does not exist\. /,
   },
   {
-    sentence: 'a release that was not built is named with the page that says how',
+    title: 'a release that was not built is named with the page that says how',
     facts: without('/opt/wardline/artefacts/programs/calls.js', '/opt/wardline/artefacts/panel'),
-    said: /^node\.paths\.wardline: .*programs\/calls\.js does not exist\. .*docs\/administrator\/installation\.md/,
+    expected:
+      /^node\.paths\.wardline: .*programs\/calls\.js does not exist\. .*docs\/administrator\/installation\.md/,
   },
   {
-    sentence: 'a program in a folder that services do not see is named',
+    title: 'a program in a folder that services do not see is named',
     facts: { programs: new Map([...PROGRAMS, ['/usr/local/bin/rqlited', '/tmp/rqlited']]) },
-    said: /^node\.paths\.rqlited: \/tmp\/rqlited is not visible inside the service sandbox\. /,
+    expected: /^node\.paths\.rqlited: \/tmp\/rqlited is not visible inside the service sandbox\. /,
   },
   {
-    sentence: 'a release that only root may read is named with the command that opens it',
+    title: 'a release that only root may read is named with the command that opens it',
     facts: { unreadablePrograms: new Set(['/opt/wardline/artefacts/programs/calls.js']) },
-    said: /^node\.paths\.wardline: .*calls\.js is not accessible to .*"chmod -R go\+rX \/opt\/wardline\/"/,
+    expected:
+      /^node\.paths\.wardline: .*calls\.js is not accessible to .*"chmod -R go\+rX \/opt\/wardline\/"/,
   },
   {
-    sentence: 'a certificate that is not where the document says is named with its field',
+    title: 'a certificate that is not where the document says is named with its field',
     facts: { namedFiles: [{ ...CERTIFICATE, state: 'missing' }] },
-    said: /^node\.sipTls\.certFile: \/etc\/ssl\/sip\.pem does not exist\. /,
+    expected: /^node\.sipTls\.certFile: \/etc\/ssl\/sip\.pem does not exist\. /,
   },
   {
-    sentence: 'a certificate that its service may not read is named with what opens it',
+    title: 'a certificate that its service may not read is named with what opens it',
     facts: { namedFiles: [{ ...CERTIFICATE, state: 'closed' }] },
-    said: /^node\.sipTls\.certFile: .* not readable by the user wardline-sip\. Run "chgrp wardline-sip \/etc\/ssl\/sip\.pem"/,
+    expected:
+      /^node\.sipTls\.certFile: .* not readable by the user wardline-sip\. Run "chgrp wardline-sip \/etc\/ssl\/sip\.pem"/,
   },
   {
-    sentence: 'a certificate in a folder that services do not see is named',
+    title: 'a certificate in a folder that services do not see is named',
     facts: { namedFiles: [{ ...CERTIFICATE, file: '/tmp/sip.pem', state: 'readable' }] },
-    said: /^node\.sipTls\.certFile: \/tmp\/sip\.pem is not visible inside the service sandbox\. /,
+    expected: /^node\.sipTls\.certFile: \/tmp\/sip\.pem is not visible inside the service sandbox\. /,
   },
   {
-    sentence: 'the Node of Debian 12 is too old',
+    title: 'the Node of Debian 12 is too old',
     facts: { nodeVersion: 'v18.20.4' },
-    said: /^node\.paths\.node: \/usr\/bin\/node is Node v18\.20\.4\. Install Node 22\.12 or later \(or 20\.x from 20\.19/,
+    expected:
+      /^node\.paths\.node: \/usr\/bin\/node is Node v18\.20\.4\. Install Node 22\.12 or later \(or 20\.x from 20\.19/,
   },
   {
-    sentence: 'a Node 22 that our bundler refuses is too old',
+    title: 'a Node 22 that our bundler refuses is too old',
     facts: { nodeVersion: 'v22.11.0' },
-    said: /^node\.paths\.node: \/usr\/bin\/node is Node v22\.11\.0\. /,
+    expected: /^node\.paths\.node: \/usr\/bin\/node is Node v22\.11\.0\. /,
   },
   {
-    sentence: 'a clock that nobody sets is named',
+    title: 'a clock that nobody sets is named',
     facts: { isClockSynchronised: false },
-    said: /^machine\.clock: is not synchronised with a time server\. /,
+    expected: /^machine\.clock: is not synchronised with a time server\. /,
   },
   {
-    sentence: 'an interface that does not exist is named, with those that do',
+    title: 'an interface that does not exist is named, with those that do',
     facts: { interfaces: new Map([['ens3', ['10.77.0.1']]]) },
-    said: /^node\.interface: .*no interface "eth0"\. .*Available: ens3\.$/,
+    expected: /^node\.interface: .*no interface "eth0"\. .*Available: ens3\.$/,
   },
   {
-    sentence: 'an own address that is nowhere is named',
+    title: 'an own address that is nowhere is named',
     facts: { interfaces: new Map([['eth0', []]]) },
-    said: /^site\.nodes\[0\]\.address: 10\.77\.0\.1 is not on .*"eth0"\. Assign this address to the machine/,
+    expected:
+      /^site\.nodes\[0\]\.address: 10\.77\.0\.1 is not on .*"eth0"\. Assign this address to the machine/,
   },
   {
-    sentence: 'an own address on another interface is found there',
+    title: 'an own address on another interface is found there',
     facts: {
       interfaces: new Map([
         ['eth0', []],
         ['eth1', ['10.77.0.1']],
       ]),
     },
-    said: /It is on "eth1"/,
+    expected: /It is on "eth1"/,
   },
   {
-    sentence: 'a stranger who answers for a service address is named by its network card',
+    title: 'a stranger who answers for a service address is named by its network card',
     facts: { arpAnswers: [...SUITABLE_HOST.arpAnswers, { address: '10.77.0.12', mac: '02:00:00:00:00:99' }] },
-    said: /^site\.nodes\[1\]\.serviceAddress: 10\.77\.0\.12 is in use by .*02:00:00:00:00:99\)\./,
+    expected: /^site\.nodes\[1\]\.serviceAddress: 10\.77\.0\.12 is in use by .*02:00:00:00:00:99\)\./,
   },
   {
-    sentence: 'not being able to ask who has an address is a problem of its own',
+    title: 'not being able to ask who has an address is a problem of its own',
     facts: { arpAnswers: [], arpProblem: 'arping: not found' },
-    said: /^machine\.network: .*arping: not found\. .*iputils-arping/,
+    expected: /^machine\.network: .*arping: not found\. .*iputils-arping/,
   },
   {
-    sentence: 'a port held by a packaged unit is freed by disabling that',
+    title: 'a port held by a packaged unit is freed by disabling that',
     facts: held({ unit: 'redis-server.service', address: '127.0.0.1' }),
-    said: /^site\.ports\.redisOwn: TCP port 6379 is held by redis-server \(process 7\) on 127\.0\.0\.1\. Run "systemctl disable --now redis-server\.service"/,
+    expected:
+      /^site\.ports\.redisOwn: TCP port 6379 is held by redis-server \(process 7\) on 127\.0\.0\.1\. Run "systemctl disable --now redis-server\.service"/,
   },
   {
-    sentence: 'a port held by a program of somebody is freed by ending that',
+    title: 'a port held by a program of somebody is freed by ending that',
     facts: held({ port: 8443, program: 'nginx' }),
-    said: /^site\.ports\.panel: .*nginx \(process 7\) on every address\. Stop that process/,
+    expected: /^site\.ports\.panel: .*nginx \(process 7\) on every address\. Stop that process/,
   },
   {
-    sentence: 'a port held by an unknown process asks for root',
+    title: 'a port held by an unknown process asks for root',
     facts: { heldPorts: [{ protocol: 'udp', address: '*', port: 5060, program: '' }] },
-    said: /^site\.ports\.sip: UDP port 5060 is held by a process that this user cannot see .*as root/,
+    expected: /^site\.ports\.sip: UDP port 5060 is held by a process that this user cannot see .*as root/,
   },
   {
-    sentence: 'a port in the RTP range on a service address is in the way',
+    title: 'a port in the RTP range on a service address is in the way',
     facts: held({ protocol: 'udp', address: '10.77.0.12', port: 30_004, program: 'asterisk' }),
-    said: /^site\.rtp: UDP port 30004 is held by asterisk/,
+    expected: /^site\.rtp: UDP port 30004 is held by asterisk/,
   },
   {
-    sentence: 'SSH at a port that the packet filter closes is named',
+    title: 'SSH at a port that the packet filter closes is named',
     facts: held({ port: 2222, program: 'sshd' }),
-    said: /^node\.sshPort: SSH listens on port 2222, but the firewall would open only port 22\. Set "sshPort": 2222/,
+    expected:
+      /^node\.sshPort: SSH listens on port 2222, but the firewall would open only port 22\. Set "sshPort": 2222/,
   },
   {
-    sentence: 'a data folder that takes nothing is named with what the system says',
+    title: 'a data folder that takes nothing is named with what the system says',
     facts: {
       dataFolder: { fileSystem: 'other', freeBytes: 0, writeProblem: 'EROFS: read-only file system' },
     },
-    said: /^node\.paths\.data: cannot write to \/var\/lib\/wardline: EROFS/,
+    expected: /^node\.paths\.data: cannot write to \/var\/lib\/wardline: EROFS/,
   },
   {
-    sentence: 'a data folder that is nearly full is named with what is left',
+    title: 'a data folder that is nearly full is named with what is left',
     facts: { dataFolder: { fileSystem: 'other', freeBytes: GIB } },
-    said: /^node\.paths\.data: .* has 1024 MiB left\. Free at least 2048 MiB/,
+    expected: /^node\.paths\.data: .* has 1024 MiB left\. Free at least 2048 MiB/,
   },
   {
-    sentence: 'a run folder on a disk would write keys to it',
+    title: 'a run folder on a disk would write keys to it',
     facts: { runFolder: { fileSystem: 'other', freeBytes: GIB } },
-    said: /^node\.paths\.run: \/run\/wardline is on a disk/,
+    expected: /^node\.paths\.run: \/run\/wardline is on a disk/,
   },
   {
-    sentence: 'swap would write keys to a disk',
+    title: 'swap would write keys to a disk',
     facts: { swapBytes: GIB },
-    said: /^machine\.swap: .*swapoff -a/,
+    expected: /^machine\.swap: .*swapoff -a/,
   },
   {
-    sentence: 'a clock from before the build is wrong',
+    title: 'a clock from before the build is wrong',
     facts: { wallMs: 0 },
-    said: /^machine\.clock: shows 1970-01-01T.*before this program was built \(2026-01-01T/,
+    expected: /^machine\.clock: shows 1970-01-01T.*before this program was built \(2026-01-01T/,
   },
   {
-    sentence: "a clock behind the partner's is wrong",
+    title: "a clock behind the partner's is wrong",
     facts: { partnerClockOffsetMs: 2000.4 },
-    said: /^machine\.clock: is 2000 ms behind the partner's\./,
+    expected: /^machine\.clock: is 2000 ms behind the partner's\./,
   },
   {
-    sentence: "a clock ahead of the partner's is wrong",
+    title: "a clock ahead of the partner's is wrong",
     facts: { partnerClockOffsetMs: -501 },
-    said: /^machine\.clock: is 501 ms ahead of the partner's\./,
+    expected: /^machine\.clock: is 501 ms ahead of the partner's\./,
   },
   {
-    sentence: 'too little memory is named with what is needed',
+    title: 'too little memory is named with what is needed',
     facts: { memoryBytes: GIB },
-    said: /^machine\.memory: is 1024 MiB\. Provide at least 2048 MiB of memory\.$/,
+    expected: /^machine\.memory: is 1024 MiB\. Provide at least 2048 MiB of memory\.$/,
   },
   {
-    sentence: 'too few open files for the media relay are named',
+    title: 'too few open files for the media relay are named',
     facts: { openFilesMax: 65_536 },
-    said: /^machine\.openFiles: .*limit is 65536,.*150000\. Set fs\.nr_open/,
+    expected: /^machine\.openFiles: .*limit is 65536,.*150000\. Set fs\.nr_open/,
   },
 ];
 
@@ -226,11 +234,11 @@ spec('preflight host check', (it) => {
     assert.equal(problems({}), []);
   });
 
-  for (const { sentence, facts, said } of FINDINGS) {
-    it(sentence, () => {
+  for (const { title, facts, expected } of FINDINGS) {
+    it(title, () => {
       const found = problems(facts);
       assert.is(found.length, 1, found.join('\n'));
-      assert.match(found[0] ?? '', said);
+      assert.match(found[0] ?? '', expected);
     });
   }
 

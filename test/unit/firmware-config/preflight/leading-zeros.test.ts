@@ -21,7 +21,7 @@ spec('an address with leading zeros', (it) => {
     const { status, stderr } = spawnSync(process.execPath, words, { encoding: 'utf8' });
     assert.match(
       stderr,
-      'places[0].subnet: 10.077.0.0/24 contains a number with a leading zero, which programs interpret inconsistently. Write 10.77.0.0/24.',
+      'locations[0].subnet: 10.077.0.0/24 contains a number with a leading zero, which programs interpret inconsistently. Write 10.77.0.0/24.',
     );
     assert.is(status, 1);
     assert.not.ok(existsSync(to));
@@ -35,6 +35,6 @@ spec('an address with leading zeros', (it) => {
   });
 
   it('is still accepted on a node that was installed with it', () => {
-    assert.is(parseSite(zeros).places[0]?.subnet, '10.077.0.0/24');
+    assert.is(parseSite(zeros).locations[0]?.subnet, '10.077.0.0/24');
   });
 });

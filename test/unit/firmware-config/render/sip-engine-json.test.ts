@@ -17,11 +17,11 @@ const node = (nodeId: string, more: object = {}): ReturnType<typeof parseNode> =
   parseNode({ version: 1, nodeId, ...more });
 
 /** Parses a node's rendered config as the engine would. */
-function read(nodeId: string, more: object = {}, documents = calls): ReturnType<typeof parseEngineArguments> {
+function read(nodeId: string, more: object = {}, configs = calls): ReturnType<typeof parseEngineArguments> {
   const own = node(nodeId, more);
   const files = sipEngineFiles(own);
   const texts: Readonly<Record<string, string>> = {
-    [files.configuration]: renderSipEngineJson(site, own, documents),
+    [files.configuration]: renderSipEngineJson(site, own, configs),
     [files.controlSecret]: 'secret\n',
   };
   return parseEngineArguments(['--config', files.configuration], {}, (path) => texts[path] ?? '');
@@ -119,7 +119,7 @@ spec('SIP engine config', (it) => {
     const trunks = telephony.trunks.map((trunk) => ({
       ...trunk,
       numberFormat: 'national' as const,
-      emergencyOutsideNumber: '+861088880120',
+      emergencyExternalNumber: '+861088880120',
     }));
     const { fallback } = read('d', {}, { ...calls, telephony: { ...telephony, trunks } });
     assert.equal(fallback?.routes[0]?.targets[0], {

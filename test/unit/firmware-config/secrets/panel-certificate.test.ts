@@ -68,9 +68,10 @@ spec('panel certificate', (it) => {
     const folder = makeFolder(t);
     const node = { ...plain, paths: { ...plain.paths, data: folder, config: folder } };
     const files = panelFiles(node);
-    const [place = ['false']] = planServices(site, node).find(({ name }) => name === 'admin')?.prepare ?? [];
+    const [install = ['false']] =
+      planServices(site, node).find(({ name }) => name === 'admin')?.prepare ?? [];
     const start = (): readonly string[] => {
-      const [program, ...words] = place;
+      const [program, ...words] = install;
       execFileSync(program, words);
       return [files.tlsKey, files.tlsCertificate].map((path) => readFileSync(path, 'utf8'));
     };

@@ -34,6 +34,6 @@ spec('attaching a lab site to a host interface', (it) => {
     assert.not.match(JSON.stringify(without), /address add|a route to/);
     const given = planAttach(box, site, { interface: 'eth0', address: '192.0.2.9/24' });
     assert.match(JSON.stringify(given.batches), /address add 192\.0\.2\.9\/24 dev att0/);
-    assert.match(given.sentences.join('\n'), /a route to 10\.77\.0\.0\/24 via 192\.0\.2\.9/);
+    assert.match(given.messages.join('\n'), /a route to 10\.77\.0\.0\/24 via 192\.0\.2\.9/);
   });
 });

@@ -20,10 +20,10 @@ spec('lab site network plan', (it) => {
 
   it('places nodes and clients according to the site configuration', () => {
     assert.equal(getSpace(plan, 'a').addresses, ['10.77.0.1/24']);
-    assert.is(getSpace(plan, 'd').place, 'dr');
+    assert.is(getSpace(plan, 'd').location, 'dr');
     assert.is(getSpace(plan, 'phones').addresses[0], '10.77.0.100/24');
     assert.equal(
-      plan.wans.map((wan) => wan.place),
+      plan.wans.map((wan) => wan.location),
       ['dr'],
     );
   });

@@ -13,8 +13,8 @@ import {
 import { assert, spec } from '../../../support/spec.js';
 import { waitFor } from '../../../support/wait.js';
 
-const SAID = ['STATUS=就绪', 'x'.repeat(4096), 'BARRIER=1'];
-const BLOCKS = Buffer.concat(SAID.map((text) => Buffer.concat([Buffer.from(text)], 4096)));
+const OUTPUT = ['STATUS=就绪', 'x'.repeat(4096), 'BARRIER=1'];
+const BLOCKS = Buffer.concat(OUTPUT.map((text) => Buffer.concat([Buffer.from(text)], 4096)));
 
 spec('notify receiver', (it) => {
   it('preserves datagram boundaries wherever the stream is split', () => {
@@ -22,7 +22,7 @@ spec('notify receiver', (it) => {
       const seen: string[] = [];
       const reader = new BlockReader((text) => seen.push(text));
       for (const piece of [BLOCKS.subarray(0, at), BLOCKS.subarray(at)]) reader.feed(piece);
-      assert.equal(seen, SAID);
+      assert.equal(seen, OUTPUT);
     }
   });
 

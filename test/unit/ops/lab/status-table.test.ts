@@ -1,16 +1,16 @@
-import type { BoxStatus, NodeStatus } from '../../../../ops/lab/box-status.js';
+import { formatStatusJson, type BoxStatus, type NodeStatus } from '../../../../ops/lab/box-status.js';
 import type { MachineInspection } from '../../../../ops/lab/machine/inspection.js';
 import { renderStatus, WIDTH_MAX } from '../../../../ops/lab/status-table.js';
 import { assert, spec } from '../../../support/spec.js';
 
 const up = (name: string) => ({ name, state: 'Up' as const, restarts: 0, isFrozen: false });
-const address = (home: string, vrrp: string, state: 'Settled' | 'Other') => ({
-  home,
-  address: home === 'a' ? '10.77.0.11' : '10.77.0.12',
+const address = (homeNodeId: string, vrrp: string, state: 'Settled' | 'Other') => ({
+  homeNodeId,
+  address: homeNodeId === 'a' ? '10.77.0.11' : '10.77.0.12',
   vrrp,
   state,
   generation: 1,
-  holder: home,
+  holder: homeNodeId,
   isMaster: vrrp === 'MASTER',
   isOnInterface: true,
   isPathLost: false,
@@ -27,12 +27,12 @@ const inspection: MachineInspection = {
 };
 
 function node(id: string, more: Partial<NodeStatus>): NodeStatus {
-  return { id, place: 'site', address: `10.77.0.${id === 'a' ? '1' : '2'}`, power: 'on', ...more };
+  return { id, location: 'site', address: `10.77.0.${id === 'a' ? '1' : '2'}`, power: 'on', ...more };
 }
 
 function statusOf(nodes: readonly NodeStatus[], network: Partial<BoxStatus['network']> = {}): BoxStatus {
   const impairment = { delayMs: 15, jitterMs: 0, lossPercent: 2, cut: false };
-  const wans = [{ place: 'dr', impairment }];
+  const wans = [{ location: 'dr', impairment }];
   return {
     box: 'x1',
     layout: 'pair+dr',
@@ -101,5 +101,14 @@ spec('status table', (it) => {
     assert.is(lines.filter((line) => line.includes('…')).length, 1);
     for (const line of lines) assert.ok(line.length <= WIDTH_MAX, line);
     assert.is(lines.find((line) => line.includes('redis-own'))?.match(/up, /g)?.length, 5);
+  });
+});
+
+spec('status as JSON', (it) => {
+  it('keeps the keys that external scripts read', () => {
+    const text = formatStatusJson(statusOf([node('a', { inspection })]));
+    for (const part of ['"place": "site"', '"place": "dr"', '"home": "a"'])
+      assert.ok(text.includes(part), part);
+    assert.not.match(text, /location|homeNodeId/);
   });
 });

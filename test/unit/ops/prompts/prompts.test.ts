@@ -53,7 +53,7 @@ spec('prompts', (it) => {
       file.writeUInt16LE(value, at);
       return file;
     };
-    const wrong: readonly (readonly [file: Buffer, said: RegExp])[] = [
+    const wrong: readonly (readonly [file: Buffer, output: RegExp])[] = [
       [Buffer.from('ID3 an mp3'), /not a WAV file/],
       [change(22, 2), /2 channels/],
       [change(24, 44_100), /sample rate is 44100 Hz/],
@@ -63,6 +63,6 @@ spec('prompts', (it) => {
       [writePcmWav(new Int16Array(WAV_RATE).fill(300)), /it is silent/],
       [good.subarray(0, 30), /not a WAV file/],
     ];
-    for (const [file, said] of wrong) assert.throws(() => readWav(file), said);
+    for (const [file, output] of wrong) assert.throws(() => readWav(file), output);
   });
 });

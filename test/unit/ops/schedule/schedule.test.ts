@@ -23,7 +23,7 @@ spec('node that runs singleton tasks', (it) => {
       [{}, undefined],
     ];
     for (const [held, runs] of cases) {
-      const addresses = Object.entries(held).map(([home, holder]) => ({ home, holder }));
+      const addresses = Object.entries(held).map(([homeNodeId, holder]) => ({ homeNodeId, holder }));
       assert.is(findTaskRunner(addresses), runs, JSON.stringify(held));
     }
   });

@@ -74,7 +74,7 @@ spec('Debian packages', (it) => {
 });
 
 spec('apt failure', (it) => {
-  const cases: readonly (readonly [name: string, output: string, sentence: RegExp])[] = [
+  const cases: readonly (readonly [name: string, output: string, message: RegExp])[] = [
     [
       'an unreachable source',
       'E: Failed to fetch x  Could not connect to x:80',
@@ -99,12 +99,12 @@ spec('apt failure', (it) => {
       /could not install sox and socat: fix the error/,
     ],
   ];
-  for (const [name, output, sentence] of cases) {
+  for (const [name, output, message] of cases) {
     it(`explains ${name} in one sentence with the fix and the log path`, () => {
-      const told = explain(output);
-      assert.match(told, sentence);
-      assert.ok(told.endsWith(`(log: ${LOG}).`));
-      assert.not.match(told, /\n/);
+      const reported = explain(output);
+      assert.match(reported, message);
+      assert.ok(reported.endsWith(`(log: ${LOG}).`));
+      assert.not.match(reported, /\n/);
     });
   }
 });

@@ -94,7 +94,7 @@ spec('npm packages', (it) => {
 });
 
 spec('npm failure', (it) => {
-  const cases: readonly (readonly [name: string, output: string, sentence: RegExp])[] = [
+  const cases: readonly (readonly [name: string, output: string, message: RegExp])[] = [
     ['a closed port', 'npm error code ECONNREFUSED', /are missing \(fastify\) .* offline mirror/],
     ['no name service', 'npm error errno EAI_AGAIN', /cannot be reached/],
     [
@@ -107,11 +107,11 @@ spec('npm failure', (it) => {
     ['a package that was changed', 'npm error code EINTEGRITY', /does not match package-lock.json/],
     ['anything else', 'npm error code ELIFECYCLE', /could not install fastify: fix the error/],
   ];
-  for (const [name, output, sentence] of cases) {
+  for (const [name, output, message] of cases) {
     it(`explains ${name} in one sentence with the fix and the log path`, () => {
-      const told = explainNpmFailure(output, ['fastify'], 'npm.log');
-      assert.match(told, sentence);
-      assert.ok(told.endsWith('(log: npm.log).'));
+      const reported = explainNpmFailure(output, ['fastify'], 'npm.log');
+      assert.match(reported, message);
+      assert.ok(reported.endsWith('(log: npm.log).'));
     });
   }
 });

@@ -9,7 +9,7 @@ import { Signals, Stopped } from '../../../../ops/setup/signals.mjs';
 interface Setup {
   readonly run: Run;
   readonly signals: Signals;
-  readonly said: string[];
+  readonly output: string[];
   readonly folder: string;
   readonly lock: SetupLock;
 }
@@ -22,15 +22,15 @@ async function openSetup(t: Pick<TestContext, 'defer'>): Promise<Setup> {
     await rm(folder, { recursive: true });
   });
   const signals = new Signals(() => performance.now());
-  const said: string[] = [];
+  const output: string[] = [];
   const run = createRun({
     signals,
     folder,
     env: { PATH: '/usr/bin:/bin' },
     lockFd: () => lock.fd,
-    report: (line) => said.push(line),
+    report: (line) => output.push(line),
   });
-  return { run, signals, said, folder, lock };
+  return { run, signals, output, folder, lock };
 }
 
 /** Sends the signal once the program has started writing to its log. */
@@ -94,7 +94,7 @@ spec('set-up child process', (it) => {
     await setup.run('touch', ['go'], { alsoWhenStopped: true });
     assert.ok(await running);
     assert.match(await readFile(logPath, 'utf8'), /finished/);
-    assert.match(setup.said.join('\n'), /stopping as soon as/);
+    assert.match(setup.output.join('\n'), /stopping as soon as/);
   });
 });
 

@@ -24,8 +24,8 @@ spec('object literals that begin with a spread', (it) => {
     const program = `${shared('const make = (some) => ({ ...some, b: 2 });')}
       const [one, other] = Array.from({ length: 100 }, () => make({ a: 1 })).slice(-2);
       JSON.stringify([%HaveSameMap(one, other), one])`;
-    const said = execFileSync(process.execPath, ['--allow-natives-syntax', '--print', program]);
-    assert.equal(JSON.parse(String(said)), [true, { a: 1, b: 2 }]);
+    const output = execFileSync(process.execPath, ['--allow-natives-syntax', '--print', program]);
+    assert.equal(JSON.parse(String(output)), [true, { a: 1, b: 2 }]);
   });
 
   it('keep the null spread in the bundled programs, although the bundler removes no-ops', async () => {

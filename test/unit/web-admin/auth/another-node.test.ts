@@ -12,7 +12,7 @@ import { assert, spec } from '../../../support/spec.js';
 
 const PASSWORD = 'correct horse battery';
 const FIRST = { code: FIRST_CODE, name: 'li.na', displayName: '李娜', password: PASSWORD };
-const PLACE = { host: HOST.split(':')[0] ?? '', origin: `https://${HOST}` };
+const RELYING_PARTY = { host: HOST.split(':')[0] ?? '', origin: `https://${HOST}` };
 
 interface Pair {
   readonly a: OpenedPanel;
@@ -23,7 +23,7 @@ interface Pair {
 async function openPair(): Promise<Pair> {
   const setup = { store: new FakeIdentityStore(), passkeys: webAuthnPasskeys };
   const [a, b] = [await openPanel({ ...setup, nodeId: 'a' }), await openPanel({ ...setup, nodeId: 'b' })];
-  await a.identity.options.book.refresh();
+  await a.identity.options.cache.refresh();
   return { a, b };
 }
 
@@ -53,7 +53,7 @@ spec('flows that span two nodes', (it) => {
     const { cookie } = await begin(pair);
     const device = new SoftwareAuthenticator();
     const asked = await post(a, '/api/passkeys/options', {}, cookie);
-    const made = { name: 'phone', response: device.register(asked.body.challenge ?? '', PLACE) };
+    const made = { name: 'phone', response: device.register(asked.body.challenge ?? '', RELYING_PARTY) };
     // The page renews its session between the two steps.
     await Promise.all([a, b].map(({ clock }) => clock.advance(90_000)));
     const renewed = await post(b, '/api/session/renew', {}, asked.cookie);
@@ -66,7 +66,7 @@ spec('flows that span two nodes', (it) => {
     );
     const second = await post(b, '/api/session', { name: 'li.na', password: PASSWORD });
     const options = await post(a, '/api/session/passkey/options', {}, second.cookie);
-    const response = device.logIn(options.body.challenge ?? '', PLACE);
+    const response = device.logIn(options.body.challenge ?? '', RELYING_PARTY);
     const opened = await post(b, '/api/session/passkey', { response }, options.cookie);
     assert.is(opened.body.state, 'open');
   });
@@ -78,7 +78,7 @@ spec('flows that span two nodes', (it) => {
     const fresh = { old: PASSWORD, password: 'quite another horse and staple' };
     const changed = await post(b, '/api/session/password', fresh, cookie);
     assert.is((await post(a, '/api/session', undefined, changed.cookie)).body.state, 'open');
-    assert.is(a.identity.options.book.findByName('li.na')?.revision, 3, 'node a has refreshed the account');
+    assert.is(a.identity.options.cache.findByName('li.na')?.revision, 3, 'node a has refreshed the account');
   });
 });
 
@@ -87,14 +87,14 @@ spec('session revoked on one node', (it) => {
     const pair = await openPair();
     const { a, b } = pair;
     const { cookie } = await begin(pair);
-    const [account] = a.identity.options.book.accounts;
+    const [account] = a.identity.options.cache.accounts;
     if (account === undefined) throw new Error('there is a first account');
     await Promise.all([a, b].map(({ clock }) => clock.advance(90_000)));
     a.identity.revokeAll(account, account.accountId);
     await Promise.all([a, b].map(({ clock }) => clock.advance(1000)));
     const renewed = await post(b, '/api/session/renew', {}, cookie);
     assert.is(renewed.body.state, 'open', 'node b has not seen the revocation yet');
-    await b.identity.options.book.refresh();
+    await b.identity.options.cache.refresh();
     const states = [a, b].map((panel) => post(panel, '/api/session', undefined, renewed.cookie));
     assert.equal(
       (await Promise.all(states)).map(({ body }) => body.state),
@@ -106,8 +106,8 @@ spec('session revoked on one node', (it) => {
     const pair = await openPair();
     const { a, b } = pair;
     const { key } = await begin(pair);
-    await b.identity.options.book.refresh();
-    const [account] = a.identity.options.book.accounts;
+    await b.identity.options.cache.refresh();
+    const [account] = a.identity.options.cache.accounts;
     if (account === undefined) throw new Error('there is a first account');
     await Promise.all([a, b].map(({ clock }) => clock.advance(30_000)));
     const second = await post(b, '/api/session', { name: 'li.na', password: PASSWORD });
@@ -116,7 +116,7 @@ spec('session revoked on one node', (it) => {
     await Promise.all([a, b].map(({ clock }) => clock.advance(1000)));
     const opened = await post(b, '/api/session/totp', { code: totpCodeOf(key, b) }, second.cookie);
     assert.is(opened.body.state, 'open', 'node b has not seen the revocation yet');
-    await b.identity.options.book.refresh();
+    await b.identity.options.cache.refresh();
     assert.is((await post(b, '/api/session', undefined, opened.cookie)).body.state, 'none');
   });
 });
@@ -140,7 +140,7 @@ spec('pending authentication step', (it) => {
     const pair = await openPair();
     const { cookie } = await begin(pair);
     const asked = await post(pair.a, '/api/passkeys/options', {}, cookie);
-    const response = new SoftwareAuthenticator().register(asked.body.challenge ?? '', PLACE);
+    const response = new SoftwareAuthenticator().register(asked.body.challenge ?? '', RELYING_PARTY);
     await Promise.all([pair.a, pair.b].map(({ clock }) => clock.advance(6 * 60_000)));
     const late = await post(pair.a, '/api/passkeys', { name: 'phone', response }, asked.cookie);
     assert.is(late.body.error?.code, 'PANEL_WRONG_PASSKEY');
@@ -150,9 +150,9 @@ spec('pending authentication step', (it) => {
     const pair = await openPair();
     const { a, b } = pair;
     const { key } = await begin(pair);
-    await b.identity.options.book.refresh();
+    await b.identity.options.cache.refresh();
     await Promise.all([a, b].map(({ clock }) => clock.advance(30_000)));
-    a.store.isAway = true;
+    a.store.isUnavailable = true;
     const second = await post(a, '/api/session', { name: 'li.na', password: PASSWORD });
     const opened = await post(b, '/api/session/totp', { code: totpCodeOf(key, b) }, second.cookie);
     assert.is((await post(a, '/api/session', undefined, opened.cookie)).body.state, 'open');

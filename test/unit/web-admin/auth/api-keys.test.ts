@@ -63,7 +63,7 @@ spec('API client', (it) => {
     await panel.server.inject({ method: 'PATCH', url, headers, payload: { revision: 3, roles } });
     assert.is(await statusOf(panel, second, '/api/live'), 401);
     const refused = await panel.server.inject({ method: 'POST', url: `${url}/key`, headers });
-    assert.match(refused.body, /PANEL_NO_PROGRAM/);
+    assert.match(refused.body, /PANEL_NOT_INTEGRATION_ACCOUNT/);
     await panel.server.inject({
       method: 'PATCH',
       url,
@@ -97,8 +97,8 @@ spec('API client', (it) => {
       headers: panel.headers(admin),
       payload: { revision: 2, roles: ['integration', 'operations'] },
     });
-    const { book } = panel.identity.options;
-    assert.ok(book.isRevoked([accountId], panel.clock.wallMs()));
+    const { cache } = panel.identity.options;
+    assert.ok(cache.isRevoked([accountId], panel.clock.wallMs()));
   });
 
   it('is the only kind of account that needs no password', async () => {
@@ -119,12 +119,12 @@ spec('API client', (it) => {
     panel.answers.set('calls', [
       {
         callId: 'c-1',
-        name: 'seeking',
+        name: 'waiting',
         direction: 'inbound',
         dialled: '1',
         openedWallMs: 0,
         caller: { kind: 'trunk', trunkId: 't', number: '139' },
-        place: { departmentId: 'reception', priority: 0, arrivedWallMs: 0 },
+        queuePosition: { departmentId: 'reception', priority: 0, arrivedWallMs: 0 },
       },
     ]);
     panel.answers.set('trigger', { outcome: 'done' });
@@ -133,7 +133,7 @@ spec('API client', (it) => {
     await panel.live.refreshDirectory();
     const heard = { text: '胸痛', confidence: 0.7 };
     assert.is(await statusOf(panel, key, '/api/calls/c-1/complaint', heard), 200);
-    const { params } = panel.orders.find(({ method }) => method === 'trigger') ?? {};
+    const { params } = panel.commands.find(({ method }) => method === 'trigger') ?? {};
     assert.equal([params?.['text'], params?.['confidence']], ['胸痛', 0.7]);
   });
 });
@@ -144,7 +144,7 @@ spec('lost passkey', (it) => {
   it('can be removed by its owner unless it is the only 2FA method', async () => {
     const panel = await openPanel();
     const cookie = await panel.logIn(['operations']);
-    const [account] = panel.identity.options.book.accounts;
+    const [account] = panel.identity.options.cache.accounts;
     if (account === undefined) throw new TypeError('nobody has logged in');
     const next = { ...account, passkeys: [passkey('phone'), passkey('ring')] };
     Reflect.deleteProperty(next, 'totpKey');
@@ -162,7 +162,7 @@ spec('lost passkey', (it) => {
     assert.match(await remove('phone'), /PANEL_NOT_FOUND/);
     assert.match(await remove('ring'), /PANEL_LAST_FACTOR/);
     assert.equal(
-      panel.identity.options.book.accounts[0]?.passkeys.map(({ id }) => id),
+      panel.identity.options.cache.accounts[0]?.passkeys.map(({ id }) => id),
       ['ring'],
     );
   });

@@ -11,7 +11,7 @@ const PENDING: ApprovalRecord = {
   approvalId: 'x',
   revision: 1,
   kind: 'general',
-  sentence: 's',
+  summary: 's',
   reason: 'r',
   details: {},
   requestedBy: 'li',

@@ -43,7 +43,7 @@ spec('demo accounts', (it) => {
       );
     }
     assert.equal(
-      panel.identity.options.book.findByName('demo.supervisor')?.departments,
+      panel.identity.options.cache.findByName('demo.supervisor')?.departments,
       parseRouting(exampleRouting).departments.map(({ id }) => id),
     );
   });
@@ -77,10 +77,10 @@ spec('demo accounts', (it) => {
     const setup = { store: new FakeIdentityStore(), hasDemoLogin: true };
     const [a, b] = [await openPanel({ ...setup, nodeId: 'a' }), await openPanel({ ...setup, nodeId: 'b' })];
     const [atA, atB] = await Promise.all([logIn(a, 'operations'), logIn(b, 'operations')]);
-    await a.identity.options.book.refresh();
+    await a.identity.options.cache.refresh();
     assert.is((await post(b, '/api/session', undefined, atA.cookie)).body.state, 'open');
     assert.is((await post(a, '/api/session', undefined, atB.cookie)).body.state, 'open');
-    assert.is(a.identity.options.book.accounts.length, DEMO_ROLES.length);
+    assert.is(a.identity.options.cache.accounts.length, DEMO_ROLES.length);
   });
 
   it('can complete a two-person approval', async () => {
@@ -92,7 +92,7 @@ spec('demo accounts', (it) => {
       { kind: 'general', subject: 'Restart node B', reason: 'Demo', hours: 1 },
       requester.cookie,
     );
-    const url = `/api/approvals/${panel.identity.options.book.approvals[0]?.approvalId ?? ''}/decision`;
+    const url = `/api/approvals/${panel.identity.options.cache.approvals[0]?.approvalId ?? ''}/decision`;
     assert.is((await post(panel, url, { decision: 'approve' }, requester.cookie)).status, 409);
     assert.is((await post(panel, url, { decision: 'approve' }, approver.cookie)).body.state, 'approved');
   });
@@ -114,7 +114,7 @@ spec('demo accounts', (it) => {
       displayName: 'Li',
       password: 'correct horse battery',
     };
-    assert.is((await post(panel, '/api/session/first', first)).body.state, 'second');
+    assert.is((await post(panel, '/api/session/first', first)).body.state, 'twoFactor');
     assert.is((await logIn(panel, 'agent')).body.error?.code, 'PANEL_NAME_TAKEN');
     assert.is((await logIn(panel, 'operations')).body.state, 'open');
   });

@@ -52,19 +52,19 @@ const logIn = (panel: OpenedPanel, name: string, password = `right of ${name}`):
 /** Opens a panel with an enterprise directory and one local account, which every site has after setup. */
 async function open(): Promise<{ readonly panel: OpenedPanel; readonly directory: FakeEnterpriseDirectory }> {
   const directory = new FakeEnterpriseDirectory();
-  const panel = await openPanel({ house: { settings: SETTINGS, directory } });
+  const panel = await openPanel({ providers: { settings: SETTINGS, directory } });
   await panel.logIn(['securityAdministrator']);
   return { panel, directory };
 }
 
-const accountOf = (panel: OpenedPanel, name: string) => panel.identity.options.book.findByName(name);
+const accountOf = (panel: OpenedPanel, name: string) => panel.identity.options.cache.findByName(name);
 
 spec('enterprise directory user', (it) => {
   it("gets an account with the roles of the user's groups at first login, and must enrol in 2FA", async () => {
     const { panel, directory } = await open();
     directory.members.set(SYSTEM, []);
     const { state, cookie } = await logIn(panel, 'li.na');
-    assert.is(state, 'second');
+    assert.is(state, 'twoFactor');
     const account = accountOf(panel, 'li.na');
     assert.equal([account?.roles, account?.departments], [['agent'], ['reception']]);
     assert.is(account?.passwordHash, undefined);
@@ -108,8 +108,8 @@ spec('enterprise directory user', (it) => {
   it('can log in without a quorum if the account is unchanged, but not for the first time', async () => {
     const { panel } = await open();
     await logIn(panel, 'li.na');
-    panel.store.isAway = true;
-    assert.is((await logIn(panel, 'li.na')).state, 'second');
+    panel.store.isUnavailable = true;
+    assert.is((await logIn(panel, 'li.na')).state, 'twoFactor');
     assert.is((await logIn(panel, 'o*(b)\\', 'right of o*')).code, 'STORE_NO_LEADER');
   });
 });
@@ -117,25 +117,25 @@ spec('enterprise directory user', (it) => {
 spec('local account', (it) => {
   it('logs in without querying the directory', async () => {
     const { panel, directory } = await open();
-    directory.isAway = true;
-    const [local] = panel.identity.options.book.accounts;
-    assert.is((await logIn(panel, local?.name ?? '', 'a long password')).state, 'second');
+    directory.isUnavailable = true;
+    const [local] = panel.identity.options.cache.accounts;
+    assert.is((await logIn(panel, local?.name ?? '', 'a long password')).state, 'twoFactor');
     assert.is((await logIn(panel, local?.name ?? '', 'wrong')).code, 'PANEL_WRONG_LOGIN');
     assert.equal(directory.asked, []);
     const other = await logIn(panel, 'li.na');
-    assert.equal([other.status, other.code], [503, 'PANEL_DIRECTORY_AWAY']);
+    assert.equal([other.status, other.code], [503, 'PANEL_DIRECTORY_UNAVAILABLE']);
   });
 
   it('must exist before any directory user can log in', async () => {
     const directory = new FakeEnterpriseDirectory();
-    const panel = await openPanel({ house: { settings: SETTINGS, directory } });
+    const panel = await openPanel({ providers: { settings: SETTINGS, directory } });
     assert.is((await logIn(panel, 'li.na')).code, 'PANEL_WRONG_LOGIN');
     assert.equal(directory.asked, []);
   });
 
   it('is rate-limited even when guesses arrive concurrently', async () => {
     const { panel } = await open();
-    const [local] = panel.identity.options.book.accounts;
+    const [local] = panel.identity.options.cache.accounts;
     const guesses = Array.from({ length: 50 }, () => logIn(panel, local?.name ?? '', 'wrong'));
     const codes = (await Promise.all(guesses)).map(({ code }) => code);
     const judged = codes.filter((code) => code === 'PANEL_WRONG_LOGIN').length;
@@ -164,26 +164,26 @@ function signInPage(person: Partial<ExternalUser>): SsoPort {
 }
 
 async function openWithPage(person: Partial<ExternalUser> = {}): Promise<OpenedPanel> {
-  const panel = await openPanel({ house: { settings: SETTINGS, signIn: signInPage(person) } });
+  const panel = await openPanel({ providers: { settings: SETTINGS, signIn: signInPage(person) } });
   await panel.logIn(['securityAdministrator']);
   return panel;
 }
 
 async function comeBack(panel: OpenedPanel, query = '?code=right&state=s'): Promise<Answer> {
-  const begun = await post(panel, '/api/session/house');
-  return post(panel, '/api/session/house/answer', { query }, begun.cookie);
+  const begun = await post(panel, '/api/session/sso');
+  return post(panel, '/api/session/sso/answer', { query }, begun.cookie);
 }
 
 spec('single sign-on', (it) => {
   it('replaces the password, and also 2FA if the identity provider has performed it', async () => {
-    assert.is((await comeBack(await openWithPage())).state, 'second');
+    assert.is((await comeBack(await openWithPage())).state, 'twoFactor');
     assert.is((await comeBack(await openWithPage({ hasSecondFactor: true }))).state, 'open');
   });
 
   it('rejects a callback from a browser that did not start the flow, or with an invalid code', async () => {
     const panel = await openWithPage();
     const query = '?code=right&state=s';
-    assert.is((await post(panel, '/api/session/house/answer', { query })).code, 'PANEL_SIGN_IN_REFUSED');
+    assert.is((await post(panel, '/api/session/sso/answer', { query })).code, 'PANEL_SIGN_IN_REFUSED');
     assert.is((await comeBack(panel, '?code=other&state=s')).code, 'PANEL_SIGN_IN_REFUSED');
   });
 
@@ -199,6 +199,6 @@ spec('single sign-on', (it) => {
     const without = await openPanel();
     await without.logIn(['operations']);
     assert.is(await viewOf(without), undefined);
-    assert.is((await post(without, '/api/session/house')).status, 404);
+    assert.is((await post(without, '/api/session/sso')).status, 404);
   });
 });

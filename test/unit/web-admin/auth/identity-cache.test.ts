@@ -15,7 +15,7 @@ const approval = (approvalId: string, revision: number): ApprovalRecord => ({
   approvalId,
   revision,
   kind: 'general',
-  sentence: 's',
+  summary: 's',
   reason: 'r',
   details: {},
   requestedBy: 'li',
@@ -47,7 +47,7 @@ spec('revocations', (it) => {
   it('are kept for the maximum session lifetime, and indefinitely for a whole account because wall board sessions do not expire', async () => {
     const clock = new FakeClock();
     const store = new FakeIdentityStore();
-    const book = new IdentityCache({
+    const cache = new IdentityCache({
       store,
       clock,
       log: openLog({ name: 'test', destination: { write: () => undefined } }),
@@ -68,8 +68,8 @@ spec('revocations', (it) => {
     const endedWallMs = clock.wallMs();
     for (const subject of ['board', 'a session']) store.revoke({ subject, beforeWallMs: endedWallMs });
     const remembered = async (): Promise<readonly string[]> => {
-      await book.refresh();
-      return book.revocations.map(({ subject }) => subject);
+      await cache.refresh();
+      return cache.revocations.map(({ subject }) => subject);
     };
     await clock.advance(12 * 3_600_000);
     assert.equal(await remembered(), ['board', 'a session']);
@@ -89,14 +89,14 @@ spec('identity cache when the store fails', (it) => {
     const log = openLog({ name: 'test', destination: { write: (line: string) => void lines.push(line) } });
     const refused = refusalOf('SELECT json FROM accounts', problem);
     const store = { execute: () => Promise.reject(refused), query: () => Promise.reject(refused) };
-    const book = new IdentityCache({
+    const cache = new IdentityCache({
       store: new RqliteIdentity({ store, clock, deadlineMs: 1 }),
       file: { read: () => Promise.resolve(undefined), write: () => Promise.resolve() },
       clock,
       log,
     });
     for (let passedMs = 0; passedMs <= forMs; passedMs += 2000) {
-      await book.refresh();
+      await cache.refresh();
       await clock.advance(2000);
     }
     return lines.map((line) => (JSON.parse(line) as { readonly level: unknown }).level);

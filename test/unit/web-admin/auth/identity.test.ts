@@ -33,27 +33,27 @@ spec('setup and login', (it) => {
   it('rejects the one-time code once the first account exists', async () => {
     const panel = await openPanel();
     await begin(panel);
-    const again = await post(panel, '/api/session/first', { ...FIRST, name: 'second' });
+    const again = await post(panel, '/api/session/first', { ...FIRST, name: 'twoFactor' });
     assert.is(again.status, 409);
-    assert.is(again.body.error?.code, 'PANEL_NOT_FIRST');
+    assert.is(again.body.error?.code, 'PANEL_ALREADY_SET_UP');
   });
 
   it('does not wait for the local replica of the store to have the new account', async () => {
     const panel = await openPanel();
-    const { book } = panel.identity.options;
+    const { cache } = panel.identity.options;
     panel.store.oldCopy = [];
     await begin(panel);
-    const [account] = book.accounts;
+    const [account] = cache.accounts;
     assert.is(account?.revision, 2);
     panel.store.oldCopy = account === undefined ? [] : [{ ...account, revision: 1 }];
-    await book.refresh();
-    assert.is(book.accounts[0]?.revision, 2, 'a stale replica does not roll the account back');
+    await cache.refresh();
+    assert.is(cache.accounts[0]?.revision, 2, 'a stale replica does not roll the account back');
   });
 
   it('rejects a wrong one-time code, and reports a short password as a field error', async () => {
     const panel = await openPanel();
     const wrong = await post(panel, '/api/session/first', { ...FIRST, code: 'WRONG' });
-    assert.is(wrong.body.error?.code, 'PANEL_WRONG_FIRST_CODE');
+    assert.is(wrong.body.error?.code, 'PANEL_WRONG_SETUP_CODE');
     const short = await post(panel, '/api/session/first', { ...FIRST, password: 'short', name: '!' });
     assert.equal(
       short.body.error?.fields?.map(({ path }) => path),
@@ -103,15 +103,15 @@ spec('setup and login', (it) => {
     const second = await post(panel, '/api/session', given);
     const { body, cookie: begun } = await post(panel, '/api/session/totp/enrol', {}, second.cookie);
     const opened = await post(panel, '/api/session/totp', { code: totpCodeOf(body.key ?? '', panel) }, begun);
-    const look = async (cookieOfHis = opened.cookie): Promise<number> => {
+    const poll = async (cookieOfHis = opened.cookie): Promise<number> => {
       const headers = panel.headers(cookieOfHis);
       return (await panel.server.inject({ url: '/api/live', headers })).statusCode;
     };
-    assert.is(await look(), 403);
+    assert.is(await poll(), 403);
     const passkey = await post(panel, '/api/passkeys/options', {}, opened.cookie);
     assert.is(
       passkey.body.error?.code,
-      'PANEL_PASSWORD_GIVEN',
+      'PANEL_PASSWORD_CHANGE_REQUIRED',
       'otherwise the administrator who set the password could register a lasting passkey',
     );
     const withBearer = await panel.server.inject({
@@ -119,19 +119,23 @@ spec('setup and login', (it) => {
       url: '/api/passkeys/options',
       headers: { ...panel.headers(opened.cookie), authorization: 'Bearer x' },
     });
-    assert.match(withBearer.body, 'PANEL_PASSWORD_GIVEN', 'an unused bearer token does not lift the rule');
+    assert.match(
+      withBearer.body,
+      'PANEL_PASSWORD_CHANGE_REQUIRED',
+      'an unused bearer token does not lift the rule',
+    );
     const choose = (password: string): Promise<PanelResponse> =>
       post(panel, '/api/session/password', { old: given.password, password }, opened.cookie);
     assert.is((await choose(given.password)).body.error?.code, 'PANEL_WEAK_PASSWORD');
     const chosen = await choose('my own and nobody knows it');
-    assert.equal([chosen.status, await look(chosen.cookie)], [200, 200]);
+    assert.equal([chosen.status, await poll(chosen.cookie)], [200, 200]);
   });
 
   it('does not open a session on a correct password alone', async () => {
     const panel = await openPanel();
     await begin(panel);
     const second = await post(panel, '/api/session', { name: 'LI.NA', password: PASSWORD });
-    assert.is(second.body.state, 'second');
+    assert.is(second.body.state, 'twoFactor');
     const refused = await panel.server.inject({ url: '/api/live', headers: panel.headers(second.cookie) });
     assert.is(refused.statusCode, 401);
     const enrol = await post(panel, '/api/session/totp/enrol', {}, second.cookie);
@@ -171,7 +175,7 @@ spec('setup and login', (it) => {
     await panel.clock.advance(31_000);
     assert.is(
       (await post(panel, '/api/session', { name: 'li.na', password: PASSWORD })).body.state,
-      'second',
+      'twoFactor',
     );
   });
 
@@ -236,7 +240,7 @@ spec('session', (it) => {
   it('is revoked when a wall board account gets other roles', async () => {
     const panel = await openPanel();
     const cookies = [await panel.logIn(['wallBoard']), await panel.logIn(['securityAdministrator'])];
-    const [board] = panel.identity.options.book.accounts;
+    const [board] = panel.identity.options.cache.accounts;
     await panel.clock.advance(5);
     const answer = await panel.server.inject({
       method: 'PATCH',
@@ -259,7 +263,7 @@ spec('session', (it) => {
   it('stays valid without a quorum, and new logins succeed', async () => {
     const panel = await openPanel();
     const { cookie, key } = await begin(panel);
-    panel.store.isAway = true;
+    panel.store.isUnavailable = true;
     await panel.clock.advance(60_000);
     assert.is(await stateOf(panel, cookie), 'open');
     const second = await post(panel, '/api/session', { name: 'li.na', password: PASSWORD });
@@ -271,7 +275,7 @@ spec('session', (it) => {
     const panel = await openPanel();
     const { cookie } = await begin(panel);
     const admin = await panel.logIn(['securityAdministrator']);
-    const { accountId } = panel.identity.options.book.findByName('li.na') ?? { accountId: '' };
+    const { accountId } = panel.identity.options.cache.findByName('li.na') ?? { accountId: '' };
     await panel.clock.advance(5);
     const url = `/api/accounts/${accountId}/revoke`;
     await panel.server.inject({ method: 'POST', url, headers: panel.headers(admin) });

@@ -3,7 +3,7 @@ import { webAuthnPasskeys } from '../../../../web-admin/auth/passkeys.js';
 import { SoftwareAuthenticator } from '../../../support/panel/software-authenticator.js';
 import { assert, spec } from '../../../support/spec.js';
 
-const PLACE = { host: 'wardline.hospital.example', origin: 'https://wardline.hospital.example:8443' };
+const RELYING_PARTY = { host: 'wardline.hospital.example', origin: 'https://wardline.hospital.example:8443' };
 const ELSEWHERE = { host: 'evil.example', origin: 'https://evil.example' };
 
 const ACCOUNT: AccountRecord = {
@@ -20,8 +20,12 @@ const ACCOUNT: AccountRecord = {
 };
 
 async function register(device: SoftwareAuthenticator): Promise<AccountRecord> {
-  const { challenge } = await webAuthnPasskeys.registrationOptions(ACCOUNT, PLACE);
-  const made = await webAuthnPasskeys.findRegistered(device.register(challenge, PLACE), challenge, PLACE);
+  const { challenge } = await webAuthnPasskeys.registrationOptions(ACCOUNT, RELYING_PARTY);
+  const made = await webAuthnPasskeys.findRegistered(
+    device.register(challenge, RELYING_PARTY),
+    challenge,
+    RELYING_PARTY,
+  );
   assert.ok(made !== undefined, 'the passkey is accepted');
   return { ...ACCOUNT, passkeys: [{ ...made, name: 'phone', addedWallMs: 0 }] };
 }
@@ -30,9 +34,14 @@ spec('passkey', (it) => {
   it('can be registered and then used to log in', async () => {
     const device = new SoftwareAuthenticator();
     const account = await register(device);
-    const { challenge } = await webAuthnPasskeys.loginOptions(account, PLACE);
+    const { challenge } = await webAuthnPasskeys.loginOptions(account, RELYING_PARTY);
     assert.is(
-      await webAuthnPasskeys.isLogin(account, device.logIn(challenge, PLACE), challenge, PLACE),
+      await webAuthnPasskeys.isLogin(
+        account,
+        device.logIn(challenge, RELYING_PARTY),
+        challenge,
+        RELYING_PARTY,
+      ),
       true,
     );
   });
@@ -40,21 +49,21 @@ spec('passkey', (it) => {
   it('is rejected with a different challenge, from another origin, or when it does not belong to the account', async () => {
     const device = new SoftwareAuthenticator();
     const account = await register(device);
-    const { challenge } = await webAuthnPasskeys.loginOptions(account, PLACE);
+    const { challenge } = await webAuthnPasskeys.loginOptions(account, RELYING_PARTY);
     const isLogin = (answer: unknown): Promise<boolean> =>
-      webAuthnPasskeys.isLogin(account, answer, challenge, PLACE);
-    const { challenge: older } = await webAuthnPasskeys.loginOptions(account, PLACE);
-    assert.is(await isLogin(device.logIn(older, PLACE)), false);
+      webAuthnPasskeys.isLogin(account, answer, challenge, RELYING_PARTY);
+    const { challenge: older } = await webAuthnPasskeys.loginOptions(account, RELYING_PARTY);
+    assert.is(await isLogin(device.logIn(older, RELYING_PARTY)), false);
     assert.is(await isLogin(device.logIn(challenge, ELSEWHERE)), false);
-    assert.is(await isLogin(new SoftwareAuthenticator().logIn(challenge, PLACE)), false);
+    assert.is(await isLogin(new SoftwareAuthenticator().logIn(challenge, RELYING_PARTY)), false);
     assert.is(await isLogin({}), false);
     assert.is(await isLogin(null), false);
   });
 
   it('requires user verification by fingerprint or PIN', async () => {
     const careless = new SoftwareAuthenticator({ isVerifying: false });
-    const { challenge } = await webAuthnPasskeys.registrationOptions(ACCOUNT, PLACE);
-    const answer = careless.register(challenge, PLACE);
-    assert.is(await webAuthnPasskeys.findRegistered(answer, challenge, PLACE), undefined);
+    const { challenge } = await webAuthnPasskeys.registrationOptions(ACCOUNT, RELYING_PARTY);
+    const answer = careless.register(challenge, RELYING_PARTY);
+    assert.is(await webAuthnPasskeys.findRegistered(answer, challenge, RELYING_PARTY), undefined);
   });
 });

@@ -47,8 +47,8 @@ spec('snapshot stream route', (it) => {
     const panel = await openPanel();
     const port = await listen(t, panel);
     const reader = await read(panel, port, await panel.logIn(['operations']), '4711');
-    const picture = await waitFor('the picture', () => /^data: (\{.*\})$/m.exec(reader.text())?.[1]);
-    const { node, nodes } = JSON.parse(picture) as { node: string; nodes: readonly object[] };
+    const snapshot = await waitFor('the picture', () => /^data: (\{.*\})$/m.exec(reader.text())?.[1]);
+    const { node, nodes } = JSON.parse(snapshot) as { node: string; nodes: readonly object[] };
     assert.equal([node, nodes.length], ['a', 3]);
     reader.response.destroy();
   });

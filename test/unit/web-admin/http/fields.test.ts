@@ -24,7 +24,7 @@ const isForm = (key: ContractKey): boolean => {
 /** Returns a cookie that may call the endpoint: a password-only login or a full session, as required. */
 async function logInFor(panel: OpenedPanel, key: ContractKey): Promise<string> {
   const session = await panel.logIn(ROLES);
-  if (endpointOf(key).access !== 'second') return session;
+  if (endpointOf(key).access !== 'twoFactor') return session;
   const payload = { name: 'someone-0', password: 'a long password' };
   const { cookies } = await panel.server.inject({
     method: 'POST',
@@ -99,7 +99,7 @@ spec('request field validation', { deadlineMs: 60_000 }, (it) => {
       return (await panel.server.inject({ method: 'POST', url, headers })).statusCode;
     };
     assert.is(await statusOf('3', '2'), 200);
-    const { params } = panel.orders.find(({ method }) => method === 'activateRouting') ?? {};
+    const { params } = panel.commands.find(({ method }) => method === 'activateRouting') ?? {};
     assert.equal([params?.['version'], params?.['insteadOf']], [3, 2]);
     for (const [version, insteadOf] of [
       ['1.5', '2'],
@@ -112,7 +112,7 @@ spec('request field validation', { deadlineMs: 60_000 }, (it) => {
   it('names the field for errors that only the handler can detect', async () => {
     const panel = await openPanel();
     const cookie = await panel.logIn(['securityAdministrator']);
-    const [taken] = panel.identity.options.book.accounts;
+    const [taken] = panel.identity.options.cache.accounts;
     const payload = {
       name: taken?.name,
       displayName: 'x',

@@ -46,10 +46,10 @@ spec('OpenAPI description', (it) => {
       paths[path]?.[method]?.security.flatMap((one) => Object.keys(one)) ?? ['no such route'];
     assert.equal(schemesOf('/api/live', 'get'), ['session', 'key']);
     assert.equal(schemesOf('/api/accounts', 'get'), ['session']);
-    assert.equal(schemesOf('/api/session/totp', 'post'), ['second']);
+    assert.equal(schemesOf('/api/session/totp', 'post'), ['twoFactor']);
     assert.equal(schemesOf('/api/peer/snapshot', 'get'), ['peer']);
     assert.equal(schemesOf('/healthz', 'get'), []);
-    assert.equal(Object.keys(components.securitySchemes), ['session', 'second', 'key', 'peer']);
+    assert.equal(Object.keys(components.securitySchemes), ['session', 'twoFactor', 'key', 'peer']);
     for (const [path, methods] of Object.entries(paths))
       for (const [method, { parameters = [] }] of Object.entries(methods)) {
         const header = parameters.find((one) => one.in === 'header');

@@ -32,7 +32,7 @@ async function requestTestCall(panel: OpenedPanel): Promise<string | undefined> 
   const headers = panel.headers(await panel.logIn(['operations']));
   const payload = { number: '+861065129120', trunk: 'telecom' };
   await panel.server.inject({ method: 'POST', url: '/api/test-calls', headers, payload });
-  return panel.orders.find(({ method }) => method === 'runTestCall')?.service;
+  return panel.commands.find(({ method }) => method === 'runTestCall')?.service;
 }
 
 spec('panel served by the DR site', (it) => {

@@ -61,7 +61,7 @@ spec('accounts', (it) => {
   it('let the first account keep its setup roles until its roles are changed', async () => {
     const panel = await openPanel();
     const first = await panel.logIn(['securityAdministrator', 'operations', 'dutyManager']);
-    const [own] = panel.identity.options.book.accounts;
+    const [own] = panel.identity.options.cache.accounts;
     const url = `/api/accounts/${own?.accountId ?? ''}`;
     const change = (fields: object): Promise<Answered> => send(panel, 'PATCH', url, first, fields);
     assert.is((await change({ revision: 1, displayName: '李娜', roles: own?.roles })).status, 200);
@@ -87,10 +87,10 @@ spec('accounts', (it) => {
   it('reject a stale revision and the removal of the last security administrator', async () => {
     const panel = await openPanel();
     const admin = await panel.logIn(['securityAdministrator']);
-    const [own] = panel.identity.options.book.accounts;
+    const [own] = panel.identity.options.cache.accounts;
     const url = `/api/accounts/${own?.accountId ?? ''}`;
     const late = await send(panel, 'PATCH', url, admin, { revision: 9, displayName: 'x' });
-    assert.is(late.code, 'PANEL_CHANGED_MEANWHILE');
+    assert.is(late.code, 'PANEL_CONFLICT');
     for (const change of [{ isDisabled: true }, { roles: ['operations'] }])
       assert.is(
         (await send(panel, 'PATCH', url, admin, { revision: 1, ...change })).code,
@@ -131,7 +131,7 @@ spec('accounts', (it) => {
   it('cannot be changed without a quorum, and return an error that says so', async () => {
     const panel = await openPanel();
     const admin = await panel.logIn(['securityAdministrator']);
-    panel.store.isAway = true;
+    panel.store.isUnavailable = true;
     const { status, code } = await send(panel, 'POST', '/api/accounts', admin, NEW);
     assert.equal([status, code], [503, 'STORE_NO_LEADER']);
   });
@@ -139,12 +139,12 @@ spec('accounts', (it) => {
 
 spec('approvals', (it) => {
   const REQUEST = { kind: 'general', subject: 'open the archive', reason: 'a court asks', hours: 1 };
-  const ISLAND = { ...REQUEST, kind: 'endIsolation', subject: 'a' };
+  const ISOLATED = { ...REQUEST, kind: 'endIsolation', subject: 'a' };
 
   it('require two users, work without a quorum, and audit each step', async () => {
     const panel = await openPanel();
     const [one, two] = [await panel.logIn(['dutyManager']), await panel.logIn(['operations'])];
-    panel.store.isAway = true;
+    panel.store.isUnavailable = true;
     const asked = await send(panel, 'POST', '/api/approvals', one, REQUEST);
     const url = `/api/approvals/${String(asked.body['approvalId'])}/decision`;
     const own = await send(panel, 'POST', url, one, { decision: 'approve' });
@@ -165,8 +165,8 @@ spec('approvals', (it) => {
     await send(panel, 'POST', '/api/approvals', await panel.logIn(['dutyManager']), REQUEST);
     await panel.clock.advance(9 * 24 * 3_600_000);
     const one = await panel.logIn(['dutyManager']);
-    await panel.identity.options.book.refresh();
-    assert.equal(panel.identity.options.book.approvals, []);
+    await panel.identity.options.cache.refresh();
+    assert.equal(panel.identity.options.cache.approvals, []);
     await send(panel, 'POST', '/api/approvals', one, { ...REQUEST, subject: 'the second' });
     const read = async (query = ''): Promise<readonly unknown[]> => {
       const { body } = await send(panel, 'GET', `/api/approvals${query}`, one);
@@ -175,7 +175,7 @@ spec('approvals', (it) => {
     assert.equal(await read(), ['the second', REQUEST.subject]);
     assert.equal(await read('?limit=1'), ['the second']);
     assert.equal(await read(`?before=${String(panel.clock.wallMs())}`), [REQUEST.subject]);
-    panel.store.isAway = true;
+    panel.store.isUnavailable = true;
     assert.equal(await read(), ['the second']);
     const older = await send(panel, 'GET', '/api/approvals?before=1', one);
     assert.is(older.code, 'STORE_NO_LEADER', 'the error is not reported as an empty list');
@@ -206,8 +206,8 @@ spec('approvals', (it) => {
     const panel = await openPanel();
     const [one, two] = [await panel.logIn(['dutyManager']), await panel.logIn(['operations'])];
     const confirmed = (): readonly string[] =>
-      panel.orders.filter(({ method }) => method === 'confirm').map(({ service }) => service);
-    const asked = await send(panel, 'POST', '/api/approvals', one, ISLAND);
+      panel.commands.filter(({ method }) => method === 'confirm').map(({ service }) => service);
+    const asked = await send(panel, 'POST', '/api/approvals', one, ISOLATED);
     assert.equal(confirmed(), []);
     const url = `/api/approvals/${String(asked.body['approvalId'])}/decision`;
     panel.answers.set('confirm', () => {
@@ -223,8 +223,8 @@ spec('approvals', (it) => {
     const panel = await openPanel();
     const [runs, gives] = [await panel.logIn(['operations']), await panel.logIn(['securityAdministrator'])];
     assert.is((await send(panel, 'POST', '/api/approvals', gives, REQUEST)).status, 200);
-    assert.is((await send(panel, 'POST', '/api/approvals', gives, ISLAND)).code, 'PANEL_NOT_ALLOWED');
-    const asked = await send(panel, 'POST', '/api/approvals', runs, ISLAND);
+    assert.is((await send(panel, 'POST', '/api/approvals', gives, ISOLATED)).code, 'PANEL_NOT_ALLOWED');
+    const asked = await send(panel, 'POST', '/api/approvals', runs, ISOLATED);
     const url = `/api/approvals/${String(asked.body['approvalId'])}/decision`;
     for (const decision of ['approve', 'refuse'])
       assert.is((await send(panel, 'POST', url, gives, { decision })).code, 'PANEL_NOT_ALLOWED');
@@ -234,13 +234,13 @@ spec('approvals', (it) => {
   it('reject an unknown subject, and an action that this release cannot execute', async () => {
     const panel = await openPanel();
     const [one, two] = [await panel.logIn(['dutyManager']), await panel.logIn(['operations'])];
-    const unknown = await send(panel, 'POST', '/api/approvals', one, { ...ISLAND, subject: 'z' });
+    const unknown = await send(panel, 'POST', '/api/approvals', one, { ...ISOLATED, subject: 'z' });
     assert.is(unknown.code, 'PANEL_NOT_FOUND');
     await send(panel, 'POST', '/api/approvals', one, REQUEST);
     const [record] = panel.store.approvals;
     assert.ok(record !== undefined);
     const later = { ...record, approvalId: 'of-a-later-release', kind: 'promoteDr' };
-    panel.identity.options.book.merge({ approvals: [later] });
+    panel.identity.options.cache.merge({ approvals: [later] });
     const url = '/api/approvals/of-a-later-release/decision';
     assert.is((await send(panel, 'POST', url, two, { decision: 'approve' })).code, 'PANEL_NOT_FOUND');
   });
@@ -269,13 +269,13 @@ spec('settings', (it) => {
     panel.answers.set('activateSettings', { version: 5 });
     const url = '/api/settings/versions/5/activate?insteadOf=4';
     assert.is((await send(panel, 'POST', url, cookie)).body['version'], 5);
-    const asked = panel.orders.find(({ method }) => method === 'activateSettings');
+    const asked = panel.commands.find(({ method }) => method === 'activateSettings');
     assert.equal(asked?.params, { version: 5, insteadOf: 4, by: 'someone-0' });
     panel.answers.set('activateSettings', () => {
-      throw configErrors.CONFIG_CHANGED_MEANWHILE({ what: 'settings' });
+      throw configErrors.CONFIG_CONFLICT({ what: 'settings' });
     });
     const outrun = await send(panel, 'POST', url, cookie);
-    assert.equal([outrun.status, outrun.code], [409, 'PANEL_CHANGED_MEANWHILE']);
+    assert.equal([outrun.status, outrun.code], [409, 'PANEL_CONFLICT']);
     assert.equal(
       panel.store.entries.map(({ action, subject }) => [action, subject]),
       [['settingsActivated', '5']],
@@ -292,7 +292,7 @@ spec('settings', (it) => {
     const { status } = await send(panel, 'POST', '/api/settings/versions/5/activate', cookie);
     assert.is(status, 200);
     const wang = { name: '王芳', departments: [], skills: [], language: 'zh' };
-    assert.is((await send(panel, 'POST', '/api/people/agents/1001', cookie, wang)).status, 200);
+    assert.is((await send(panel, 'POST', '/api/staff/agents/1001', cookie, wang)).status, 200);
     assert.match(panel.logged.join(), /no answer within 800 ms/);
   });
 });
@@ -355,11 +355,11 @@ spec('CDRs', (it) => {
 
   it("show an agent's outbound calls to that agent's departments", async () => {
     const panel = await openPanel();
-    const people = [
+    const staff = [
       { id: '1001', departments: ['reception'] },
       { id: '1002', departments: ['emergency'] },
     ];
-    panel.answers.set('directory', { ...(EMPTY_CONTROL['directory'] as object), agents: people });
+    panel.answers.set('directory', { ...(EMPTY_CONTROL['directory'] as object), agents: staff });
     await panel.live.refreshDirectory();
     panel.records.push(
       { ...record('own', null), agent: '1001' },

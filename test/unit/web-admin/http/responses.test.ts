@@ -13,7 +13,7 @@ const KEYS = Object.keys(CONTRACT) as ContractKey[];
 const ANY_OBJECT = [
   'GET /api/peer/snapshot',
   'POST /api/passkeys/options',
-  'POST /api/peer/order',
+  'POST /api/peer/command',
   'POST /api/session/passkey/options',
 ];
 
@@ -22,12 +22,12 @@ function isOpen(schema: unknown): boolean {
   if (typeof schema !== 'object' || schema === null) return false;
   if (Array.isArray(schema)) return schema.some(isOpen);
   const fields = schema as Readonly<Record<string, unknown>>;
-  const says = ['type', 'anyOf', 'const', 'enum', '$ref'].some((name) => name in fields);
+  const typeKeywords = ['type', 'anyOf', 'const', 'enum', '$ref'].some((name) => name in fields);
   const isAnyObject =
     fields['type'] === 'object' && !('properties' in fields) && !('patternProperties' in fields);
   const properties = (fields['properties'] ?? {}) as Readonly<Record<string, unknown>>;
   const parts = [...Object.values(properties), fields['items'], fields['anyOf']];
-  return !says || isAnyObject || parts.some(isOpen);
+  return !typeKeywords || isAnyObject || parts.some(isOpen);
 }
 
 spec('API responses', (it) => {
@@ -64,7 +64,7 @@ spec('API responses', (it) => {
     const headers = panel.headers(await panel.logIn(['operations']));
     const { trunks, ...known } = EMPTY_CONTROL['directory'] as Readonly<Record<string, unknown>>;
     const directory = { ...known, colours: ['red'] };
-    const dryRun = { version: 3, startedWallMs: 1, mood: 'good' };
+    const dryRun = { version: 3, startedWallMs: 1, severity: 'good' };
     panel.answers.set('directory', directory);
     panel.answers.set('routingDryRun', dryRun);
     await panel.live.refreshDirectory();

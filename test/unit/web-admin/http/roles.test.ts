@@ -14,8 +14,8 @@ const PUBLIC = [
   'POST /api/session',
   'POST /api/session/demo',
   'POST /api/session/first',
-  'POST /api/session/house',
-  'POST /api/session/house/answer',
+  'POST /api/session/sso',
+  'POST /api/session/sso/answer',
 ];
 /** Routes that serve pages and are not in the API contract. */
 const PAGES = ['GET /', 'GET /status', 'GET /api/openapi.json'];
@@ -82,7 +82,7 @@ spec('route authorisation', { deadlineMs: 60_000 }, (it) => {
         // An authorised stream request never completes.
         if (key === 'GET /api/stream' && typeof access !== 'string' && access.includes(role)) continue;
         const status = await ask(panel, key, cookie);
-        if (access === 'peer' || access === 'second') assert.is(status, 401, key);
+        if (access === 'peer' || access === 'twoFactor') assert.is(status, 401, key);
         else if (typeof access !== 'string' && !access.includes(role)) assert.is(status, 403, key);
         else assert.ok(status !== 403 && (status !== 401 || access === 'public'), `${key} ${String(status)}`);
         // These routes revoke the token, so log in again.
@@ -117,13 +117,17 @@ spec('route authorisation', { deadlineMs: 60_000 }, (it) => {
 
   it('the API documentation requires a login', async () => {
     const panel = await openPanel();
-    const [viewer, program] = [await panel.logIn(['auditor']), await panel.logIn(['integration'])];
+    const [viewer, integration] = [await panel.logIn(['auditor']), await panel.logIn(['integration'])];
     for (const route of [...SWAGGER_UI, '/api/openapi.json']) {
       const url = route.replace('*', 'index.css');
       const ok = url.endsWith('/index.html') ? 302 : 200;
       const statusOf = async (cookie?: string): Promise<number> =>
         (await panel.server.inject({ url, headers: panel.headers(cookie) })).statusCode;
-      assert.equal([await statusOf(), await statusOf(program), await statusOf(viewer)], [401, ok, ok], url);
+      assert.equal(
+        [await statusOf(), await statusOf(integration), await statusOf(viewer)],
+        [401, ok, ok],
+        url,
+      );
       assert.is(await statusOf(await panel.logIn(['wallBoard'])), 403, url);
     }
   });

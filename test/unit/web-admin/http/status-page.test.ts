@@ -5,14 +5,14 @@ import { openPage } from '../fake-browser.js';
 
 const HOSTILE = '</script><script>alert(1)</script><img src=x onerror=alert(2)>\u2028"\'&';
 const STATUS: PanelStatus = {
-  node: { id: 'a', place: 'site', address: '10.77.0.1', serviceAddress: '10.77.0.11' },
+  node: { id: 'a', location: 'site', address: '10.77.0.1', serviceAddress: '10.77.0.11' },
   time: '2026-01-01T00:00:00.000Z',
-  home: 'a',
+  homeNodeId: 'a',
   light: 'home',
   report: {
     state: 'fresh',
     since: '2026-01-01T00:00:00.000Z',
-    sentence: 'all well',
+    summary: 'all well',
     daemons: [
       { name: 'keepalived', state: 'Up' },
       { name: 'redis-own', state: 'Failed', detail: 'exit status 1' },
@@ -40,10 +40,10 @@ spec('status page', (it) => {
     assert.is(page.element('en').textContent, 'Node a is active');
     assert.is(page.element('service').textContent, '10.77.0.11');
     assert.is(page.element('held').textContent, '10.77.0.11');
-    assert.is(page.element('said').textContent, 'all well');
+    assert.is(page.element('summary').textContent, 'all well');
     const daemons = page.element('daemons').children;
     assert.equal(
-      daemons.map((item) => item.dataset['mood']),
+      daemons.map((item) => item.dataset['severity']),
       ['good', 'bad', 'unknown'],
     );
     assert.is(daemons[1]?.textContent, 'redis-own 失败 Failed · exit status 1');
@@ -52,9 +52,14 @@ spec('status page', (it) => {
 
   it('follows a takeover without a reload', async () => {
     const node = { ...STATUS.node, id: 'b' };
-    const page = openPage(renderPage(STATUS, 'n'), () => ({ ...STATUS, node, home: 'a', light: 'away' }));
+    const page = openPage(renderPage(STATUS, 'n'), () => ({
+      ...STATUS,
+      node,
+      homeNodeId: 'a',
+      light: 'failedOver',
+    }));
     await page.refresh();
-    assert.is(page.element('light').dataset['light'], 'away');
+    assert.is(page.element('light').dataset['light'], 'failedOver');
     assert.is(page.element('en').textContent, 'Node b has taken over the service address of node a');
   });
 
@@ -83,14 +88,14 @@ spec('status page', (it) => {
 
   it('escapes hostile text', () => {
     const status = withReport({
-      sentence: HOSTILE,
+      summary: HOSTILE,
       daemons: [{ name: HOSTILE, state: HOSTILE, detail: HOSTILE }],
     });
     const html = renderPage({ ...status, node: { ...status.node, id: HOSTILE } }, 'n');
     assert.is(html.split('<script').length, 3, "only the page's own two script elements exist");
     assert.is(html.split('</script>').length, 3);
     assert.not.match(html, /<img/);
-    assert.is(openPage(html, () => undefined).element('said').textContent, HOSTILE);
+    assert.is(openPage(html, () => undefined).element('summary').textContent, HOSTILE);
   });
 
   it('never builds markup from data and loads no external resources', () => {

@@ -98,7 +98,7 @@ const waiting = (callId: string, departmentId: string, arrivedWallMs: number, tr
   },
   call: {
     callId,
-    name: 'seeking',
+    name: 'waiting',
     direction: 'inbound',
     dialled: '010',
     openedWallMs: arrivedWallMs,
@@ -111,7 +111,7 @@ const withWaiting = (...all: readonly ReturnType<typeof waiting>[]): SiteSnapsho
   return siteSnapshot([snapshot('a', { control: fields }), ...ALL.slice(1)]);
 };
 
-const calledBack = (callId: string, reason: 'asked' | 'lost', fields: Partial<ControlEntry> = {}) => ({
+const calledBack = (callId: string, reason: 'requested' | 'lost', fields: Partial<ControlEntry> = {}) => ({
   ...waiting(callId, 'reception', NOW - 11_000).entry,
   mediaNode: 'a',
   callback: { number: '139', trunkId: 'main', reason },
@@ -133,7 +133,7 @@ spec('site snapshot', (it) => {
       ['fresh', 'fresh', 'fresh'],
     );
     assert.equal(
-      addresses.map(({ home, holder }) => [home, holder]),
+      addresses.map(({ homeNodeId, holder }) => [homeNodeId, holder]),
       [
         ['a', 'a'],
         ['b', 'b'],
@@ -145,7 +145,7 @@ spec('site snapshot', (it) => {
   it('reports a failed node and the new owner of its address, most severe alarm first', () => {
     const b = snapshot('b', {}, ['10.77.0.11', '10.77.0.12']);
     const dead = siteSnapshot([snapshot('a'), b, snapshot('d')], ['a']);
-    assert.equal(codes(dead), ['nodeSilent', 'addressAway']);
+    assert.equal(codes(dead), ['nodeOffline', 'addressFailedOver']);
     assert.is(dead.addresses[0]?.holder, 'b');
     assert.is(dead.nodes[0]?.calls, 0, 'the call count of a failed node is unknown');
   });
@@ -171,10 +171,10 @@ spec('site snapshot', (it) => {
     const atDr = siteSnapshot([snapshot('a'), snapshot('b'), snapshot('d')], ['a', 'b']);
     assert.equal(
       atDr.alarms.map(({ code, sinceWallMs }) => [code, sinceWallMs]),
-      [['houseSilent', NOW]],
+      [['primarySiteDown', NOW]],
     );
     assert.is(decideReadOnly(atDr), undefined, 'the store is healthy in this snapshot');
-    assert.equal(codes(siteSnapshot(ALL, ['d'])), ['drSilent']);
+    assert.equal(codes(siteSnapshot(ALL, ['d'])), ['drOffline']);
   });
 
   it('raises one alarm per failed trunk, and a critical one when no trunk is left', () => {
@@ -186,7 +186,7 @@ spec('site snapshot', (it) => {
     assert.equal(shown, [['warning', 'A, B, D']]);
     assert.equal(
       withTrunks(false, false).alarms.map(({ code, severity }) => [code, severity]),
-      [['cutOff', 'critical']],
+      [['allTrunksDown', 'critical']],
     );
   });
 
@@ -199,7 +199,7 @@ spec('site snapshot', (it) => {
     const alarmsOf = (...trunks: readonly ControlTrunk[]): readonly string[] =>
       codes(siteSnapshot(ALL.map((one) => ({ ...one, control: control({ trunks }) }))));
     assert.equal(alarmsOf(main, { ...backup, isUp: true }), ['trunkUntrusted']);
-    assert.equal(alarmsOf(main, backup), ['cutOff', 'trunkUntrusted']);
+    assert.equal(alarmsOf(main, backup), ['allTrunksDown', 'trunkUntrusted']);
   });
 
   it('raises one alarm when a trunk has been full for ten seconds', () => {
@@ -217,7 +217,7 @@ spec('site snapshot', (it) => {
       isUp = true,
       sinceWallMs = NOW - 10_000,
     ): readonly (readonly [string, string])[] => {
-      const registrations = [{ home: 'a', isRegistered: lastStatus === 200, lastStatus, sinceWallMs }];
+      const registrations = [{ homeNodeId: 'a', isRegistered: lastStatus === 200, lastStatus, sinceWallMs }];
       const trunks = [{ trunkId: 'main', isUp, sinceWallMs: NOW, registrations }];
       const [a, ...others] = ALL.map((one) => ({ ...one, control: control() }));
       const shown = siteSnapshot([{ ...a!, control: control({ trunks }) }, ...others]);
@@ -227,14 +227,14 @@ spec('site snapshot', (it) => {
     assert.equal(withAnswer(200), []);
     assert.equal(withAnswer(0), [], 'registration has not been attempted yet');
     assert.equal(withAnswer(503, true, NOW - 9999), [], 'registration is retried before the alarm is raised');
-    assert.equal(withAnswer(408, false), [['cutOff', '']]);
+    assert.equal(withAnswer(408, false), [['allTrunksDown', '']]);
   });
 
   it('raises alarms for an address without an owner and for unreachable call control or media', () => {
     const down = snapshot('b', { control: null }, []);
     const deaf = control({ status: { ...control().status, isMediaReachable: false } });
     assert.equal(codes(siteSnapshot([snapshot('a', { control: deaf }), down, snapshot('d')])), [
-      'addressUnheld',
+      'addressUnassigned',
       'mediaDown',
       'callsDown',
     ]);
@@ -275,7 +275,7 @@ spec('site snapshot', (it) => {
     };
     const since = (sinceWallMs: number): object => ({ partner: { isLinked: false, sinceWallMs } });
     assert.equal(codes(withStatus(since(NOW - 2000))), []);
-    assert.equal(codes(withStatus(since(NOW - 4000))), ['alone']);
+    assert.equal(codes(withStatus(since(NOW - 4000))), ['noRedundancy']);
     assert.equal(codes(withStatus({ partner: null })), []);
     assert.equal(codes(withStatus({ isDraining: true })), ['draining']);
     assert.equal(codes(withStatus({ isOverloaded: true })), ['overloaded']);
@@ -303,11 +303,11 @@ spec('site snapshot', (it) => {
       return siteSnapshot([snapshot('a', { report: reported }), ...ALL.slice(1)]);
     };
     assert.equal(codes(isolatedSince(NOW - 9999)), [], 'the DR site is still starting');
-    assert.equal(codes(isolatedSince(NOW - 10_000)), ['island']);
+    assert.equal(codes(isolatedSince(NOW - 10_000)), ['isolated']);
     assert.equal(codes(isolatedSince(NOW, true)), ['fenced']);
     assert.equal(
       codes(isolatedSince(NOW + 3_600_000)),
-      ['island'],
+      ['isolated'],
       "the node's clock has since been set back an hour",
     );
     assert.equal(codes(a('starting', 'up')), ['notReplicated']);
@@ -322,12 +322,12 @@ spec('site snapshot', (it) => {
         },
       });
     });
-    assert.equal(codes(siteSnapshot(all)), ['storesAway'], 'all nodes respond');
+    assert.equal(codes(siteSnapshot(all)), ['storeUnavailable'], 'all nodes respond');
     assert.ok(codes(siteSnapshot(all, ['b', 'd'])).includes('noQuorum'));
     assert.equal(decideReadOnly(siteSnapshot(all)), { code: 'store', nodes: [] });
     assert.equal(decideReadOnly(siteSnapshot(all, ['b', 'd'])), { code: 'nodes', nodes: ['b', 'd'] });
-    assert.equal(decideReadOnly(siteSnapshot(all, ['a', 'b'])), { code: 'house', nodes: ['a', 'b'] });
-    assert.equal(decideReadOnly(isolatedSince(NOW - 10_000)), { code: 'island', nodes: ['a'] });
+    assert.equal(decideReadOnly(siteSnapshot(all, ['a', 'b'])), { code: 'primarySite', nodes: ['a', 'b'] });
+    assert.equal(decideReadOnly(isolatedSince(NOW - 10_000)), { code: 'isolated', nodes: ['a'] });
   });
 
   it('raises alarms before a disk fills up or a certificate expires', () => {
@@ -343,7 +343,7 @@ spec('site snapshot', (it) => {
       alarms.map(({ alarmId, severity }) => [alarmId, severity]),
       [
         ['diskFull a 96', 'critical'],
-        ['certificateEnds a panel 29', 'warning'],
+        ['certificateExpiring a panel 29', 'warning'],
       ],
     );
   });
@@ -383,21 +383,21 @@ spec('site snapshot', (it) => {
     const others = ALL.slice(1);
     const status = { ...control().status, partner: { isLinked: true, sinceWallMs: NOW } };
     const reported = others.map((one) => ({ ...one, control: control({ status }) }));
-    assert.equal(codes(siteSnapshot(reported)), ['panelAway']);
+    assert.equal(codes(siteSnapshot(reported)), ['panelUnreachable']);
     assert.is(siteSnapshot(reported).addresses[0]?.holder, 'a');
-    assert.ok(codes(siteSnapshot(others)).includes('nodeSilent'));
+    assert.ok(codes(siteSnapshot(others)).includes('nodeOffline'));
   });
 
   it('lists each callback request once, on the node that owns it', () => {
     const { queues, calls, emergencies } = withCallbacks(
-      calledBack('k', 'asked'),
+      calledBack('k', 'requested'),
       calledBack('l', 'lost', { offer: { seatIds: ['s1'], sinceWallMs: NOW } }),
     );
     assert.equal([queues[0]?.callbacks, queues[0]?.waiting, emergencies.waiting], [2, 0, 0]);
     assert.equal(
       calls.map((one) => [one.callId, one.node, one.callback, one.caller.number, one.position]),
       [
-        ['k', 'a', 'asked', '139', 1],
+        ['k', 'a', 'requested', '139', 1],
         ['l', 'a', 'lost', '139', 2],
       ],
     );
@@ -411,15 +411,15 @@ spec('site snapshot', (it) => {
     assert.equal(shown.emergencies, { waiting: 1, talking: 0, oldestWallMs: NOW - 11_000 });
     const [queue] = shown.queues;
     assert.equal([queue?.waiting, queue?.emergencies, queue?.callbacks], [1, 1, 0]);
-    assert.equal(codes(shown), ['emergencyWaits']);
-    assert.is(decideLight(shown).mood, 'emergency');
+    assert.equal(codes(shown), ['emergencyWaiting']);
+    assert.is(decideLight(shown).severity, 'emergency');
   });
 
   it('raises an alarm for an emergency whose callback failed, for as long as its queue entry exists', () => {
     const emergency = { sinceWallMs: NOW, trigger: 'lost', isExternalRinging: false };
     const given = calledBack('k', 'lost', { emergency });
     const callback = { ...given.callback, isGivenUp: true } as const;
-    const shown = withCallbacks({ ...given, callback }, calledBack('l', 'asked'));
+    const shown = withCallbacks({ ...given, callback }, calledBack('l', 'requested'));
     assert.equal(
       shown.alarms.map(({ alarmId, severity, sinceWallMs }) => [alarmId, severity, sinceWallMs]),
       [['emergencyUnreached', 'critical', NOW - 11_000]],
@@ -428,7 +428,7 @@ spec('site snapshot', (it) => {
       shown.calls.map((one) => [one.callback, one.position]),
       [
         ['givenUp', null],
-        ['asked', 1],
+        ['requested', 1],
       ],
     );
     assert.equal(shown.emergencies, { waiting: 0, talking: 0, oldestWallMs: null });
@@ -454,7 +454,7 @@ spec('site snapshot', (it) => {
 
   it('marks a call that a DTMF digit or keyword has moved, so that the move can be undone', () => {
     const { entry, call } = waiting('x', 'emergency', NOW);
-    const moved = { ...call, place: { ...entry, movedFrom: { departmentId: 'reception' } } };
+    const moved = { ...call, queuePosition: { ...entry, movedFrom: { departmentId: 'reception' } } };
     const fields = control({ calls: [call, moved], queue: [entry] });
     const { calls } = siteSnapshot([snapshot('a', { control: fields }), ...ALL.slice(1)]);
     assert.equal(
@@ -466,7 +466,7 @@ spec('site snapshot', (it) => {
   it('raises an alarm only after an emergency has waited for ten seconds', () => {
     assert.equal(codes(withWaiting(waiting('x', 'emergency', NOW - 9000, 'word 胸痛'))), []);
     assert.equal(codes(withWaiting(waiting('x', 'emergency', NOW - 11_000, 'word 胸痛'))), [
-      'emergencyWaits',
+      'emergencyWaiting',
     ]);
   });
 
@@ -511,7 +511,7 @@ spec('site snapshot', (it) => {
     });
     const alarmsAfter = (ms: number, ...seats: readonly ReturnType<typeof seat>[]) => {
       const at = ['a', 'b', 'd'].map((id) => snapshot(id, { control: control({ seats }) }));
-      const before = siteSnapshot(at).seats.map((one) => ({ ...one, awaySinceWallMs: NOW - ms }));
+      const before = siteSnapshot(at).seats.map((one) => ({ ...one, unavailableSinceWallMs: NOW - ms }));
       return siteSnapshot(at, [], ['emergency'], before).alarms.filter(
         ({ code }) => code !== 'emergencyUnstaffed',
       );
@@ -521,7 +521,7 @@ spec('site snapshot', (it) => {
     const [one] = alarmsAfter(5000, ...three);
     assert.equal(
       [one?.alarmId, one?.severity, one?.params],
-      ['phonesAway', 'warning', { phones: '1', all: '3' }],
+      ['phonesUnreachable', 'warning', { phones: '1', all: '3' }],
     );
     const severityOf = (...seats: readonly ReturnType<typeof seat>[]) =>
       alarmsAfter(5000, ...seats)[0]?.severity;
@@ -539,7 +539,7 @@ spec('site snapshot', (it) => {
     assert.equal(withClock(-3000), []);
     const [early] = withClock(-3600);
     assert.equal(early?.params, { node: 'b', from: 'a', seconds: '4' });
-    assert.is(withClock(3600)[0]?.alarmId, 'clocksApart b');
+    assert.is(withClock(3600)[0]?.alarmId, 'clockSkew b');
   });
 
   it('reports replication lag with its start time, an unconfirming partner and lost heartbeats', () => {
@@ -569,7 +569,7 @@ spec('site snapshot', (it) => {
       [['notReplicated a', NOW - 12_000]],
     );
     assert.equal(codes(withNode({ ...nothing, address: { isPathLost: true } })), ['heartbeatLost']);
-    const unheld = (ms: number): object => ({ copies: { isHeld: false, sinceWallMs: NOW - ms } });
+    const unheld = (ms: number): object => ({ replicas: { isHeld: false, sinceWallMs: NOW - ms } });
     assert.equal(
       codes(withNode({ ...nothing, status: unheld(2999) })),
       [],
@@ -627,7 +627,7 @@ spec('site snapshot', (it) => {
   });
 
   it('reports a takeover with its address, source and target node, and the calls kept and lost', () => {
-    const note = { home: 'a', from: 'a', to: 'b', generation: 2, kept: 12, lost: 0, tookMs: 340 };
+    const note = { homeNodeId: 'a', from: 'a', to: 'b', generation: 2, kept: 12, lost: 0, tookMs: 340 };
     const withNotes = (isPlanned: boolean, atWallMs: number, lost = 0): SiteSnapshot => {
       const takeovers = [{ ...note, isPlanned, atWallMs, lost }];
       const reported = control({ status: { ...control().status, takeovers } });
@@ -652,21 +652,21 @@ spec('status light', (it) => {
       waiting('y', 'emergency', NOW - 400, 'key 9'),
     );
     assert.equal(codes(waits), [], 'no alarm has been raised yet');
-    assert.equal(decideLight(waits), { mood: 'emergency', count: 2, sinceWallMs: NOW - 1000 });
+    assert.equal(decideLight(waits), { severity: 'emergency', count: 2, sinceWallMs: NOW - 1000 });
   });
 
   it('otherwise shows the highest alarm severity, or unknown without a snapshot', () => {
-    assert.equal(decideLight(siteSnapshot(ALL)), { mood: 'good' });
+    assert.equal(decideLight(siteSnapshot(ALL)), { severity: 'good' });
     const b = snapshot('b', {}, ['10.77.0.11', '10.77.0.12']);
     assert.equal(decideLight(siteSnapshot([snapshot('a', {}, []), b, snapshot('d')])), {
-      mood: 'warn',
+      severity: 'warn',
       count: 1,
     });
     assert.equal(decideLight(siteSnapshot([snapshot('a'), b, snapshot('d')], ['a'])), {
-      mood: 'bad',
+      severity: 'bad',
       count: 1,
     });
-    assert.equal(decideLight(undefined), { mood: 'unknown' });
+    assert.equal(decideLight(undefined), { severity: 'unknown' });
   });
 });
 
@@ -811,10 +811,10 @@ spec('witness', (it) => {
   });
 
   it('raises an alarm and does not count as a voter when no node reaches it', () => {
-    const away = withWitnessReports(false, false, undefined);
-    assert.is(away.nodes.at(-1)?.state, 'silent');
-    assert.is(quorumOf(away), 'quorumLost');
-    assert.ok(codes(away).includes('voterSilent'));
+    const offline = withWitnessReports(false, false, undefined);
+    assert.is(offline.nodes.at(-1)?.state, 'silent');
+    assert.is(quorumOf(offline), 'quorumLost');
+    assert.ok(codes(offline).includes('witnessOffline'));
   });
 });
 

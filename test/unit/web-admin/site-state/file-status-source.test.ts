@@ -23,13 +23,13 @@ async function readAged(t: Pick<TestContext, 'defer'>, text: string, ageMs: numb
 }
 
 spec('node status file', (it) => {
-  const text = JSON.stringify({ sentence: 'all well', daemons: [{ name: 'keepalived', state: 'Up' }] });
+  const text = JSON.stringify({ summary: 'all well', daemons: [{ name: 'keepalived', state: 'Up' }] });
 
   it('is fresh up to five seconds after it was written', async (t) => {
     assert.equal(await readAged(t, text, REPORT_AGE_MS_MAX), {
       state: 'fresh',
       reportedAtMs: WRITTEN_AT_MS,
-      report: { sentence: 'all well', daemons: [{ name: 'keepalived', state: 'Up' }], serviceAddresses: [] },
+      report: { summary: 'all well', daemons: [{ name: 'keepalived', state: 'Up' }], serviceAddresses: [] },
     });
   });
 
@@ -45,7 +45,7 @@ spec('node status file', (it) => {
   });
 
   it('is stale when it is truncated, empty or too long', async (t) => {
-    for (const broken of [text.slice(0, -1), '', `{"sentence":"${'x'.repeat(300_000)}"}`]) {
+    for (const broken of [text.slice(0, -1), '', `{"summary":"${'x'.repeat(300_000)}"}`]) {
       assert.is((await readAged(t, broken, 0)).state, 'stale');
     }
   });
@@ -67,7 +67,7 @@ spec('node status file', (it) => {
 spec('parseNodeReport', (it) => {
   it('keeps valid fields and drops the rest', () => {
     const report = parseNodeReport({
-      sentence: 7,
+      summary: 7,
       daemons: [
         null,
         'x',

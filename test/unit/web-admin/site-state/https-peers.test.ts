@@ -28,7 +28,7 @@ async function openPeers(t: TestContext, shown: Pair, known: string, listener: R
       nodes: site.nodes.map((node) => ({ ...node, address: '127.0.0.1' })),
       ports: { ...site.ports, panel: (server.address() as AddressInfo).port },
     },
-    book: { findNode: (nodeId) => ({ nodeId, tokenKey: '', certificate: known }) },
+    cache: { findNode: (nodeId) => ({ nodeId, tokenKey: '', certificate: known }) },
     tokens: { issuePeer: () => Promise.resolve('a token') },
   });
   t.defer(() => {
@@ -39,7 +39,7 @@ async function openPeers(t: TestContext, shown: Pair, known: string, listener: R
 }
 
 const isUnavailable = (error: unknown): boolean =>
-  isOperatingError(error) && error.code === 'PANEL_NODE_AWAY';
+  isOperatingError(error) && error.code === 'PANEL_NODE_UNAVAILABLE';
 
 spec('HttpsPeers', (it) => {
   it('reports a peer that does not know our key yet as unavailable, not as a login error', async (t) => {

@@ -11,7 +11,7 @@ spec('site monitor', (it) => {
     panel.live.stop();
     await panel.live.refreshDirectory();
     await waitFor('the alarm is raised', () => {
-      const { alarms } = panel.live.picture();
+      const { alarms } = panel.live.siteSnapshot();
       return alarms.some(({ alarmId }) => alarmId === 'emergencyUnstaffed emergency') || notYet(alarms);
     });
   });

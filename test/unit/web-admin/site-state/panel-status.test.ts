@@ -1,16 +1,16 @@
 import { assert, spec } from '../../../support/spec.js';
 import { describePanel, type PanelSituation } from '../../../../web-admin/site-state/panel-status.js';
 
-const HOMES = new Map([
+const HOME_NODE_IDS = new Map([
   ['10.77.0.11', 'a'],
   ['10.77.0.12', 'b'],
 ]);
-const REPORT = { sentence: 'all well', daemons: [{ name: 'redis-own', state: 'Up' }], serviceAddresses: [] };
+const REPORT = { summary: 'all well', daemons: [{ name: 'redis-own', state: 'Up' }], serviceAddresses: [] };
 const SITUATION: PanelSituation = {
-  node: { id: 'b', place: 'site', address: '10.77.0.2', serviceAddress: '10.77.0.12' },
+  node: { id: 'b', location: 'site', address: '10.77.0.2', serviceAddress: '10.77.0.12' },
   status: { state: 'fresh', reportedAtMs: 1000, report: REPORT },
   askedAddress: '10.77.0.12',
-  homes: HOMES,
+  homeNodeIds: HOME_NODE_IDS,
   nowMs: 2000,
 };
 
@@ -18,16 +18,16 @@ spec('describePanel', (it) => {
   it('reports the home node for a request to its own service address', () => {
     const shown = describePanel(SITUATION);
     assert.is(shown.light, 'home');
-    assert.is(shown.home, 'b');
+    assert.is(shown.homeNodeId, 'b');
     assert.is(shown.time, '1970-01-01T00:00:02.000Z');
     assert.is(shown.report.since, '1970-01-01T00:00:01.000Z');
-    assert.is(shown.report.sentence, 'all well');
+    assert.is(shown.report.summary, 'all well');
   });
 
   it("reports a takeover for a request to the partner's service address", () => {
     const shown = describePanel({ ...SITUATION, askedAddress: '10.77.0.11' });
-    assert.is(shown.light, 'away');
-    assert.is(shown.home, 'a');
+    assert.is(shown.light, 'failedOver');
+    assert.is(shown.homeNodeId, 'a');
   });
 
   it("reports direct access for a request to the node's fixed address", () => {

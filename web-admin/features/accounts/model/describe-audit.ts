@@ -19,7 +19,7 @@ function listFormatter(
         .split(' ')
         .filter(Boolean)
         .map((word) => name(word, translator))
-        .join(', ') || t('told.none');
+        .join(', ') || t('detail.none');
     const before = detail[`${field}Before`];
     const now = namesOf(value);
     return t(key, { value: before === undefined ? now : `${namesOf(before)} → ${now}` });
@@ -28,21 +28,21 @@ function listFormatter(
 
 /** Formatters by detail name, in display order. Unknown details from other releases are omitted. */
 const DETAILS: Readonly<Record<string, Formatter>> = {
-  roles: listFormatter('told.roles', 'roles', (role, { word }) => word('role', role)),
-  departments: listFormatter('told.departments', 'departments', (id, { department }) => department(id)),
+  roles: listFormatter('detail.roles', 'roles', (role, { word }) => word('role', role)),
+  departments: listFormatter('detail.departments', 'departments', (id, { department }) => department(id)),
   state: (state, { t }) => t(state === 'disabled' ? 'account.disabled' : 'account.enabled'),
   displayName: (name, { t }, { displayNameBefore = '' }) =>
-    t('told.displayName', { value: `${displayNameBefore} → ${name}` }),
-  password: (_, { t }) => t('told.password'),
-  secondFactor: (_, { t }) => t('told.secondFactor'),
-  kind: (kind, { t, word }, { subject = '', sentence = subject }) =>
+    t('detail.displayName', { value: `${displayNameBefore} → ${name}` }),
+  password: (_, { t }) => t('detail.password'),
+  secondFactor: (_, { t }) => t('detail.secondFactor'),
+  kind: (kind, { t, word }, { subject = '', summary = subject }) =>
     // An unknown kind may come from a later release, so fall back to the stored sentence.
-    word('approvalAction', kind) === kind ? sentence : t(`approvalAction.${kind}` as TextKey, { subject }),
-  reason: (reason, { t }) => t('told.reason', { value: reason }),
-  requestedBy: (name, { t }) => t('told.requestedBy', { value: name }),
+    word('approvalAction', kind) === kind ? summary : t(`approvalAction.${kind}` as TextKey, { subject }),
+  reason: (reason, { t }) => t('detail.reason', { value: reason }),
+  requestedBy: (name, { t }) => t('detail.requestedBy', { value: name }),
   factor: (factor, { word }) => word('factor', factor),
   name: (name) => name,
-  from: (from, { t }) => t('told.from', { value: from }),
+  from: (from, { t }) => t('detail.from', { value: from }),
   why: (why, { word }) => {
     const refusal = word('refusal', why);
     return refusal === why ? word('error', why) : refusal;

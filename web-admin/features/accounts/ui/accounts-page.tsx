@@ -244,8 +244,8 @@ function Accounts(): ReactNode {
                     roles.map((role) => <Tag key={role}>{codeText(t, 'role', role)}</Tag>),
                 },
                 {
-                  title: t('account.second'),
-                  key: 'second',
+                  title: t('account.twoFactor'),
+                  key: 'twoFactor',
                   render: (_, { hasTotp, passkeys }) =>
                     [hasTotp ? 'TOTP' : '', passkeys.length > 0 ? t('settings.passkeys') : '']
                       .filter(Boolean)

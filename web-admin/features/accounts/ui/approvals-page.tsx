@@ -183,8 +183,8 @@ function approvalIdOf({ approvalId }: ApprovalView): string {
 
 /** Reloads the list when the approvals in the site snapshot change. */
 function useReloadOnChange(again: () => void): void {
-  const { picture } = useLive();
-  const waiting = picture?.approvals.map(({ approvalId, state }) => `${approvalId} ${state}`).join(' ');
+  const { snapshot } = useLive();
+  const waiting = snapshot?.approvals.map(({ approvalId, state }) => `${approvalId} ${state}`).join(' ');
   const seen = useRef(waiting);
   useEffect(() => {
     if (seen.current === waiting) return;

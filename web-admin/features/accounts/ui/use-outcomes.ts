@@ -15,8 +15,8 @@ function readSeen(): readonly string[] {
 /** Returns the number of outcomes that the user has not seen. */
 export function useOutcomes(isShown: boolean): number {
   const { account } = useSite();
-  const { picture } = useLive();
-  const ids = (picture?.approvals ?? [])
+  const { snapshot } = useLive();
+  const ids = (snapshot?.approvals ?? [])
     .filter(({ state, requestedBy }) => state !== 'pending' && requestedBy === account.accountId)
     .map(({ approvalId }) => approvalId);
   const text = ids.join(' ');

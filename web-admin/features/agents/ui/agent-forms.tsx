@@ -21,7 +21,7 @@ function useSaving(): (work: Promise<unknown>) => Promise<void> {
   const { message } = App.useApp();
   return async (work) => {
     await work.finally(refresh);
-    void message.success(t('people.saved'));
+    void message.success(t('staff.saved'));
   };
 }
 
@@ -31,13 +31,13 @@ function Duties(): ReactNode {
   const skills = new Set([...directory.seats, ...directory.agents].flatMap((one) => one.skills));
   return (
     <>
-      <Form.Item name="departments" label={t('people.departments')}>
+      <Form.Item name="departments" label={t('staff.departments')}>
         <Select
           mode="multiple"
           options={directory.departments.map(({ id, names }) => ({ value: id, label: names[language] }))}
         />
       </Form.Item>
-      <Form.Item name="skills" label={t('people.skills')} extra={t('people.skillsHelp')}>
+      <Form.Item name="skills" label={t('staff.skills')} extra={t('staff.skillsHelp')}>
         <Select mode="tags" options={[...skills].map((value) => ({ value, label: value }))} />
       </Form.Item>
     </>
@@ -60,7 +60,7 @@ function RemoveButton({ agent, close }: { readonly agent: Agent; readonly close:
   const { message } = App.useApp();
   const { id, name } = agent;
   const remove = (): void => {
-    callApi('DELETE /api/people/agents/:agentId', { params: { agentId: id } }).then(
+    callApi('DELETE /api/staff/agents/:agentId', { params: { agentId: id } }).then(
       () => {
         refresh();
         close();
@@ -69,9 +69,9 @@ function RemoveButton({ agent, close }: { readonly agent: Agent; readonly close:
     );
   };
   return (
-    <Popconfirm title={t('people.removeSure', { name })} onConfirm={remove}>
+    <Popconfirm title={t('staff.removeSure', { name })} onConfirm={remove}>
       <Button danger className="left-act">
-        {t('people.remove')}
+        {t('staff.remove')}
       </Button>
     </Popconfirm>
   );
@@ -89,7 +89,7 @@ export function AgentForm(props: {
   const needed = { required: true, message: t('login.needed') };
   const send = ({ id, pin = '', account = '', ...values }: AgentValues): Promise<unknown> =>
     saving(
-      callApi('POST /api/people/agents/:agentId', {
+      callApi('POST /api/staff/agents/:agentId', {
         params: { agentId: id },
         body: {
           ...values,
@@ -102,7 +102,7 @@ export function AgentForm(props: {
     );
   return (
     <FormFrame<AgentValues>
-      title={isNew ? t('people.add') : agent.name}
+      title={isNew ? t('staff.add') : agent.name}
       initial={
         isNew
           ? { departments: [], skills: [], language: 'zh' }
@@ -119,24 +119,24 @@ export function AgentForm(props: {
     >
       <Form.Item
         name="id"
-        label={t('people.id')}
-        extra={isNew ? t('people.idHelp') : undefined}
-        rules={[{ ...needed, pattern: /^\d{1,16}$/, message: t('people.idHelp') }]}
+        label={t('staff.id')}
+        extra={isNew ? t('staff.idHelp') : undefined}
+        rules={[{ ...needed, pattern: /^\d{1,16}$/, message: t('staff.idHelp') }]}
       >
         <Input disabled={!isNew} maxLength={16} inputMode="numeric" autoComplete="off" />
       </Form.Item>
-      <Form.Item name="name" label={t('people.name')} rules={[needed]}>
+      <Form.Item name="name" label={t('staff.name')} rules={[needed]}>
         <Input maxLength={64} autoComplete="off" />
       </Form.Item>
       <Form.Item
         name="pin"
-        label={t(isNew ? 'people.pin' : 'people.newPin')}
-        rules={[{ required: isNew, pattern: /^\d{4,16}$/, message: t('people.pin') }]}
+        label={t(isNew ? 'staff.pin' : 'staff.newPin')}
+        rules={[{ required: isNew, pattern: /^\d{4,16}$/, message: t('staff.pin') }]}
       >
         <Input.Password maxLength={16} inputMode="numeric" autoComplete="new-password" />
       </Form.Item>
       <Duties />
-      <Form.Item name="language" label={t('people.language')}>
+      <Form.Item name="language" label={t('staff.language')}>
         <Select
           options={[
             { value: 'zh', label: t('promptLanguage.zh-CN') },
@@ -144,7 +144,7 @@ export function AgentForm(props: {
           ]}
         />
       </Form.Item>
-      <Form.Item name="account" label={t('people.account')} extra={t('people.accountHelp')}>
+      <Form.Item name="account" label={t('staff.account')} extra={t('staff.accountHelp')}>
         <Input maxLength={128} autoComplete="off" />
       </Form.Item>
     </FormFrame>
@@ -173,7 +173,7 @@ export function SeatForm({
   const [known] = useState(() => directory.seats.find(({ id }) => id === seatId));
   return (
     <FormFrame<SeatValues>
-      title={`${t('people.phone')} ${extension}`}
+      title={`${t('staff.phone')} ${extension}`}
       initial={{
         departments: [...(known?.departments ?? [])],
         skills: [...(known?.skills ?? [])],
@@ -181,7 +181,7 @@ export function SeatForm({
       }}
       send={(duties) =>
         saving(
-          callApi('POST /api/people/seats/:seatId', {
+          callApi('POST /api/staff/seats/:seatId', {
             params: { seatId },
             body: { ...duties, ...(known === undefined ? {} : { revision: known.revision }) },
           }),
@@ -190,7 +190,7 @@ export function SeatForm({
       close={close}
     >
       <Duties />
-      <Form.Item name="takesEmergencies" label={t('people.takesEmergencies')} valuePropName="checked">
+      <Form.Item name="takesEmergencies" label={t('staff.takesEmergencies')} valuePropName="checked">
         <Switch />
       </Form.Item>
     </FormFrame>

@@ -35,12 +35,12 @@ function SeatCard({ seat, call, nowMs, edit }: SeatProps): ReactNode {
             type="text"
             size="small"
             icon={<EditOutlined />}
-            aria-label={`${t('people.editSeat')} ${extension}`}
+            aria-label={`${t('staff.editSeat')} ${extension}`}
             onClick={edit}
           />
         )}
       </div>
-      <div className="seat-who">{agentId === null ? t('seat.nobody') : agentName(directory, agentId)}</div>
+      <div className="seat-who">{agentId === null ? t('seat.noAgent') : agentName(directory, agentId)}</div>
       <div className="seat-state">
         {codeText(t, 'seatState', shown)}
         {why === undefined || state !== 'notReady' ? '' : ` · ${why}`}
@@ -63,7 +63,7 @@ function OneSided(): ReactNode {
       showIcon
       type="warning"
       className="gap-below"
-      title={t(isOfEmergencies ? 'people.oneSidedEmergencies' : 'people.oneSided', {
+      title={t(isOfEmergencies ? 'staff.oneSidedEmergencies' : 'staff.oneSided', {
         department: departmentName(directory, departmentId, language),
         node: node.toUpperCase(),
       })}
@@ -74,23 +74,23 @@ function OneSided(): ReactNode {
 export default function AgentsPage(): ReactNode {
   const { t, language } = useI18n();
   const { directory, account } = useSite();
-  const { picture } = useLive();
+  const { snapshot } = useLive();
   const nowMs = useNow();
   const [seatId, setSeatId] = useState<string>();
   const [shown, setShown] = useState<{ readonly agent: Agent | undefined }>();
   const mayChange = hasRole(account, ...OPERATOR_ROLES);
-  if (picture === undefined) return <Skeleton active />;
+  if (snapshot === undefined) return <Skeleton active />;
   const callOf = (seatId: string): SnapshotCall | undefined =>
-    picture.calls.find(({ caller, other }) => caller.seatId === seatId || other?.seatId === seatId);
-  const chosen = picture.seats.find((seat) => seat.seatId === seatId);
-  const isIn = new Set(picture.seats.map(({ agentId }) => agentId));
+    snapshot.calls.find(({ caller, other }) => caller.seatId === seatId || other?.seatId === seatId);
+  const chosen = snapshot.seats.find((seat) => seat.seatId === seatId);
+  const isIn = new Set(snapshot.seats.map(({ agentId }) => agentId));
   return (
     <>
-      <h1>{t('nav.people')}</h1>
+      <h1>{t('nav.staff')}</h1>
       <OneSided />
-      {picture.seats.length === 0 ? <Empty description={t('seat.none')} /> : null}
+      {snapshot.seats.length === 0 ? <Empty description={t('seat.none')} /> : null}
       <ul className="seats">
-        {picture.seats.map((seat) => (
+        {snapshot.seats.map((seat) => (
           <SeatCard
             key={seat.seatId}
             seat={seat}
@@ -125,7 +125,7 @@ export default function AgentsPage(): ReactNode {
       )}
       <Card
         size="small"
-        title={t('people.agents')}
+        title={t('staff.agents')}
         className="gap-above"
         extra={
           mayChange ? (
@@ -135,12 +135,12 @@ export default function AgentsPage(): ReactNode {
                 setShown({ agent: undefined });
               }}
             >
-              {t('people.add')}
+              {t('staff.add')}
             </Button>
           ) : null
         }
       >
-        <ul className="people">
+        <ul className="staff">
           {directory.agents.map((agent) => {
             const { id, name, departments, skills } = agent;
             return (
@@ -152,13 +152,13 @@ export default function AgentsPage(): ReactNode {
                     ' · ',
                   )}
                 </span>
-                <span className="people-state">{t(isIn.has(id) ? 'people.in' : 'people.out')}</span>
+                <span className="staff-state">{t(isIn.has(id) ? 'staff.in' : 'staff.out')}</span>
                 {mayChange ? (
                   <Button
                     type="text"
                     size="small"
                     icon={<EditOutlined />}
-                    aria-label={`${t('people.edit')} ${name}`}
+                    aria-label={`${t('staff.edit')} ${name}`}
                     onClick={() => {
                       setShown({ agent });
                     }}

@@ -52,7 +52,7 @@ const ABOUT_PHONE: readonly string[] = ['inCall', 'seatTaken', 'notNow'];
 
 function Login(): ReactNode {
   const t = useTexts();
-  const { picture } = useLive();
+  const { snapshot } = useLive();
   const { directory } = useSite();
   const { message } = App.useApp();
   const [form] = Form.useForm<LoginValues>();
@@ -69,7 +69,7 @@ function Login(): ReactNode {
   };
   const needed = { required: true, message: t('login.needed') };
   // Include phones where another agent is still logged in. As at the phone, a login replaces an agent who is not ready.
-  const phones = (picture?.seats ?? []).map(({ seatId, extension, state, isReachable, agentId }) => ({
+  const phones = (snapshot?.seats ?? []).map(({ seatId, extension, state, isReachable, agentId }) => ({
     value: seatId,
     label: [
       extension,
@@ -86,13 +86,13 @@ function Login(): ReactNode {
   return (
     <Card className="seat-login" title={t('seatPage.where')}>
       <Form form={form} layout="vertical" requiredMark={false} onFinish={logIn}>
-        <Form.Item name="seatId" label={t('people.phone')} rules={[needed]}>
+        <Form.Item name="seatId" label={t('staff.phone')} rules={[needed]}>
           <Select showSearch={{ optionFilterProp: 'label' }} options={phones} />
         </Form.Item>
         <Form.Item
           name="pin"
-          label={t('people.pin')}
-          rules={[{ ...needed, pattern: /^\d{4,16}$/, message: t('people.pin') }]}
+          label={t('staff.pin')}
+          rules={[{ ...needed, pattern: /^\d{4,16}$/, message: t('staff.pin') }]}
         >
           <Input.Password maxLength={16} inputMode="numeric" autoComplete="off" />
         </Form.Item>
@@ -129,7 +129,7 @@ function State({ seat, isBusy, send }: SeatProps): ReactNode {
           {why === undefined || state !== 'notReady' ? '' : ` · ${why}`}
         </div>
         <div className="hint">
-          {t('people.phone')} {extension} ·{' '}
+          {t('staff.phone')} {extension} ·{' '}
           {departmentIds.map((id) => departmentName(directory, id, language)).join(' · ')}
         </div>
       </div>
@@ -267,7 +267,7 @@ function Caller({ call, seat, isBusy, send }: SeatProps & { readonly call: Snaps
           {t(isCallback ? 'seatPage.ringsBack' : isRinging ? 'seatPage.rings' : 'seatPage.talks')}
         </span>
       </div>
-      <dl className="facts">
+      <dl className="details">
         {details.map(([name, value]) => (
           <div key={name}>
             <dt>{name}</dt>
@@ -332,12 +332,12 @@ function useKeepSessionAlive(isAtPhone: boolean): void {
 export default function SeatPage(): ReactNode {
   const t = useTexts();
   const { account, directory } = useSite();
-  const { picture, link } = useLive();
+  const { snapshot, link } = useLive();
   const [isBusy, send] = useCommands();
   const own = findAgent(directory, account.name);
-  const seat = picture && findOwnSeat(directory, picture, account.name);
+  const seat = snapshot && findOwnSeat(directory, snapshot, account.name);
   useKeepSessionAlive(link === 'open' && seat !== undefined);
-  if (picture === undefined) return <Skeleton active />;
+  if (snapshot === undefined) return <Skeleton active />;
   return (
     <>
       <h1>
@@ -351,7 +351,7 @@ export default function SeatPage(): ReactNode {
         <>
           <State seat={seat} isBusy={isBusy} send={send} />
           <Now
-            call={picture.calls.find((one) => isAtSeat(one, seat.seatId))}
+            call={snapshot.calls.find((one) => isAtSeat(one, seat.seatId))}
             seat={seat}
             isBusy={isBusy}
             send={send}

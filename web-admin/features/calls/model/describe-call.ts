@@ -22,11 +22,11 @@ const join = (parts: readonly string[]): string => parts.filter((part) => part !
 /** Formatters by detail name. Unknown details from other releases are omitted. */
 const DETAILS: Readonly<Record<string, (value: string, translator: Translator) => string>> = {
   department: (id, { department }) => department(id),
-  priority: (priority, { t }) => (priority === '0' ? '' : t('told.priority', { priority })),
-  rule: (rule, { t }) => t('told.rule', { rule }),
-  seat: (id, { t, seat }) => t('told.seat', { seat: seat(id) }),
+  priority: (priority, { t }) => (priority === '0' ? '' : t('detail.priority', { priority })),
+  rule: (rule, { t }) => t('detail.rule', { rule }),
+  seat: (id, { t, seat }) => t('detail.seat', { seat: seat(id) }),
   agent: (id, { agent }) => agent(id),
-  trunk: (trunk, { t }) => t('told.trunk', { trunk }),
+  trunk: (trunk, { t }) => t('detail.trunk', { trunk }),
   number: (number, { t }) => (number === '' ? t('calls.withheld') : number),
   status: (status, { word }) => {
     const text = word('sipStatus', status);
@@ -58,10 +58,10 @@ export function describeTrigger(trigger: RecordedTrigger, translator: Translator
   const { input, word, reason, outcome, undoneWallMs } = trigger;
   const { t } = translator;
   // The typed text is not stored.
-  if (input === 'text' && word === '') return t('told.noWord');
+  if (input === 'text' && word === '') return t('detail.noKeyword');
   // If no rule matched, `reason` is a text key, which contains a dot.
-  const rule = reason.includes('.') ? '' : t('told.rule', { rule: reason });
-  const undone = undoneWallMs === null ? '' : t('told.undone');
+  const rule = reason.includes('.') ? '' : t('detail.rule', { rule: reason });
+  const undone = undoneWallMs === null ? '' : t('detail.undone');
   return join([
     describeCause(`${input} ${word}`.trim(), translator),
     rule,
@@ -72,7 +72,7 @@ export function describeTrigger(trigger: RecordedTrigger, translator: Translator
 
 /** Text keys by reason, or by outcome and action. Other cases use the wording of the CDR. */
 const COMPLAINTS: Readonly<Record<string, TextKey>> = {
-  'trigger.noWord': 'complaint.noWord',
+  'trigger.noKeyword': 'complaint.noKeyword',
   'trigger.denied': 'complaint.denied',
   'done emergency': 'complaint.emergency',
   'done department': 'complaint.moved',

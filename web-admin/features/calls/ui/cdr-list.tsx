@@ -63,7 +63,7 @@ function CallSteps({ callId, close }: { readonly callId: string; readonly close:
                 ),
               }))}
             />
-            {triggers.length === 0 ? null : <b>{t('told.triggers')}</b>}
+            {triggers.length === 0 ? null : <b>{t('detail.triggers')}</b>}
             <ul className="plain">
               {triggers.map((trigger) => (
                 <li key={trigger.triggerId}>

@@ -16,7 +16,7 @@ function StateTag({ call }: { readonly call: SnapshotCall }): ReactNode {
   return waitingSinceWallMs === null ? (
     <Tag color={state === 'talking' ? 'green' : 'default'}>{codeText(t, 'callState', state)}</Tag>
   ) : (
-    <Tag color="gold">{t('callState.waiting')}</Tag>
+    <Tag color="gold">{t('callState.queued')}</Tag>
   );
 }
 
@@ -26,7 +26,9 @@ function CallDrawer({ call, close }: { readonly call: SnapshotCall; readonly clo
   const party = usePartyText();
   const reason = useReasonText();
   const nowMs = useNow();
-  const serviceAddress = useLive().picture?.addresses.find(({ home }) => home === call.home);
+  const serviceAddress = useLive().snapshot?.addresses.find(
+    ({ homeNodeId }) => homeNodeId === call.homeNodeId,
+  );
   const mayAct = hasRole(account, 'dutyManager', 'supervisor', 'agent');
   const Actions = call.callback === undefined ? CallActions : CallbackActions;
   const details = [
@@ -42,7 +44,7 @@ function CallDrawer({ call, close }: { readonly call: SnapshotCall; readonly clo
   ] as const;
   return (
     <Drawer open onClose={close} title={t('calls.one')} size={420}>
-      <dl className="facts">
+      <dl className="details">
         {details.map(([name, value]) => (
           <div key={name}>
             <dt>{name}</dt>
@@ -57,13 +59,13 @@ function CallDrawer({ call, close }: { readonly call: SnapshotCall; readonly clo
 
 export function LiveCalls(): ReactNode {
   const { t, language } = useI18n();
-  const { picture } = useLive();
+  const { snapshot } = useLive();
   const { directory } = useSite();
   const party = usePartyText();
   const nowMs = useNow();
   const [chosen, setChosen] = useState<string>();
-  if (picture === undefined) return <Skeleton active />;
-  const call = picture.calls.find(({ callId }) => callId === chosen);
+  if (snapshot === undefined) return <Skeleton active />;
+  const call = snapshot.calls.find(({ callId }) => callId === chosen);
   const columns = [
     {
       title: t('calls.state'),
@@ -97,8 +99,8 @@ export function LiveCalls(): ReactNode {
       render: (_: unknown, one: SnapshotCall) => departmentName(directory, one.departmentId, language),
     },
     {
-      title: t('calls.place'),
-      key: 'place',
+      title: t('calls.queuePosition'),
+      key: 'queuePosition',
       render: (_: unknown, one: SnapshotCall) =>
         one.ringingSeatIds.length > 0
           ? t('calls.rings', {
@@ -133,7 +135,7 @@ export function LiveCalls(): ReactNode {
         size="small"
         rowKey="callId"
         columns={columns}
-        dataSource={[...picture.calls]}
+        dataSource={[...snapshot.calls]}
         pagination={{ pageSize: 50, hideOnSinglePage: true, showSizeChanger: false }}
         locale={{ emptyText: <Empty description={t('calls.none')} /> }}
         scroll={{ x: 'max-content' }}

@@ -103,7 +103,7 @@ function useStep(setSession: StepProps['setSession'], form?: FormInstance) {
       () =>
         work().catch((error: unknown) => {
           if (toApiError(error).body.code !== 'PANEL_NOT_LOGGED_IN') throw error;
-          void message.warning(t('second.over'));
+          void message.warning(t('twoFactor.over'));
           return callApi('GET /api/session');
         }),
       setSession,
@@ -131,7 +131,7 @@ function CodeForm({
         send(() => callApi('POST /api/session/totp', { body: { code: code.replaceAll(' ', '') } }));
       }}
     >
-      <Form.Item name="code" label={label} rules={[{ required: true, message: t('second.codeNeeded') }]}>
+      <Form.Item name="code" label={label} rules={[{ required: true, message: t('twoFactor.codeNeeded') }]}>
         <Input
           inputMode="numeric"
           autoComplete="one-time-code"
@@ -143,7 +143,7 @@ function CodeForm({
       </Form.Item>
       {notice}
       <Button type="primary" htmlType="submit" block size="large" loading={isBusy} className="gap-above">
-        {t('second.finish')}
+        {t('twoFactor.finish')}
       </Button>
     </Form>
   );
@@ -169,7 +169,7 @@ function EnrolStep({ setSession }: StepProps): ReactNode {
   }, []);
   return (
     <>
-      <Typography.Paragraph>{t('second.enrol')}</Typography.Paragraph>
+      <Typography.Paragraph>{t('twoFactor.enrol')}</Typography.Paragraph>
       {error === undefined ? null : <ErrorNotice error={error} />}
       {made === undefined ? null : (
         <div className="enrol">
@@ -179,14 +179,14 @@ function EnrolStep({ setSession }: StepProps): ReactNode {
             type="svg"
             bgColor="#ffffff"
             color="#000000"
-            aria-label={t('second.picture')}
+            aria-label={t('twoFactor.qrCode')}
           />
           <Typography.Text copyable code className="key">
             {made.key}
           </Typography.Text>
         </div>
       )}
-      <CodeForm setSession={setSession} label={t('second.code')} />
+      <CodeForm setSession={setSession} label={t('twoFactor.code')} />
     </>
   );
 }
@@ -203,7 +203,7 @@ function PasskeyButton({ setSession }: StepProps): ReactNode {
   return (
     <>
       <Button block size="large" loading={isBusy} onClick={use} className="gap-above gap-below">
-        {t('second.passkey')}
+        {t('twoFactor.passkey')}
       </Button>
       {notice}
     </>
@@ -217,17 +217,19 @@ function SecondStep(props: StepProps): ReactNode {
   const back = (): void => {
     send(async () => {
       // Ignore errors: an expired 2FA token also leads back to the password step.
-      await callApi('DELETE /api/session/second').catch(() => undefined);
+      await callApi('DELETE /api/session/two-factor').catch(() => undefined);
       return callApi('GET /api/session');
     }, setSession);
   };
   return (
     <>
-      {session.second?.enrol === true ? <EnrolStep {...props} /> : null}
-      {session.second?.totp === true ? <CodeForm setSession={setSession} label={t('second.code')} /> : null}
-      {session.second?.passkey === true ? <PasskeyButton {...props} /> : null}
+      {session.twoFactor?.enrol === true ? <EnrolStep {...props} /> : null}
+      {session.twoFactor?.totp === true ? (
+        <CodeForm setSession={setSession} label={t('twoFactor.code')} />
+      ) : null}
+      {session.twoFactor?.passkey === true ? <PasskeyButton {...props} /> : null}
       <Button type="link" block loading={isBusy} onClick={back}>
-        {t('second.back')}
+        {t('twoFactor.back')}
       </Button>
     </>
   );
@@ -247,12 +249,12 @@ function SsoButton({ session, setSession }: StepProps): ReactNode {
   useEffect(() => {
     const query = takeSsoCallback();
     if (query !== undefined)
-      send(() => callApi('POST /api/session/house/answer', { body: { query } }), setSession);
+      send(() => callApi('POST /api/session/sso/answer', { body: { query } }), setSession);
     // Run once, when the page opens.
   }, []);
   const leave = (): void => {
     send(async () => {
-      const { url } = await callApi('POST /api/session/house');
+      const { url } = await callApi('POST /api/session/sso');
       window.location.assign(url);
       return session;
     }, setSession);
@@ -310,7 +312,7 @@ export function LoginPage(props: StepProps & GateProps): ReactNode {
   const t = useTexts();
   const { session, setSession } = props;
   const [wantsForm, setWantsForm] = useState(false);
-  const isSecond = session.state === 'second';
+  const isSecond = session.state === 'twoFactor';
   const toggleForm = (label: string): ReactNode => (
     <Button
       type="link"
@@ -334,7 +336,10 @@ export function LoginPage(props: StepProps & GateProps): ReactNode {
       <Steps
         size="small"
         current={isSecond ? 1 : 0}
-        items={[{ title: t(session.isFirst ? 'first.title' : 'login.title') }, { title: t('second.title') }]}
+        items={[
+          { title: t(session.isFirst ? 'first.title' : 'login.title') },
+          { title: t('twoFactor.title') },
+        ]}
         className="gap-below"
       />
       {isSecond ? (

@@ -2,9 +2,9 @@
 import type { Texts } from '../../../ui/i18n.tsx';
 import type { TextKey } from '../../../ui/messages.ts';
 
-const DETAILS: readonly (readonly [said: RegExp, key: TextKey])[] = [
+const DETAILS: readonly (readonly [pattern: RegExp, key: TextKey])[] = [
   [/^replica connected$/, 'daemonDetail.partnerFollows'],
-  [/^no replica connected$/, 'daemonDetail.nobodyFollows'],
+  [/^no replica connected$/, 'daemonDetail.noReplica'],
   [/^in sync with (?<of>\S+)$/, 'daemonDetail.inSync'],
   [/^cannot reach (?<of>[^\s,]+), serving/, 'daemonDetail.cannotReach'],
   [/^responding$/, 'daemonDetail.answers'],

@@ -20,12 +20,12 @@ export function IsolationNotice({
   const { account } = useSite();
   const { message } = App.useApp();
   const [isAsking, setAsking] = useState(false);
-  const sentence = t('approvalAction.endIsolation', { subject: node.toUpperCase() });
+  const summary = t('approvalAction.endIsolation', { subject: node.toUpperCase() });
   const send = async ({ reason }: { readonly reason: string }): Promise<void> => {
     await callApi('POST /api/approvals', {
       body: { kind: 'endIsolation', subject: node, reason, hours: VALID_HOURS },
     });
-    void message.success(t('island.asked'));
+    void message.success(t('isolated.requested'));
   };
   const button = (
     <Button
@@ -34,7 +34,7 @@ export function IsolationNotice({
         setAsking(true);
       }}
     >
-      {t('island.ask')}
+      {t('isolated.ask')}
     </Button>
   );
   return (
@@ -42,10 +42,10 @@ export function IsolationNotice({
       <Alert
         showIcon
         type="error"
-        title={t(isFenced ? 'fenced.title' : 'island.title')}
+        title={t(isFenced ? 'fenced.title' : 'isolated.title')}
         description={
           <>
-            <p>{t(isFenced ? 'fenced.text' : 'island.text')}</p>
+            <p>{t(isFenced ? 'fenced.text' : 'isolated.text')}</p>
             {mayRequest('endIsolation', account.roles) ? button : null}
           </>
         }
@@ -53,7 +53,7 @@ export function IsolationNotice({
       />
       {isAsking ? (
         <FormFrame<{ readonly reason: string }>
-          title={sentence}
+          title={summary}
           initial={{}}
           send={send}
           close={() => {
@@ -63,7 +63,7 @@ export function IsolationNotice({
         >
           <Form.Item
             name="reason"
-            label={t('island.why')}
+            label={t('isolated.why')}
             rules={[{ required: true, message: t('login.needed') }]}
           >
             <Input.TextArea rows={3} maxLength={500} />

@@ -9,7 +9,7 @@ import { durationText, timeText } from '../../../ui/clock.ts';
 import { useTexts, codeText } from '../../../ui/i18n.tsx';
 import { useLive } from '../../../ui/live.ts';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
-import { moodOf } from '../../overview/ui/site-topology.tsx';
+import { severityOf } from '../../overview/ui/site-topology.tsx';
 import { decideFailureImpact } from '../../../site-state/model/decide-failure-impact.ts';
 import { daemonDetail } from './daemon-texts.ts';
 import { IsolationNotice } from './isolation-notice.tsx';
@@ -17,23 +17,23 @@ import { ServiceAddresses } from './service-addresses.tsx';
 
 const MOODS = { up: 'green', starting: 'gold', down: 'red' } as const;
 
-function moodColour(state: string): string {
+function severityColour(state: string): string {
   return Object.hasOwn(MOODS, state) ? MOODS[state as keyof typeof MOODS] : 'default';
 }
 
 function FailureImpactSection({
   node,
-  picture,
+  snapshot,
 }: {
   readonly node: SnapshotNode;
-  readonly picture: SiteSnapshot;
+  readonly snapshot: SiteSnapshot;
 }): ReactNode {
   const t = useTexts();
   return (
     <section className="loss">
       <h3>{t('loss.title')}</h3>
       <ul>
-        {decideFailureImpact(node, picture).map(({ code, params }) => (
+        {decideFailureImpact(node, snapshot).map(({ code, params }) => (
           <li key={code}>{t(`loss.${code}`, params)}</li>
         ))}
       </ul>
@@ -41,20 +41,26 @@ function FailureImpactSection({
   );
 }
 
-function MoveButton({ home, holder }: { readonly home: string; readonly holder: string }): ReactNode {
+function MoveButton({
+  homeNodeId,
+  holder,
+}: {
+  readonly homeNodeId: string;
+  readonly holder: string;
+}): ReactNode {
   const t = useTexts();
   const { message } = App.useApp();
   const [isBusy, setBusy] = useState(false);
   const move = (): void => {
     setBusy(true);
-    callApi('POST /api/addresses/:home/move', { params: { home } })
+    callApi('POST /api/addresses/:homeNodeId/move', { params: { homeNodeId } })
       .then(
         () => {
           void message.success(t('move.done'));
         },
         (error: unknown) => {
           // If the page is served from the address that moved, the response is lost.
-          if (toApiError(error).body.code === 'NO_ANSWER') void message.info(t('move.unheard'));
+          if (toApiError(error).body.code === 'NO_ANSWER') void message.info(t('move.reconnecting'));
           else void message.error(errorText(t, error));
         },
       )
@@ -65,7 +71,7 @@ function MoveButton({ home, holder }: { readonly home: string; readonly holder: 
   return (
     <Popconfirm title={t('move.sure')} description={t('move.effect')} onConfirm={move}>
       <Button size="small" loading={isBusy}>
-        {t(holder === home ? 'move.away' : 'move.home')}
+        {t(holder === homeNodeId ? 'move.switchOver' : 'move.failBack')}
       </Button>
     </Popconfirm>
   );
@@ -106,8 +112,8 @@ function DrainButton({ node }: { readonly node: SnapshotNode }): ReactNode {
 
 /** Lists the restartable services. A node without a partner has no replica of a partner's Redis. */
 function restartableOf({ daemons }: SnapshotNode): readonly RestartableService[] {
-  const hasCopy = daemons.some(({ name }) => name === 'redis-partner');
-  return RESTARTABLE.filter((name) => name !== 'redis-partner' || hasCopy);
+  const hasReplica = daemons.some(({ name }) => name === 'redis-partner');
+  return RESTARTABLE.filter((name) => name !== 'redis-partner' || hasReplica);
 }
 
 function RestartButton({ node }: { readonly node: SnapshotNode }): ReactNode {
@@ -146,23 +152,25 @@ function RestartButton({ node }: { readonly node: SnapshotNode }): ReactNode {
 
 function Addresses({
   node,
-  picture,
+  snapshot,
 }: {
   readonly node: SnapshotNode;
-  readonly picture: SiteSnapshot;
+  readonly snapshot: SiteSnapshot;
 }): ReactNode {
   const t = useTexts();
   const { account } = useSite();
   const mayMove = hasRole(account, 'operations', 'systemAdministrator');
-  const pair = picture.nodes.filter(({ place }) => place === 'site').length > 1;
-  const held = picture.addresses.filter(({ holder }) => holder === node.nodeId);
+  const pair = snapshot.nodes.filter(({ location }) => location === 'site').length > 1;
+  const held = snapshot.addresses.filter(({ holder }) => holder === node.nodeId);
   return (
     <p>
       {t('node.holds')}: {held.length === 0 ? t('node.holdsNone') : null}
-      {held.map(({ address, home }) => (
+      {held.map(({ address, homeNodeId }) => (
         <span key={address} className="held">
-          <Tag color={home === node.nodeId ? 'cyan' : 'gold'}>{address}</Tag>
-          {mayMove && pair && node.place === 'site' ? <MoveButton home={home} holder={node.nodeId} /> : null}
+          <Tag color={homeNodeId === node.nodeId ? 'cyan' : 'gold'}>{address}</Tag>
+          {mayMove && pair && node.location === 'site' ? (
+            <MoveButton homeNodeId={homeNodeId} holder={node.nodeId} />
+          ) : null}
         </span>
       ))}
     </p>
@@ -192,34 +200,34 @@ function Machine({ node }: { readonly node: SnapshotNode }): ReactNode {
 /** Shows the reconciler's checks and their results, so that an operator can see whether anything is stuck. */
 function Reconciled({ node }: { readonly node: SnapshotNode }): ReactNode {
   const t = useTexts();
-  const sentences = node.reconciled.map(({ what, wrong, repaired, atWallMs }) => {
+  const messages = node.reconciled.map(({ what, wrong, repaired, atWallMs }) => {
     const found = wrong === 0 ? t('reconciled.fine') : t('reconciled.wrong', { count: wrong });
     const mended = repaired === 0 ? '' : ` (${t('reconciled.repaired', { count: repaired })})`;
     return `${codeText(t, 'reconciled', what)}: ${atWallMs === undefined ? t('reconciled.notYet') : found + mended}`;
   });
-  if (sentences.length === 0) return null;
+  if (messages.length === 0) return null;
   return (
     <p className="hint">
-      {t('reconciled.title')} · {sentences.join(' · ')}
+      {t('reconciled.title')} · {messages.join(' · ')}
     </p>
   );
 }
 
 function NodeCard({
   node,
-  picture,
+  snapshot,
 }: {
   readonly node: SnapshotNode;
-  readonly picture: SiteSnapshot;
+  readonly snapshot: SiteSnapshot;
 }): ReactNode {
   const t = useTexts();
   const { settings, account } = useSite();
   const mayOperate = hasRole(account, 'operations', 'systemAdministrator');
-  const mood = moodOf(node);
+  const severity = severityOf(node);
   const title = (
     <>
-      <span className={`dot dot-${mood}`} aria-hidden="true" /> {node.nodeId.toUpperCase()}{' '}
-      <span className="node-place">{codeText(t, 'place', node.place)}</span>
+      <span className={`dot dot-${severity}`} aria-hidden="true" /> {node.nodeId.toUpperCase()}{' '}
+      <span className="node-location">{codeText(t, 'location', node.location)}</span>
     </>
   );
   return (
@@ -243,10 +251,10 @@ function NodeCard({
       {node.isolatedSinceWallMs === null ? null : (
         <IsolationNotice node={node.nodeId} isFenced={node.isFenced} />
       )}
-      <Addresses node={node} picture={picture} />
+      <Addresses node={node} snapshot={snapshot} />
       {mayOperate && node.state === 'fresh' ? (
-        <Space className="node-orders">
-          {node.isControlReachable && node.place === 'site' ? <DrainButton node={node} /> : null}
+        <Space className="node-actions">
+          {node.isControlReachable && node.location === 'site' ? <DrainButton node={node} /> : null}
           <RestartButton node={node} />
         </Space>
       ) : null}
@@ -269,7 +277,7 @@ function NodeCard({
             title: t('daemon.state'),
             dataIndex: 'state',
             render: (state: string) => (
-              <Tag color={moodColour(state)}>{codeText(t, 'daemonState', state)}</Tag>
+              <Tag color={severityColour(state)}>{codeText(t, 'daemonState', state)}</Tag>
             ),
           },
           {
@@ -281,22 +289,22 @@ function NodeCard({
       />
       <Machine node={node} />
       <Reconciled node={node} />
-      <FailureImpactSection node={node} picture={picture} />
+      <FailureImpactSection node={node} snapshot={snapshot} />
     </Card>
   );
 }
 
 export default function NodesPage(): ReactNode {
   const t = useTexts();
-  const { picture } = useLive();
-  if (picture === undefined) return <Skeleton active />;
+  const { snapshot } = useLive();
+  if (snapshot === undefined) return <Skeleton active />;
   return (
     <>
       <h1>{t('nav.nodes')}</h1>
-      <ServiceAddresses picture={picture} />
+      <ServiceAddresses snapshot={snapshot} />
       <div className="nodes">
-        {picture.nodes.map((node) => (
-          <NodeCard key={node.nodeId} node={node} picture={picture} />
+        {snapshot.nodes.map((node) => (
+          <NodeCard key={node.nodeId} node={node} snapshot={snapshot} />
         ))}
       </div>
     </>

@@ -12,18 +12,22 @@ function Owners({ addresses }: { readonly addresses: readonly SnapshotAddress[] 
     <Table
       size="small"
       className="gap-below"
-      rowKey="home"
+      rowKey="homeNodeId"
       pagination={false}
       dataSource={[...addresses]}
       columns={[
         { title: t('address.address'), dataIndex: 'address' },
-        { title: t('address.home'), dataIndex: 'home', render: (home: string) => home.toUpperCase() },
+        {
+          title: t('address.homeNodeId'),
+          dataIndex: 'homeNodeId',
+          render: (homeNodeId: string) => homeNodeId.toUpperCase(),
+        },
         {
           title: t('address.holder'),
           dataIndex: 'holder',
-          render: (holder: string | null, { home }) => (
-            <Tag color={holder === null ? 'red' : holder === home ? 'cyan' : 'gold'}>
-              {holder?.toUpperCase() ?? t('address.nobody')}
+          render: (holder: string | null, { homeNodeId }) => (
+            <Tag color={holder === null ? 'red' : holder === homeNodeId ? 'cyan' : 'gold'}>
+              {holder?.toUpperCase() ?? t('address.none')}
             </Tag>
           ),
         },
@@ -44,7 +48,7 @@ function Takeovers({ takeovers }: { readonly takeovers: readonly SnapshotTakeove
     <Table
       size="small"
       scroll={{ x: 'max-content' }}
-      rowKey={({ home, to }) => `${home} ${to}`}
+      rowKey={({ homeNodeId, to }) => `${homeNodeId} ${to}`}
       pagination={false}
       dataSource={[...takeovers]}
       locale={{ emptyText: t('takeover.none') }}
@@ -80,12 +84,12 @@ function Takeovers({ takeovers }: { readonly takeovers: readonly SnapshotTakeove
   );
 }
 
-export function ServiceAddresses({ picture }: { readonly picture: SiteSnapshot }): ReactNode {
+export function ServiceAddresses({ snapshot }: { readonly snapshot: SiteSnapshot }): ReactNode {
   const t = useTexts();
   return (
     <Card size="small" title={t('address.title')} className="gap-below">
-      <Owners addresses={picture.addresses} />
-      <Takeovers takeovers={picture.takeovers} />
+      <Owners addresses={snapshot.addresses} />
+      <Takeovers takeovers={snapshot.takeovers} />
     </Card>
   );
 }

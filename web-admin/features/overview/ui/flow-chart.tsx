@@ -21,7 +21,7 @@ let samples: readonly FlowSample[] = [];
 /** @param zoom The page's scale factor. The canvas resolution must match it or the chart is blurred. */
 export default function FlowChart({ zoom }: { readonly zoom: number }): ReactNode {
   const t = useTexts();
-  const { picture, link } = useLive();
+  const { snapshot, link } = useLive();
   const { settings, isDark } = useSite();
   const container = useRef<HTMLDivElement>(null);
   const chart = useRef<ECharts | undefined>(undefined);
@@ -46,15 +46,15 @@ export default function FlowChart({ zoom }: { readonly zoom: number }): ReactNod
 
   useEffect(() => {
     // Do not sample stale data while the link is down.
-    if (picture === undefined || link !== 'open') return;
+    if (snapshot === undefined || link !== 'open') return;
     const atMs = nodeNowMs();
     const isDue = atMs - (samples.at(-1)?.atMs ?? 0) >= SAMPLE_MS;
     const appearance = `${t('figure.calls')} ${String(isDark)}`;
     // Draw at once, without waiting for a sample, if the chart is new or its language or theme has changed.
     if (!isDue && drawn.current === appearance) return;
     drawn.current = appearance;
-    const waiting = picture.queues.reduce((sum, queue) => sum + queue.waiting, 0);
-    const calls = picture.nodes.reduce((sum, node) => sum + node.calls, 0);
+    const waiting = snapshot.queues.reduce((sum, queue) => sum + queue.waiting, 0);
+    const calls = snapshot.nodes.reduce((sum, node) => sum + node.calls, 0);
     if (isDue) samples = addSample(samples, { atMs, calls, waiting });
     const ink = isDark ? '#c9d3de' : '#33404d';
     const grid = isDark ? '#243142' : '#e3e8ee';
@@ -111,7 +111,7 @@ export default function FlowChart({ zoom }: { readonly zoom: number }): ReactNod
         ),
       ],
     });
-  }, [picture, link, isDark, settings.zone, t, zoom]);
+  }, [snapshot, link, isDark, settings.zone, t, zoom]);
 
   return <div ref={container} className="chart" role="img" aria-label={t('flow.title')} />;
 }

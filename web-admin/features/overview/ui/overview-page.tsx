@@ -12,10 +12,10 @@ import { Topology } from './site-topology.tsx';
 
 export function OverviewPage(): ReactNode {
   const t = useTexts();
-  const { picture } = useLive();
+  const { snapshot } = useLive();
   const nowMs = useNow();
   const [, navigate] = useLocation();
-  if (picture === undefined) return <Skeleton active paragraph={{ rows: 8 }} />;
+  if (snapshot === undefined) return <Skeleton active paragraph={{ rows: 8 }} />;
   return (
     <>
       <div className="page-head">
@@ -33,11 +33,11 @@ export function OverviewPage(): ReactNode {
       </div>
       <div className="overview-grid">
         <div className="overview-left">
-          <EmergencyLight picture={picture} nowMs={nowMs} />
-          <Figures picture={picture} />
+          <EmergencyLight snapshot={snapshot} nowMs={nowMs} />
+          <Figures snapshot={snapshot} />
           <section aria-label={t('overview.queues')}>
             <ul className="queues">
-              {picture.queues.map((queue) => (
+              {snapshot.queues.map((queue) => (
                 <QueueCard key={queue.departmentId} queue={queue} nowMs={nowMs} />
               ))}
             </ul>
@@ -47,9 +47,9 @@ export function OverviewPage(): ReactNode {
           </Card>
         </div>
         <div className="overview-right">
-          <Alarms picture={picture} />
-          <Topology picture={picture} />
-          <Capacity picture={picture} />
+          <Alarms snapshot={snapshot} />
+          <Topology snapshot={snapshot} />
+          <Capacity snapshot={snapshot} />
         </div>
       </div>
     </>

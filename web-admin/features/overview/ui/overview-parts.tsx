@@ -11,12 +11,12 @@ import { departmentName, useSite } from '../../../ui/site-context.ts';
 const WAIT_WARN_MS = 60_000;
 const WAIT_BAD_MS = 180_000;
 
-function waitMood(waitedMs: number, hasEmergency: boolean): string {
+function waitSeverity(waitedMs: number, hasEmergency: boolean): string {
   if (hasEmergency || waitedMs > WAIT_BAD_MS) return 'bad';
   return waitedMs > WAIT_WARN_MS ? 'warn' : 'good';
 }
 
-const NODE_PARAMS = new Set(['node', 'home', 'holder', 'from', 'to']);
+const NODE_PARAMS = new Set(['node', 'homeNodeId', 'holder', 'from', 'to']);
 
 interface AlarmText {
   readonly title: string;
@@ -56,13 +56,13 @@ function Since({ text }: { readonly text: string }): ReactNode {
   );
 }
 
-export function Alarms({ picture }: { readonly picture: SiteSnapshot }): ReactNode {
+export function Alarms({ snapshot }: { readonly snapshot: SiteSnapshot }): ReactNode {
   const t = useTexts();
   const textOf = useAlarmText();
   return (
     <section aria-label={t('overview.alarms')} aria-live="polite" className="alarms">
-      {decideLight(picture).mood === 'good' ? <p className="calm">{t('overview.calm')}</p> : null}
-      {picture.alarms.map((alarm) => {
+      {decideLight(snapshot).severity === 'good' ? <p className="calm">{t('overview.calm')}</p> : null}
+      {snapshot.alarms.map((alarm) => {
         const { title, next, since } = textOf(alarm);
         return (
           <Alert
@@ -86,14 +86,14 @@ export function Alarms({ picture }: { readonly picture: SiteSnapshot }): ReactNo
 const WALL_ALARMS_MAX = 3;
 
 /** Shows one line for each of the most severe alarms. Next actions appear only on the overview page. */
-export function WallAlarms({ picture }: { readonly picture: SiteSnapshot }): ReactNode {
+export function WallAlarms({ snapshot }: { readonly snapshot: SiteSnapshot }): ReactNode {
   const t = useTexts();
   const textOf = useAlarmText();
-  const { alarms } = picture;
+  const { alarms } = snapshot;
   const more = alarms.length - WALL_ALARMS_MAX;
   return (
     <section aria-label={t('overview.alarms')} aria-live="polite" className="alarms">
-      {decideLight(picture).mood === 'good' ? <p className="calm">{t('overview.calm')}</p> : null}
+      {decideLight(snapshot).severity === 'good' ? <p className="calm">{t('overview.calm')}</p> : null}
       {alarms.slice(0, WALL_ALARMS_MAX).map((alarm) => {
         const { title, since } = textOf(alarm);
         return (
@@ -117,15 +117,13 @@ export function QueueCard({
   const { t, language } = useI18n();
   const { directory } = useSite();
   const waitedMs = queue.oldestWallMs === null ? 0 : nowMs - queue.oldestWallMs;
-  const mood = queue.waiting === 0 ? 'calm' : waitMood(waitedMs, queue.emergencies > 0);
+  const severity = queue.waiting === 0 ? 'calm' : waitSeverity(waitedMs, queue.emergencies > 0);
   return (
-    <li className={`queue queue-${mood}`}>
+    <li className={`queue queue-${severity}`}>
       <h3>{departmentName(directory, queue.departmentId, language)}</h3>
       <div className="queue-figures">
         <span className="queue-waiting">{queue.waiting}</span>
-        <span className="queue-clock">
-          {queue.waiting === 0 ? t('queue.nobody') : durationText(waitedMs)}
-        </span>
+        <span className="queue-clock">{queue.waiting === 0 ? t('queue.empty') : durationText(waitedMs)}</span>
       </div>
       <div className="queue-seats">
         {t('queue.seats', { ready: queue.seatsReady, talking: queue.seatsTalking, in: queue.seatsIn })}
@@ -139,14 +137,14 @@ export function QueueCard({
 }
 
 export function EmergencyLight({
-  picture,
+  snapshot,
   nowMs,
 }: {
-  readonly picture: SiteSnapshot;
+  readonly snapshot: SiteSnapshot;
   readonly nowMs: number;
 }): ReactNode {
   const t = useTexts();
-  const { waiting, talking, oldestWallMs } = picture.emergencies;
+  const { waiting, talking, oldestWallMs } = snapshot.emergencies;
   return (
     <section
       className={`emergency ${waiting > 0 ? 'emergency-waits' : talking > 0 ? 'emergency-talks' : ''}`}
@@ -169,9 +167,9 @@ export function EmergencyLight({
   );
 }
 
-export function Capacity({ picture }: { readonly picture: SiteSnapshot }): ReactNode {
+export function Capacity({ snapshot }: { readonly snapshot: SiteSnapshot }): ReactNode {
   const t = useTexts();
-  const { aloneCalls, nowCalls, bound } = picture.capacity;
+  const { aloneCalls, nowCalls, bound } = snapshot.capacity;
   const percent = Math.min(100, Math.round((nowCalls / Math.max(1, aloneCalls)) * 100));
   return (
     <Card size="small" title={t('capacity.title')}>
@@ -186,13 +184,13 @@ export function Capacity({ picture }: { readonly picture: SiteSnapshot }): React
   );
 }
 
-export function Figures({ picture }: { readonly picture: SiteSnapshot }): ReactNode {
+export function Figures({ snapshot }: { readonly snapshot: SiteSnapshot }): ReactNode {
   const t = useTexts();
-  const waiting = picture.queues.reduce((sum, queue) => sum + queue.waiting, 0);
-  const isIn = picture.seats.filter(({ agentId }) => agentId !== null);
+  const waiting = snapshot.queues.reduce((sum, queue) => sum + queue.waiting, 0);
+  const isIn = snapshot.seats.filter(({ agentId }) => agentId !== null);
   const ready = isIn.filter(({ state, isReachable }) => state === 'ready' && isReachable).length;
   const figures = [
-    [t('figure.calls'), picture.nodes.reduce((sum, { calls }) => sum + calls, 0)],
+    [t('figure.calls'), snapshot.nodes.reduce((sum, { calls }) => sum + calls, 0)],
     [t('figure.waiting'), waiting],
     [t('figure.ready'), `${String(ready)} / ${String(isIn.length)}`],
   ] as const;

@@ -4,9 +4,9 @@ import type { ReactNode } from 'react';
 import type { SiteSnapshot, SnapshotNode } from '../../../site-state/site-snapshot.ts';
 import { useTexts, codeText } from '../../../ui/i18n.tsx';
 
-type Mood = 'good' | 'warn' | 'bad' | 'unknown';
+type Severity = 'good' | 'warn' | 'bad' | 'unknown';
 
-export function moodOf(node: SnapshotNode): Mood {
+export function severityOf(node: SnapshotNode): Severity {
   if (node.state === 'voter') return 'unknown';
   if (node.state === 'silent' || !node.isControlReachable) return 'bad';
   const hasDown = node.daemons.some(({ state }) => state === 'down');
@@ -15,21 +15,21 @@ export function moodOf(node: SnapshotNode): Mood {
 
 function NodeBox({
   node,
-  picture,
+  snapshot,
 }: {
   readonly node: SnapshotNode;
-  readonly picture: SiteSnapshot;
+  readonly snapshot: SiteSnapshot;
 }): ReactNode {
   const t = useTexts();
-  const mood = moodOf(node);
-  const held = picture.addresses.filter(({ holder }) => holder === node.nodeId);
+  const severity = severityOf(node);
+  const held = snapshot.addresses.filter(({ holder }) => holder === node.nodeId);
   const up = node.daemons.filter(({ state }) => state === 'up').length;
   const isSilent = node.state === 'silent' || node.state === 'voter';
   return (
-    <div className={`node-box node-${mood}`}>
+    <div className={`node-box node-${severity}`}>
       <div className="node-name">
-        <span className={`dot dot-${mood}`} aria-hidden="true" /> {node.nodeId.toUpperCase()}
-        <span className="node-place">{codeText(t, 'place', node.place)}</span>
+        <span className={`dot dot-${severity}`} aria-hidden="true" /> {node.nodeId.toUpperCase()}
+        <span className="node-location">{codeText(t, 'location', node.location)}</span>
       </div>
       <div className="node-calls">
         {isSilent ? codeText(t, 'nodeState', node.state) : t('node.calls', { count: node.calls })}
@@ -38,8 +38,8 @@ function NodeBox({
         {isSilent ? node.address : t('node.daemons', { up, all: node.daemons.length })}
       </div>
       <ul className="node-addresses" aria-label={t('node.holds')}>
-        {held.map(({ address, home }) => (
-          <li key={address} className={home === node.nodeId ? 'address' : 'address address-away'}>
+        {held.map(({ address, homeNodeId }) => (
+          <li key={address} className={homeNodeId === node.nodeId ? 'address' : 'address address-away'}>
             {address}
           </li>
         ))}
@@ -69,11 +69,11 @@ function Link({ isUp, label }: { readonly isUp: boolean; readonly label: string 
   );
 }
 
-export function Topology({ picture }: { readonly picture: SiteSnapshot }): ReactNode {
+export function Topology({ snapshot }: { readonly snapshot: SiteSnapshot }): ReactNode {
   const t = useTexts();
-  const site = picture.nodes.filter(({ place }) => place === 'site');
-  const remote = picture.nodes.filter(({ place }) => place !== 'site');
-  const trunks = picture.trunks.filter(({ node }) => site.some(({ nodeId }) => nodeId === node));
+  const site = snapshot.nodes.filter(({ location }) => location === 'site');
+  const remote = snapshot.nodes.filter(({ location }) => location !== 'site');
+  const trunks = snapshot.trunks.filter(({ node }) => site.some(({ nodeId }) => nodeId === node));
   const hasDown = trunks.some(({ isUp }) => isUp === false);
   const upTrunks = trunks.filter(({ isUp }) => isUp === true).length;
   const pairUp = isLinkUp(site[0], site[1]);
@@ -81,7 +81,7 @@ export function Topology({ picture }: { readonly picture: SiteSnapshot }): React
   return (
     <Card size="small" title={t('site.title')}>
       <div className="site">
-        <div className="site-outside">
+        <div className="site-external">
           <div className={`carrier ${hasDown ? 'carrier-down' : upTrunks > 0 ? 'carrier-up' : ''}`}>
             {t('site.carrier', { up: upTrunks, all: trunks.length })}
           </div>
@@ -95,7 +95,7 @@ export function Topology({ picture }: { readonly picture: SiteSnapshot }): React
                 label={t(replicated ? 'site.replicated' : 'site.notReplicated')}
               />
             ),
-            <NodeBox key={node.nodeId} node={node} picture={picture} />,
+            <NodeBox key={node.nodeId} node={node} snapshot={snapshot} />,
           ])}
         </div>
         <div className="site-remote">
@@ -105,7 +105,7 @@ export function Topology({ picture }: { readonly picture: SiteSnapshot }): React
             return (
               <div key={node.nodeId} className="site-remote-one">
                 <Link isUp={isUp} label={t(isUp ? 'site.wanUp' : 'site.wanDown')} />
-                <NodeBox node={node} picture={picture} />
+                <NodeBox node={node} snapshot={snapshot} />
               </div>
             );
           })}

@@ -117,24 +117,24 @@ function WallQueues({
   );
 }
 
-function Board({ picture, zoom }: { readonly picture: SiteSnapshot; readonly zoom: number }): ReactNode {
+function Board({ snapshot, zoom }: { readonly snapshot: SiteSnapshot; readonly zoom: number }): ReactNode {
   const nowMs = useNow();
   return (
     <div className="wall-board">
       <div className="wall-left">
-        <EmergencyLight picture={picture} nowMs={nowMs} />
-        <Figures picture={picture} />
-        <WallQueues queues={picture.queues} nowMs={nowMs} />
+        <EmergencyLight snapshot={snapshot} nowMs={nowMs} />
+        <Figures snapshot={snapshot} />
+        <WallQueues queues={snapshot.queues} nowMs={nowMs} />
         <div className="wall-flow">
           <div className="wall-chart">
             <Flow zoom={zoom} />
           </div>
-          <Capacity picture={picture} />
+          <Capacity snapshot={snapshot} />
         </div>
       </div>
       <div className="wall-right">
-        <WallAlarms picture={picture} />
-        <Topology picture={picture} />
+        <WallAlarms snapshot={snapshot} />
+        <Topology snapshot={snapshot} />
       </div>
     </div>
   );
@@ -142,12 +142,12 @@ function Board({ picture, zoom }: { readonly picture: SiteSnapshot; readonly zoo
 
 /** The header is never dimmed, because it says whether the rest is live. */
 export function WallPage(): ReactNode {
-  const { picture } = useLive();
+  const { snapshot } = useLive();
   const zoom = useScale();
   return (
     <div className="wall-stage" style={{ zoom }}>
       <Head />
-      <StaleOverlay>{picture === undefined ? null : <Board picture={picture} zoom={zoom} />}</StaleOverlay>
+      <StaleOverlay>{snapshot === undefined ? null : <Board snapshot={snapshot} zoom={zoom} />}</StaleOverlay>
     </div>
   );
 }

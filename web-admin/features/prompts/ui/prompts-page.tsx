@@ -103,9 +103,9 @@ function Change({ prompt, again, fail }: ChangeProps): ReactNode {
 function PromptSource({ prompt }: { readonly prompt: PromptView }): ReactNode {
   const t = useTexts();
   const { settings } = useSite();
-  const { picture } = useLive();
+  const { snapshot } = useLive();
   const { recording } = prompt;
-  const missing = (picture?.nodes ?? []).filter(({ promptsAwaited }) =>
+  const missing = (snapshot?.nodes ?? []).filter(({ promptsAwaited }) =>
     promptsAwaited.includes(keyOf(prompt)),
   );
   if (recording === null) return <span className="hint">{t('prompt.builtIn')}</span>;

@@ -2,7 +2,7 @@
 import type { Routing } from '../../../../firmware-config/schema/routing.js';
 import { partsOf } from '../../../http/model/field-path.js';
 
-export const SECTIONS = ['departments', 'numbers', 'callers', 'keys', 'words', 'outbound'] as const;
+export const SECTIONS = ['departments', 'numbers', 'callers', 'dtmf', 'keywords', 'outbound'] as const;
 export type Section = (typeof SECTIONS)[number];
 export type Row<S extends Section = Section> = Routing[S][number];
 export type Times = readonly { readonly from: string; readonly to: string }[];
@@ -24,8 +24,8 @@ const ID_PREFIXES: Readonly<Record<Section, string>> = {
   departments: 'department',
   numbers: 'number',
   callers: 'caller',
-  keys: 'key',
-  words: 'words',
+  dtmf: 'key',
+  keywords: 'keywords',
   outbound: 'outbound',
 };
 
@@ -37,8 +37,8 @@ const DEFAULTS: Readonly<Record<Section, Fields>> = {
   departments: { names: { zh: '', en: '' } },
   numbers: { ...TARGET, number: '', isEmergency: false },
   callers: { number: '', priority: 0 },
-  keys: { key: '', action: {} },
-  words: { words: [], action: {}, confidenceMin: 0.5 },
+  dtmf: { key: '', action: {} },
+  keywords: { keywords: [], action: {}, confidenceMin: 0.5 },
   outbound: { number: '', trunkIds: [] },
 };
 
@@ -67,15 +67,15 @@ export function completeRow(section: Section, row: Fields): Fields {
  * Parses a routing configuration and fills in defaults. Full validation is left to the server.
  * @returns Undefined if the value does not have the shape of one.
  */
-export function readRouting(document: unknown): Routing | undefined {
-  if (!isFields(document)) return undefined;
-  const lists = SECTIONS.map((section) => [section, document[section] ?? []] as const);
+export function readRouting(config: unknown): Routing | undefined {
+  if (!isFields(config)) return undefined;
+  const lists = SECTIONS.map((section) => [section, config[section] ?? []] as const);
   if (!lists.every(([, rows]) => Array.isArray(rows) && rows.every(isFields))) return undefined;
   const completed = lists.map(([section, rows]) => [
     section,
     (rows as readonly Fields[]).map((row) => completeRow(section, row)),
   ]);
-  return { ...document, ...Object.fromEntries(completed) } as Routing;
+  return { ...config, ...Object.fromEntries(completed) } as Routing;
 }
 
 /** Returns an unused ID for a new rule. */

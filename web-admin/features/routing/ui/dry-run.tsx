@@ -81,7 +81,7 @@ export function DryRunCard({ run }: { readonly run: DryRun }): ReactNode {
   const { state, version, by, share, problem, calls, same, moves, emergenciesLost, triggers } = run;
   /** Translates an outcome from call control: `reception`, `!emergency`, `closed reception` or `unknown`. */
   const outcomeText = (outcome: string): string => {
-    if (outcome === 'unknown') return t('routing.toNobody');
+    if (outcome === 'unknown') return t('routing.toUnstaffed');
     const name = departmentName(directory, outcome.replace(/^(!|closed )/, ''), language);
     if (outcome.startsWith('!')) return `${name} (${t('rule.emergency')})`;
     return outcome.startsWith('closed ') ? t('routing.toClosed', { name }) : name;

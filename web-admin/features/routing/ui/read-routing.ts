@@ -88,9 +88,9 @@ export function readDryRun(answer: unknown): DryRun | undefined {
 
 /** Returns the routing that the responding node uses, and its version. */
 export function readActive(answer: unknown): { readonly version: number; readonly routing: Routing } {
-  const { document, version } = fieldsOf(fieldsOf(answer)['status']);
+  const { config, version } = fieldsOf(fieldsOf(answer)['status']);
   // Call control has validated it, but another release may omit some lists.
-  return { version: numberOf(version), routing: readRouting(document) ?? NO_ROUTING };
+  return { version: numberOf(version), routing: readRouting(config) ?? NO_ROUTING };
 }
 
 /**

@@ -75,7 +75,7 @@ function SkillsField({ name = ['skills'] }: { readonly name?: readonly string[] 
   const { directory } = useSite();
   const skills = new Set([...directory.seats, ...directory.agents].flatMap((one) => one.skills));
   return (
-    <Form.Item name={[...name]} label={t('people.skills')} extra={t('people.skillsHelp')}>
+    <Form.Item name={[...name]} label={t('staff.skills')} extra={t('staff.skillsHelp')}>
       <Select mode="tags" options={[...skills].map((value) => ({ value, label: value }))} />
     </Form.Item>
   );
@@ -122,9 +122,9 @@ function WordFields({ routing }: { readonly routing: Routing }): ReactNode {
   return (
     <>
       <Form.Item
-        name="words"
-        label={t('rule.words')}
-        extra={t('rule.wordsHelp')}
+        name="keywords"
+        label={t('rule.keywords')}
+        extra={t('rule.keywordsHelp')}
         rules={[{ required: true, message: t('login.needed') }]}
       >
         <Select mode="tags" open={false} suffix={null} tokenSeparators={[',', '，', '、']} />
@@ -173,7 +173,7 @@ function Fields(props: {
           />
         </>
       );
-    case 'keys':
+    case 'dtmf':
       return (
         <>
           <Form.Item
@@ -187,12 +187,12 @@ function Fields(props: {
           <ActionFields routing={routing} />
         </>
       );
-    case 'words':
+    case 'keywords':
       return <WordFields routing={routing} />;
     case 'outbound':
       return (
         <>
-          <NumberField label="rule.outside" taken={taken} />
+          <NumberField label="rule.external" taken={taken} />
           <Form.Item name="trunkIds" label={t('rule.trunks')} extra={t('rule.trunksHelp')}>
             <Select
               mode="multiple"
@@ -209,8 +209,8 @@ const NEW_ROWS: Readonly<Record<Section, Values>> = {
   departments: {},
   numbers: { priority: 0, skills: [], isEmergency: false },
   callers: { priority: 1 },
-  keys: { action: { kind: 'department' } },
-  words: { action: { kind: 'emergency' }, confidenceMin: 0.5 },
+  dtmf: { action: { kind: 'department' } },
+  keywords: { action: { kind: 'emergency' }, confidenceMin: 0.5 },
   outbound: {},
 };
 
@@ -258,7 +258,7 @@ export function RuleForm(props: {
       extra={
         row === undefined ? null : (
           <Button danger className="left-act" onClick={remove}>
-            {t('people.remove')}
+            {t('staff.remove')}
           </Button>
         )
       }

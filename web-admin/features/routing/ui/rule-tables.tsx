@@ -20,7 +20,7 @@ interface CellContext {
 }
 
 type Cells = { readonly [S in Section]: (row: Row<S>, context: CellContext) => readonly ReactNode[] };
-type Action = Row<'keys'>['action'];
+type Action = Row<'dtmf'>['action'];
 
 function Named({ name, id }: { readonly name: ReactNode; readonly id: string }): ReactNode {
   return (
@@ -66,13 +66,13 @@ const CELLS: Cells = {
     `+${String(row.priority)}`,
     department(row.departmentId),
   ],
-  keys: (row, context) => [
+  dtmf: (row, context) => [
     <Named key="key" name={<b>{row.key}</b>} id={row.id} />,
     row.departmentId === undefined ? context.t('rule.everywhere') : context.department(row.departmentId),
     actionText(row.action, context),
   ],
-  words: (row, context) => [
-    <Named key="words" name={row.words.join(context.t('rule.wordJoin'))} id={row.id} />,
+  keywords: (row, context) => [
+    <Named key="keywords" name={row.keywords.join(context.t('rule.keywordJoin'))} id={row.id} />,
     actionText(row.action, context),
   ],
   outbound: (row, { t }) => [
@@ -83,11 +83,11 @@ const CELLS: Cells = {
 
 const HEADS: Readonly<Record<Section, readonly TextKey[]>> = {
   departments: ['rule.department', 'rule.hours', 'rule.closed'],
-  numbers: ['rule.dialled', 'rule.department', 'rule.priority', 'people.skills'],
+  numbers: ['rule.dialled', 'rule.department', 'rule.priority', 'staff.skills'],
   callers: ['rule.caller', 'rule.priority', 'rule.department'],
-  keys: ['rule.key', 'rule.waitsFor', 'rule.action'],
-  words: ['rule.words', 'rule.action'],
-  outbound: ['rule.outside', 'rule.trunks'],
+  dtmf: ['rule.key', 'rule.waitsFor', 'rule.action'],
+  keywords: ['rule.keywords', 'rule.action'],
+  outbound: ['rule.external', 'rule.trunks'],
 };
 
 interface ShownRow {
@@ -137,7 +137,7 @@ export function RuleTable(props: {
                 type="text"
                 size="small"
                 icon={<EditOutlined />}
-                aria-label={`${t('people.edit')} ${id}`}
+                aria-label={`${t('staff.edit')} ${id}`}
                 onClick={() => {
                   edit(at);
                 }}

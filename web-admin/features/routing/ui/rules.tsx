@@ -56,12 +56,12 @@ function JsonEditor(props: {
   const isWrong = read(text) === undefined;
   return (
     <>
-      <p className="hint">{t('routing.documentHelp')}</p>
+      <p className="hint">{t('routing.configHelp')}</p>
       <Input.TextArea
         rows={16}
-        className="document"
+        className="config"
         value={text}
-        aria-label={t('routing.document')}
+        aria-label={t('routing.config')}
         status={isWrong ? 'error' : ''}
         onChange={(event) => {
           const next = read(event.target.value);
@@ -69,7 +69,7 @@ function JsonEditor(props: {
           if (next !== undefined) change(next);
         }}
       />
-      {isWrong ? <p className="bad-text">{t('routing.noDocument')}</p> : null}
+      {isWrong ? <p className="bad-text">{t('routing.noConfig')}</p> : null}
     </>
   );
 }
@@ -139,7 +139,7 @@ function useRules(active: Active, again: () => void) {
     sending.send(
       async () => {
         try {
-          const kept = await callApi('POST /api/routing/versions', { body: { document: draft.routing } });
+          const kept = await callApi('POST /api/routing/versions', { body: { config: draft.routing } });
           note({ problems: [], keptAs: kept.version });
         } catch (error) {
           note({ problems: toApiError(error).body.fields ?? [] });
@@ -216,7 +216,7 @@ export function Rules(props: {
     ),
   }));
   const whole = {
-    key: 'document',
+    key: 'config',
     label: 'JSON',
     children: <JsonEditor routing={routing} change={change} />,
   };

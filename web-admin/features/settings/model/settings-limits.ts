@@ -4,7 +4,7 @@ export const LIMITS = {
   ringFirstMs: [0, 30_000],
   'dispatch.reserve': [0, 50],
   'dispatch.emergencyRingAllAfterMs': [1000, 60_000],
-  'dispatch.emergencyOutsideAfterMs': [2000, 120_000],
+  'dispatch.emergencyExternalAfterMs': [2000, 120_000],
   'queues.ringMs': [3000, 120_000],
   'queues.maxWaitMs': [10_000, 86_400_000],
   'queues.callbackAfterMs': [0, 86_400_000],

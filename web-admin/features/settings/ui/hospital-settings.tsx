@@ -49,7 +49,7 @@ function QueueFields({ at, department }: { readonly at: number; readonly departm
           <Select
             allowClear
             aria-label={`${department} ${t('settings.overflowTo')}`}
-            placeholder={t('settings.farewell')}
+            placeholder={t('settings.closingAnnouncement')}
             options={directory.departments
               .map(({ id, names }) => ({ value: id, label: names[language] }))
               .filter(({ label }) => label !== department)}
@@ -140,9 +140,9 @@ function Fields({ queues }: { readonly queues: readonly Queue[] }): ReactNode {
           label="settings.ringAll"
         />
         <NumberField
-          name={['dispatch', 'emergencyOutsideAfterMs']}
-          limits="dispatch.emergencyOutsideAfterMs"
-          label="settings.outside"
+          name={['dispatch', 'emergencyExternalAfterMs']}
+          limits="dispatch.emergencyExternalAfterMs"
+          label="settings.external"
         />
       </div>
       <h2 className="form-heading">{t('settings.queues')}</h2>
@@ -187,7 +187,7 @@ function SettingsForm(props: {
   const { message } = App.useApp();
   const [form] = Form.useForm<Settings>();
   const { isBusy, notice, send } = useSubmission(form);
-  const { document } = active;
+  const { config } = active;
   const [unsaved] = useState(() => {
     const found = findUnsavedInput('settings', accountId) as UnsavedSettings | undefined;
     return found?.sha256 === active.sha256 ? found : undefined;
@@ -203,7 +203,7 @@ function SettingsForm(props: {
   // Every department gets a row. One without saved settings uses the defaults.
   const queues = departmentIds.map(
     (id): Queue =>
-      (document.queues.find(({ departmentId }) => departmentId === id) as Queue | undefined) ?? {
+      (config.queues.find(({ departmentId }) => departmentId === id) as Queue | undefined) ?? {
         departmentId: id,
         ...ORDINARY_QUEUE,
       },
@@ -213,15 +213,15 @@ function SettingsForm(props: {
       async () => {
         const rows = queues
           .map(({ departmentId }, at) => ({ ...values.queues[at], departmentId }) as Queue)
-          .concat(document.queues.filter(({ departmentId }) => !departmentIds.includes(departmentId)))
+          .concat(config.queues.filter(({ departmentId }) => !departmentIds.includes(departmentId)))
           .filter(({ departmentId }) => directory.departments.some(({ id }) => id === departmentId));
-        const wanted = { ...document, ...values, dispatch: { ...document.dispatch, ...values.dispatch } };
-        const body = { document: withoutEmptyName({ ...wanted, queues: rows }) };
+        const wanted = { ...config, ...values, dispatch: { ...config.dispatch, ...values.dispatch } };
+        const body = { config: withoutEmptyName({ ...wanted, queues: rows }) };
         const { version } = await callApi('POST /api/settings/versions', { body });
         const query = { insteadOf: active.refused?.version ?? active.version };
         await callApi('POST /api/settings/versions/:version/activate', { params: { version }, query }).catch(
           (error: unknown) => {
-            if (toApiError(error).body.code !== 'PANEL_CHANGED_MEANWHILE') throw error;
+            if (toApiError(error).body.code !== 'PANEL_CONFLICT') throw error;
             // Show the settings that are now active. The user's changes remain as a saved, inactive version.
             keepUnsavedInput('settings', accountId, undefined);
             void message.warning(t('settings.outrun', { version }), CONFLICT_NOTICE_SECONDS);
@@ -244,7 +244,7 @@ function SettingsForm(props: {
       layout="vertical"
       requiredMark={false}
       disabled={!mayChange}
-      initialValues={unsaved?.values ?? { ...document, queues }}
+      initialValues={unsaved?.values ?? { ...config, queues }}
       onValuesChange={(_, values) => {
         const kept: UnsavedSettings = { sha256: active.sha256, departmentIds, values };
         keepUnsavedInput('settings', accountId, kept);

@@ -51,7 +51,7 @@ function Passkeys(): ReactNode {
                 remove(passkey.id);
               }}
             >
-              <Button size="small">{t('people.remove')}</Button>
+              <Button size="small">{t('staff.remove')}</Button>
             </Popconfirm>
           </li>
         ))}

@@ -26,7 +26,7 @@ function SetUp(): ReactNode {
   return (
     <Card size="small">
       <p className="hint">{t('settings.setUpHelp')}</p>
-      <dl className="facts">
+      <dl className="details">
         {details.map(([name, value]) => (
           <div key={name}>
             <dt>{name}</dt>

@@ -15,9 +15,9 @@ function Registrations({ of }: { readonly of: readonly SnapshotTrunk[] }): React
   const t = useTexts();
   return of
     .flatMap(({ registrations }) => registrations)
-    .map(({ home, isRegistered, lastStatus }) => (
-      <Tag key={home} color={isRegistered ? 'green' : lastStatus === 0 ? 'default' : 'red'}>
-        {home.toUpperCase()} {lastStatus === 0 ? t('trunk.notTried') : lastStatus}
+    .map(({ homeNodeId, isRegistered, lastStatus }) => (
+      <Tag key={homeNodeId} color={isRegistered ? 'green' : lastStatus === 0 ? 'default' : 'red'}>
+        {homeNodeId.toUpperCase()} {lastStatus === 0 ? t('trunk.notTried') : lastStatus}
       </Tag>
     ));
 }
@@ -105,11 +105,11 @@ function TestCalls({ tests }: { readonly tests: readonly SnapshotTest[] }): Reac
 export default function TrunksPage(): ReactNode {
   const t = useTexts();
   const { directory, settings } = useSite();
-  const { picture } = useLive();
-  if (picture === undefined) return <Skeleton active />;
-  const nodes = picture.nodes.filter(({ role }) => role === 'full');
+  const { snapshot } = useLive();
+  if (snapshot === undefined) return <Skeleton active />;
+  const nodes = snapshot.nodes.filter(({ role }) => role === 'full');
   const stateOf = (trunkId: string, node: string): SnapshotTrunk | undefined =>
-    picture.trunks.find((one) => one.trunkId === trunkId && one.node === node);
+    snapshot.trunks.find((one) => one.trunkId === trunkId && one.node === node);
   type Trunk = (typeof directory.trunks)[number];
   const columns = [
     {
@@ -149,7 +149,7 @@ export default function TrunksPage(): ReactNode {
       key: 'registration',
       render: (_: unknown, { id, kind }: Trunk) =>
         kind === 'registering' ? (
-          <Registrations of={picture.trunks.filter(({ trunkId }) => trunkId === id)} />
+          <Registrations of={snapshot.trunks.filter(({ trunkId }) => trunkId === id)} />
         ) : (
           <span className="hint">{t('trunk.notNeeded')}</span>
         ),
@@ -179,7 +179,7 @@ export default function TrunksPage(): ReactNode {
         dataSource={[...directory.trunks]}
         scroll={{ x: 'max-content' }}
       />
-      <TestCalls tests={picture.tests} />
+      <TestCalls tests={snapshot.tests} />
     </>
   );
 }

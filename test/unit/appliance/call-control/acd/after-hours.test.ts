@@ -14,14 +14,14 @@ spec('after-hours handling', (it) => {
   it('moves queued callers, but not emergencies, to the covering department once the last agent has logged out', async () => {
     const clock = new FakeClock();
     const bench = new QueueBench();
-    const said: string[] = [];
+    const recorded: string[] = [];
     bench.seat('s1', { state: 'talking' });
     bench.arrive('c1');
     bench.arrive('e1', { trigger: 'number' });
-    const place = { departmentId: 'appointments' } as CallState['place'];
+    const queuePosition = { departmentId: 'appointments' } as CallState['queuePosition'];
     const call = (callId: string) => ({
-      state: { place } as CallState,
-      apply: ({ kind }: CallEvent) => void said.push(`${callId} ${kind}`),
+      state: { queuePosition } as CallState,
+      apply: ({ kind }: CallEvent) => void recorded.push(`${callId} ${kind}`),
     });
     let minutes = 18 * 60 - 1;
     const closing = new AfterHours({
@@ -34,14 +34,14 @@ spec('after-hours handling', (it) => {
     closing.start();
     minutes += 1;
     await clock.advance(60_000);
-    assert.equal(said, [], 'an agent is still logged in');
+    assert.equal(recorded, [], 'an agent is still logged in');
     bench.seat('s1', { state: 'loggedOut' });
     minutes -= 1;
     await clock.advance(60_000);
-    assert.equal(said, [], 'the department is open');
+    assert.equal(recorded, [], 'the department is open');
     minutes += 1;
     await clock.advance(60_000);
-    assert.equal(said, ['c1 movedByTrigger']);
+    assert.equal(recorded, ['c1 movedByTrigger']);
     closing.stop();
   });
 });

@@ -7,9 +7,16 @@ import { assert, spec } from '../../../../support/spec.js';
 const seat = (seatId: string) => ({ kind: 'seat', seatId }) as const;
 
 function callOf(changes: Partial<CallState>): CallState {
-  const facts = { callId: 'c', sipCallId: 'i', home: 'a', mediaCallId: 'm', sdp: '', dialled: '1' };
+  const attributes = {
+    callId: 'c',
+    sipCallId: 'i',
+    homeNodeId: 'a',
+    mediaCallId: 'm',
+    sdp: '',
+    dialled: '1',
+  };
   const party = { kind: 'trunk', trunkId: 't', number: '1' } as const;
-  return { ...openCall({ ...facts, direction: 'inbound', party }, 0), ...changes };
+  return { ...openCall({ ...attributes, direction: 'inbound', party }, 0), ...changes };
 }
 
 const rung = callOf({
@@ -21,11 +28,11 @@ const talking = callOf({
 
 class Bench {
   readonly clock = new FakeClock();
-  readonly said: string[] = [];
+  readonly recorded: string[] = [];
   calls: readonly CallState[] = [];
   isElsewhere = false;
   called: readonly string[] = [];
-  readonly told: string[] = [];
+  readonly reported: string[] = [];
   waiting = 0;
   /** The version of the last document sent. */
   version = -1;
@@ -35,21 +42,21 @@ class Bench {
       notify: (id, { body }) => {
         this.version = Number(/ version="(\d+)"/.exec(body)?.[1]);
         const what = /<state>(\w+)|Voice-Message: (\d+)/.exec(body);
-        this.said.push(`${id} ${what?.[1] ?? what?.[2] ?? ''}`);
+        this.recorded.push(`${id} ${what?.[1] ?? what?.[2] ?? ''}`);
       },
     },
     findSeat: (extension) => (extension === '8001' ? 's1' : undefined),
     calls: () => this.calls,
     ringingForCallbacks: () => this.called,
-    onRinging: (seatIds) => void this.told.push(seatIds.join('+')),
+    onRinging: (seatIds) => void this.reported.push(seatIds.join('+')),
     isBusyElsewhere: () => this.isElsewhere,
     callbacksFor: () => this.waiting,
   });
 
-  async look(): Promise<string> {
+  async poll(): Promise<string> {
     this.watchers.scheduleUpdate();
     await this.clock.advance(100);
-    return this.said.splice(0).join(', ');
+    return this.recorded.splice(0).join(', ');
   }
 }
 
@@ -57,41 +64,41 @@ spec('BLF notifier', (it) => {
   it('sends the current state immediately and then only changes', async () => {
     const bench = new Bench();
     bench.watchers.add('x', '8001', 'dialog', false);
-    assert.is(await bench.look(), 'x terminated');
+    assert.is(await bench.poll(), 'x terminated');
     bench.calls = [rung];
-    assert.is((await bench.look()) + (await bench.look()), 'x early');
+    assert.is((await bench.poll()) + (await bench.poll()), 'x early');
     bench.calls = [rung, talking];
-    assert.is(await bench.look(), 'x confirmed');
+    assert.is(await bench.poll(), 'x confirmed');
     bench.calls = [];
     bench.isElsewhere = true;
-    assert.is(await bench.look(), '');
+    assert.is(await bench.poll(), '');
     bench.isElsewhere = false;
-    assert.is(await bench.look(), 'x terminated');
+    assert.is(await bench.poll(), 'x terminated');
   });
 
   it("shows seats ringing for the partner's calls and publishes local ones to the partner", async () => {
     const bench = new Bench();
     bench.watchers.add('x', '8001', 'dialog', false);
-    assert.is(await bench.look(), 'x terminated');
+    assert.is(await bench.poll(), 'x terminated');
     bench.watchers.onPartnerRinging(['s1', 's2']);
-    assert.is(await bench.look(), 'x early');
+    assert.is(await bench.poll(), 'x early');
     bench.isElsewhere = true;
-    assert.is(await bench.look(), 'x confirmed', 'being in a call takes precedence over ringing');
+    assert.is(await bench.poll(), 'x confirmed', 'being in a call takes precedence over ringing');
     bench.calls = [rung];
     bench.called = ['s3'];
-    await bench.look();
-    await bench.look();
+    await bench.poll();
+    await bench.poll();
     bench.calls = [talking];
     bench.called = [];
-    await bench.look();
-    assert.equal(bench.told, ['s1+s3', '']);
+    await bench.poll();
+    assert.equal(bench.reported, ['s1+s3', '']);
   });
 
   it('sends the full state with a higher version on a resumed subscription', async () => {
     const bench = new Bench();
     bench.calls = [talking];
     bench.watchers.add('x', '8001', 'dialog', true);
-    assert.is(await bench.look(), 'x confirmed');
+    assert.is(await bench.poll(), 'x confirmed');
     assert.ok(bench.version > 1_000_000_000);
   });
 
@@ -99,17 +106,17 @@ spec('BLF notifier', (it) => {
     const bench = new Bench();
     bench.watchers.add('x', '8001', 'message-summary', false);
     bench.waiting = 2;
-    assert.is(await bench.look(), 'x 0, x 2');
+    assert.is(await bench.poll(), 'x 0, x 2');
   });
 
   it('resends the state on a refresh and sends nothing after unsubscribing', async () => {
     const bench = new Bench();
     bench.watchers.add('x', '8001', 'dialog', false);
     bench.watchers.refresh('x');
-    assert.is(await bench.look(), 'x terminated, x terminated');
+    assert.is(await bench.poll(), 'x terminated, x terminated');
     bench.watchers.remove('x');
     bench.calls = [talking];
-    assert.is(await bench.look(), '');
+    assert.is(await bench.poll(), '');
   });
 
   it('rejects unknown seats and events', () => {

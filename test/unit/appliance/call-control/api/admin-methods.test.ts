@@ -17,7 +17,7 @@ const { routing, telephony: given } = parseExampleCalls(parseSite(exampleSite())
 function directoryWith(change: (seat: TelephonySeat) => Partial<TelephonySeat> = () => ({})): Directory {
   const telephony = { ...given, seats: given.seats.map((seat) => ({ ...seat, ...change(seat) })) };
   const control = { dialPlan: { routing }, seats: { nodes: ['a', 'b'] } };
-  const parts = { control, books: { telephony } } as unknown as AdminParts;
+  const parts = { control, runtimeConfig: { telephony } } as unknown as AdminParts;
   return adminMethods(parts)['directory']!({}) as Directory;
 }
 
@@ -28,7 +28,7 @@ spec('admin method: calls', (it) => {
       {
         callId: 'c',
         sipCallId: 's',
-        home: 'a',
+        homeNodeId: 'a',
         direction: 'inbound',
         mediaCallId: 'm',
         sdp: '',
@@ -38,10 +38,10 @@ spec('admin method: calls', (it) => {
       0,
     );
     const calls = [call, { ...call, isEmergency: true }];
-    const parts = { control: { calls: { states: calls } }, books: {} } as unknown as AdminParts;
-    const told = adminMethods(parts)['calls']!({}) as readonly { readonly caller: object }[];
+    const parts = { control: { calls: { states: calls } }, runtimeConfig: {} } as unknown as AdminParts;
+    const reported = adminMethods(parts)['calls']!({}) as readonly { readonly caller: object }[];
     assert.equal(
-      told.map(({ caller }) => caller),
+      reported.map(({ caller }) => caller),
       ['', '13800138000'].map((number) => ({ kind: 'trunk', trunkId: 'main', number })),
     );
   });
@@ -51,7 +51,7 @@ spec('admin method: calls', (it) => {
       {
         callId: 'c',
         sipCallId: 's',
-        home: 'a',
+        homeNodeId: 'a',
         direction: 'outbound',
         mediaCallId: 'm',
         sdp: '',
@@ -60,7 +60,7 @@ spec('admin method: calls', (it) => {
       },
       0,
     );
-    const place = {
+    const queuePosition = {
       departmentId: 'emergency',
       priority: 0,
       skills: [],
@@ -69,7 +69,7 @@ spec('admin method: calls', (it) => {
     };
     const callback = {
       entryId: 'k',
-      place,
+      queuePosition,
       number: '13800138000',
       trunkId: 'main',
       reason: 'lost',
@@ -78,10 +78,10 @@ spec('admin method: calls', (it) => {
     } as const;
     const parts = {
       control: { calls: { states: [{ ...call, callback }] } },
-      books: {},
+      runtimeConfig: {},
     } as unknown as AdminParts;
-    const [told] = adminMethods(parts)['calls']!({}) as readonly { readonly isEmergency: boolean }[];
-    assert.is(told?.isEmergency, true);
+    const [reported] = adminMethods(parts)['calls']!({}) as readonly { readonly isEmergency: boolean }[];
+    assert.is(reported?.isEmergency, true);
   });
 });
 

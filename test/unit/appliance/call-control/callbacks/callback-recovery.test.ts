@@ -8,7 +8,7 @@ import { FakeCdrs } from '../../../../support/fakes/fake-call-records.js';
 const log = openLog({ name: 'test', level: 'silent' });
 const ASK_MS = 2000;
 
-function place(entryId: string, home = 'a'): CallbackRecord {
+function callbackRecord(entryId: string, homeNodeId = 'a'): CallbackRecord {
   return {
     entryId,
     callId: `of-${entryId}`,
@@ -19,27 +19,36 @@ function place(entryId: string, home = 'a'): CallbackRecord {
     trigger: undefined,
     number: '13800138000',
     trunkId: 'main',
-    home,
+    homeNodeId,
     arrivedWallMs: 5,
     attempts: 0,
-    reason: 'asked',
+    reason: 'requested',
     state: 'waiting',
   };
 }
 
 /** Opens a store with callback records that were written before the process started. */
-async function openBench(places: readonly CallbackRecord[], clockWrongByMs = 0) {
+async function openBench(callbacks: readonly CallbackRecord[], clockWrongByMs = 0) {
   const clock = new FakeClock();
   const records = new FakeCdrs('a', clock);
-  for (const one of places) records.callback(one);
-  const bench = { clock, records, isAway: false, unwrittenMs: 0, known: new Set<string>(), recalled: [''] };
+  for (const one of callbacks) records.callback(one);
+  const bench = {
+    clock,
+    records,
+    isUnavailable: false,
+    unwrittenMs: 0,
+    known: new Set<string>(),
+    recalled: [''],
+  };
   bench.recalled = [];
   await clock.advance(1000);
   clock.jumpWall(clockWrongByMs);
   const stored = new StoredCallbacks({
     store: {
-      findCallbacks: (home, beforeWallMs) =>
-        bench.isAway ? Promise.reject(new Error('away')) : records.findCallbacks(home, beforeWallMs),
+      findCallbacks: (homeNodeId, beforeWallMs) =>
+        bench.isUnavailable
+          ? Promise.reject(new Error('unavailable'))
+          : records.findCallbacks(homeNodeId, beforeWallMs),
     },
     oldestUnwrittenMs: () => bench.unwrittenMs,
     settled: () => Promise.resolve(),
@@ -58,7 +67,11 @@ async function openBench(places: readonly CallbackRecord[], clockWrongByMs = 0) 
 
 spec('callback recovery from the store', (it) => {
   it('restores callbacks once, on the holder of their service address', async () => {
-    const { stored, soon } = await openBench([place('1'), place('2'), place('3', 'b')]);
+    const { stored, soon } = await openBench([
+      callbackRecord('1'),
+      callbackRecord('2'),
+      callbackRecord('3', 'b'),
+    ]);
     stored.onHolder('a', true);
     stored.onHolder('b', false);
     assert.equal(await soon(), ['1', '2']);
@@ -69,38 +82,38 @@ spec('callback recovery from the store', (it) => {
   });
 
   it('skips callbacks that live state already has', async () => {
-    const bench = await openBench([place('1'), place('2')]);
+    const bench = await openBench([callbackRecord('1'), callbackRecord('2')]);
     bench.known.add('1');
     bench.stored.onHolder('a', true);
     assert.equal(await bench.soon(), ['2']);
   });
 
   it('retries until the store responds', async () => {
-    const bench = await openBench([place('1')]);
-    bench.isAway = true;
+    const bench = await openBench([callbackRecord('1')]);
+    bench.isUnavailable = true;
     bench.stored.onHolder('a', true);
     assert.equal(await bench.soon(ASK_MS), []);
-    bench.isAway = false;
+    bench.isUnavailable = false;
     assert.equal(await bench.soon(ASK_MS), ['1']);
   });
 
   it("waits for the previous process's unwritten records, which may complete a callback", async () => {
-    const bench = await openBench([place('1')]);
+    const bench = await openBench([callbackRecord('1')]);
     bench.unwrittenMs = 60_000;
     bench.stored.onHolder('a', true);
     assert.equal(await bench.soon(), []);
-    bench.records.callback({ ...place('1'), state: 'done', attempts: 1 });
+    bench.records.callback({ ...callbackRecord('1'), state: 'done', attempts: 1 });
     bench.unwrittenMs = 0;
     assert.equal(await bench.soon(ASK_MS), []);
   });
 
   it('stops when the address has moved in the meantime', async () => {
-    const bench = await openBench([place('1')]);
-    bench.isAway = true;
+    const bench = await openBench([callbackRecord('1')]);
+    bench.isUnavailable = true;
     bench.stored.onHolder('a', true);
     await bench.soon();
     bench.stored.onHolder('a', false);
-    bench.isAway = false;
+    bench.isUnavailable = false;
     assert.equal(await bench.soon(ASK_MS), []);
     bench.stored.onHolder('a', true);
     assert.equal(await bench.soon(), ['1']);
@@ -108,7 +121,7 @@ spec('callback recovery from the store', (it) => {
 
   it('restores callbacks when the clock was wrong at start-up and is corrected later', async () => {
     for (const wrongByMs of [-3_600_000, 3_600_000]) {
-      const bench = await openBench([place('1')], wrongByMs);
+      const bench = await openBench([callbackRecord('1')], wrongByMs);
       bench.stored.onHolder('a', true);
       await bench.soon(ASK_MS);
       bench.clock.jumpWall(-wrongByMs);
@@ -119,7 +132,7 @@ spec('callback recovery from the store', (it) => {
 
   it('ignores records written since the process started', async () => {
     const bench = await openBench([]);
-    bench.records.callback(place('1'));
+    bench.records.callback(callbackRecord('1'));
     bench.stored.onHolder('a', true);
     assert.equal(await bench.soon(), []);
   });

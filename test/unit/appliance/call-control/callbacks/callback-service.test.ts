@@ -2,7 +2,7 @@ import { CallbackService } from '../../../../../appliance/call-control/callbacks
 import type {
   CallState,
   Party,
-  Place,
+  QueuePosition,
 } from '../../../../../appliance/call-control/calls/model/call-types.js';
 import { openCall } from '../../../../../appliance/call-control/calls/model/next-call-state.js';
 import { Acd } from '../../../../../appliance/call-control/acd/acd.js';
@@ -15,7 +15,7 @@ import type { CallbackUpdate } from '../../../../../appliance/call-control/cdr/c
 
 const log = openLog({ name: 'test', level: 'silent' });
 const PATIENT = { kind: 'trunk', trunkId: 'main', number: '13800138000' } as const;
-const place: Place = {
+const queuePosition: QueuePosition = {
   departmentId: 'appointments',
   priority: 0,
   skills: [],
@@ -26,7 +26,7 @@ const place: Place = {
 /** A callback service with an ACD and one seat. The SIP and media fakes record their commands. */
 class Bench {
   readonly clock = new FakeClock();
-  readonly said: string[] = [];
+  readonly recorded: string[] = [];
   readonly opened: CallState[] = [];
   readonly notes: CallbackUpdate[] = [];
   readonly legs = new FakeLegClaims();
@@ -38,7 +38,7 @@ class Bench {
   /** When the department opens; undefined if it is open. */
   closedUntilWallMs: number | undefined;
   /** Numbers for which the partner was notified that no callback is needed. */
-  readonly told: string[] = [];
+  readonly reported: string[] = [];
   #ids = 0;
 
   constructor() {
@@ -49,7 +49,7 @@ class Bench {
       clock,
       log,
       onPublish: () => undefined,
-      facts: { put: () => undefined, remove: () => undefined },
+      liveRecords: { put: () => undefined, remove: () => undefined },
       onEffect: (effect) => {
         if ('callId' in effect) this.desk.onDispatch(effect);
       },
@@ -67,13 +67,13 @@ class Bench {
         offerAlone: relay,
         answerAlone: () => relay().then(() => undefined),
         close: (id) => {
-          this.said.push(`close ${id}`);
+          this.recorded.push(`close ${id}`);
           return Promise.resolve({});
         },
       },
       signalling: {
-        call: ({ legId, from }) => void this.said.push(`INVITE ${legId} from ${from.number}`),
-        end: (legId) => void this.said.push(`end ${legId}`),
+        call: ({ legId, from }) => void this.recorded.push(`INVITE ${legId} from ${from.number}`),
+        end: (legId) => void this.recorded.push(`end ${legId}`),
       },
       findRoute: (_target, { caller }) => ({
         devices: [['sip:8001@a']],
@@ -87,7 +87,7 @@ class Bench {
       closedUntil: () => this.closedUntilWallMs,
       mayCall: (_number, isUrgent) => isUrgent || !this.isBarred,
       normalise: (number) => number.replace(/^86/, ''),
-      publishCallbackOver: (number) => this.told.push(number),
+      publishCallbackOver: (number) => this.reported.push(number),
       nextCallId: () => `n${String((this.#ids += 1))}`,
       newMediaCallId: (callId) => `m-${callId}`,
       open: (state) => this.opened.push(state),
@@ -112,13 +112,13 @@ class Bench {
 
   /** Simulates a caller who requests a callback and hangs up. */
   ask(): void {
-    this.desk.keep(callOf(PATIENT), place, 'asked');
+    this.desk.keep(callOf(PATIENT), queuePosition, 'requested');
     this.desk.callClosed(callOf(PATIENT));
   }
 
   async take(afterMs = 0): Promise<string> {
     await this.clock.advance(afterMs);
-    return this.said.splice(0).join(', ');
+    return this.recorded.splice(0).join(', ');
   }
 
   /** Simulates one attempt: the agent answers and the callback call then ends. */
@@ -141,16 +141,16 @@ function numberOf(party: Party): string {
 }
 
 function callOf(party: Party, changes: Partial<CallState> = {}): CallState {
-  const facts = { sipCallId: 'i', home: 'a', mediaCallId: 'm', sdp: '', dialled: '1' };
-  const opened = openCall({ ...facts, callId: 'c1', direction: 'inbound', party }, 5);
-  return { ...opened, departmentId: 'appointments', place, ...changes };
+  const attributes = { sipCallId: 'i', homeNodeId: 'a', mediaCallId: 'm', sdp: '', dialled: '1' };
+  const opened = openCall({ ...attributes, callId: 'c1', direction: 'inbound', party }, 5);
+  return { ...opened, departmentId: 'appointments', queuePosition, ...changes };
 }
 
 spec('callbacks', (it) => {
   it("ring a seat in queue order and show it the patient's number", async () => {
     const bench = new Bench();
     bench.seat();
-    bench.desk.keep(callOf(PATIENT), place, 'asked');
+    bench.desk.keep(callOf(PATIENT), queuePosition, 'requested');
     assert.is(await bench.take(20_000), '', 'the caller is still hearing the confirmation');
     bench.desk.callClosed(callOf(PATIENT));
     assert.is(await bench.take(4999), '');
@@ -159,7 +159,7 @@ spec('callbacks', (it) => {
     await bench.take();
     const [call] = bench.opened;
     assert.equal([call?.caller.sdp, call?.caller.isAnswered], ['of the seat', true]);
-    assert.equal(call?.callback?.place, place);
+    assert.equal(call?.callback?.queuePosition, queuePosition);
     assert.equal(bench.queue.state.entries, {});
     assert.equal(
       bench.notes.map(({ state }) => state),
@@ -170,7 +170,7 @@ spec('callbacks', (it) => {
   it('are made even if the end of the original call is never reported', async () => {
     const bench = new Bench();
     bench.seat();
-    bench.desk.keep(callOf(PATIENT), place, 'asked');
+    bench.desk.keep(callOf(PATIENT), queuePosition, 'requested');
     assert.match(await bench.take(60_000), /^INVITE /);
   });
 
@@ -193,18 +193,20 @@ spec('callbacks', (it) => {
     assert.equal(bench.queue.state.entries, {});
     const urgent = new Bench();
     urgent.seat();
-    urgent.desk.requestForLostCall(callOf(PATIENT, { place: { ...place, trigger: 'number 120' } }));
+    urgent.desk.requestForLostCall(
+      callOf(PATIENT, { queuePosition: { ...queuePosition, trigger: 'number 120' } }),
+    );
     await urgent.attempt(0, undefined, 404);
     assert.match(await urgent.take(20_000), /^INVITE /);
   });
 
   it('merge repeated requests into one entry with the earliest time and the emergency trigger', async () => {
     const bench = new Bench();
-    const early = place.arrivedWallMs - 60_000;
+    const early = queuePosition.arrivedWallMs - 60_000;
     bench.desk.requestForLostCall(
-      callOf(PATIENT, { place: { ...place, arrivedWallMs: early, trigger: 'number 120' } }),
+      callOf(PATIENT, { queuePosition: { ...queuePosition, arrivedWallMs: early, trigger: 'number 120' } }),
     );
-    bench.desk.keep(callOf({ ...PATIENT, number: `86${PATIENT.number}` }), place, 'asked');
+    bench.desk.keep(callOf({ ...PATIENT, number: `86${PATIENT.number}` }), queuePosition, 'requested');
     const [entry, ...others] = Object.values(bench.queue.state.entries);
     assert.equal([entry?.callId, entry?.arrivedWallMs, others.length], ['n2', early, 0]);
     assert.is(entry?.emergency?.trigger, 'number 120');
@@ -212,18 +214,18 @@ spec('callbacks', (it) => {
       bench.notes.map(({ entryId, state }) => `${entryId} ${state}`),
       ['n1 waiting', 'n1 done', 'n2 waiting'],
     );
-    assert.equal(bench.told, []);
+    assert.equal(bench.reported, []);
   });
 
   it('take over an entry from the partner with its waiting time', () => {
     const [a, b] = [new Bench(), new Bench()];
-    const early = place.arrivedWallMs - 60_000;
-    b.desk.keep(callOf(PATIENT), { ...place, arrivedWallMs: early }, 'asked');
+    const early = queuePosition.arrivedWallMs - 60_000;
+    b.desk.keep(callOf(PATIENT), { ...queuePosition, arrivedWallMs: early }, 'requested');
     const [entry] = Object.values(b.queue.state.entries);
     if (entry === undefined) throw new Error('no place');
     a.queue.apply({ kind: 'partnerEntry', entry: { ...entry, callId: 'p1', mediaNode: 'b' } });
-    a.desk.keep(callOf(PATIENT), place, 'asked');
-    assert.equal(a.told, [PATIENT.number]);
+    a.desk.keep(callOf(PATIENT), queuePosition, 'requested');
+    assert.equal(a.reported, [PATIENT.number]);
     assert.is(a.queue.state.entries['n1']?.arrivedWallMs, early);
   });
 
@@ -279,14 +281,16 @@ spec('callbacks', (it) => {
     bench.seat();
     bench.closedUntilWallMs = bench.clock.wallMs() + 60_000;
     bench.desk.requestForLostCall(
-      callOf(PATIENT, { place: { ...place, arrivedWallMs: bench.clock.wallMs() } }),
+      callOf(PATIENT, { queuePosition: { ...queuePosition, arrivedWallMs: bench.clock.wallMs() } }),
     );
     assert.match(await bench.take(), /^INVITE /);
     const old = new Bench();
     old.seat();
     old.closedUntilWallMs = old.clock.wallMs() + 60_000;
     old.desk.requestForLostCall(
-      callOf(PATIENT, { place: { ...place, arrivedWallMs: old.clock.wallMs() - 86_400_000 } }),
+      callOf(PATIENT, {
+        queuePosition: { ...queuePosition, arrivedWallMs: old.clock.wallMs() - 86_400_000 },
+      }),
     );
     assert.is(await old.take(59_999), '');
     old.closedUntilWallMs = undefined;
@@ -296,7 +300,9 @@ spec('callbacks', (it) => {
   it('are retried after a short delay for an emergency', async () => {
     const bench = new Bench();
     bench.seat();
-    bench.desk.requestForLostCall(callOf(PATIENT, { place: { ...place, trigger: 'number 120' } }));
+    bench.desk.requestForLostCall(
+      callOf(PATIENT, { queuePosition: { ...queuePosition, trigger: 'number 120' } }),
+    );
     await bench.attempt(0, undefined);
     assert.is(await bench.take(19_999), '');
     assert.match(await bench.take(1), /^INVITE /);
@@ -305,7 +311,9 @@ spec('callbacks', (it) => {
   it('stay queued for an unreached emergency until a user handles it', async () => {
     const bench = new Bench();
     bench.seat();
-    bench.desk.requestForLostCall(callOf(PATIENT, { place: { ...place, trigger: 'number 120' } }));
+    bench.desk.requestForLostCall(
+      callOf(PATIENT, { queuePosition: { ...queuePosition, trigger: 'number 120' } }),
+    );
     for (const dueMs of [0, 20_000, 20_000]) await bench.attempt(dueMs, undefined);
     assert.is(await bench.take(86_400_000), '');
     const [entry] = Object.values(bench.queue.state.entries);
@@ -332,7 +340,7 @@ spec('callbacks', (it) => {
 
   it('are restored from the store with their waiting time and recorded when served', async () => {
     const first = new Bench();
-    first.desk.keep(callOf(PATIENT), place, 'asked');
+    first.desk.keep(callOf(PATIENT), queuePosition, 'requested');
     const [note] = first.notes;
     if (note === undefined) throw new Error('nothing is written down');
     const bench = new Bench();
@@ -340,7 +348,7 @@ spec('callbacks', (it) => {
     assert.is(bench.desk.hasRecorded('stored'), false);
     bench.desk.restoreFromStore({ ...note, entryId: 'stored', generation: 6, attempts: 1 });
     const [entry] = Object.values(bench.queue.state.entries);
-    assert.is(entry?.arrivedWallMs, place.arrivedWallMs);
+    assert.is(entry?.arrivedWallMs, queuePosition.arrivedWallMs);
     await bench.attempt(0, 7);
     assert.equal(
       bench.notes.map(({ entryId, generation, state, attempts }) => [entryId, generation, state, attempts]),
@@ -357,8 +365,10 @@ spec('callbacks', (it) => {
 
   it('put a dropped emergency first in the queue immediately', async () => {
     const bench = new Bench();
-    bench.desk.keep(callOf({ ...PATIENT, number: '13900139000' }), place, 'lost');
-    bench.desk.requestForLostCall(callOf(PATIENT, { place: { ...place, trigger: 'number 120' } }));
+    bench.desk.keep(callOf({ ...PATIENT, number: '13900139000' }), queuePosition, 'lost');
+    bench.desk.requestForLostCall(
+      callOf(PATIENT, { queuePosition: { ...queuePosition, trigger: 'number 120' } }),
+    );
     bench.seat();
     assert.match(await bench.take(), /from 13800138000/);
     assert.is(Object.values(bench.queue.state.entries).length, 2);
@@ -366,7 +376,7 @@ spec('callbacks', (it) => {
 
   it('are not created for a withheld number or a call without a department', () => {
     const bench = new Bench();
-    bench.desk.keep(callOf({ ...PATIENT, number: 'anonymous' }), place, 'asked');
+    bench.desk.keep(callOf({ ...PATIENT, number: 'anonymous' }), queuePosition, 'requested');
     bench.desk.requestForLostCall(callOf(PATIENT, { departmentId: undefined }));
     bench.desk.requestForLostCall(callOf({ ...PATIENT, number: '', withheldNumber: '13800138000' }));
     assert.equal(bench.queue.state.entries, {});
@@ -375,16 +385,20 @@ spec('callbacks', (it) => {
   it('are not created for a barred number, except for an emergency', () => {
     const bench = new Bench();
     bench.isBarred = true;
-    bench.desk.keep(callOf(PATIENT), place, 'asked');
+    bench.desk.keep(callOf(PATIENT), queuePosition, 'requested');
     assert.equal(bench.queue.state.entries, {});
-    bench.desk.requestForLostCall(callOf(PATIENT, { place: { ...place, trigger: 'number 120' } }));
+    bench.desk.requestForLostCall(
+      callOf(PATIENT, { queuePosition: { ...queuePosition, trigger: 'number 120' } }),
+    );
     assert.is(Object.values(bench.queue.state.entries).length, 1);
   });
 
   it('use the withheld number of a dropped emergency', async () => {
     const bench = new Bench();
     const party = { ...PATIENT, number: '', withheldNumber: '13800138000' };
-    bench.desk.requestForLostCall(callOf(party, { place: { ...place, trigger: 'number 120' } }));
+    bench.desk.requestForLostCall(
+      callOf(party, { queuePosition: { ...queuePosition, trigger: 'number 120' } }),
+    );
     bench.seat();
     assert.match(await bench.take(), /from 13800138000/);
   });
@@ -392,7 +406,7 @@ spec('callbacks', (it) => {
   it('are offered again when the seat does not answer or rtpengine fails', async () => {
     const bench = new Bench();
     bench.isRelayUnhealthy = true;
-    bench.desk.keep(callOf(PATIENT), place, 'lost');
+    bench.desk.keep(callOf(PATIENT), queuePosition, 'lost');
     bench.seat();
     assert.is(await bench.take(), 'end n2-0, close m-n2');
     bench.isRelayUnhealthy = false;
@@ -405,7 +419,9 @@ spec('callbacks', (it) => {
   it('release the seat and ring again when rtpengine fails after the seat has answered', async () => {
     const bench = new Bench();
     bench.seat();
-    bench.desk.requestForLostCall(callOf(PATIENT, { place: { ...place, trigger: 'number 120' } }));
+    bench.desk.requestForLostCall(
+      callOf(PATIENT, { queuePosition: { ...queuePosition, trigger: 'number 120' } }),
+    );
     assert.is(await bench.take(), 'INVITE n2-0 from 13800138000');
     // Wait until the emergency rings all seats; from then on its offer has no timeout.
     assert.is(await bench.take(settings().emergencyRingAllAfterMs), '');
@@ -418,7 +434,7 @@ spec('callbacks', (it) => {
 
   it('set a seat to not ready when its phone keeps rejecting without ringing', async () => {
     const bench = new Bench();
-    bench.desk.keep(callOf(PATIENT), place, 'lost');
+    bench.desk.keep(callOf(PATIENT), queuePosition, 'lost');
     bench.seat();
     for (const afterMs of [0, 20_000]) {
       const leg = /INVITE (\S+)/.exec(await bench.take(afterMs))?.[1] ?? 'none';
@@ -429,7 +445,7 @@ spec('callbacks', (it) => {
 
   it('move with their address: the old node stops ringing and the new one starts', async () => {
     const [before, after] = [new Bench(), new Bench()];
-    before.desk.keep(callOf(PATIENT), place, 'lost');
+    before.desk.keep(callOf(PATIENT), queuePosition, 'lost');
     before.seat();
     await before.take();
     const [entry] = Object.values(before.queue.state.entries);

@@ -15,21 +15,21 @@ import { assert, spec } from '../../../../support/spec.js';
 
 /** A call session with scripted media and SIP fakes that record their commands. */
 class Bench {
-  readonly said: string[] = [];
+  readonly recorded: string[] = [];
   readonly closed: string[] = [];
   /** The home node IDs for which media was opened. */
-  readonly homes = new Set<string | undefined>();
+  readonly homeNodeIds = new Set<string | undefined>();
   /** Whether each offer to a seat had raised priority. */
   readonly urgent: (boolean | undefined)[] = [];
   /** The states published to live state, and thus to the partner. */
-  readonly told: string[] = [];
+  readonly reported: string[] = [];
   readonly clock = new FakeClock();
   readonly call: CallSession;
   isRelayUnhealthy = false;
   /** A leg whose phone currently rejects re-INVITEs. */
   busy: string | undefined;
   /** Whether the phone's connection was lost with a failed node. */
-  isPhoneAway = false;
+  isPhoneUnreachable = false;
   /** A file that cannot be played. */
   damaged = '';
   /** Whether the party has hung up unnoticed. */
@@ -41,7 +41,7 @@ class Bench {
   /** Whether the `onClosed` listener throws. */
   isEndRefused = false;
 
-  readonly #note = (text: string): void => void this.said.push(text);
+  readonly #note = (text: string): void => void this.recorded.push(text);
 
   /** The value passed with the last outgoing INVITE. */
   oldInviteUntilMs: number | undefined;
@@ -58,7 +58,7 @@ class Bench {
     const relay = (text: string): Promise<string> => {
       note(text);
       return this.isRelayUnhealthy
-        ? Promise.reject(mediaErrors.MEDIA_NO_ANSWER({ command: text, deadlineMs: 1500 }))
+        ? Promise.reject(mediaErrors.MEDIA_TIMEOUT({ command: text, deadlineMs: 1500 }))
         : Promise.resolve(this.answer);
     };
     const media = this.#media(relay);
@@ -86,23 +86,23 @@ class Bench {
       },
       renegotiate: (leg) => {
         if (this.isGhost) return Promise.reject(signallingErrors.SIGNALLING_GONE({ leg }));
-        return this.isPhoneAway || leg === this.busy
+        return this.isPhoneUnreachable || leg === this.busy
           ? Promise.reject(signallingErrors.SIGNALLING_REFUSED({ leg, status: 503 }))
           : relay('re-INVITE');
       },
       lastSentSdp: () => this.ours,
     };
-    const facts = {
+    const attributes = {
       callId: 'c',
       sipCallId: 'i',
-      home: 'a',
+      homeNodeId: 'a',
       mediaCallId: 'm',
       sdp,
       dialled: '1',
       party: { kind: 'trunk', trunkId: 'main', number: '1' },
       direction: 'inbound',
     } as const;
-    this.call = new CallSession(openCall(facts, this.clock.wallMs()), {
+    this.call = new CallSession(openCall(attributes, this.clock.wallMs()), {
       media,
       signalling,
       services: this.#services(),
@@ -123,17 +123,17 @@ class Bench {
       takeOver: () => Promise.resolve(),
       giveBack: () => Promise.resolve(true),
       findLost: () => Promise.resolve(),
-      openAlone: ({ home }) => {
-        this.homes.add(home);
+      openAlone: ({ homeNodeId }) => {
+        this.homeNodeIds.add(homeNodeId);
         return relay('alone');
       },
-      offerAlone: ({ home }) => {
-        this.homes.add(home);
+      offerAlone: ({ homeNodeId }) => {
+        this.homeNodeIds.add(homeNodeId);
         return relay('offer alone');
       },
       answerAlone: () => relay('answer alone').then(() => undefined),
-      offerFrom: ({ home, isEmergency, isReplacement }, _sdp, branch, profile) => {
-        this.homes.add(home);
+      offerFrom: ({ homeNodeId, isEmergency, isReplacement }, _sdp, branch, profile) => {
+        this.homeNodeIds.add(homeNodeId);
         this.urgent.push(isReplacement ?? isEmergency);
         return this.isForeign
           ? Promise.reject(mediaErrors.MEDIA_NO_CODEC({ offered: 'g729' }))
@@ -141,9 +141,9 @@ class Bench {
       },
       joinTo: (_leg, _offered, other) => relay(`join ${other.legTag}`),
       renew: async (_leg, _sdp, other) => {
-        const said = relay('renew');
+        const recorded = relay('renew');
         await other?.answerTo(this.offer);
-        return said;
+        return recorded;
       },
       play: (leg, _others, { file }) =>
         file === this.damaged
@@ -185,7 +185,7 @@ class Bench {
       },
       newMediaCallId: () => 'new',
       greeting: () => ['greeting.wav'],
-      onState: ({ name }) => void this.told.push(name),
+      onState: ({ name }) => void this.reported.push(name),
       onClosed: (_state: CallState, reason) => {
         this.#note(`closed ${reason}`);
         if (this.isEndRefused) throw new TypeError('a fault');
@@ -194,18 +194,18 @@ class Bench {
   }
 
   async do(event: CallEvent, afterMs = 0): Promise<string> {
-    this.said.length = 0;
+    this.recorded.length = 0;
     this.call.apply(event);
     await this.clock.advance(afterMs);
-    return this.said.join(', ');
+    return this.recorded.join(', ');
   }
 }
 
 const srtpSdp = (key: string): string =>
   `m=audio 4000 RTP/SAVP 8\r\na=crypto:1 AES_CM_128_HMAC_SHA1_80 inline:${key}`;
 
-const place = { departmentId: 'd', priority: 0, skills: [], arrivedWallMs: 0, trigger: undefined };
-const queued: CallEvent = { kind: 'queued', place };
+const queuePosition = { departmentId: 'd', priority: 0, skills: [], arrivedWallMs: 0, trigger: undefined };
+const queued: CallEvent = { kind: 'queued', queuePosition };
 const offered: CallEvent = { kind: 'seatOffered', offerId: 'o', seatId: 's1' };
 
 spec('call session', (it) => {
@@ -226,18 +226,18 @@ spec('call session', (it) => {
   it('plays announcements in sequence and skips those that would be stale', async () => {
     const bench = new Bench();
     await bench.do(queued, 400);
-    bench.said.length = 0;
+    bench.recorded.length = 0;
     bench.call.announce(['callbackOffer.wav'], 'wait');
     bench.call.announce(['position.wav'], 'skip');
     await bench.clock.advance(800);
-    assert.is(bench.said.join(', '), '', 'the greeting is still playing');
+    assert.is(bench.recorded.join(', '), '', 'the greeting is still playing');
     await bench.clock.advance(1200);
-    assert.is(bench.said.join(', '), 'play c-0 callbackOffer.wav, play c-0 hold.wav');
-    bench.said.length = 0;
+    assert.is(bench.recorded.join(', '), 'play c-0 callbackOffer.wav, play c-0 hold.wav');
+    bench.recorded.length = 0;
     bench.call.announce(['position.wav', 'number-1.wav'], 'skip');
     await bench.clock.advance(5000);
-    const place = 'play c-0 position.wav, play c-0 number-1.wav, play c-0 hold.wav';
-    assert.is(bench.said.join(', '), place);
+    const queuePosition = 'play c-0 position.wav, play c-0 number-1.wav, play c-0 hold.wav';
+    assert.is(bench.recorded.join(', '), queuePosition);
   });
 
   it('skips a file that cannot be played and continues with the next', async () => {
@@ -246,7 +246,7 @@ spec('call session', (it) => {
     bench.call.apply(queued);
     bench.call.announce(['callbackOffer.wav'], 'wait');
     await bench.clock.advance(10_000);
-    assert.match(bench.said.join(', '), /200, play c-0 callbackOffer.wav, play c-0 hold.wav$/);
+    assert.match(bench.recorded.join(', '), /200, play c-0 callbackOffer.wav, play c-0 hold.wav$/);
   });
 
   it('plays an early announcement after the greeting', async () => {
@@ -255,7 +255,7 @@ spec('call session', (it) => {
     bench.call.announce(['callbackOffer.wav'], 'wait');
     await bench.clock.advance(10_000);
     const heard = 'play c-0 greeting.wav, play c-0 callbackOffer.wav, play c-0 hold.wav';
-    assert.is(bench.said.join(', '), `enqueue, alone, 200, ${heard}`);
+    assert.is(bench.recorded.join(', '), `enqueue, alone, 200, ${heard}`);
   });
 
   it('plays no queue announcement to a caller who has since been connected and put on hold', async () => {
@@ -272,17 +272,17 @@ spec('call session', (it) => {
   it('restarts music on hold after an rtpengine restart, but not for a connected call', async () => {
     const bench = new Bench();
     await bench.do(queued, 10_000);
-    bench.said.length = 0;
+    bench.recorded.length = 0;
     bench.call.restorePlayback();
     await bench.clock.advance(0);
-    assert.is(bench.said.join(', '), 'play c-0 hold.wav');
+    assert.is(bench.recorded.join(', '), 'play c-0 hold.wav');
     await bench.do(offered);
     await bench.do({ kind: 'legAnswered', legId: 'c-1', sdp: 'x' });
     await bench.do({ kind: 'offerGranted', offerId: 'o', seatId: 's1' }, 1000);
-    bench.said.length = 0;
+    bench.recorded.length = 0;
     bench.call.restorePlayback();
     await bench.clock.advance(0);
-    assert.is(bench.said.join(', '), '');
+    assert.is(bench.recorded.join(', '), '');
   });
 
   it('restarts music for a held party after rtpengine has lost the call', async () => {
@@ -306,7 +306,7 @@ spec('call session', (it) => {
     await bench.do({ kind: 'legAnswered', legId: 'c-1', sdp: 'x' });
     await bench.do({ kind: 'offerGranted', offerId: 'o', seatId: 's1' }, 1000);
     await bench.do({ kind: 'mediaLost' }, 1000);
-    assert.equal([...bench.homes], ['a']);
+    assert.equal([...bench.homeNodeIds], ['a']);
     assert.is(bench.call.state.mediaCallId, 'new', 'the rebuilt session has a new ID');
   });
 
@@ -344,7 +344,7 @@ spec('call session', (it) => {
     const bench = new Bench();
     bench.call.resume(adoptCall(before.call.state, new Set(), bench.clock.wallMs()));
     await bench.do({ kind: 'callerBack', isAnswered: false });
-    assert.equal([bench.said.at(-1), bench.oldInviteUntilMs], ['INVITE c-2', 6000]);
+    assert.equal([bench.recorded.at(-1), bench.oldInviteUntilMs], ['INVITE c-2', 6000]);
     const queue = new Bench();
     queue.call.resume({ state: queue.call.state, effects: [] });
     await queue.do(queued);
@@ -356,15 +356,15 @@ spec('call session', (it) => {
     const bench = new Bench('m=audio 4000 RTP/AVP 8');
     bench.ours = 'm=audio 5000 RTP/AVP 8';
     await bench.do(queued, 10_000);
-    bench.said.length = 0;
+    bench.recorded.length = 0;
     bench.answer = 'm=audio 5000 RTP/AVP 8';
     await bench.call.renew('c-0', 'm=audio 4002 RTP/AVP 8', bench.ours);
     await bench.clock.advance(0);
-    assert.is(bench.said.join(', '), 'renew', 'playback continues when only the port changes');
+    assert.is(bench.recorded.join(', '), 'renew', 'playback continues when only the port changes');
     bench.answer = 'm=audio 5000 RTP/AVP 0';
     await bench.call.renew('c-0', 'm=audio 4002 RTP/AVP 0', bench.ours);
     await bench.clock.advance(0);
-    assert.is(bench.said.join(', '), 'renew, renew, play c-0 hold.wav');
+    assert.is(bench.recorded.join(', '), 'renew, renew, play c-0 hold.wav');
   });
 
   it('defers a re-INVITE until the answered leg is bridged', async () => {
@@ -403,14 +403,14 @@ spec('call session', (it) => {
 
   it("answers a waiting emergency before the carrier's ring timeout", async () => {
     const bench = new Bench();
-    const emergency = { kind: 'queued', place: { ...place, trigger: 'number 120' } } as const;
+    const emergency = { kind: 'queued', queuePosition: { ...queuePosition, trigger: 'number 120' } } as const;
     assert.is(await bench.do(emergency, 44_000), 'enqueue, 180');
     assert.match(await bench.do({ kind: 'triggerNoted', triggerId: 't' }, 2000), /^alone, 200, play c-0 /);
   });
 
   it('counts that timeout from the original INVITE for an adopted emergency', async () => {
     const [before, bench] = [new Bench(), new Bench()];
-    await before.do({ kind: 'queued', place: { ...place, trigger: 'number 120' } });
+    await before.do({ kind: 'queued', queuePosition: { ...queuePosition, trigger: 'number 120' } });
     await bench.clock.advance(30_000);
     bench.call.resume(adoptCall(before.call.state, new Set(), bench.clock.wallMs()));
     assert.is(await bench.do({ kind: 'callerBack', isAnswered: false }, 14_000), 'enqueue, 180');
@@ -420,13 +420,13 @@ spec('call session', (it) => {
   it('rejects an emergency without a supported codec immediately, so that the carrier can offer another', async () => {
     const bench = new Bench();
     bench.isForeign = true;
-    const urgent: CallEvent = { kind: 'queued', place: { ...place, trigger: 'number 120' } };
+    const urgent: CallEvent = { kind: 'queued', queuePosition: { ...queuePosition, trigger: 'number 120' } };
     assert.is(await bench.do(urgent), 'enqueue, 180');
     assert.is(await bench.do(offered), '488, end c-1, close, closed refused');
   });
 
   it('sends an emergency to the partner when no seat can take it without rtpengine', async () => {
-    const urgent: CallEvent = { kind: 'queued', place: { ...place, trigger: 'number 120' } };
+    const urgent: CallEvent = { kind: 'queued', queuePosition: { ...queuePosition, trigger: 'number 120' } };
     const ring = async (sdp: string, hasPartner = true): Promise<string> => {
       const bench = new Bench(sdp);
       Object.assign(bench, { isRelayUnhealthy: true, hasPartner });
@@ -450,8 +450,8 @@ spec('call session', (it) => {
     const bench = new Bench();
     await bench.do(queued);
     bench.call.apply(offered);
-    const said = await bench.do({ kind: 'offerWithdrawn', offerId: 'o', seatId: 's1' });
-    assert.is(said, 'end c-1, offer c-1 rtp');
+    const recorded = await bench.do({ kind: 'offerWithdrawn', offerId: 'o', seatId: 's1' });
+    assert.is(recorded, 'end c-1, offer c-1 rtp');
   });
 
   it('plays the closed announcement to the end before hanging up', async () => {
@@ -483,21 +483,21 @@ spec('call session', (it) => {
     await bench.do(offered);
     await bench.do({ kind: 'legAnswered', legId: 'c-1', sdp: 'x' });
     await bench.do({ kind: 'offerGranted', offerId: 'o', seatId: 's1' }, 100);
-    const urgent = { kind: 'queue', place: { ...place, trigger: 'hot key' } } as const;
-    const raised: CallEvent = { kind: 'transferAsked', legId: 'c-1', isReferred: false, to: urgent };
+    const urgent = { kind: 'queue', queuePosition: { ...queuePosition, trigger: 'hot key' } } as const;
+    const raised: CallEvent = { kind: 'transferRequested', legId: 'c-1', isReferred: false, to: urgent };
     assert.is(await bench.do(raised, 100), 'enqueue');
     const second: CallEvent = { kind: 'seatOffered', offerId: 'p', seatId: 's2' };
     assert.is(await bench.do(second, 100), 'offer alone, INVITE c-2');
     await bench.do({ kind: 'legAnswered', legId: 'c-2', sdp: 'x' });
-    const said = await bench.do({ kind: 'offerGranted', offerId: 'p', seatId: 's2' }, 100);
-    assert.is(said, 'offer c-2 rtp, re-INVITE, join c-2, end c-1, close');
+    const recorded = await bench.do({ kind: 'offerGranted', offerId: 'p', seatId: 's2' }, 100);
+    assert.is(recorded, 'offer c-2 rtp, re-INVITE, join c-2, end c-1, close');
     assert.equal(bench.closed, ['m-c-2']);
   });
 
   it('closes the separate session of a seat that declines', async () => {
     const bench = await connectWithSrtp();
-    const to = { kind: 'queue', place: { ...place, trigger: 'hot key' } } as const;
-    await bench.do({ kind: 'transferAsked', legId: 'c-1', isReferred: false, to });
+    const to = { kind: 'queue', queuePosition: { ...queuePosition, trigger: 'hot key' } } as const;
+    await bench.do({ kind: 'transferRequested', legId: 'c-1', isReferred: false, to });
     await bench.do({ kind: 'seatOffered', offerId: 'p', seatId: 's2' }, 100);
     await bench.do({ kind: 'legFailed', legId: 'c-2', status: 603 }, 100);
     assert.equal(bench.closed, ['m-c-2']);
@@ -508,9 +508,9 @@ spec('call session', (it) => {
     await bench.do(queued);
     await bench.do(offered);
     assert.equal(bench.call.handOff(), ['c-0', 'c-1']);
-    bench.told.length = 0;
+    bench.reported.length = 0;
     await bench.do({ kind: 'legAnswered', legId: 'c-1', sdp: 'x' }, 100);
-    assert.equal(bench.told, []);
+    assert.equal(bench.reported, []);
   });
 
   /** Connects a call in which the seat uses SRTP. */
@@ -520,14 +520,14 @@ spec('call session', (it) => {
     await bench.do(offered);
     await bench.do({ kind: 'legAnswered', legId: 'c-1', sdp: srtpSdp('theirs') });
     await bench.do({ kind: 'offerGranted', offerId: 'o', seatId: 's1' }, 100);
-    bench.said.length = 0;
+    bench.recorded.length = 0;
     return bench;
   }
 
   it('rekeys the only SRTP party in a new rtpengine session', async () => {
     const bench = await connectWithSrtp();
     await bench.call.rekey('fresh');
-    assert.is(bench.said.join(', '), 'offer c-1 srtp, re-INVITE, join c-1, re-INVITE, close');
+    assert.is(bench.recorded.join(', '), 'offer c-1 srtp, re-INVITE, join c-1, re-INVITE, close');
     assert.is(bench.call.state.mediaCallId, 'fresh');
     assert.equal(bench.urgent, [false, true], 'the rekey has priority over other rtpengine commands');
   });
@@ -547,7 +547,7 @@ spec('call session', (it) => {
     bench.ours = srtpSdp('ours');
     await bench.call.rekey('fresh');
     const [first, second] = ['offer alone, re-INVITE, answer alone', 'offer c-1 srtp, re-INVITE, join c-1'];
-    assert.is(bench.said.join(', '), `${first}, ${second}, close`);
+    assert.is(bench.recorded.join(', '), `${first}, ${second}, close`);
     assert.equal([bench.call.state.mediaCallId, bench.closed], ['fresh', ['m']]);
   });
 
@@ -555,16 +555,16 @@ spec('call session', (it) => {
     const bench = await connectWithSrtp(srtpSdp('his'));
     bench.ours = srtpSdp('theirs==|2^31');
     await bench.call.rekey('fresh');
-    assert.equal(bench.said, []);
+    assert.equal(bench.recorded, []);
   });
 
   it('defers the rekey of a held call until it is resumed', async () => {
     const bench = await connectWithSrtp();
     const held = { kind: 'legRenegotiated', legId: 'c-1', sdp: 'm=audio 4000 RTP/SAVP 8' } as const;
     await bench.do({ ...held, isHold: true }, 10);
-    bench.said.length = 0;
+    bench.recorded.length = 0;
     await bench.call.rekey('fresh');
-    assert.equal(bench.said, []);
+    assert.equal(bench.recorded, []);
     assert.is(bench.call.state.rekeyDueMediaCallId, 'm', 'the pending rekey is recorded for a takeover');
     assert.is(await bench.do({ ...held, isHold: false }, 100), 'stop c-0');
     await bench.clock.advance(100);
@@ -576,10 +576,10 @@ spec('call session', (it) => {
     bench.ours = srtpSdp('his');
     bench.offer = srtpSdp('his');
     await bench.call.renew('c-0', 'm=audio 5000 RTP/SAVP 8', '');
-    assert.is(bench.said.join(', '), 'renew');
+    assert.is(bench.recorded.join(', '), 'renew');
     bench.offer = srtpSdp('another');
     await bench.call.renew('c-0', 'm=audio 6000 RTP/SAVP 8', '');
-    assert.is(bench.said.slice(1).join(', '), 'renew, re-INVITE');
+    assert.is(bench.recorded.slice(1).join(', '), 'renew, re-INVITE');
   });
 
   it('rebuilds the media when the peer does not accept the new key', async () => {
@@ -598,8 +598,8 @@ spec('call session', (it) => {
     await bench.do(offered, 10);
     await bench.do({ kind: 'mediaLost' }, 10);
     await bench.do({ kind: 'legAnswered', legId: 'c-1', sdp: 'x' });
-    const said = await bench.do({ kind: 'offerGranted', offerId: 'o', seatId: 's1' }, 100);
-    assert.is(said, 'offer c-1 rtp, re-INVITE, join c-1, 200, close');
+    const recorded = await bench.do({ kind: 'offerGranted', offerId: 'o', seatId: 's1' }, 100);
+    assert.is(recorded, 'offer c-1 rtp, re-INVITE, join c-1, 200, close');
   });
 
   it('pauses before trying the next seat while rtpengine is hung', async () => {
@@ -630,10 +630,10 @@ spec('call session', (it) => {
     const held = { kind: 'legRenegotiated', legId: 'c-1', sdp: 'x' } as const;
     await bench.do({ ...held, isHold: true }, 10);
     await bench.do({ ...held, isHold: false }, 10);
-    bench.said.length = 0;
+    bench.recorded.length = 0;
     bench.call.restorePlayback();
     await bench.clock.advance(10);
-    assert.is(bench.said.join(', '), 'unblock c-0 c-1');
+    assert.is(bench.recorded.join(', '), 'unblock c-0 c-1');
   });
 
   it('keeps the existing session when a rekey fails', async () => {
@@ -641,17 +641,17 @@ spec('call session', (it) => {
     bench.isRelayUnhealthy = true;
     await bench.call.rekey('fresh');
     assert.is(bench.call.state.mediaCallId, 'm');
-    assert.is(bench.said.at(-1), 'close');
+    assert.is(bench.recorded.at(-1), 'close');
   });
 
   it('gives up on a waiting caller who is unreachable and sends no media', async () => {
     const bench = new Bench();
     await bench.do(queued, 10_000);
-    bench.isPhoneAway = true;
+    bench.isPhoneUnreachable = true;
     assert.not.match(await bench.do({ kind: 'mediaLost' }, 60_000), /lost/);
-    bench.said.length = 0;
+    bench.recorded.length = 0;
     await bench.clock.advance(100_000);
-    assert.is(bench.said.join(', '), 'lost c-0, close');
+    assert.is(bench.recorded.join(', '), 'lost c-0, close');
     assert.equal(bench.closed, ['new'], 'the unused new session is closed');
   });
 
@@ -665,7 +665,7 @@ spec('call session', (it) => {
   it('sends a re-INVITE on bridging to a caller who was answered without rtpengine', async () => {
     const bench = new Bench();
     bench.call.answeredWithoutRelay();
-    await bench.do({ kind: 'queued', place: { ...place, trigger: 'number' } });
+    await bench.do({ kind: 'queued', queuePosition: { ...queuePosition, trigger: 'number' } });
     await bench.do({ kind: 'callerAnswered' });
     await bench.do(offered);
     await bench.do({ kind: 'legAnswered', legId: 'c-1', sdp: 'x' });
@@ -678,12 +678,12 @@ spec('call session', (it) => {
 
   it('stops retrying a re-INVITE for a leg that has moved to another call', async () => {
     const bench = await connectWithSrtp();
-    bench.isPhoneAway = true;
+    bench.isPhoneUnreachable = true;
     void bench.call.refreshContact('c-1');
     await bench.do({ kind: 'legGiven', legId: 'c-1' }, 100);
-    bench.isPhoneAway = false;
+    bench.isPhoneUnreachable = false;
     await bench.clock.advance(10_000);
-    assert.not.match(bench.said.join(', '), /re-INVITE/);
+    assert.not.match(bench.recorded.join(', '), /re-INVITE/);
   });
 
   it('contains an error that a close listener throws', async () => {
@@ -695,16 +695,16 @@ spec('call session', (it) => {
 
   it('retries a rekey until the phone has reconnected', async () => {
     const bench = await connectWithSrtp();
-    bench.isPhoneAway = true;
+    bench.isPhoneUnreachable = true;
     await bench.call.rekey('fresh');
     await bench.clock.advance(30_000);
     assert.is(bench.call.state.mediaCallId, 'm');
-    bench.isPhoneAway = false;
+    bench.isPhoneUnreachable = false;
     await bench.clock.advance(2000);
     assert.is(bench.call.state.mediaCallId, 'fresh');
-    const { length } = bench.said;
+    const { length } = bench.recorded;
     await bench.clock.advance(10_000);
-    assert.is(bench.said.length, length);
+    assert.is(bench.recorded.length, length);
   });
 
   it('keeps the new session when the peer accepts its re-INVITE only on a retry', async () => {

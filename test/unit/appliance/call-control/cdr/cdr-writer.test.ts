@@ -19,21 +19,21 @@ const URGENT = {
 };
 const REASON = { key: 'route.number', ruleId: '120', values: { number: '120' } };
 
-/** @param people Agent IDs, keyed by seat ID. */
-function bench(people: Readonly<Record<string, string>> = {}) {
+/** @param staff Agent IDs, keyed by seat ID. */
+function bench(staff: Readonly<Record<string, string>> = {}) {
   const clock = new FakeClock();
   const store = new FakeCdrs('a', clock);
   const records = new CdrWriter({
     records: store,
     generation: () => 1,
-    agentOf: (seatId) => people[seatId],
+    agentOf: (seatId) => staff[seatId],
     nextId: () => 't1',
   });
   let state: CallState = openCall(
     {
       callId: 'c',
       sipCallId: 's',
-      home: 'a',
+      homeNodeId: 'a',
       direction: 'inbound',
       mediaCallId: 'm',
       sdp: '',
@@ -62,7 +62,7 @@ function bench(people: Readonly<Record<string, string>> = {}) {
 spec('CDR across a clock step', (it) => {
   it('has the correct waiting and talk times', async () => {
     const { clock, store, records, apply, setClock } = bench();
-    apply({ kind: 'queued', place: URGENT }, { kind: 'seatOffered', offerId: 'o', seatId: 's1' });
+    apply({ kind: 'queued', queuePosition: URGENT }, { kind: 'seatOffered', offerId: 'o', seatId: 's1' });
     setClock(5 * 3_600_000);
     await clock.advance(10_000);
     const state = apply(
@@ -83,7 +83,7 @@ spec('CDR of a transferred call', (it) => {
   it('names the agent with each answer, and none for a seat without a login', async () => {
     const { store, apply } = bench({ s1: '1001' });
     apply(
-      { kind: 'queued', place: URGENT },
+      { kind: 'queued', queuePosition: URGENT },
       { kind: 'seatOffered', offerId: 'o', seatId: 's1' },
       { kind: 'legAnswered', legId: 'c-1', sdp: '' },
       { kind: 'offerGranted', offerId: 'o', seatId: 's1' },
@@ -91,7 +91,7 @@ spec('CDR of a transferred call', (it) => {
     );
     assert.is((await store.findCall('c'))?.call.agent, '1001');
     apply(
-      { kind: 'transferAsked', legId: 'c-1', isReferred: true, to: { kind: 'seat', seatId: 'ward' } },
+      { kind: 'transferRequested', legId: 'c-1', isReferred: true, to: { kind: 'seat', seatId: 'ward' } },
       { kind: 'legAnswered', legId: 'c-2', sdp: '' },
       { kind: 'joined', legId: 'c-2' },
     );
@@ -105,7 +105,7 @@ spec('CDR of a transferred call', (it) => {
 spec('callback record', (it) => {
   it('is closed although the stored record predates a power failure that reset the generations', async () => {
     const { store, records } = bench();
-    const place: CallbackUpdate = {
+    const queuePosition: CallbackUpdate = {
       entryId: 'e',
       callId: 'c',
       department: 'fever',
@@ -114,14 +114,14 @@ spec('callback record', (it) => {
       trigger: undefined,
       number: '13800138000',
       trunkId: 'main',
-      home: 'a',
+      homeNodeId: 'a',
       arrivedWallMs: 5,
       attempts: 0,
-      reason: 'asked',
+      reason: 'requested',
       state: 'waiting',
     };
-    store.callback({ ...place, generation: 6 });
-    records.onCallback({ ...place, state: 'done', generation: 7 });
+    store.callback({ ...queuePosition, generation: 6 });
+    records.onCallback({ ...queuePosition, state: 'done', generation: 7 });
     assert.equal(await store.findCallbacks('a', Infinity), []);
   });
 });
@@ -136,7 +136,7 @@ spec('CDR of an emergency', (it) => {
       'done',
     );
     apply(
-      { kind: 'queued', place: URGENT, rule: '120' },
+      { kind: 'queued', queuePosition: URGENT, rule: '120' },
       { kind: 'seatOffered', offerId: 'o', seatId: 's1' },
       { kind: 'legAnswered', legId: 'c-1', sdp: '' },
       { kind: 'offerGranted', offerId: 'o', seatId: 's1' },
@@ -154,12 +154,15 @@ spec('CDR of an emergency', (it) => {
 
   it('stays marked as an emergency when the caller abandons', async () => {
     const { store, apply } = bench();
-    apply({ kind: 'queued', place: URGENT }, { kind: 'legEnded', legId: 'c-0' });
+    apply({ kind: 'queued', queuePosition: URGENT }, { kind: 'legEnded', legId: 'c-0' });
     assert.is((await store.findCall('c'))?.call.isEmergency, true);
   });
 
   it('is closed by the partner when the node fails between the end of the call and of its CDR', async () => {
-    const ended = bench().apply({ kind: 'queued', place: URGENT }, { kind: 'legEnded', legId: 'c-0' });
+    const ended = bench().apply(
+      { kind: 'queued', queuePosition: URGENT },
+      { kind: 'legEnded', legId: 'c-0' },
+    );
     const partner = bench();
     partner.records.onClosed(ended, 'abandoned', undefined);
     const { call } = (await partner.store.findCall('c')) ?? {};

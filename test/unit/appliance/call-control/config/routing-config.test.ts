@@ -9,14 +9,14 @@ import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
 import { invalidConfig } from '../../../../../firmware-config/validate/problems.js';
 import type { Routing } from '../../../../../firmware-config/schema/routing.js';
 import { parseExampleCalls } from '../../../../support/example-calls.js';
-import { FakeConfigVersions } from '../../../../support/fakes/fake-configuration-documents.js';
+import { FakeConfigVersions } from '../../../../support/fakes/fake-config-versions.js';
 import { assert, assertRejects, spec } from '../../../../support/spec.js';
 import {
   activatesInsteadOf,
   changesPieceByPiece,
   keepsTheFirst,
   keepsVersions,
-} from '../../../../support/store/documents-contract.js';
+} from '../../../../support/store/config-versions-contract.js';
 
 const site = parseSite(exampleSite());
 const { telephony, routing: given } = parseExampleCalls(site, true);
@@ -29,19 +29,19 @@ function changed(departmentId = 'complaints'): object {
 
 class Bench {
   readonly clock = new FakeClock();
-  readonly documents: FakeConfigVersions;
+  readonly configVersions: FakeConfigVersions;
   readonly seen: string[] = [];
-  readonly book: VersionedRouting;
+  readonly versioned: VersionedRouting;
   kept: unknown;
   calls: readonly Pick<Cdr, 'callId' | 'direction' | 'dialled' | 'caller' | 'openedWallMs'>[] | Error = [];
   triggers: readonly PastTrigger[] = [];
 
-  constructor(documents = new FakeConfigVersions(), kept?: unknown) {
-    this.documents = documents;
+  constructor(configVersions = new FakeConfigVersions(), kept?: unknown) {
+    this.configVersions = configVersions;
     this.kept = kept;
-    this.book = new VersionedRouting({
+    this.versioned = new VersionedRouting({
       given,
-      documents,
+      configVersions,
       clock: this.clock,
       log: openLog({ name: 'test', level: 'silent' }),
       file: {
@@ -63,7 +63,7 @@ class Bench {
           return Promise.resolve(this.triggers.slice(from, from + limit));
         },
       },
-      check: (document) => Promise.resolve().then(() => checkRoutingChange(document, telephony, site)),
+      check: (config) => Promise.resolve().then(() => checkRoutingChange(config, telephony, site)),
       checkCompatible: (routing) => {
         const problems = checkTelephony(telephony, { routing, site });
         if (problems.length > 0) throw invalidConfig('routing', problems);
@@ -90,129 +90,129 @@ spec('in-memory document store', (it) => {
 spec('routing configuration', (it) => {
   it('uses the initial setup and stores it as the first version', async () => {
     const bench = new Bench();
-    assert.is(mainLineOf(await bench.book.open()), 'reception');
-    await bench.book.poll();
-    await bench.book.poll();
-    assert.is(bench.book.status().version, 1);
+    assert.is(mainLineOf(await bench.versioned.open()), 'reception');
+    await bench.versioned.poll();
+    await bench.versioned.poll();
+    assert.is(bench.versioned.status().version, 1);
     assert.equal(bench.seen, []);
   });
 
   it('follows activations and rollbacks from either node', async () => {
-    const [one, documents] = [new Bench(), new FakeConfigVersions()];
-    const [a, b] = [new Bench(documents), new Bench(documents)];
-    await a.book.poll();
-    const { version } = await a.book.propose(changed(), 'wang');
-    await b.book.poll();
+    const [one, configVersions] = [new Bench(), new FakeConfigVersions()];
+    const [a, b] = [new Bench(configVersions), new Bench(configVersions)];
+    await a.versioned.poll();
+    const { version } = await a.versioned.propose(changed(), 'wang');
+    await b.versioned.poll();
     assert.equal(b.seen, []);
-    await a.book.activate(version, 'wang');
-    await b.book.poll();
+    await a.versioned.activate(version, 'wang');
+    await b.versioned.poll();
     assert.equal([a.seen, b.seen], [['complaints'], ['complaints']]);
-    await b.book.rollBack('li');
-    await a.book.poll();
+    await b.versioned.rollBack('li');
+    await a.versioned.poll();
     assert.equal([a.seen.at(-1), b.seen.at(-1)], ['reception', 'reception']);
-    await assertRejects(one.book.rollBack('li'), /no routing config/);
+    await assertRejects(one.versioned.rollBack('li'), /no routing config/);
   });
 
   it('rejects an activation when the other node has just activated a different version', async () => {
-    const documents = new FakeConfigVersions();
-    const [a, b] = [new Bench(documents), new Bench(documents)];
-    await a.book.poll();
-    await b.book.poll();
-    const first = await a.book.propose(changed(), 'wang');
-    const second = await b.book.propose(changed('appointments'), 'li');
-    await a.book.activate(first.version, 'wang', 1);
-    assert.is(b.book.status().version, 1, 'b has not polled since');
+    const configVersions = new FakeConfigVersions();
+    const [a, b] = [new Bench(configVersions), new Bench(configVersions)];
+    await a.versioned.poll();
+    await b.versioned.poll();
+    const first = await a.versioned.propose(changed(), 'wang');
+    const second = await b.versioned.propose(changed('appointments'), 'li');
+    await a.versioned.activate(first.version, 'wang', 1);
+    assert.is(b.versioned.status().version, 1, 'b has not polled since');
     await assertRejects(
-      b.book.activate(second.version, 'li', 1),
+      b.versioned.activate(second.version, 'li', 1),
       /"routing" was changed or removed by another user/,
     );
-    assert.is((await documents.findActive('routing'))?.version, first.version);
-    assert.ok((await b.book.activate(second.version, 'li', first.version)).isActive);
+    assert.is((await configVersions.findActive('routing'))?.version, first.version);
+    assert.ok((await b.versioned.activate(second.version, 'li', first.version)).isActive);
   });
 
   it('rejects an invalid document with the path of the error and keeps the current routing', async () => {
     const bench = new Bench();
-    await bench.book.poll();
+    await bench.versioned.poll();
     const wrong = { ...given, otherwise: { departmentId: 'nowhere', priority: 0, skills: [] } };
-    await assertRejects(bench.book.propose(wrong, 'li'), /otherwise\.departmentId.*"nowhere"/s);
-    await assertRejects(bench.book.propose('text', 'li'), /routing/);
-    assert.is((await bench.book.versions()).length, 1);
+    await assertRejects(bench.versioned.propose(wrong, 'li'), /otherwise\.departmentId.*"nowhere"/s);
+    await assertRejects(bench.versioned.propose('text', 'li'), /routing/);
+    assert.is((await bench.versioned.versions()).length, 1);
   });
 
   it('rejects and reports an active version that is incompatible with this node', async () => {
     const bench = new Bench();
-    await bench.book.poll();
-    const { version } = await bench.documents.add(
+    await bench.versioned.poll();
+    const { version } = await bench.configVersions.add(
       'routing',
       JSON.stringify({ ...given, numbers: [] }),
       'old release',
     );
-    await bench.documents.activate('routing', version, 'old release');
-    await bench.book.poll();
+    await bench.configVersions.activate('routing', version, 'old release');
+    await bench.versioned.poll();
     assert.equal(bench.seen, []);
-    assert.equal([bench.book.status().version, bench.book.status().refused?.version], [1, 2]);
-    await bench.documents.rollBack('routing', 'li');
-    await bench.book.poll();
-    assert.is(bench.book.status().refused, null);
+    assert.equal([bench.versioned.status().version, bench.versioned.status().refused?.version], [1, 2]);
+    await bench.configVersions.rollBack('routing', 'li');
+    await bench.versioned.poll();
+    assert.is(bench.versioned.status().refused, null);
   });
 
   it('starts from the last accepted version when the store is unavailable', async () => {
     const bench = new Bench();
-    await bench.book.poll();
-    const { version } = await bench.book.propose(changed(), 'wang');
-    await bench.book.activate(version, 'wang');
-    const away = new FakeConfigVersions();
-    away.isAway = true;
-    const next = new Bench(away, bench.kept);
-    assert.is(mainLineOf(await next.book.open()), 'complaints');
-    await next.book.poll();
-    assert.equal([next.book.status().version, next.book.status().isFollowing], [version, false]);
+    await bench.versioned.poll();
+    const { version } = await bench.versioned.propose(changed(), 'wang');
+    await bench.versioned.activate(version, 'wang');
+    const unavailable = new FakeConfigVersions();
+    unavailable.isUnavailable = true;
+    const next = new Bench(unavailable, bench.kept);
+    assert.is(mainLineOf(await next.versioned.open()), 'complaints');
+    await next.versioned.poll();
+    assert.equal([next.versioned.status().version, next.versioned.status().isFollowing], [version, false]);
   });
 
   it('does not revert to an older version from a lagging replica', async () => {
     const bench = new Bench();
-    await bench.book.poll();
-    const old = await bench.documents.findActive('routing');
-    const { version } = await bench.book.propose(changed(), 'wang');
-    await bench.book.activate(version, 'wang');
-    const next = new Bench(bench.documents, bench.kept);
-    await next.book.open();
-    next.documents.copy = old;
+    await bench.versioned.poll();
+    const old = await bench.configVersions.findActive('routing');
+    const { version } = await bench.versioned.propose(changed(), 'wang');
+    await bench.versioned.activate(version, 'wang');
+    const next = new Bench(bench.configVersions, bench.kept);
+    await next.versioned.open();
+    next.configVersions.copy = old;
     for (const hasLeader of [false, true]) {
-      next.documents.hasLeader = hasLeader;
-      await next.book.poll();
+      next.configVersions.hasLeader = hasLeader;
+      await next.versioned.poll();
       assert.equal(
-        [next.book.status().version, next.seen],
+        [next.versioned.status().version, next.seen],
         [version, []],
         `with a leader: ${String(hasLeader)}`,
       );
-      assert.is(next.book.status().isFollowing, hasLeader);
+      assert.is(next.versioned.status().isFollowing, hasLeader);
     }
     assert.is((next.kept as { readonly version: number }).version, version);
   });
 
   it("uses the replica's version when there is no local file, even without a leader", async () => {
-    const documents = new FakeConfigVersions();
-    const other = new Bench(documents);
-    await other.book.poll();
-    await other.book.activate((await other.book.propose(changed(), 'wang')).version, 'wang');
-    documents.hasLeader = false;
-    const bench = new Bench(documents);
-    await bench.book.poll();
+    const configVersions = new FakeConfigVersions();
+    const other = new Bench(configVersions);
+    await other.versioned.poll();
+    await other.versioned.activate((await other.versioned.propose(changed(), 'wang')).version, 'wang');
+    configVersions.hasLeader = false;
+    const bench = new Bench(configVersions);
+    await bench.versioned.poll();
     assert.equal(bench.seen, ['complaints']);
   });
 
   it('falls back to the initial setup when the local file is invalid', async () => {
     for (const kept of [new RangeError('not signed'), { version: 3, json: '{', acceptedWallMs: 1 }]) {
       const bench = new Bench(undefined, kept);
-      assert.is(mainLineOf(await bench.book.open()), 'reception');
+      assert.is(mainLineOf(await bench.versioned.open()), 'reception');
     }
   });
 
   it('dry-runs a version against past inbound calls', async () => {
     const bench = new Bench();
-    await bench.book.poll();
-    const { version } = await bench.book.propose(changed(), 'wang');
+    await bench.versioned.poll();
+    const { version } = await bench.versioned.propose(changed(), 'wang');
     const openedWallMs = bench.clock.wallMs();
     const call = { direction: 'inbound', dialled: '01065129000', caller: '13800138000', openedWallMs };
     bench.calls = [
@@ -220,9 +220,9 @@ spec('routing configuration', (it) => {
       { ...call, callId: 'c2', dialled: '01065129120' },
       { ...call, callId: 'c3', direction: 'outbound' },
     ];
-    await bench.book.startDryRun(version, 'wang');
+    await bench.versioned.startDryRun(version, 'wang');
     await bench.clock.advance(0);
-    const { state, share, by, report } = bench.book.dryRun ?? {};
+    const { state, share, by, report } = bench.versioned.dryRun ?? {};
     assert.equal([state, share, by, report?.calls, report?.same], ['done', 1, 'wang', 2, 1]);
     assert.equal(report?.moves, [{ from: 'reception', to: 'complaints', calls: 1 }]);
     assert.equal(bench.seen, []);
@@ -230,8 +230,8 @@ spec('routing configuration', (it) => {
 
   it('dry-runs thirty days of calls page by page and reports progress', async () => {
     const bench = new Bench();
-    await bench.book.poll();
-    const { version } = await bench.book.propose(changed(), 'wang');
+    await bench.versioned.poll();
+    const { version } = await bench.versioned.propose(changed(), 'wang');
     const nowMs = bench.clock.wallMs();
     const call = { direction: 'inbound', dialled: '01065129000', caller: '13800138000' };
     bench.calls = Array.from({ length: 1200 }, (_, index) => ({
@@ -239,24 +239,26 @@ spec('routing configuration', (it) => {
       callId: `c${String(index)}`,
       openedWallMs: nowMs - index * 1_800_000,
     }));
-    await bench.book.startDryRun(version, 'wang');
+    await bench.versioned.startDryRun(version, 'wang');
     await bench.clock.advance(0);
-    const { state, share = 0, report } = bench.book.dryRun ?? {};
+    const { state, share = 0, report } = bench.versioned.dryRun ?? {};
     assert.equal([state, report?.calls], ['running', 500]);
     assert.ok(share > 0.15 && share < 0.2, String(share));
     await bench.clock.advance(1000);
-    assert.equal([bench.book.dryRun?.state, bench.book.dryRun?.report.calls], ['done', 1200]);
-    assert.equal(bench.book.dryRun?.report.moves, [{ from: 'reception', to: 'complaints', calls: 1200 }]);
+    assert.equal([bench.versioned.dryRun?.state, bench.versioned.dryRun?.report.calls], ['done', 1200]);
+    assert.equal(bench.versioned.dryRun?.report.moves, [
+      { from: 'reception', to: 'complaints', calls: 1200 },
+    ]);
   });
 
   it('dry-runs thirty days of DTMF and keyword triggers too', async () => {
     const bench = new Bench();
-    await bench.book.poll();
-    const words = given.words.map((rule) => ({
+    await bench.versioned.poll();
+    const keywords = given.keywords.map((rule) => ({
       ...rule,
-      words: rule.words.filter((word) => word !== '胸痛'),
+      keywords: rule.keywords.filter((word) => word !== '胸痛'),
     }));
-    const { version } = await bench.book.propose({ ...given, words }, 'wang');
+    const { version } = await bench.versioned.propose({ ...given, keywords }, 'wang');
     const wallMs = bench.clock.wallMs();
     bench.triggers = Array.from({ length: 250 }, (_, index) => ({
       triggerId: `t${String(index)}`,
@@ -274,25 +276,28 @@ spec('routing configuration', (it) => {
       dialled: '01065129000',
       caller: '',
     }));
-    await bench.book.startDryRun(version, 'wang');
+    await bench.versioned.startDryRun(version, 'wang');
     await bench.clock.advance(1000);
-    const { state, share, triggers } = bench.book.dryRun ?? {};
+    const { state, share, triggers } = bench.versioned.dryRun ?? {};
     assert.equal([state, share, triggers?.triggers, triggers?.same], ['done', 1, 250, 247]);
     assert.equal(triggers?.emergenciesLost, ['c0', 'c1', 'c2']);
   });
 
   it('replaces a dry run when another starts, and reports a store failure', async () => {
     const bench = new Bench();
-    await bench.book.poll();
-    const { version } = await bench.book.propose(changed(), 'wang');
+    await bench.versioned.poll();
+    const { version } = await bench.versioned.propose(changed(), 'wang');
     bench.calls = new Error('the store is away');
-    await bench.book.startDryRun(version, 'wang');
+    await bench.versioned.startDryRun(version, 'wang');
     await bench.clock.advance(0);
-    assert.equal([bench.book.dryRun?.state, bench.book.dryRun?.problem], ['failed', 'the store is away']);
+    assert.equal(
+      [bench.versioned.dryRun?.state, bench.versioned.dryRun?.problem],
+      ['failed', 'the store is away'],
+    );
     bench.calls = [];
-    await bench.book.startDryRun(1, 'wang');
-    await bench.book.startDryRun(version, 'li');
+    await bench.versioned.startDryRun(1, 'wang');
+    await bench.versioned.startDryRun(version, 'li');
     await bench.clock.advance(1000);
-    assert.equal([bench.book.dryRun?.state, bench.book.dryRun?.by], ['done', 'li']);
+    assert.equal([bench.versioned.dryRun?.state, bench.versioned.dryRun?.by], ['done', 'li']);
   });
 });

@@ -5,13 +5,13 @@ import { checkStaffChange } from '../../../../../firmware-config/validate/check-
 import { checkTelephony } from '../../../../../firmware-config/validate/check-telephony.js';
 import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
-import { peopleOf, revisionOf } from '../../../../../firmware-config/derive/staff.js';
+import { staffOf, revisionOf } from '../../../../../firmware-config/derive/staff.js';
 import type { StaffChange } from '../../../../../firmware-config/schema/telephony.js';
 import { invalidConfig } from '../../../../../firmware-config/validate/problems.js';
 import { sealConfig } from '../../../../../firmware-config/load/sealed-config.js';
 import type { Telephony } from '../../../../../firmware-config/schema/telephony.js';
 import { parseExampleCalls } from '../../../../support/example-calls.js';
-import { FakeConfigVersions } from '../../../../support/fakes/fake-configuration-documents.js';
+import { FakeConfigVersions } from '../../../../support/fakes/fake-config-versions.js';
 import { assert, assertRejects, spec } from '../../../../support/spec.js';
 
 const site = parseSite(exampleSite());
@@ -19,24 +19,24 @@ const { telephony: given, routing } = parseExampleCalls(site);
 
 class Node {
   kept: unknown;
-  readonly told: Telephony[] = [];
-  readonly book: StaffConfig;
+  readonly reported: Telephony[] = [];
+  readonly versioned: StaffConfig;
 
-  constructor(documents: FakeConfigVersions, kept?: unknown) {
+  constructor(configVersions: FakeConfigVersions, kept?: unknown) {
     this.kept = kept;
-    this.book = new StaffConfig({
+    this.versioned = new StaffConfig({
       given,
-      documents,
+      configVersions,
       clock: new FakeClock(),
       log: openLog({ name: 'test', destination: { write: () => true } }),
       file: { read: async () => this.kept, write: async (value) => void (this.kept = value) },
-      check: async (people) => checkStaffChange(people, given, { routing, site }),
+      check: async (staff) => checkStaffChange(staff, given, { routing, site }),
       checkCompatible: (telephony) => {
         const problems = checkTelephony(telephony, { routing, site });
-        if (problems.length > 0) throw invalidConfig('people', problems);
+        if (problems.length > 0) throw invalidConfig('staff', problems);
       },
       acceptTogether: () => Promise.resolve(false),
-      onStaff: (telephony) => this.told.push(telephony),
+      onStaff: (telephony) => this.reported.push(telephony),
     });
   }
 }
@@ -50,108 +50,108 @@ const putWang = (changes: object): StaffChange => {
 
 spec('staff configuration', (it) => {
   it('applies a change on both nodes without a restart, and after a restart without the store', async () => {
-    const documents = new FakeConfigVersions();
-    const [a, b] = [new Node(documents), new Node(documents)];
-    await a.book.open();
-    await b.book.open();
-    await a.book.change(putWang({ name: '王芳芳', skills: ['english'] }), 'li.na');
+    const configVersions = new FakeConfigVersions();
+    const [a, b] = [new Node(configVersions), new Node(configVersions)];
+    await a.versioned.open();
+    await b.versioned.open();
+    await a.versioned.change(putWang({ name: '王芳芳', skills: ['english'] }), 'li.na');
     for (const node of [a, b]) {
-      node.book.start();
-      node.book.stop();
-      await node.book.change(putWang({ name: '王芳芳', skills: ['english'] }), 'li.na');
-      const [first] = node.told.at(-1)?.agents ?? [];
+      node.versioned.start();
+      node.versioned.stop();
+      await node.versioned.change(putWang({ name: '王芳芳', skills: ['english'] }), 'li.na');
+      const [first] = node.reported.at(-1)?.agents ?? [];
       assert.equal([first?.name, first?.pinHash], ['王芳芳', wang?.pinHash], 'the PIN is kept');
     }
-    documents.isAway = true;
-    const again = new Node(documents, b.kept);
-    assert.is((await again.book.open()).agents[0]?.name, '王芳芳');
+    configVersions.isUnavailable = true;
+    const again = new Node(configVersions, b.kept);
+    assert.is((await again.versioned.open()).agents[0]?.name, '王芳芳');
   });
 
   it('rejects an invalid change, names the field and changes nothing', async () => {
-    const documents = new FakeConfigVersions();
-    const { book, told } = new Node(documents);
-    await book.open();
+    const configVersions = new FakeConfigVersions();
+    const { versioned, reported } = new Node(configVersions);
+    await versioned.open();
     const wrong: readonly (readonly [StaffChange, RegExp])[] = [
       [putWang({ departments: ['nowhere'] }), /agents\[0\]\.departments\[0\]: there is no department/],
       [putWang({ id: '2001' }), /agents\[12\]\.pinHash/],
       [putWang({ name: '' }), /agents\[0\]\.name/],
     ];
-    for (const [change, said] of wrong) await assertRejects(book.change(change, 'li.na'), said);
+    for (const [change, recorded] of wrong) await assertRejects(versioned.change(change, 'li.na'), recorded);
     for (const { id } of given.seats.slice(0, 3))
-      await book.change(
+      await versioned.change(
         { kind: 'putSeat', seat: { id, departments: [], skills: [], takesEmergencies: false } },
         'li.na',
       );
     const last = { id: given.seats[3]?.id ?? '', departments: [], skills: [], takesEmergencies: false };
     await assertRejects(
-      book.change({ kind: 'putSeat', seat: last }, 'li.na'),
+      versioned.change({ kind: 'putSeat', seat: last }, 'li.na'),
       /no seat takes emergency calls/,
     );
-    assert.is(told.at(-1)?.seats.filter(({ takesEmergencies }) => takesEmergencies).length, 1);
+    assert.is(reported.at(-1)?.seats.filter(({ takesEmergencies }) => takesEmergencies).length, 1);
   });
 
   it('treats panel accounts as case-insensitive and unique', async () => {
-    const { book } = new Node(new FakeConfigVersions());
-    await book.open();
-    await book.change(putWang({ account: 'Li.Na' }), 'li.na');
-    assert.is(book.telephony.agents[0]?.account, 'li.na');
+    const { versioned } = new Node(new FakeConfigVersions());
+    await versioned.open();
+    await versioned.change(putWang({ account: 'Li.Na' }), 'li.na');
+    assert.is(versioned.telephony.agents[0]?.account, 'li.na');
     const second = { id: given.agents[1]?.id ?? '', account: 'LI.NA' };
     await assertRejects(
-      book.change(putWang(second), 'li.na'),
+      versioned.change(putWang(second), 'li.na'),
       /agents\[1\]\.account: "li\.na" is already used by/,
     );
   });
 
   it('rejects a change while an entry that an older release allowed is invalid', async () => {
-    const documents = new FakeConfigVersions();
-    const { book } = new Node(documents);
-    await book.open();
+    const configVersions = new FakeConfigVersions();
+    const { versioned } = new Node(configVersions);
+    await versioned.open();
     const agents = given.agents.map((one, index) => (index === 1 ? { ...one, name: '' } : one));
-    const old = JSON.stringify({ seal: 'of before', document: { ...peopleOf(given), agents } });
-    await documents.change('people', () => old, 'li.na');
-    await assertRejects(book.change(putWang({ name: '王芳芳' }), 'li.na'), /agents\[1\]\.name/);
-    assert.is((await documents.findActive('people'))?.json, old);
+    const old = JSON.stringify({ seal: 'of before', config: { ...staffOf(given), agents } });
+    await configVersions.change('staff', () => old, 'li.na');
+    await assertRejects(versioned.change(putWang({ name: '王芳芳' }), 'li.na'), /agents\[1\]\.name/);
+    assert.is((await configVersions.findActive('staff'))?.json, old);
   });
 
   it('rejects a change that is based on a stale revision', async () => {
-    const { book } = new Node(new FakeConfigVersions());
-    await book.open();
-    const [before] = book.telephony.agents;
+    const { versioned } = new Node(new FakeConfigVersions());
+    await versioned.open();
+    const [before] = versioned.telephony.agents;
     const seen = before === undefined ? '' : revisionOf(before);
-    await book.change({ ...putWang({ name: '王芳芳' }), seen }, 'li.na');
+    await versioned.change({ ...putWang({ name: '王芳芳' }), seen }, 'li.na');
     const late = { ...putWang({ skills: ['english'] }), seen };
-    await assertRejects(book.change(late, 'zhang'), /"1001" was changed or removed by another user/);
-    assert.is(book.telephony.agents[0]?.name, '王芳芳');
-    const [seat] = peopleOf(book.telephony).seats;
+    await assertRejects(versioned.change(late, 'zhang'), /"1001" was changed or removed by another user/);
+    assert.is(versioned.telephony.agents[0]?.name, '王芳芳');
+    const [seat] = staffOf(versioned.telephony).seats;
     if (seat === undefined) throw new TypeError('no seat');
     const wider = { ...seat, skills: ['english'] };
-    await book.change({ kind: 'putSeat', seat: wider, seen: revisionOf(seat) }, 'li.na');
+    await versioned.change({ kind: 'putSeat', seat: wider, seen: revisionOf(seat) }, 'li.na');
     await assertRejects(
-      book.change({ kind: 'putSeat', seat, seen: revisionOf(seat) }, 'li'),
+      versioned.change({ kind: 'putSeat', seat, seen: revisionOf(seat) }, 'li'),
       /by another user/,
     );
-    await assertRejects(book.change({ kind: 'removeAgent', id: '1001', seen }, 'li'), /by another user/);
+    await assertRejects(versioned.change({ kind: 'removeAgent', id: '1001', seen }, 'li'), /by another user/);
   });
 
   it('accepts a change to a seat that was added to the setup later', async () => {
-    const documents = new FakeConfigVersions();
-    const { book } = new Node(documents);
-    await book.open();
-    const [first, ...others] = peopleOf(given).seats;
+    const configVersions = new FakeConfigVersions();
+    const { versioned } = new Node(configVersions);
+    await versioned.open();
+    const [first, ...others] = staffOf(given).seats;
     if (first === undefined) throw new TypeError('no seat');
     // The document as it was stored before the seat was added.
-    const before = sealConfig('people', { ...peopleOf(given), seats: others });
-    await documents.change('people', () => before, 'li.na');
+    const before = sealConfig('staff', { ...staffOf(given), seats: others });
+    await configVersions.change('staff', () => before, 'li.na');
     const seat = { ...first, skills: ['english'] };
     const change = { kind: 'putSeat' as const, seat, seen: revisionOf(first) };
-    await book.change(change, 'li.na');
-    assert.equal(peopleOf(book.telephony).seats[0]?.skills, ['english']);
+    await versioned.change(change, 'li.na');
+    assert.equal(staffOf(versioned.telephony).seats[0]?.skills, ['english']);
   });
 
   it('removes an agent', async () => {
-    const { book } = new Node(new FakeConfigVersions());
-    await book.open();
-    await book.change({ kind: 'removeAgent', id: wang?.id ?? '' }, 'li.na');
-    assert.is(book.telephony.agents.length, given.agents.length - 1);
+    const { versioned } = new Node(new FakeConfigVersions());
+    await versioned.open();
+    await versioned.change({ kind: 'removeAgent', id: wang?.id ?? '' }, 'li.na');
+    assert.is(versioned.telephony.agents.length, given.agents.length - 1);
   });
 });

@@ -9,11 +9,11 @@ const STARTED = 'call control has just started';
 class Bench {
   readonly clock = new FakeClock();
   /** The results published to live state, in order. */
-  readonly told: unknown[] = [];
+  readonly reported: unknown[] = [];
   readonly logged: string[] = [];
   readonly open = new Set<TonePartyPort>();
   isEngineConnected = true;
-  hasCopies = true;
+  hasReplicas = true;
   isRelayThere = true;
   isHeard = true;
   readonly test: SelfTest;
@@ -24,7 +24,7 @@ class Bench {
       clock: this.clock,
       log: openLog({ name: 'test', destination: { write: (line) => this.logged.push(line) } }),
       isEngineConnected: () => this.isEngineConnected,
-      hasCopies: () => this.hasCopies,
+      hasReplicas: () => this.hasReplicas,
       media: {
         offerInside: () =>
           this.isRelayThere ? Promise.resolve('offer') : Promise.reject(new Error('no relay')),
@@ -42,9 +42,9 @@ class Bench {
         return Promise.resolve(party);
       },
       newMediaCallId: () => 'm',
-      facts: {
-        put: (_kind, _id, fact) => {
-          this.told.push((fact as { why: unknown }).why);
+      liveRecords: {
+        put: (_kind, _id, record) => {
+          this.reported.push((record as { why: unknown }).why);
         },
       },
     });
@@ -54,24 +54,24 @@ class Bench {
 spec('self-test', (it) => {
   it("waits until rtpengine has replicas of the partner's calls", async () => {
     const bench = new Bench();
-    bench.hasCopies = false;
+    bench.hasReplicas = false;
     void bench.test.start();
     await bench.clock.advance(10_000);
-    assert.match(String(bench.told.at(-1)), /has not replicated the calls of the partner/);
-    bench.hasCopies = true;
+    assert.match(String(bench.reported.at(-1)), /has not replicated the calls of the partner/);
+    bench.hasReplicas = true;
     await bench.clock.advance(2000);
-    assert.is(bench.told.at(-1), null);
+    assert.is(bench.reported.at(-1), null);
   });
 
   it('does not warn about a partner that starts a few seconds later, and warns once about one that stays behind', async () => {
     const [late, behind] = [new Bench(), new Bench()];
     for (const bench of [late, behind]) {
-      bench.hasCopies = false;
+      bench.hasReplicas = false;
       void bench.test.start();
       await bench.clock.advance(9000);
-      assert.match(String(bench.told.at(-1)), /has not replicated the calls of the partner/);
+      assert.match(String(bench.reported.at(-1)), /has not replicated the calls of the partner/);
     }
-    late.hasCopies = true;
+    late.hasReplicas = true;
     for (const bench of [late, behind]) await bench.clock.advance(30_000);
     const levelsOf = ({ logged }: Bench): unknown =>
       logged.map((line) => (JSON.parse(line) as { level: string }).level);
@@ -82,14 +82,14 @@ spec('self-test', (it) => {
     const bench = new Bench();
     void bench.test.start();
     await bench.clock.advance(59_000);
-    assert.equal(bench.told, [STARTED, null]);
+    assert.equal(bench.reported, [STARTED, null]);
     bench.isHeard = false;
     await bench.clock.advance(10_000);
-    assert.match(String(bench.told.at(-1)), /has no audio/);
+    assert.match(String(bench.reported.at(-1)), /has no audio/);
     assert.match(bench.logged.join(), /has no audio/);
     bench.isHeard = true;
     await bench.clock.advance(10_000);
-    assert.is(bench.told.at(-1), null);
+    assert.is(bench.reported.at(-1), null);
     assert.is(bench.open.size, 0);
   });
 
@@ -106,7 +106,7 @@ spec('self-test', (it) => {
     await bench.clock.advance(6000);
     bench.isHeard = true;
     await bench.clock.advance(6000);
-    assert.equal(bench.told, [
+    assert.equal(bench.reported, [
       STARTED,
       'call control is not connected to the SIP engine',
       'the media relay cannot set up a call: no relay',
@@ -122,6 +122,6 @@ spec('self-test', (it) => {
     void bench.test.start();
     bench.test.stop();
     await bench.clock.advance(10_000);
-    assert.equal(bench.told, [STARTED]);
+    assert.equal(bench.reported, [STARTED]);
   });
 });

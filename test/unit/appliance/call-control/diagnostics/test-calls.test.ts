@@ -21,17 +21,17 @@ const OF_RANGE = { departmentId: 'emergency', priority: 0, skills: [] };
 /** The far end of a test call that the partner makes. */
 class Bench {
   readonly clock = new FakeClock();
-  readonly said: string[] = [];
+  readonly recorded: string[] = [];
   hasParty = true;
   isHeard = false;
   /** Whether the caller hangs up while the test's media is being closed. */
-  isHasty = false;
+  hangsUpBeforeAnswer = false;
   rules = routing;
   readonly legs = new FakeLegClaims();
   readonly tests: TestCalls;
 
   constructor() {
-    const say = (text: string): void => void this.said.push(text);
+    const format = (text: string): void => void this.recorded.push(text);
     const party: TonePartyPort = {
       sdp: 'tone',
       sendToneTo: () => undefined,
@@ -48,18 +48,18 @@ class Bench {
         offerFrom: () => Promise.resolve('offer'),
         joinTo: () => Promise.resolve('answer'),
         close: () => {
-          if (this.isHasty) this.legs.onLeg({ kind: 'ended', legId: 'c-0', cause: 'hung up' });
+          if (this.hangsUpBeforeAnswer) this.legs.onLeg({ kind: 'ended', legId: 'c-0', cause: 'hung up' });
           return Promise.resolve({});
         },
       },
       signalling: {
         answer: () => {
-          say('200');
+          format('200');
           return Promise.resolve(true);
         },
         call: () => undefined,
         end: () => {
-          say('end');
+          format('end');
         },
       },
       openParty: () => (this.hasParty ? Promise.resolve(party) : Promise.reject(new Error('no port'))),
@@ -68,10 +68,10 @@ class Bench {
       nextCallId: () => 'n',
       newMediaCallId: () => 'm',
       sendToPartner: (message) => {
-        say(message.kind === 'testReturn' ? message.state : message.kind);
+        format(message.kind === 'testReturn' ? message.state : message.kind);
       },
       onUnknownCaller: (_incoming, _peer, isAnswered) => {
-        say(`stranger, ${isAnswered ? 'answered' : 'not answered'}`);
+        format(`stranger, ${isAnswered ? 'answered' : 'not answered'}`);
       },
     });
     this.tests.onNotice({ testId: 't', number: NUMBER, callerId: trunk?.callerId ?? '', forMs: 5000 });
@@ -97,7 +97,7 @@ class Bench {
 
   async take(afterMs: number): Promise<string> {
     await this.clock.advance(afterMs);
-    return this.said.splice(0).join(', ');
+    return this.recorded.splice(0).join(', ');
   }
 }
 
@@ -119,7 +119,7 @@ spec('a returning test call', (it) => {
 
   it('is dropped when the caller hangs up before being served', async () => {
     const bench = new Bench();
-    bench.isHasty = true;
+    bench.hangsUpBeforeAnswer = true;
     assert.ok(bench.comesBack());
     assert.is(await bench.take(4500), 'returned, 200');
   });

@@ -5,24 +5,24 @@ import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
 import { assert, spec } from '../../../../support/spec.js';
 
-const LOOK_MS = 10_000;
+const POLL_INTERVAL_MS = 10_000;
 
 /** A node with a scripted rtpengine and partner. */
 class Bench {
   readonly clock = new FakeClock();
-  sessions: RelaySessions = { own: [], copies: [] };
+  sessions: RelaySessions = { own: [], replicas: [] };
   readonly open = new Set<string>();
   readonly closed: string[] = [];
-  readonly toldAgain: string[] = [];
+  readonly reportedAgain: string[] = [];
   readonly writtenDown: string[] = [];
-  readonly told: PartnerMessage[] = [];
-  strangers = 0;
+  readonly reported: PartnerMessage[] = [];
+  orphanedDialogs = 0;
   /** Resolves when all adopted calls have resumed. */
   settled: Promise<unknown> = Promise.resolve();
   readonly partner = {
     isSynced: true,
     isUp: true,
-    send: (message: PartnerMessage) => void this.told.push(message),
+    send: (message: PartnerMessage) => void this.reported.push(message),
   };
   readonly reconciler: Reconciler;
 
@@ -54,11 +54,11 @@ class Bench {
       relayRecords: {
         close: () => undefined,
         renotify: (ids) => {
-          this.toldAgain.push(...ids);
+          this.reportedAgain.push(...ids);
           return Promise.resolve(ids.length);
         },
       },
-      endOrphanedDialogs: () => Promise.resolve(this.strangers),
+      endOrphanedDialogs: () => Promise.resolve(this.orphanedDialogs),
       settled: () => this.settled,
       clock: this.clock,
       log: openLog({ name: 'test', level: 'silent' }),
@@ -66,8 +66,8 @@ class Bench {
     this.reconciler.start();
   }
 
-  async look(times = 1): Promise<void> {
-    await this.clock.advance(LOOK_MS * times);
+  async poll(times = 1): Promise<void> {
+    await this.clock.advance(POLL_INTERVAL_MS * times);
   }
 
   find(what: string): readonly [wrong: number, repaired: number] {
@@ -80,83 +80,83 @@ spec('reconciler', (it) => {
   it('deletes an rtpengine session that is orphaned in two consecutive checks', async () => {
     const bench = new Bench();
     bench.open.add('ours');
-    bench.sessions = { own: ['ours', 'zombie', 'just opened'], copies: [] };
-    await bench.look();
+    bench.sessions = { own: ['ours', 'zombie', 'just opened'], replicas: [] };
+    await bench.poll();
     assert.equal(bench.closed, []);
     bench.open.add('just opened');
-    await bench.look();
+    await bench.poll();
     assert.equal(bench.closed, ['zombie']);
     assert.equal(bench.find('relay'), [1, 1]);
     assert.equal(
-      bench.told.at(-1),
-      { kind: 'copiesWanted', mediaCallIds: ['zombie'] },
+      bench.reported.at(-1),
+      { kind: 'replicasWanted', mediaCallIds: ['zombie'] },
       "the session may have been a replica of a partner's call",
     );
-    bench.sessions = { own: ['ours'], copies: [] };
-    await bench.look();
+    bench.sessions = { own: ['ours'], replicas: [] };
+    await bench.poll();
     assert.equal(bench.find('relay'), [0, 1]);
   });
 
   it("changes nothing before the previous process's calls have resumed", async () => {
     const bench = new Bench();
     bench.settled = new Promise(() => undefined);
-    bench.sessions = { own: ['adopted soon'], copies: ['of the partner'] };
-    await bench.look(3);
-    await bench.reconciler.onPartner({ kind: 'copies', mediaCallIds: ['ours, not known yet'] });
-    assert.equal([bench.closed, bench.told], [[], []]);
+    bench.sessions = { own: ['adopted soon'], replicas: ['of the partner'] };
+    await bench.poll(3);
+    await bench.reconciler.onPartner({ kind: 'replicas', mediaCallIds: ['ours, not known yet'] });
+    assert.equal([bench.closed, bench.reported], [[], []]);
   });
 
   it('reports stale replicas to the partner and republishes calls that it lacks', async () => {
     const bench = new Bench();
     bench.open.add('held').add('not held');
-    await bench.look();
-    const holds = { kind: 'copies', mediaCallIds: ['held', 'over'] } as const;
+    await bench.poll();
+    const holds = { kind: 'replicas', mediaCallIds: ['held', 'over'] } as const;
     await bench.reconciler.onPartner(holds);
-    assert.equal(bench.told.at(-1), { kind: 'copiesOver', mediaCallIds: ['over'] });
+    assert.equal(bench.reported.at(-1), { kind: 'replicasEnded', mediaCallIds: ['over'] });
     assert.equal(
-      [bench.toldAgain, bench.writtenDown],
+      [bench.reportedAgain, bench.writtenDown],
       [['not held'], []],
       'the partner may have missed the update',
     );
     await bench.reconciler.onPartner(holds);
-    assert.equal([bench.toldAgain, bench.writtenDown], [['not held', 'not held'], ['not held']]);
-    assert.equal(bench.find('copies'), [1, 1]);
+    assert.equal([bench.reportedAgain, bench.writtenDown], [['not held', 'not held'], ['not held']]);
+    assert.equal(bench.find('replicas'), [1, 1]);
   });
 
   it('republishes local calls immediately when the partner requests them, and no others', async () => {
     const bench = new Bench();
     bench.open.add('has come here');
-    await bench.reconciler.onPartner({ kind: 'copiesWanted', mediaCallIds: ['has come here', 'over'] });
-    assert.equal(bench.toldAgain, ['has come here']);
+    await bench.reconciler.onPartner({ kind: 'replicasWanted', mediaCallIds: ['has come here', 'over'] });
+    assert.equal(bench.reportedAgain, ['has come here']);
   });
 
   it('reports a session that a takeover made local as a replica, so that it is not republished', async () => {
     const bench = new Bench();
     bench.open.add('ours');
-    bench.sessions = { own: ['ours', 'made ours'], copies: ['copy'] };
+    bench.sessions = { own: ['ours', 'made ours'], replicas: ['replica'] };
     await bench.clock.advance(1000);
-    assert.equal(bench.told, [{ kind: 'copies', mediaCallIds: ['copy', 'made ours'] }]);
+    assert.equal(bench.reported, [{ kind: 'replicas', mediaCallIds: ['replica', 'made ours'] }]);
     assert.not.ok(bench.reconciler.areReplicasReported);
-    await bench.reconciler.onPartner({ kind: 'copiesOver', mediaCallIds: [] });
+    await bench.reconciler.onPartner({ kind: 'replicasEnded', mediaCallIds: [] });
     assert.ok(bench.reconciler.areReplicasReported);
   });
 
   it("turns the partner's sessions back into replicas after a takeover, requests missing records and leaves local calls alone", async () => {
     const bench = new Bench();
     bench.open.add('ours');
-    bench.sessions = { own: ['ours', 'made ours', 'not written down'], copies: [] };
+    bench.sessions = { own: ['ours', 'made ours', 'not written down'], replicas: [] };
     void bench.reconciler.shed();
     await bench.clock.advance(700);
     assert.equal(bench.closed, ['made ours', 'not written down']);
-    assert.equal(bench.told, [
-      { kind: 'copiesWanted', mediaCallIds: ['not written down'] },
-      { kind: 'copiesWanted', mediaCallIds: [] },
+    assert.equal(bench.reported, [
+      { kind: 'replicasWanted', mediaCallIds: ['not written down'] },
+      { kind: 'replicasWanted', mediaCallIds: [] },
     ]);
   });
 
   it("keeps the partner's sessions when it has just failed and its other address is about to arrive", async () => {
     const bench = new Bench();
-    bench.sessions = { own: ['comes later'], copies: [] };
+    bench.sessions = { own: ['comes later'], replicas: [] };
     void bench.reconciler.shed();
     await bench.clock.advance(400);
     bench.partner.isUp = false;
@@ -166,7 +166,7 @@ spec('reconciler', (it) => {
 
   it("keeps the partner's sessions while a planned move brings the other address here", async () => {
     const bench = new Bench();
-    bench.sessions = { own: ['comes later'], copies: [] };
+    bench.sessions = { own: ['comes later'], replicas: [] };
     let settle = (): void => undefined;
     bench.settled = new Promise<void>((resolve) => {
       settle = resolve;
@@ -181,18 +181,18 @@ spec('reconciler', (it) => {
 
   it('reports its replicas right after start-up, so that the partner need not wait', async () => {
     const bench = new Bench();
-    bench.sessions = { own: [], copies: ['read at the start'] };
+    bench.sessions = { own: [], replicas: ['read at the start'] };
     await bench.clock.advance(1000);
-    assert.equal(bench.told, [{ kind: 'copies', mediaCallIds: ['read at the start'] }]);
+    assert.equal(bench.reported, [{ kind: 'replicas', mediaCallIds: ['read at the start'] }]);
   });
 
   it('deletes a replica when the partner reports twice that its call has ended', async () => {
     const bench = new Bench();
-    bench.sessions = { own: ['taken over'], copies: ['zombie', 'alive'] };
+    bench.sessions = { own: ['taken over'], replicas: ['zombie', 'alive'] };
     bench.open.add('taken over');
-    await bench.look();
-    assert.equal(bench.told.at(-1), { kind: 'copies', mediaCallIds: ['zombie', 'alive'] });
-    const over = { kind: 'copiesOver', mediaCallIds: ['zombie', 'taken over'] } as const;
+    await bench.poll();
+    assert.equal(bench.reported.at(-1), { kind: 'replicas', mediaCallIds: ['zombie', 'alive'] });
+    const over = { kind: 'replicasEnded', mediaCallIds: ['zombie', 'taken over'] } as const;
     await bench.reconciler.onPartner(over);
     assert.equal(bench.closed, []);
     await bench.reconciler.onPartner(over);
@@ -201,8 +201,8 @@ spec('reconciler', (it) => {
 
   it('counts orphaned dialogs and ready agents without a registered phone', async () => {
     const bench = new Bench();
-    bench.strangers = 2;
-    await bench.look(2);
+    bench.orphanedDialogs = 2;
+    await bench.poll(2);
     assert.equal(
       [bench.find('dialogs'), bench.find('seats')],
       [

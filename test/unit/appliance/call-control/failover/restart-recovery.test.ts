@@ -11,7 +11,7 @@ import { openEntry } from '../../../../../appliance/call-control/acd/model/queue
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
 import { OutboxCdrs } from '../../../../../cluster/store/cdr/outbox-cdrs.js';
-import { FakeLiveRecords } from '../../../../support/fakes/fake-live-facts.js';
+import { FakeLiveRecords } from '../../../../support/fakes/fake-live-records.js';
 import { FakeOutbox } from '../../../../support/fakes/fake-outbox.js';
 import { assert, spec } from '../../../../support/spec.js';
 
@@ -33,12 +33,12 @@ spec('restart recovery on node a, which held its address in generation 3', (it) 
     holding: Holding | undefined,
     isTaken = true,
   ): Promise<readonly [string[], string[], string[] | undefined]> {
-    const facts = new FakeLiveRecords();
-    if (isTaken) facts.put('takeover', 'a', { generation: 3 });
-    facts.put('call', 'c', openCall({ ...CALL, callId: 'c', home: 'a' }, 0));
-    const { calls, outdated, homes } = await restoreLiveState({
+    const liveRecords = new FakeLiveRecords();
+    if (isTaken) liveRecords.put('takeover', 'a', { generation: 3 });
+    liveRecords.put('call', 'c', openCall({ ...CALL, callId: 'c', homeNodeId: 'a' }, 0));
+    const { calls, outdated, homeNodeIds } = await restoreLiveState({
       node: 'a',
-      facts,
+      liveRecords,
       clock: new FakeClock(),
       log: openLog({ name: 'test', level: 'silent' }),
       control: {
@@ -55,10 +55,10 @@ spec('restart recovery on node a, which held its address in generation 3', (it) 
     return [
       calls.map(({ callId }) => callId),
       outdated.calls.map(({ callId }) => callId),
-      homes && [...homes],
+      homeNodeIds && [...homeNodeIds],
     ];
   }
-  const holding = (holder: string, generation: number): Holding => ({ home: 'a', holder, generation });
+  const holding = (holder: string, generation: number): Holding => ({ homeNodeId: 'a', holder, generation });
 
   it('resumes calls if the address never moved to the partner or its holder is unknown', async () => {
     assert.equal(await restored(holding('a', 3)), [['c'], [], ['a']]);
@@ -96,18 +96,18 @@ spec('closeLeftOver', (it) => {
     outdated: PastCalls,
     entries: object,
     {
-      facts,
+      liveRecords,
       records,
-    }: { readonly facts: FakeLiveRecords; readonly records: RestartRecoveryParts['records'] },
+    }: { readonly liveRecords: FakeLiveRecords; readonly records: RestartRecoveryParts['records'] },
   ): Promise<void> {
     const clock = new FakeClock();
     void closeLeftOver({
-      facts,
+      liveRecords,
       records,
       clock,
       adopted: Promise.resolve(),
       takeover: { untilHandedOff: () => Promise.resolve() },
-      past: Promise.resolve({ ...CLOSED, homes: new Set<string>(), outdated }),
+      past: Promise.resolve({ ...CLOSED, homeNodeIds: new Set<string>(), outdated }),
       control: {
         calls: { states: [] },
         acd: { state: { node: 'a', entries } },
@@ -119,17 +119,17 @@ spec('closeLeftOver', (it) => {
   }
 
   it('deletes the local queue entry of a caller who now waits on the partner', async () => {
-    const facts = new FakeLiveRecords();
-    const place = { callId: 'c', departmentId: 'reception', priority: 0, skills: [], arrivedWallMs: 0 };
-    const left = openEntry({ ...place, mediaNode: 'a' }, 0);
-    facts.put('queueEntry', 'c', left);
+    const liveRecords = new FakeLiveRecords();
+    const entry = { callId: 'c', departmentId: 'reception', priority: 0, skills: [], arrivedWallMs: 0 };
+    const left = openEntry({ ...entry, mediaNode: 'a' }, 0);
+    liveRecords.put('queueEntry', 'c', left);
     const records = { closeOrphans: () => [], leave: () => undefined };
     await close(
       { calls: [], entries: new Map([['c', left]]) },
       { c: { ...left, mediaNode: 'b' } },
-      { facts, records },
+      { liveRecords, records },
     );
-    assert.is((await facts.all('queueEntry')).size, 0);
+    assert.is((await liveRecords.all('queueEntry')).size, 0);
   });
 
   it('releases the CDR of a call that the partner has, also for the next process', async () => {
@@ -144,8 +144,8 @@ spec('closeLeftOver', (it) => {
     const call = { callId: 'c', generation: 3, direction: 'inbound' as const, caller: '1', dialled: '2' };
     open(journal).open({ ...call, openedWallMs: 0 });
     const records = open(new FakeOutbox(journal.kept, 1));
-    const moved = openCall({ ...CALL, callId: 'c', home: 'a' }, 0);
-    await close({ calls: [moved], entries: new Map() }, {}, { facts: new FakeLiveRecords(), records });
+    const moved = openCall({ ...CALL, callId: 'c', homeNodeId: 'a' }, 0);
+    await close({ calls: [moved], entries: new Map() }, {}, { liveRecords: new FakeLiveRecords(), records });
     assert.is(records.openCallIds.size, 0);
   });
 });

@@ -6,7 +6,7 @@ import { openEntry } from '../../../../../appliance/call-control/acd/model/queue
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
 import { FakeCallNode } from '../../../../support/fakes/fake-call-node.js';
-import { FakeLiveRecords } from '../../../../support/fakes/fake-live-facts.js';
+import { FakeLiveRecords } from '../../../../support/fakes/fake-live-records.js';
 import { assert, spec } from '../../../../support/spec.js';
 
 const START_WALL_MS = Date.UTC(2026, 11, 17);
@@ -21,8 +21,8 @@ const CALL = {
 /** Node a, with fakes that record their commands. */
 class Bench {
   readonly clock = new FakeClock();
-  readonly said: string[] = [];
-  readonly facts: FakeLiveRecords;
+  readonly recorded: string[] = [];
+  readonly liveRecords: FakeLiveRecords;
   readonly takeover: Takeover;
 
   /** Records each hold (true) and release (false) of the free seats. */
@@ -49,7 +49,7 @@ class Bench {
   /** IDs of the calls to resume. */
   expected: readonly string[] = [];
   /** IDs of the queue entries that arrive with them. */
-  places: readonly string[] = [];
+  entries: readonly string[] = [];
   /** The calls that exist after the takeover. */
   readonly calls: { readonly callId: string; readonly mediaCallId?: string }[] = [];
   /** Media call IDs whose counters were compared; the fake reports all of them as lost. */
@@ -60,17 +60,17 @@ class Bench {
   left: readonly CallState[] = [];
   readonly calledBack: string[] = [];
 
-  constructor(facts = new FakeLiveRecords(), partnerRecords?: FakeLiveRecords) {
-    this.facts = facts;
-    const note = (what: string, home: string, generation: number): Promise<void> => {
-      this.said.push(`${what} ${home} ${String(generation)}`);
+  constructor(liveRecords = new FakeLiveRecords(), partnerRecords?: FakeLiveRecords) {
+    this.liveRecords = liveRecords;
+    const note = (what: string, homeNodeId: string, generation: number): Promise<void> => {
+      this.recorded.push(`${what} ${homeNodeId} ${String(generation)}`);
       return Promise.resolve();
     };
     const recovery = {
       expectedLegs: [],
       expect: (calls: readonly CallState[], entries: ReadonlyMap<string, unknown>) => {
         this.expected = calls.map(({ callId }) => callId);
-        this.places = [...entries.keys()];
+        this.entries = [...entries.keys()];
       },
       resumeExpected: () => undefined,
       holdSeats: () => void this.held.push(true),
@@ -78,8 +78,8 @@ class Bench {
         this.held.push(false);
         this.released.push(why);
       },
-      handOff: (home: string) => {
-        this.said.push(`let go ${home}`);
+      handOff: (homeNodeId: string) => {
+        this.recorded.push(`let go ${homeNodeId}`);
         return this.left;
       },
       rekey: (ids: ReadonlySet<string>) => Promise.resolve(this.rekeyed.push(...ids)),
@@ -91,8 +91,8 @@ class Bench {
       partner: this.partner,
       seats: this.seats,
       callbacks: {
-        requestForLostCall: ({ callId, home }: CallState) =>
-          void this.calledBack.push(`${callId} by ${home}`),
+        requestForLostCall: ({ callId, homeNodeId }: CallState) =>
+          void this.calledBack.push(`${callId} by ${homeNodeId}`),
       },
       transfers: { adoptDetachedLegs: () => Promise.resolve([]) },
     } as unknown as TakeoverOptions['control'];
@@ -100,7 +100,7 @@ class Bench {
       node: 'a',
       partner: 'b',
       control,
-      facts,
+      liveRecords,
       partnerRecords,
       clock: this.clock,
       before: Promise.resolve(),
@@ -116,14 +116,14 @@ class Bench {
       },
       onTaken: () => undefined,
       engine: {
-        takeOver: (home, generation) => {
+        takeOver: (homeNodeId, generation) => {
           this.failures -= 1;
           return this.failures < 0
-            ? note('engine takes', home, generation)
+            ? note('engine takes', homeNodeId, generation)
             : Promise.reject(new Error('ill'));
         },
-        letGo: (home, generation) => note('engine lets go', home, generation),
-        forgetLeft: (home, generation) => note('engine forgets', home, generation),
+        release: (homeNodeId, generation) => note('engine lets go', homeNodeId, generation),
+        forgetReleased: (homeNodeId, generation) => note('engine forgets', homeNodeId, generation),
       },
       log: openLog({ name: 'test', level: 'silent' }),
     });
@@ -131,18 +131,18 @@ class Bench {
 
   /** Reports the holder several times, as the real poll does. */
   async hold(
-    home: string,
+    homeNodeId: string,
     holder: string,
     generation: number,
     isPlanned = false,
     more: Partial<Holding> = {},
   ): Promise<string> {
-    this.said.length = 0;
+    this.recorded.length = 0;
     for (let times = 0; times < 3; times += 1) {
-      this.takeover.onHolder({ home, holder, generation, isPlanned, ...more });
+      this.takeover.onHolder({ homeNodeId, holder, generation, isPlanned, ...more });
       await this.clock.advance(50);
     }
-    return this.said.join(', ');
+    return this.recorded.join(', ');
   }
 }
 
@@ -150,7 +150,7 @@ class Bench {
 function withSilentRelay(): Bench {
   const partner = new FakeLiveRecords();
   const party = { kind: 'trunk', trunkId: 'main', number: '13800138000' } as const;
-  partner.put('call', 'b1', openCall({ ...CALL, callId: 'b1', home: 'b', party }, START_WALL_MS));
+  partner.put('call', 'b1', openCall({ ...CALL, callId: 'b1', homeNodeId: 'b', party }, START_WALL_MS));
   const bench = new Bench(new FakeLiveRecords(), partner);
   bench.relay = new Promise(() => undefined);
   return bench;
@@ -181,7 +181,7 @@ spec('takeover', (it) => {
 
   it('holds free seats for the arriving callers', async () => {
     const bench = new Bench();
-    bench.takeover.onHolder({ home: 'b', holder: 'a', generation: 2 });
+    bench.takeover.onHolder({ homeNodeId: 'b', holder: 'a', generation: 2 });
     assert.equal(bench.held, [true]);
     await bench.clock.advance(900);
     assert.equal(bench.held, [true, false]);
@@ -207,18 +207,18 @@ spec('takeover', (it) => {
   it("waits for a live partner's last writes before reading its calls", async () => {
     const bench = new Bench();
     bench.partner.isUp = true;
-    bench.takeover.onHolder({ home: 'b', holder: 'a', generation: 2 });
+    bench.takeover.onHolder({ homeNodeId: 'b', holder: 'a', generation: 2 });
     await bench.clock.advance(9);
-    assert.equal(bench.said, []);
+    assert.equal(bench.recorded, []);
     await bench.clock.advance(1);
-    assert.equal(bench.said, ['engine takes b 2']);
+    assert.equal(bench.recorded, ['engine takes b 2']);
   });
 
   it('does nothing if no other node held the address, also after a restart', async () => {
     const bench = new Bench();
     await bench.hold('a', 'a', 1);
     assert.is(await bench.hold('a', 'a', 2), '');
-    const next = new Bench(bench.facts);
+    const next = new Bench(bench.liveRecords);
     await next.takeover.restore();
     assert.is(await next.hold('a', 'a', 2), '');
     assert.is(await next.hold('a', 'a', 3), '');
@@ -236,7 +236,7 @@ spec('takeover', (it) => {
     const bench = new Bench();
     await bench.hold('b', 'a', 1);
     await bench.hold('b', 'b', 1);
-    const next = new Bench(bench.facts);
+    const next = new Bench(bench.liveRecords);
     await next.takeover.restore();
     assert.is(await bench.hold('b', 'a', 2), 'engine takes b 2');
     assert.is(
@@ -249,22 +249,30 @@ spec('takeover', (it) => {
   it('resumes calls from local live state if the partner held the address without taking them over', async () => {
     const [own, partner] = [new FakeLiveRecords(), new FakeLiveRecords()];
     const party = { kind: 'trunk', trunkId: 'main', number: '13800138000' } as const;
-    for (const home of ['a', 'b'])
-      own.put('call', home, openCall({ ...CALL, callId: home, home, party }, START_WALL_MS));
-    const callback = { number: '13800138000', trunkId: 'main', reason: 'asked', ofCallId: 'x' } as const;
-    for (const home of ['a', 'b'])
+    for (const homeNodeId of ['a', 'b'])
+      own.put(
+        'call',
+        homeNodeId,
+        openCall({ ...CALL, callId: homeNodeId, homeNodeId, party }, START_WALL_MS),
+      );
+    const callback = { number: '13800138000', trunkId: 'main', reason: 'requested', ofCallId: 'x' } as const;
+    for (const homeNodeId of ['a', 'b'])
       for (const node of ['a', 'b']) {
-        const place = { callId: `of ${home}, known to ${node}`, departmentId: 'reception', priority: 0 };
+        const queueEntry = {
+          callId: `of ${homeNodeId}, known to ${node}`,
+          departmentId: 'reception',
+          priority: 0,
+        };
         const rest = { skills: [], arrivedWallMs: 0, mediaNode: node };
-        const due = { ...callback, home, attempts: 0, dueWallMs: 0 };
-        const entry = openEntry({ ...place, ...rest, callback: due }, 0);
+        const due = { ...callback, homeNodeId, attempts: 0, dueWallMs: 0 };
+        const entry = openEntry({ ...queueEntry, ...rest, callback: due }, 0);
         (node === 'a' ? own : partner).put('queueEntry', entry.callId, entry);
       }
     const bench = new Bench(own, partner);
     await bench.hold('b', 'b', 3);
     await bench.hold('b', 'a', 4);
     assert.equal(bench.expected, ['b']);
-    assert.equal(bench.places, ['of b, known to b', 'of b, known to a'], 'callback requests are included');
+    assert.equal(bench.entries, ['of b, known to b', 'of b, known to a'], 'callback requests are included');
     partner.put('takeover', 'b', { generation: 5 });
     await bench.hold('b', 'b', 5);
     await bench.hold('b', 'a', 6);
@@ -278,14 +286,14 @@ spec('takeover', (it) => {
     await bench.hold('a', 'b', 2);
     partner.put('takeover', 'a', { generation: 1 });
     await bench.clock.advance(8000);
-    assert.equal(bench.said, ['let go a', 'engine lets go a 2']);
+    assert.equal(bench.recorded, ['let go a', 'engine lets go a 2']);
     partner.put('takeover', 'a', { generation: 2 });
     await bench.clock.advance(1000);
-    assert.equal(bench.said.slice(2), ['engine forgets a 2']);
+    assert.equal(bench.recorded.slice(2), ['engine forgets a 2']);
     await bench.hold('a', 'a', 3);
     await bench.hold('a', 'b', 4);
     await bench.clock.advance(11_000);
-    assert.equal(bench.said.slice(2), ['engine forgets a 4']);
+    assert.equal(bench.recorded.slice(2), ['engine forgets a 4']);
   });
 
   it('calls back callers who arrived during a partition if the partner keeps the address', async () => {
@@ -295,7 +303,7 @@ spec('takeover', (it) => {
     await bench.hold('b', 'a', 2);
     const party = { kind: 'trunk', trunkId: 'main', number: '13800138000' } as const;
     const opened = (callId: string, afterMs: number): CallState =>
-      openCall({ ...CALL, callId, home: 'a', party }, START_WALL_MS + afterMs);
+      openCall({ ...CALL, callId, homeNodeId: 'a', party }, START_WALL_MS + afterMs);
     bench.left = [opened('before', -5000), opened('since', 9000), opened('known', 9000)];
     partner.put('call', 'known', opened('known', 9000));
     partner.put('takeover', 'a', { generation: 2, note: { atWallMs: START_WALL_MS } });
@@ -323,14 +331,14 @@ spec('takeover', (it) => {
   it('completes and audits the takeover if the address flaps during adoption', async () => {
     const bench = withSilentRelay();
     bench.relay = Promise.resolve();
-    let say = (): void => undefined;
+    let format = (): void => undefined;
     bench.sip = new Promise((resolve) => {
-      say = resolve;
+      format = resolve;
     });
     await bench.hold('b', 'a', 2);
     await bench.clock.advance(1000);
     await bench.hold('b', 'a', 3);
-    say();
+    format();
     await bench.clock.advance(1000);
     assert.equal(bench.audit, ['callsTakenOver b']);
     assert.equal(bench.expected, ['b1']);
@@ -339,16 +347,16 @@ spec('takeover', (it) => {
   it('retries a briefly failing replica and engine without losing calls', async () => {
     const [own, partner] = [new FakeLiveRecords(), new FakeLiveRecords()];
     const party = { kind: 'trunk', trunkId: 'main', number: '13800138000' } as const;
-    partner.put('call', 'b1', openCall({ ...CALL, callId: 'b1', home: 'b', party }, START_WALL_MS));
+    partner.put('call', 'b1', openCall({ ...CALL, callId: 'b1', homeNodeId: 'b', party }, START_WALL_MS));
     const bench = new Bench(own, partner);
-    partner.isAway = true;
+    partner.isUnavailable = true;
     bench.failures = 3;
     assert.is(await bench.hold('b', 'a', 2), '');
     assert.equal(bench.expected, []);
-    partner.isAway = false;
+    partner.isUnavailable = false;
     await bench.clock.advance(1000);
     assert.equal(bench.expected, ['b1']);
-    assert.equal(bench.said, ['engine takes b 2']);
+    assert.equal(bench.recorded, ['engine takes b 2']);
   });
 
   it('hands off calls that a restarted process finds on an address held by the partner', async () => {
@@ -359,7 +367,7 @@ spec('takeover', (it) => {
     const partner = new FakeLiveRecords();
     const party = { kind: 'trunk', trunkId: 'main', number: '13800138000' } as const;
     for (const callId of ['b1', 'b2'])
-      partner.put('call', callId, openCall({ ...CALL, callId, home: 'b', party }, START_WALL_MS));
+      partner.put('call', callId, openCall({ ...CALL, callId, homeNodeId: 'b', party }, START_WALL_MS));
     const bench = new Bench(new FakeLiveRecords(), partner);
     bench.calls.push({ callId: 'b1' }, { callId: 'a1' });
     await bench.hold('b', 'a', 2);
@@ -368,7 +376,7 @@ spec('takeover', (it) => {
     assert.ok(note !== undefined);
     const { atWallMs, tookMs, ...numbers } = note;
     assert.equal(numbers, {
-      home: 'b',
+      homeNodeId: 'b',
       from: 'b',
       to: 'a',
       generation: 2,
@@ -377,7 +385,7 @@ spec('takeover', (it) => {
       lost: 1,
     });
     assert.ok(atWallMs <= bench.clock.wallMs() && tookMs >= 0);
-    const next = new Bench(bench.facts, partner);
+    const next = new Bench(bench.liveRecords, partner);
     await next.takeover.restore();
     assert.equal(next.takeover.notes, [note]);
     assert.equal([bench.audit, next.audit], [['callsTakenOver b'], []], 'the audit entry is written once');
@@ -419,8 +427,8 @@ async function failWithBothAddresses(
     node: 'a',
     partner: 'b',
     control: node.control,
-    facts: node.facts,
-    partnerRecords: dead.facts,
+    liveRecords: node.liveRecords,
+    partnerRecords: dead.liveRecords,
     clock,
     before: done(),
     journal: { audit: () => undefined },
@@ -435,22 +443,22 @@ async function failWithBothAddresses(
       },
     },
     engine: {
-      takeOver: (home) => {
-        const legId = dialogs.get(home);
+      takeOver: (homeNodeId) => {
+        const legId = dialogs.get(homeNodeId);
         if (areTalking && legId !== undefined) orphans.add(legId);
         return Promise.resolve();
       },
-      letGo: done,
-      forgetLeft: done,
+      release: done,
+      forgetReleased: done,
     },
     log: openLog({ name: 'test', level: 'silent' }),
   });
-  for (const home of comes) {
-    takeover.onHolder({ home, holder: 'a', generation: 2 });
+  for (const homeNodeId of comes) {
+    takeover.onHolder({ homeNodeId, holder: 'a', generation: 2 });
     if (apartMs > 0) await clock.advance(apartMs);
   }
   await clock.advance(5000);
-  return [...node.control.calls.states.map(({ name }) => name), ...node.said].join(', ');
+  return [...node.control.calls.states.map(({ name }) => name), ...node.recorded].join(', ');
 }
 
 spec('takeover of a call with a leg on each address', (it) => {

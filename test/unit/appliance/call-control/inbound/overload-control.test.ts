@@ -2,14 +2,14 @@ import { OverloadControl } from '../../../../../appliance/call-control/inbound/o
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { assert, spec } from '../../../../support/spec.js';
 
-const LOOK_MS = 50;
+const POLL_INTERVAL_MS = 50;
 
 /**
  * Simulates a single-threaded process that finishes the work of each tick before the next. A call costs 20 ms on
  * arrival and 20 ms a second later when it is answered; a rejected call costs 1 ms.
  */
 function serve(watch: OverloadControl, callsPerSecond: number, seconds: number, isTakenElsewhere = true) {
-  let [nowMs, passedMs, come, taken, refused, worstMs] = [0, LOOK_MS, 0, 0, 0, 0];
+  let [nowMs, passedMs, come, taken, refused, worstMs] = [0, POLL_INTERVAL_MS, 0, 0, 0, 0];
   const answersAtMs: number[] = [];
   while (nowMs < seconds * 1000) {
     let workMs = 0;
@@ -21,10 +21,10 @@ function serve(watch: OverloadControl, callsPerSecond: number, seconds: number, 
       else refused += 1;
     }
     for (; (answersAtMs[0] ?? Infinity) <= nowMs; answersAtMs.shift()) workMs += 20;
-    passedMs = Math.max(LOOK_MS, workMs);
+    passedMs = Math.max(POLL_INTERVAL_MS, workMs);
     nowMs += passedMs;
     worstMs = Math.max(worstMs, passedMs);
-    watch.note(passedMs - LOOK_MS);
+    watch.note(passedMs - POLL_INTERVAL_MS);
   }
   return { taken, refused, worstMs };
 }
@@ -68,7 +68,7 @@ spec('overload control', (it) => {
     /** @returns How many calls were accepted at 40 per second. */
     const serveLate = (seconds: number, lateMs: number): number => {
       let taken = 0;
-      for (let look = 0; look < seconds * 20; look += 1) {
+      for (let poll = 0; poll < seconds * 20; poll += 1) {
         watch.note(0, lateMs);
         for (let call = 0; call < 2; call += 1) if (watch.takeCall(lateMs, true)) taken += 1;
       }
@@ -103,8 +103,8 @@ spec('overload control', (it) => {
       assert.ok(watch.takeCall(3000, true), `${name}: a single late call is accepted`);
       for (const waitedMs of [2500, 2000, 1500]) assert.ok(watch.takeCall(waitedMs, false), name);
       if (name === 'calls first') watch.note(3000);
-      for (let look = 0; look < 40; look += 1) {
-        if (look % 8 === 0) assert.ok(watch.takeCall(0, true), `${name}: later calls are accepted`);
+      for (let poll = 0; poll < 40; poll += 1) {
+        if (poll % 8 === 0) assert.ok(watch.takeCall(0, true), `${name}: later calls are accepted`);
         watch.note(0);
       }
     }
@@ -123,7 +123,7 @@ spec('overload control', (it) => {
     assert.ok(watch.isOverloaded);
     let taken = 0;
     for (let second = 0; second < 10; second += 1) {
-      for (let look = 0; look < 20; look += 1) watch.note(200);
+      for (let poll = 0; poll < 20; poll += 1) watch.note(200);
       for (let call = 0; call < 4; call += 1) if (watch.takeCall(0, true)) taken += 1;
     }
     assert.is(taken, 40);

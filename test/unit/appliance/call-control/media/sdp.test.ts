@@ -214,8 +214,8 @@ spec('SDP helpers', (it) => {
 
 spec('parsing rtpengine output', (it) => {
   it('reads the leg and digit of a DTMF event', () => {
-    const told = { callid: 'c', source_tag: 't', type: 'DTMF', event: 11, duration: 100 };
-    assert.equal(parseDtmfEvent(JSON.stringify(told)), {
+    const reported = { callid: 'c', source_tag: 't', type: 'DTMF', event: 11, duration: 100 };
+    assert.equal(parseDtmfEvent(JSON.stringify(reported)), {
       leg: { mediaCallId: 'c', legTag: 't' },
       key: '#',
       durationMs: 100,
@@ -225,7 +225,7 @@ spec('parsing rtpengine output', (it) => {
       '{',
       '[]',
       'null',
-      JSON.stringify({ ...told, event: 16 }),
+      JSON.stringify({ ...reported, event: 16 }),
       JSON.stringify({ event: 1 }),
     ])
       assert.is(parseDtmfEvent(text), undefined, text);

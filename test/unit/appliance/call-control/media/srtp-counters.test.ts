@@ -116,7 +116,7 @@ spec('SRTP counters', (it) => {
       );
     const judgeBoth = (now: string): string =>
       checkCounterContinuity(both(70_000, 90_000), now, ['patient', 'seat']);
-    assert.equal([both(70_050, 90_000), both(70_050, 90_050)].map(judgeBoth), ['unheard', 'kept']);
+    assert.equal([both(70_050, 90_000), both(70_050, 90_050)].map(judgeBoth), ['noRtp', 'kept']);
   });
 
   it('are kept when the new rtpengine continues counting and lost when it restarts', () => {
@@ -129,13 +129,9 @@ spec('SRTP counters', (it) => {
   });
 
   it('are undecided until packets have passed in both directions', () => {
-    assert.is(judge(at(65_859, 70_000), at(65_859, 70_000)), 'unheard');
-    assert.is(judge(at(65_859, 70_000), at(65_900, 70_000)), 'unheard');
-    assert.is(
-      judge(at(900, 0), record([], [])),
-      'unheard',
-      'low indexes are correct without being replicated',
-    );
+    assert.is(judge(at(65_859, 70_000), at(65_859, 70_000)), 'noRtp');
+    assert.is(judge(at(65_859, 70_000), at(65_900, 70_000)), 'noRtp');
+    assert.is(judge(at(900, 0), record([], [])), 'noRtp', 'low indexes are correct without being replicated');
   });
 
   it('are lost when the sender has jumped or the replica is too old', () => {

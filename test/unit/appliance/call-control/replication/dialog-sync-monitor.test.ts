@@ -12,15 +12,15 @@ spec('dialog sync monitor', (it) => {
     const after = async (continuity: EngineStatus['continuity']): Promise<unknown> => {
       answer = () => Promise.resolve({ continuity });
       await watch.poll();
-      const { copies } = watch;
+      const { replicas } = watch;
       await clock.advance(1000);
-      return copies;
+      return replicas;
     };
     await watch.poll();
-    assert.is(watch.copies, null);
+    assert.is(watch.replicas, null);
     assert.equal(await after({ state: 'paired' }), { isHeld: true, sinceWallMs: 1000 });
     assert.equal(await after({ state: 'alone' }), { isHeld: false, sinceWallMs: 2000 });
-    assert.equal(await after({ state: 'away' }), { isHeld: false, sinceWallMs: 2000 });
+    assert.equal(await after({ state: 'unavailable' }), { isHeld: false, sinceWallMs: 2000 });
     assert.is(await after('none'), null);
   });
 });

@@ -24,13 +24,13 @@ const CALLS = [
 
 /** A fake store of rtpengine records. */
 class Records extends Map<string, string> {
-  isAway = false;
+  isUnavailable = false;
   /** Calls whose records were read. */
   readonly asked: string[] = [];
   readonly close = (): void => undefined;
 
   read(ids: readonly string[]): Promise<ReadonlyMap<string, string>> {
-    if (this.isAway) return Promise.reject(new Error('away'));
+    if (this.isUnavailable) return Promise.reject(new Error('unavailable'));
     this.asked.push(...ids);
     return Promise.resolve(new Map([...this].filter(([id]) => ids.includes(id))));
   }
@@ -100,10 +100,10 @@ spec('SRTP counter sync', (it) => {
     assert.equal(bench.own.asked, ['sealed']);
     assert.match(bench.own.get('sealed') ?? '', /"ssrc_table":\[\{"ssrc":"1","in_srtp_index":"70000"/);
     assert.is(bench.own.get('plain'), record(70_000));
-    bench.own.isAway = true;
+    bench.own.isUnavailable = true;
     bench.counters.onWritten('sealed');
     await bench.clock.advance(100);
-    bench.own.isAway = false;
+    bench.own.isUnavailable = false;
     bench.own.set('sealed', record(80_000));
     bench.counters.onWritten('sealed');
     await bench.clock.advance(100);
@@ -206,7 +206,7 @@ spec('SRTP counter sync', (it) => {
     assert.equal(await bench.lost('sealed', 'waits', 'plain'), ['sealed']);
     bench.partner.delete('waits');
     assert.equal(await bench.lost('waits'), ['waits']);
-    bench.own.isAway = true;
+    bench.own.isUnavailable = true;
     assert.equal(await bench.lost('waits', 'plain'), ['waits']);
   });
 });

@@ -7,10 +7,16 @@ import { parseExampleCalls } from '../../../../support/example-calls.js';
 import { assert, spec } from '../../../../support/spec.js';
 
 const { routing, telephony } = parseExampleCalls(parseSite(exampleSite()), true);
-const PLACE = { departmentId: 'reception', priority: 0, skills: [], arrivedWallMs: 0, trigger: undefined };
+const QUEUE_POSITION = {
+  departmentId: 'reception',
+  priority: 0,
+  skills: [],
+  arrivedWallMs: 0,
+  trigger: undefined,
+};
 const CALLBACK = {
   entryId: 'e',
-  place: PLACE,
+  queuePosition: QUEUE_POSITION,
   number: '13800000000',
   trunkId: 'main',
   ofCallId: 'c0',
@@ -41,7 +47,7 @@ function display(
     {
       callId: 'c',
       sipCallId: 's',
-      home: 'a',
+      homeNodeId: 'a',
       direction: 'inbound',
       mediaCallId: 'm',
       sdp: '',
@@ -54,27 +60,27 @@ function display(
   return { number: from?.number, name: from?.name };
 }
 
-const shown = (...facts: Parameters<typeof display>): string | undefined => display(...facts).name;
+const shown = (...attributes: Parameters<typeof display>): string | undefined => display(...attributes).name;
 
 spec('caller display on a ringing phone', (it) => {
   it("shows the department in the hospital's language", () => {
-    assert.is(shown({ departmentId: 'reception', place: PLACE }), '总机');
-    assert.is(shown({ departmentId: 'reception', place: PLACE }, 'en'), 'Reception');
+    assert.is(shown({ departmentId: 'reception', queuePosition: QUEUE_POSITION }), '总机');
+    assert.is(shown({ departmentId: 'reception', queuePosition: QUEUE_POSITION }, 'en'), 'Reception');
     assert.is(shown({}), undefined);
   });
 
   it('shows the emergency label first', () => {
-    const place = { ...PLACE, trigger: 'key 1' };
-    assert.is(shown({ departmentId: 'reception', place }), '急 总机');
+    const queuePosition = { ...QUEUE_POSITION, trigger: 'key 1' };
+    assert.is(shown({ departmentId: 'reception', queuePosition }), '急 总机');
   });
 
   it('marks a withheld number and reveals it only for an emergency', () => {
     const party = { ...PATIENT, number: '', withheldNumber: '13800000000' };
-    const ordinary = { departmentId: 'reception', place: PLACE };
+    const ordinary = { departmentId: 'reception', queuePosition: QUEUE_POSITION };
     assert.equal(display(ordinary, 'zh', party), { number: '', name: '号码隐藏 总机' });
     const urgent = { number: '13800000000', name: 'EMERGENCY number withheld Reception' };
-    const place = { ...PLACE, trigger: 'key 1' };
-    assert.equal(display({ ...ordinary, place }, 'en', party), urgent);
+    const queuePosition = { ...QUEUE_POSITION, trigger: 'key 1' };
+    assert.equal(display({ ...ordinary, queuePosition }, 'en', party), urgent);
     assert.equal(display({ departmentId: 'reception', isEmergency: true }, 'en', party), urgent);
     assert.equal(display(ordinary, 'en', { ...PATIENT, number: '' }).number, '');
   });

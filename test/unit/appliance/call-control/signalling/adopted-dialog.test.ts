@@ -31,7 +31,7 @@ spec('adoptDialogs', (it) => {
       adoptDialogs(
         srf,
         'calls',
-        { homes: [], kind: 'INVITE' },
+        { homeNodeIds: [], kind: 'INVITE' },
         () => false,
         () => undefined,
       ),

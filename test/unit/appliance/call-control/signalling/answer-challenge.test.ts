@@ -14,22 +14,22 @@ function message(status: number, headers: Readonly<Record<string, string>>) {
 }
 
 const ASKED = 'Digest realm="carrier", nonce="1", qop="auth"';
-const SAID = 'Digest username="house",realm="carrier",nonce="0"';
+const OUTPUT = 'Digest username="house",realm="carrier",nonce="0"';
 
 type Message = ReturnType<typeof message>;
 
 function answer(request: Message, response: Message): string {
-  let said = '';
+  let recorded = '';
   answerOnce({ username: 'house', password: 'secret' })(request, response, (error, ...who) => {
-    said = error?.message ?? who.join(' ');
+    recorded = error?.message ?? who.join(' ');
   });
-  return said;
+  return recorded;
 }
 
 spec('answering a digest challenge', (it) => {
   it('supplies credentials for the header that was challenged', () => {
     assert.is(answer(message(0, {}), message(401, { 'WWW-Authenticate': ASKED })), 'house secret');
-    const request = message(0, { Authorization: SAID });
+    const request = message(0, { Authorization: OUTPUT });
     assert.is(answer(request, message(407, { 'Proxy-Authenticate': ASKED })), 'house secret');
   });
 
@@ -40,7 +40,7 @@ spec('answering a digest challenge', (it) => {
   });
 
   it('does not resend rejected credentials', () => {
-    const request = message(0, { Authorization: SAID });
+    const request = message(0, { Authorization: OUTPUT });
     assert.match(answer(request, message(401, { 'WWW-Authenticate': ASKED })), /were rejected/);
     assert.is(
       answer(request, message(401, { 'WWW-Authenticate': `${ASKED}, stale=TRUE` })),

@@ -63,7 +63,7 @@ class FakeEngine {
    */
   readonly sent: string[] = [];
   /** The last message as call control wrote it. */
-  said = '';
+  recorded = '';
   /** Whether live state was lost too, so that the engine knows no earlier dialog. */
   hasForgotten = false;
   #port = 0;
@@ -97,9 +97,9 @@ class FakeEngine {
 
   ask(method: string, sipCallId: string): void {
     const sip = messageOf(`${method} sip:2@127.0.0.1 SIP/2.0`, method, sipCallId);
-    const place = { transactionId: sipCallId, localAddress: '127.0.0.1', localPort: 5060 };
+    const endpoint = { transactionId: sipCallId, localAddress: '127.0.0.1', localPort: 5060 };
     for (const socket of this.#sockets)
-      socket.write(encodeFrame(writeNewRequest('m', { ...place, meta: META, sip })));
+      socket.write(encodeFrame(writeNewRequest('m', { ...endpoint, meta: META, sip })));
   }
 
   /** Delivers an in-dialog request from a phone. */
@@ -144,16 +144,16 @@ class FakeEngine {
     if (word === 'elsewhere') this.#withdraw(transactionId);
     if (word === 'authenticate') return writeAuthenticated(ids, GREETING);
     if (word !== 'sip') return writeOk(ids);
-    this.said = payload;
-    const said =
+    this.recorded = payload;
+    const recorded =
       /^Event: (.+)$/im.exec(payload) ?? /^Proxy-Authorization: .*username="(\w+)"/im.exec(payload);
-    return this.#send(ids, startLine, transactionId || 'ours', said?.[1]);
+    return this.#send(ids, startLine, transactionId || 'ours', recorded?.[1]);
   }
 
-  #send(ids: AnswerIds, startLine: string, transactionId: string, said = ''): ControlReply {
+  #send(ids: AnswerIds, startLine: string, transactionId: string, recorded = ''): ControlReply {
     const [first = '', status = ''] = startLine.split(' ');
     const isAnswer = first === 'SIP/2.0';
-    this.sent.push(isAnswer ? status : `${first} ${said}`.trim());
+    this.sent.push(isAnswer ? status : `${first} ${recorded}`.trim());
     const sip = messageOf(startLine, isAnswer ? 'INVITE' : first, transactionId);
     const echo = { meta: META, transactionId, sip };
     return isAnswer ? writeResponseEcho(ids, { ...echo, dialogId: 'd' }) : writeRequestEcho(ids, echo);
@@ -229,8 +229,8 @@ spec('drachtio signalling', (it) => {
     const { engine } = await open(t);
     engine.ask('OPTIONS', 'asked');
     await waitFor('the answer', () => engine.sent.includes('200'));
-    for (const said of ['allow: INVITE, ACK', 'accept: application/sdp', 'supported: replaces'])
-      assert.ok(engine.said.includes(`\r\n${said}`), said);
+    for (const recorded of ['allow: INVITE, ACK', 'accept: application/sdp', 'supported: replaces'])
+      assert.ok(engine.recorded.includes(`\r\n${recorded}`), recorded);
   });
 
   it('probes a dialog and reports the leg as lost when the phone no longer has it', async (t) => {
@@ -269,7 +269,7 @@ spec('drachtio signalling', (it) => {
       engine.hasForgotten = true;
       await restart();
       let isDecided = false;
-      const told = assertRejects(signalling.renegotiate('c1-0', undefined), /has hung up/).then(() => {
+      const reported = assertRejects(signalling.renegotiate('c1-0', undefined), /has hung up/).then(() => {
         isDecided = true;
       });
       await waitFor('the request reaches the engine', () => engine.sent.includes('unknown'));
@@ -280,7 +280,7 @@ spec('drachtio signalling', (it) => {
         await clock.advance(1000);
         return isDecided;
       });
-      await told;
+      await reported;
       const lost = { kind: 'ended', legId: 'c1-0', cause: 'the SIP engine has lost the call', isLost: true };
       assert.equal(events, found === 'nowhere' ? [lost] : []);
     }

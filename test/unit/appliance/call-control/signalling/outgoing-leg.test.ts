@@ -26,13 +26,13 @@ interface Invite extends Progress {
 
 class Bench {
   readonly clock = new FakeClock();
-  readonly said: string[] = [];
+  readonly recorded: string[] = [];
   readonly invites = new Map<string, Invite>();
   /** The connection to the SIP engine. */
   readonly engine = new EventEmitter();
   readonly leg: OutgoingLeg;
   /** Number of no-response events. */
-  unheard = 0;
+  noResponse = 0;
 
   constructor(call: Partial<OutgoingCall>) {
     const whole: OutgoingCall = {
@@ -51,13 +51,13 @@ class Bench {
       createUAC: (uri: string, _options: unknown, progress: Progress) => this.#invite(uri, progress),
     };
     const events = {
-      onRinging: (early?: EarlyMedia) => this.said.push(`rings ${early?.sdp ?? ''}`.trim()),
+      onRinging: (early?: EarlyMedia) => this.recorded.push(`rings ${early?.sdp ?? ''}`.trim()),
       onNoResponse: () => {
-        this.unheard += 1;
+        this.noResponse += 1;
       },
-      onAnswered: (_dialog: SrfDialog, said: string) => this.said.push(`answered ${said}`.trim()),
+      onAnswered: (_dialog: SrfDialog, recorded: string) => this.recorded.push(`answered ${recorded}`.trim()),
       onFailed: (status: number, forwardTo = '') =>
-        this.said.push(`failed ${String(status)} ${forwardTo}`.trim()),
+        this.recorded.push(`failed ${String(status)} ${forwardTo}`.trim()),
     };
     this.leg = new OutgoingLeg(srf as unknown as SrfApi, whole, events, this.clock);
     this.leg.start();
@@ -65,9 +65,9 @@ class Bench {
 
   #invite(uri: string, progress: Progress): Promise<SrfDialog> {
     const name = uri.replace('sip:', '');
-    this.said.push(`INVITE ${name}`);
+    this.recorded.push(`INVITE ${name}`);
     return new Promise((resolve, reject) => {
-      const dialog = { destroy: () => Promise.resolve(this.said.push(`BYE ${name}`)) };
+      const dialog = { destroy: () => Promise.resolve(this.recorded.push(`BYE ${name}`)) };
       const answer = (): void => {
         resolve(dialog as unknown as SrfDialog);
       };
@@ -78,7 +78,7 @@ class Bench {
       this.invites.set(name, { ...progress, answer, fail });
       progress.cbRequest(undefined, {
         cancel: ({ headers }: { headers?: object }) =>
-          this.said.push(`CANCEL ${name}${headers === undefined ? '' : ' taken'}`),
+          this.recorded.push(`CANCEL ${name}${headers === undefined ? '' : ' taken'}`),
       } as unknown as SrfRequest);
     });
   }
@@ -91,7 +91,7 @@ class Bench {
 
   async pass(ms: number): Promise<string> {
     await this.clock.advance(ms);
-    return this.said.splice(0).join(', ');
+    return this.recorded.splice(0).join(', ');
   }
 }
 
@@ -148,17 +148,20 @@ spec('outgoing leg', (it) => {
 
   it('reports a missing response repeatedly until one arrives', async () => {
     const bench = new Bench({ devices: [['sip:a']] });
-    const unheardAfter = async (ms: number): Promise<number> => {
+    const noResponseAfter = async (ms: number): Promise<number> => {
       await bench.pass(ms);
-      return bench.unheard;
+      return bench.noResponse;
     };
-    assert.equal([await unheardAfter(1900), await unheardAfter(200), await unheardAfter(2000)], [0, 1, 2]);
+    assert.equal(
+      [await noResponseAfter(1900), await noResponseAfter(200), await noResponseAfter(2000)],
+      [0, 1, 2],
+    );
     bench.at('a').cbProvisional({ status: 100 });
-    assert.is(await unheardAfter(10_000), 2);
+    assert.is(await noResponseAfter(10_000), 2);
     const other = new Bench({ devices: [['sip:a']] });
     other.engine.emit('close');
     await other.pass(10_000);
-    assert.is(other.unheard, 0, 'nothing is reported while the engine is unavailable');
+    assert.is(other.noResponse, 0, 'nothing is reported while the engine is unavailable');
     other.leg.cancel();
   });
 

@@ -14,25 +14,25 @@ const log = openLog({ name: 'test', level: 'silent' });
 
 /** Subscribes a phone that answers each NOTIFY with this status. */
 async function subscribed(status: number, event = 'dialog') {
-  const said: string[] = [];
+  const recorded: string[] = [];
   /** The Event header of each NOTIFY. */
-  const told: (string | undefined)[] = [];
+  const reported: (string | undefined)[] = [];
   const sent: Readonly<Record<string, string>> = { Authorization: 'Digest username="8001"', Event: event };
   const dialog = Object.assign(new EventEmitter(), {
     id: 'd',
     request: ({ headers }: { readonly headers: Readonly<Record<string, string>> }) => {
-      told.push(headers['Event']);
+      reported.push(headers['Event']);
       return Promise.resolve({ status });
     },
   });
   const srf = {
     createUAS: () => Promise.resolve(dialog),
-    removeDialog: () => said.push('removed'),
+    removeDialog: () => recorded.push('removed'),
   };
   const listener = {
     onSubscribe: ({ event: name }: { readonly event: string }) => (name === 'dialog' ? 202 : 489),
-    onSubscribed: () => said.push('subscribed'),
-    onUnsubscribed: () => said.push('unsubscribed'),
+    onSubscribed: () => recorded.push('subscribed'),
+    onUnsubscribed: () => recorded.push('unsubscribed'),
   };
   const request = {
     uri: 'sip:8002@a',
@@ -49,25 +49,25 @@ async function subscribed(status: number, event = 'dialog') {
   await clock.advance(0);
   subscriptions.notify('d', { contentType: 'text/plain', body: '' });
   await clock.advance(0);
-  return { subscriptions, said, told };
+  return { subscriptions, recorded, reported };
 }
 
 spec('a subscription', (it) => {
   it('stays active while the phone accepts NOTIFYs', async () => {
-    const { subscriptions, said } = await subscribed(200);
-    assert.equal([subscriptions.has('d'), said], [true, ['subscribed']]);
+    const { subscriptions, recorded } = await subscribed(200);
+    assert.equal([subscriptions.has('d'), recorded], [true, ['subscribed']]);
   });
 
   it("is notified with the phone's event ID and no other parameter (RFC 6665 8.2.1)", async () => {
-    const { told } = await subscribed(200, 'Dialog; sla ; id=7');
-    assert.equal(told, ['dialog;id=7']);
-    assert.equal((await subscribed(200)).told, ['dialog']);
+    const { reported } = await subscribed(200, 'Dialog; sla ; id=7');
+    assert.equal(reported, ['dialog;id=7']);
+    assert.equal((await subscribed(200)).reported, ['dialog']);
   });
 
   it('ends when the phone no longer knows it or is unreachable (RFC 6665 4.2.2)', async () => {
     for (const status of [481, 408]) {
-      const { subscriptions, said } = await subscribed(status);
-      assert.equal([subscriptions.has('d'), said], [false, ['subscribed', 'removed', 'unsubscribed']]);
+      const { subscriptions, recorded } = await subscribed(status);
+      assert.equal([subscriptions.has('d'), recorded], [false, ['subscribed', 'removed', 'unsubscribed']]);
     }
   });
 });

@@ -21,7 +21,7 @@ function legOf(legId: string, seatId: string): Leg {
  */
 class Bench {
   readonly clock = new FakeClock();
-  readonly said: string[] = [];
+  readonly recorded: string[] = [];
   readonly own = this.#call('own', 'a', legOf('own-0', 'patient'), legOf('own-1', 's1'));
   readonly other: CallSession;
   isHere = true;
@@ -30,9 +30,9 @@ class Bench {
   given: Leg | undefined = legOf('there-1', 's2');
   readonly transfers: AttendedTransfers;
 
-  constructor(home: string, isPartnerUp = true) {
-    this.other = this.#call('other', home, legOf('other-0', 's1'), legOf('other-1', 's2'));
-    const note = (text: string): void => void this.said.push(text);
+  constructor(homeNodeId: string, isPartnerUp = true) {
+    this.other = this.#call('other', homeNodeId, legOf('other-0', 's1'), legOf('other-1', 's2'));
+    const note = (text: string): void => void this.recorded.push(text);
     this.transfers = new AttendedTransfers({
       signalling: {
         findReplaced: () => (this.isHere ? 'other-0' : undefined),
@@ -77,17 +77,17 @@ class Bench {
   async refer(): Promise<string> {
     const status = this.transfers.onReferral(this.own, 'own-1', REPLACED);
     await this.clock.advance(1);
-    return [String(status), ...this.said.splice(0)].join(', ');
+    return [String(status), ...this.recorded.splice(0)].join(', ');
   }
 
   /** A stub call session with only the members that these tests use. */
-  #call(callId: string, home: string, caller: Leg, other: Leg): CallSession {
+  #call(callId: string, homeNodeId: string, caller: Leg, other: Leg): CallSession {
     const asked = callId === 'other' ? { isEmergency: true, departmentId: 'emergency' } : {};
-    const state = { callId, home, caller, other, name: 'talking', ...asked } as unknown as CallState;
+    const state = { callId, homeNodeId, caller, other, name: 'talking', ...asked } as unknown as CallState;
     const call = {
       state,
       apply: (event: CallEvent): void => {
-        this.said.push(`${callId} ${event.kind}`);
+        this.recorded.push(`${callId} ${event.kind}`);
         if (event.kind === 'legTaken') {
           this.takenAs = event.departmentId;
           call.state = { ...call.state, joining: { leg: event.leg, offerId: undefined } };
@@ -95,7 +95,7 @@ class Bench {
         if (event.kind === 'legGiven') call.state = { ...call.state, name: 'ended' };
       },
       refreshContact: (legId: string): Promise<void> => {
-        this.said.push(`tell ${legId}`);
+        this.recorded.push(`tell ${legId}`);
         return Promise.resolve();
       },
     };
@@ -109,8 +109,8 @@ spec('attended transfer', (it) => {
   });
 
   it("carries over the consultation's department and emergency flag on either node", async () => {
-    for (const home of ['a', 'b']) {
-      const bench = new Bench(home);
+    for (const homeNodeId of ['a', 'b']) {
+      const bench = new Bench(homeNodeId);
       await bench.refer();
       assert.is(bench.takenAs, 'emergency');
     }
@@ -119,8 +119,8 @@ spec('attended transfer', (it) => {
   });
 
   it("moves the dialog to the call's address first and keeps the seat busy throughout", async () => {
-    const said = '202, s2 busy, other legGiven, take other-1 to a, own legTaken, s2 free';
-    assert.is(await new Bench('b').refer(), said);
+    const recorded = '202, s2 busy, other legGiven, take other-1 to a, own legTaken, s2 free';
+    assert.is(await new Bench('b').refer(), recorded);
   });
 
   it('fetches the consulted leg from the partner and confirms that it was taken', async () => {
@@ -140,34 +140,34 @@ spec('attended transfer', (it) => {
     );
     bench.transfers.onTaken('other-1');
     await bench.clock.advance(10_000);
-    assert.is(bench.said.join(', '), 's2 busy, other legGiven, s2 free, give other-1');
+    assert.is(bench.recorded.join(', '), 's2 busy, other legGiven, s2 free, give other-1');
     const alone = new Bench('b');
     await alone.transfers.give(REPLACED);
     await alone.clock.advance(10_000);
-    assert.is(alone.said.slice(2).join(', '), 's2 free, end other-1');
+    assert.is(alone.recorded.slice(2).join(', '), 's2 free, end other-1');
   });
 
   it('sends a detached leg after its call when its dialog belonged to the other address', async () => {
     const bench = new Bench('a');
     await bench.transfers.sendDetachedLeg('own-1', 'a');
-    assert.equal(bench.said.splice(0), ['detachedLeg', 'give own-1']);
-    bench.transfers.onDetachedLeg({ legId: 'own-1', home: 'a', record: {} });
+    assert.equal(bench.recorded.splice(0), ['detachedLeg', 'give own-1']);
+    bench.transfers.onDetachedLeg({ legId: 'own-1', homeNodeId: 'a', record: {} });
     await bench.clock.advance(1);
-    assert.equal(bench.said, [], "the leg's call has not arrived yet");
+    assert.equal(bench.recorded, [], "the leg's call has not arrived yet");
     assert.equal(await bench.transfers.adoptDetachedLegs(['own-0', 'own-1']), ['own-1']);
-    assert.equal(bench.said.splice(0), ['take own-1 to a', 'tell own-1']);
+    assert.equal(bench.recorded.splice(0), ['take own-1 to a', 'tell own-1']);
     assert.equal(await bench.transfers.adoptDetachedLegs(['own-1']), []);
     await bench.clock.advance(10_000);
-    assert.equal(bench.said, []);
+    assert.equal(bench.recorded, []);
   });
 
   it('hangs up a detached leg when the partner is down or no call claims it', async () => {
     const alone = new Bench('a', false);
     await alone.transfers.sendDetachedLeg('own-1', 'a');
-    assert.equal(alone.said, ['end own-1']);
+    assert.equal(alone.recorded, ['end own-1']);
     const unmissed = new Bench('a');
-    unmissed.transfers.onDetachedLeg({ legId: 'own-1', home: 'a', record: {} });
+    unmissed.transfers.onDetachedLeg({ legId: 'own-1', homeNodeId: 'a', record: {} });
     await unmissed.clock.advance(10_000);
-    assert.equal(unmissed.said, ['take own-1 to a', 'end own-1']);
+    assert.equal(unmissed.recorded, ['take own-1 to a', 'end own-1']);
   });
 });

@@ -21,13 +21,20 @@ const trunks = [
 ];
 
 function callOver(trunkId: string): CallState {
-  const facts = { callId: 'c', sipCallId: 'i', home: 'a', mediaCallId: 'm', sdp: '', dialled: '1' };
-  return openCall({ ...facts, direction: 'inbound', party: { kind: 'trunk', trunkId, number: '1' } }, 0);
+  const attributes = {
+    callId: 'c',
+    sipCallId: 'i',
+    homeNodeId: 'a',
+    mediaCallId: 'm',
+    sdp: '',
+    dialled: '1',
+  };
+  return openCall({ ...attributes, direction: 'inbound', party: { kind: 'trunk', trunkId, number: '1' } }, 0);
 }
 
 class Bench {
   readonly clock = new FakeClock();
-  readonly told: LinesInUse[] = [];
+  readonly reported: LinesInUse[] = [];
   calls: CallState[] = [];
   isPartnerUp = true;
   down: readonly string[] = [];
@@ -41,7 +48,7 @@ class Bench {
     },
     calls: () => this.calls,
     isPartnerUp: () => this.isPartnerUp,
-    onPublish: (lines) => this.told.push(lines),
+    onPublish: (lines) => this.reported.push(lines),
   });
 
   choose(isEmergency = false): string {
@@ -105,7 +112,7 @@ spec('trunk capacity', (it) => {
     await bench.clock.advance(3000);
     bench.calls = [];
     await bench.clock.advance(1000);
-    assert.equal(bench.told, [{ main: 1 }, {}]);
+    assert.equal(bench.reported, [{ main: 1 }, {}]);
   });
 });
 

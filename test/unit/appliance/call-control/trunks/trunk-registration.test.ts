@@ -62,7 +62,7 @@ spec('trunk registration', (it) => {
     bench.registrar.setHeld('b', true);
     assert.is(await bench.pass(0), '10.77.0.12:5060 2');
     assert.equal(
-      bench.registrar.list().map(({ home, isRegistered }) => [home, isRegistered]),
+      bench.registrar.list().map(({ homeNodeId, isRegistered }) => [homeNodeId, isRegistered]),
       [
         ['a', true],
         ['b', true],

@@ -4,7 +4,7 @@ import { assert, spec } from '../../../../support/spec.js';
 const any = { protocol: 'udp', address: '*', port: 5060, localNets: [] } as const;
 
 spec('wildcard listen address', (it) => {
-  const place = (...listens: Parameters<typeof resolveListens>[0]): string[] =>
+  const endpoint = (...listens: Parameters<typeof resolveListens>[0]): string[] =>
     resolveListens(
       listens,
       [{ id: 'A', address: '192.0.2.9' }],
@@ -12,7 +12,7 @@ spec('wildcard listen address', (it) => {
     ).map(({ protocol, address, port, addressId }) => `${protocol} ${address} ${String(port)} ${addressId}`);
 
   it('expands to all local and service addresses except link-local ones', () => {
-    assert.equal(place(any), [
+    assert.equal(endpoint(any), [
       'udp 192.0.2.9 5060 A',
       'udp 127.0.0.1 5060 x0',
       'udp 192.0.2.1 5060 x1',
@@ -21,7 +21,7 @@ spec('wildcard listen address', (it) => {
   });
 
   it('skips an address that has its own listen entry', () => {
-    const placed = place(
+    const placed = endpoint(
       any,
       { ...any, address: '192.0.2.1' },
       { ...any, protocol: 'tcp', address: '127.0.0.1' },

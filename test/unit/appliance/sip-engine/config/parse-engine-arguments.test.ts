@@ -487,12 +487,12 @@ spec('other command-line options', (it) => {
   });
 
   it('documents every option and default in docs/integrator/sip-engine.md', () => {
-    const document = readFileSync(join(projectRoot, 'docs/integrator/sip-engine.md'), 'utf8');
+    const config = readFileSync(join(projectRoot, 'docs/integrator/sip-engine.md'), 'utf8');
     for (const [, option] of engineHelp().matchAll(/^ {2}(--[a-z-]+)/gm))
-      assert.ok(document.includes(`\`${option ?? ''}`), `${option ?? ''} is not documented`);
+      assert.ok(config.includes(`\`${option ?? ''}`), `${option ?? ''} is not documented`);
     const { limits, timers } = parse(LEAST);
     for (const [name, value] of [...Object.entries(limits), ...Object.entries(timers)])
       if (typeof value === 'number')
-        assert.match(document, new RegExp(`${name}\`.*\\| ${String(value)} `), `the default of ${name}`);
+        assert.match(config, new RegExp(`${name}\`.*\\| ${String(value)} `), `the default of ${name}`);
   });
 });

@@ -8,7 +8,7 @@ interface Rig {
   /** The jobs that ran, with their times. */
   readonly ran: { readonly name: string; readonly atMs: number }[];
   readonly errors: unknown[];
-  readonly add: (name: string, priority?: number, bornMs?: number) => () => void;
+  readonly add: (name: string, priority?: number, createdMs?: number) => () => void;
 }
 
 function makeRig(jobsMax = 10): Rig {
@@ -16,8 +16,8 @@ function makeRig(jobsMax = 10): Rig {
   const errors: unknown[] = [];
   const ran: { name: string; atMs: number }[] = [];
   const sender = new PacedSender({ clock, jobsMax, onError: (error) => errors.push(error) });
-  const add = (name: string, priority = 0, bornMs = 0): (() => void) =>
-    sender.add({ priority, bornMs, run: () => ran.push({ name, atMs: clock.monotonicMs() }) });
+  const add = (name: string, priority = 0, createdMs = 0): (() => void) =>
+    sender.add({ priority, createdMs, run: () => ran.push({ name, atMs: clock.monotonicMs() }) });
   return { clock, sender, ran, errors, add };
 }
 
@@ -84,7 +84,7 @@ spec('PacedSender', (it) => {
     const rig = makeRig(2);
     rig.sender.add({
       priority: 0,
-      bornMs: 0,
+      createdMs: 0,
       run: () => {
         rig.add('added', 0, 0);
         throw new Error('cannot be sent');

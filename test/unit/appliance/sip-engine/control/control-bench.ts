@@ -22,7 +22,7 @@ export interface Bench {
   readonly clock: FakeClock;
   readonly port: number;
   /** The handler calls, in order. */
-  readonly told: string[];
+  readonly reported: string[];
   /** All log lines. */
   readonly logged: string[];
   readonly connect: () => Promise<Client>;
@@ -76,17 +76,17 @@ export async function openClient(t: TestContext, port: number): Promise<Client> 
 
 export async function bench(t: TestContext, changes: Partial<ControlServerOptions> = {}): Promise<Bench> {
   const clock = new FakeClock();
-  const told: string[] = [];
+  const reported: string[] = [];
   const logged: string[] = [];
   const server = new ControlServer({
     secret: 'cymru',
     greeting: () => GREETING,
     handlers: {
-      onAuthenticated: (one) => told.push(`authenticated ${one.tags.join(',')}`),
-      onApplicationReady: (one) => told.push(`ready ${one.routes.join(',')}`),
-      onRouteAdded: (_, verb) => told.push(`route ${verb}`),
-      onCommand: (_, command) => told.push(`command ${command.type}`),
-      onApplicationGone: (_, reason) => told.push(`gone ${reason}`),
+      onAuthenticated: (one) => reported.push(`authenticated ${one.tags.join(',')}`),
+      onApplicationReady: (one) => reported.push(`ready ${one.routes.join(',')}`),
+      onRouteAdded: (_, verb) => reported.push(`route ${verb}`),
+      onCommand: (_, command) => reported.push(`command ${command.type}`),
+      onApplicationGone: (_, reason) => reported.push(`gone ${reason}`),
     },
     clock,
     rng: seededRng(t.seed),
@@ -102,7 +102,7 @@ export async function bench(t: TestContext, changes: Partial<ControlServerOption
     await client.waitForAnswers(1 + routes.length);
     return client;
   };
-  return { server, clock, port, told, logged, connect: connectOne, application };
+  return { server, clock, port, reported, logged, connect: connectOne, application };
 }
 
 export async function closeNow(server: ControlServer, clock: FakeClock): Promise<void> {

@@ -100,15 +100,15 @@ spec('control command parsing', (it) => {
 
   it('parses the continuity commands adopt, dialogs and payload', () => {
     assert.equal(parse('i|adopt|c;from-tag=t'), { type: 'adopt', id: 'i', dialogId: 'c;from-tag=t' });
-    assert.equal(parse('i|dialogs|n1'), { type: 'dialogs', id: 'i', tag: 'n1', homes: [], kind: '' });
+    assert.equal(parse('i|dialogs|n1'), { type: 'dialogs', id: 'i', tag: 'n1', homeNodeIds: [], kind: '' });
     assert.equal(parse('i|dialogs|n1|a,b'), {
       type: 'dialogs',
       id: 'i',
       tag: 'n1',
-      homes: ['a', 'b'],
+      homeNodeIds: ['a', 'b'],
       kind: '',
     });
-    assert.equal(parse('i|dialogs|'), { type: 'dialogs', id: 'i', tag: '', homes: [], kind: '' });
+    assert.equal(parse('i|dialogs|'), { type: 'dialogs', id: 'i', tag: '', homeNodeIds: [], kind: '' });
     assert.is((parse('i|dialogs|n1||INVITE') as { readonly kind: string }).kind, 'INVITE');
     assert.equal(parse('i|payload|d\r\n{"a":"ä|\r\n"}'), {
       type: 'payload',
@@ -164,7 +164,7 @@ spec('control command parsing', (it) => {
   });
 
   it('rejects an invalid command without closing the connection', () => {
-    const cases: readonly (readonly [text: string, said: RegExp])[] = [
+    const cases: readonly (readonly [text: string, expected: RegExp])[] = [
       ['i|sip||', /^invalid request-uri: $/],
       ['i|sip||\r\n', /^invalid request-uri: $/],
       ['i|sip||\r\n INVITE x', /^invalid request-uri: $/],
@@ -181,10 +181,10 @@ spec('control command parsing', (it) => {
       ['i|adopt|', /^unable to find dialog for dialog id provided$/],
       ['i|payload|\r\nx', /^unable to find dialog for dialog id provided$/],
     ];
-    for (const [text, said] of cases) {
+    for (const [text, output] of cases) {
       const { id, outcome, message } = refusal(text);
       assert.equal({ id, outcome }, { id: 'i', outcome: 'NOK' }, text);
-      assert.match(message, said, text);
+      assert.match(message, output, text);
     }
   });
 

@@ -33,12 +33,12 @@ function failureOf(error: unknown): string {
 
 spec('outbound mode', (it) => {
   it('sends to the application after it has authenticated', async (t) => {
-    const { server, told } = await bench(t);
+    const { server, reported } = await bench(t);
     const { port, clients } = await listener(t, (client) => client.send('i|authenticate|cymru|out'));
     const connection = await server.connectTo('127.0.0.1', port);
     assert.is(connection.origin, 'outbound');
     assert.equal(connection.tags, ['out']);
-    assert.equal(told, ['authenticated out']);
+    assert.equal(reported, ['authenticated out']);
     assert.is(connection.send(writeOk({ messageId: 'm'.repeat(36), requestId: 'r' }, 'work')), 'taken');
     assert.is((await clients[0]!.waitForAnswers(2))[1], 'response|r|OK|work');
   });

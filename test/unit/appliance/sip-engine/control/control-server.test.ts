@@ -18,13 +18,13 @@ function onlyApplication(server: ControlServer): ControlConnection {
 
 spec('control port', (it) => {
   it('greets an application with all SIP ports and the version', async (t) => {
-    const { connect: open, told } = await bench(t);
+    const { connect: open, reported } = await bench(t);
     const client = await open();
     client.send('d5a4034b|authenticate|cymru|wardline,n1');
     const greeting = 'tcp/10.0.0.1:5060,udp/10.0.0.1:5060|v0.9.10|udp/192.168.0.1:5060';
     assert.equal(await client.waitForAnswers(1), [`response|d5a4034b|OK|${greeting}`]);
     assert.match(client.payloads[0]!, /^[0-9a-f]{8}-[0-9a-f]{4}-4/);
-    assert.equal(told, ['authenticated wardline,n1']);
+    assert.equal(reported, ['authenticated wardline,n1']);
   });
 
   it('builds the greeting for each connection, because SIP ports may open later', async (t) => {
@@ -36,17 +36,17 @@ spec('control port', (it) => {
   });
 
   it('rejects a wrong secret with the documented text, closes, and never logs the secret', async (t) => {
-    const { connect: open, told, logged, server } = await bench(t);
+    const { connect: open, reported, logged, server } = await bench(t);
     const client = await open();
     client.send('i|authenticate|hunter2|', 'i|ping');
     assert.equal(await client.waitForClose(), ['response|i|NO|incorrect secret']);
-    assert.equal(told, []);
+    assert.equal(reported, []);
     assert.ok(logged.length > 0 && !logged.join().includes('hunter2') && !logged.join().includes('cymru'));
     await waitFor('the disconnect to be counted', () => server.status().gone.wrongSecret === 1);
   });
 
   it('rejects every command from an unauthenticated client', async (t) => {
-    const { connect: open, told } = await bench(t);
+    const { connect: open, reported } = await bench(t);
     for (const payload of [
       'i|route|invite',
       'i|ping',
@@ -57,16 +57,16 @@ spec('control port', (it) => {
       client.send(payload, 'i|authenticate|cymru|');
       assert.equal(await client.waitForClose(), ['response|i|NO|authenticate first'], payload);
     }
-    assert.equal(told, []);
+    assert.equal(reported, []);
   });
 
   it('closes a connection that does not authenticate within five seconds', async (t) => {
     const { connect: open, clock, server } = await bench(t);
     const client = await open();
     client.socket.write('30#i|authenticate');
-    await waitFor('the server to accept the connection', () => server.status().strangers === 1);
+    await waitFor('the server to accept the connection', () => server.status().unauthenticated === 1);
     await clock.advance(4999);
-    assert.is(server.status().strangers, 1);
+    assert.is(server.status().unauthenticated, 1);
     await clock.advance(1);
     assert.equal(await client.waitForClose(), []);
     await waitFor('the disconnect to be counted', () => server.status().gone.authenticationTooSlow === 1);
@@ -81,13 +81,13 @@ spec('control port', (it) => {
   });
 
   it('limits payloads to 8 KiB only until the client has authenticated', async (t) => {
-    const { connect: open, application, told } = await bench(t);
+    const { connect: open, application, reported } = await bench(t);
     const unauthenticated = await open();
     unauthenticated.socket.write('8193#');
     assert.equal(await unauthenticated.waitForClose(), []);
     const client = await application();
     client.send(`i|sip||\r\nMESSAGE sip:a SIP/2.0\r\n\r\n${'ä'.repeat(40_000)}`);
-    await waitFor('the command', () => told.includes('command sipNewRequest'));
+    await waitFor('the command', () => reported.includes('command sipNewRequest'));
   });
 
   it('evicts the oldest unauthenticated client at the limit, never an application', async (t) => {
@@ -99,19 +99,19 @@ spec('control port', (it) => {
       limits: { connectionsMax: 10, unauthenticatedMax: 2 },
     });
     const served = await application();
-    const strangers: Client[] = [];
+    const unauthenticated: Client[] = [];
     for (let count = 1; count <= 4; count += 1) {
-      strangers.push(await open());
+      unauthenticated.push(await open());
       const [seen, refused] = [Math.min(count, 2), Math.max(0, count - 2)];
       await waitFor('the unauthenticated client to be counted', () => {
         const status = server.status();
-        return status.strangers === seen && status.refused === refused;
+        return status.unauthenticated === seen && status.refused === refused;
       });
     }
-    await strangers[0]!.waitForClose();
-    await strangers[1]!.waitForClose();
-    strangers[3]!.send('i|authenticate|cymru|');
-    await strangers[3]!.waitForAnswers(1);
+    await unauthenticated[0]!.waitForClose();
+    await unauthenticated[1]!.waitForClose();
+    unauthenticated[3]!.send('i|authenticate|cymru|');
+    await unauthenticated[3]!.waitForAnswers(1);
     assert.is(served.isClosed, false);
     assert.is(server.status().applications, 2);
   });
@@ -135,10 +135,10 @@ spec('control port', (it) => {
   });
 
   it('acknowledges and reports routes, and reports readiness on the first', async (t) => {
-    const { application, told, server } = await bench(t);
+    const { application, reported, server } = await bench(t);
     const client = await application('', 'invite', 'options', 'invite');
     assert.equal(client.answers.slice(1), Array(3).fill('response|i|OK'));
-    assert.equal(told, ['authenticated ', 'ready invite', 'route invite', 'route options']);
+    assert.equal(reported, ['authenticated ', 'ready invite', 'route invite', 'route options']);
     assert.equal(onlyApplication(server).routes, ['invite', 'options']);
   });
 
@@ -153,12 +153,12 @@ spec('control port', (it) => {
   });
 
   it('answers an unknown verb with NO and closes the connection', async (t) => {
-    const { application, told } = await bench(t);
+    const { application, reported } = await bench(t);
     const client = await application();
     client.send('i|bogus', 'i|ping');
     assert.is((await client.waitForClose())[1], 'response|i|NO|Unknown message type');
     assert.is(client.answers.length, 2);
-    assert.equal(told, ['authenticated ', 'gone protocolViolated']);
+    assert.equal(reported, ['authenticated ', 'gone protocolViolated']);
   });
 
   it('rejects a malformed command and keeps the connection', async (t) => {
@@ -170,11 +170,11 @@ spec('control port', (it) => {
   });
 
   it('closes the connection without a reply on a malformed frame', async (t) => {
-    const { application, told } = await bench(t);
+    const { application, reported } = await bench(t);
     const client = await application();
     client.socket.write('123456#');
     assert.is((await client.waitForClose()).length, 1);
-    assert.is(told.at(-1), 'gone protocolViolated');
+    assert.is(reported.at(-1), 'gone protocolViolated');
   });
 
   it('delivers commands intact and in order however they are fragmented', async (t) => {
@@ -216,7 +216,7 @@ spec('control port', (it) => {
   });
 
   it('drops an application whose send queue is full without blocking the others', async (t) => {
-    const { application, server, told } = await bench(t, {
+    const { application, server, reported } = await bench(t, {
       limits: { connectionsMax: 10, unauthenticatedMax: 10, outgoingBytesMax: 200_000 },
     });
     const slow = await application('slow');
@@ -228,34 +228,34 @@ spec('control port', (it) => {
     for (let count = 0; outcome === 'taken' && count < 2000; count += 1) outcome = connection.send(reply);
     assert.is(outcome, 'queueFull');
     assert.is(connection.send(reply), 'notServing');
-    assert.equal(told.at(-1), 'gone tooSlow');
+    assert.equal(reported.at(-1), 'gone tooSlow');
     assert.is(server.status().gone.tooSlow, 1);
     quick.send('i|ping');
     assert.is((await quick.waitForAnswers(2))[1], 'response|i|OK|pong');
   });
 
   it('reports a lost application once and treats its reconnect as a new connection', async (t) => {
-    const { application, server, told } = await bench(t);
+    const { application, server, reported } = await bench(t);
     const client = await application('n1', 'invite');
     const first = onlyApplication(server);
     client.socket.resetAndDestroy();
-    await waitFor('the loss', () => told.includes('gone closedByPeer'));
+    await waitFor('the loss', () => reported.includes('gone closedByPeer'));
     assert.is(first.send(writeOk({ messageId: 'm', requestId: 'r' })), 'notServing');
-    told.length = 0;
+    reported.length = 0;
     await application('n1', 'invite');
-    assert.equal(told, ['authenticated n1', 'ready invite', 'route invite']);
+    assert.equal(reported, ['authenticated n1', 'ready invite', 'route invite']);
     assert.is.not(onlyApplication(server).id, first.id);
   });
 
   it('times out an application that half-closes and stops reading', async (t) => {
-    const { application, server, clock, told } = await bench(t);
+    const { application, server, clock, reported } = await bench(t);
     const client = await application();
     const connection = onlyApplication(server);
     client.socket.pause();
     const reply = writeOk({ messageId: 'm', requestId: 'r' }, 'x'.repeat(1_000_000));
     for (let count = 0; connection.outgoingBytes === 0 && count < 100; count += 1) connection.send(reply);
     client.socket.end();
-    await waitFor('the half-close to be detected', () => told.includes('gone closedByPeer'));
+    await waitFor('the half-close to be detected', () => reported.includes('gone closedByPeer'));
     assert.is(connection.state, 'Ending');
     await clock.advance(1000);
     assert.is(connection.state, 'Gone');
@@ -277,12 +277,12 @@ spec('control port', (it) => {
   });
 
   it('delivers replies that were sent before closing', async (t) => {
-    const { application, server, clock, told } = await bench(t);
+    const { application, server, clock, reported } = await bench(t);
     const client = await application();
     onlyApplication(server).send(writeOk({ messageId: 'm'.repeat(36), requestId: 'r' }, 'last words'));
     await closeNow(server, clock);
     assert.is((await client.waitForClose())[1], 'response|r|OK|last words');
-    assert.equal(told.at(-1), 'gone closedByUs');
+    assert.equal(reported.at(-1), 'gone closedByUs');
   });
 
   it('completes close() despite clients that stay connected, and accepts no new connections', async (t) => {

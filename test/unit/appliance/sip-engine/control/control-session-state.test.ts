@@ -22,7 +22,7 @@ const STATES: Readonly<Record<SessionStateName, SessionState>> = {
   Gone: { name: 'Gone', tags: ['n1'], routes: ['invite'], reason: 'protocolViolated' },
 };
 
-function says(command: ControlCommand, isSecretRight = false): SessionEvent {
+function commandEvent(command: ControlCommand, isSecretRight = false): SessionEvent {
   return { type: 'command', command, isSecretRight };
 }
 
@@ -30,12 +30,12 @@ const LOGIN = { type: 'authenticate', id: 'i', secret: 's', tags: ['n1'] } as co
 const WORK: EngineCommand = { type: 'sipNewRequest', id: 'i', text: 'OPTIONS' };
 
 const EVENTS: Readonly<Record<string, SessionEvent>> = {
-  rightSecret: says(LOGIN, true),
-  wrongSecret: says(LOGIN),
-  ping: says({ type: 'ping', id: 'i' }),
-  route: says({ type: 'route', id: 'i', verb: 'bye' }),
-  removeRoute: says({ type: 'removeRoute', id: 'i', verb: 'invite' }),
-  work: says(WORK),
+  rightSecret: commandEvent(LOGIN, true),
+  wrongSecret: commandEvent(LOGIN),
+  ping: commandEvent({ type: 'ping', id: 'i' }),
+  route: commandEvent({ type: 'route', id: 'i', verb: 'bye' }),
+  removeRoute: commandEvent({ type: 'removeRoute', id: 'i', verb: 'invite' }),
+  work: commandEvent(WORK),
   refusedNo: { type: 'refused', id: 'i', outcome: 'NO', text: 'why' },
   refusedNok: { type: 'refused', id: 'i', outcome: 'NOK', text: 'why' },
   frameViolated: { type: 'frameViolated' },
@@ -160,29 +160,29 @@ spec('control session state machine', (it) => {
   });
 
   it("stores the application's tags on authentication", () => {
-    assert.equal(nextSessionState(STATES.Unauthenticated, says(LOGIN, true)).state.tags, ['n1']);
+    assert.equal(nextSessionState(STATES.Unauthenticated, commandEvent(LOGIN, true)).state.tags, ['n1']);
   });
 
   it('ignores a duplicate route', () => {
-    const again = says({ type: 'route', id: 'i', verb: 'invite' });
+    const again = commandEvent({ type: 'route', id: 'i', verb: 'invite' });
     assert.is(outcome(STATES.Serving, again), 'Serving, OK');
     assert.equal(nextSessionState(STATES.Serving, again).state.routes, ['invite']);
   });
 
   it('marks a route as first whenever the route list was empty', () => {
-    const route = says({ type: 'route', id: 'i', verb: 'bye' });
+    const route = commandEvent({ type: 'route', id: 'i', verb: 'bye' });
     assert.is(outcome({ ...STATES.Serving, routes: [] }, route), 'Serving, OK, route:bye:first');
   });
 
   it('keeps the other routes when one is removed', () => {
     const state = { ...STATES.Serving, routes: ['invite', 'bye', 'info'] };
-    const step = nextSessionState(state, says({ type: 'removeRoute', id: 'i', verb: 'bye' }));
+    const step = nextSessionState(state, commandEvent({ type: 'removeRoute', id: 'i', verb: 'bye' }));
     assert.equal(step.state.routes, ['invite', 'info']);
   });
 
   it('limits the number of routes', () => {
     const routes = Array.from({ length: ROUTES_MAX }, (_, index) => `verb${String(index)}`);
-    const one = says({ type: 'route', id: 'i', verb: 'one-more' });
+    const one = commandEvent({ type: 'route', id: 'i', verb: 'one-more' });
     assert.is(outcome({ ...STATES.Serving, routes }, one), 'Serving, NOK too many routes');
   });
 

@@ -24,7 +24,7 @@ export function dialogOf(changes: Partial<DialogFields> = {}): Dialog {
     isSecure: true,
     flow: { ...FLOW, protocol: 'tcp', isReliable: true, connectionId: 7 },
     isNated: true,
-    takesUpdate: true,
+    supportsUpdate: true,
     sessionTimer: { interval: 1800, isRefresher: true, deadlineWallMs: 5000 },
     localSdp: { contentType: 'application/sdp', body: 'v=0 \u00fc' },
     remoteSdp: { contentType: 'application/sdp', body: 'v=1' },

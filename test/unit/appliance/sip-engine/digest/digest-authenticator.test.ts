@@ -194,14 +194,14 @@ spec('digest-authenticator', (it) => {
   });
 
   it("treats the partner's nonce as expired if the clock offset is too large", () => {
-    for (const [offMs, said] of [
+    for (const [offMs, output] of [
       [9_000, 'accepted 103'],
       [11_000, 'challenge expired stale'],
       [-61_000, 'challenge expired stale'],
     ] as const) {
       const { node: a } = nodeOf({ clock: new FakeClock({ wallMs: 1_700_000_000_000 + offMs }) });
       const { node: b } = nodeOf({ addressId: 'b' });
-      assert.is(tryOn(b, { nonce: nonceOf(a.challenges(false)[0]) }), said, String(offMs));
+      assert.is(tryOn(b, { nonce: nonceOf(a.challenges(false)[0]) }), output, String(offMs));
     }
   });
 

@@ -29,17 +29,17 @@ export function stage(options: BenchOptions = {}, application: Partial<Applicati
 /** Alice has called and the application has received the INVITE. */
 export function ringing(
   on: Stage = stage(),
-  said: PhoneRequestOptions = {},
+  output: PhoneRequestOptions = {},
 ): Stage & { readonly call: PhoneCall } {
   const call = on.phone.call();
-  call.invite(said);
+  call.invite(output);
   clearReceived(on);
   return { ...on, call };
 }
 
 /** The application has answered and Alice has sent the ACK. */
-export function answered(on: Stage = stage(), said: PhoneRequestOptions = {}): CallOnStage {
-  const { call } = ringing(on, said);
+export function answered(on: Stage = stage(), output: PhoneRequestOptions = {}): CallOnStage {
+  const { call } = ringing(on, output);
   on.app.answer('INVITE', 200, {}, SDP);
   call.ack(on.phone.last('200 INVITE'));
   const { dialogId } = on.app.last('ACK');

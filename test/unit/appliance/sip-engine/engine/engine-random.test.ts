@@ -95,11 +95,11 @@ const PHONE_ACTS: readonly ((world: World) => void)[] = [
 const APP_ACTS: readonly ((world: World) => void)[] = [
   (world) => {
     const { rng, apps } = world;
-    const told = rng
+    const reported = rng
       .pick(apps)
-      .told.filter(({ sip, transactionId }) => sip?.isRequest === true && transactionId !== '');
-    if (told.length === 0) return;
-    const { transactionId, sip } = rng.pick(told);
+      .reported.filter(({ sip, transactionId }) => sip?.isRequest === true && transactionId !== '');
+    if (reported.length === 0) return;
+    const { transactionId, sip } = rng.pick(reported);
     const status = rng.pick(STATUSES);
     const headers = {
       ...(rng.integer(0, 3) === 0 ? { Require: '100rel' } : {}),
@@ -109,10 +109,12 @@ const APP_ACTS: readonly ((world: World) => void)[] = [
   },
   (world) => {
     const { rng, apps } = world;
-    const told = rng.pick(apps).told.filter(({ dialogId }) => dialogId !== '');
-    if (told.length === 0) return;
+    const reported = rng.pick(apps).reported.filter(({ dialogId }) => dialogId !== '');
+    if (reported.length === 0) return;
     const method = rng.pick([...IN_DIALOG, 'ACK', 'ACK', 'BYE']);
-    rng.pick(apps).requestInDialog(rng.pick(told).dialogId, method, headersFor(rng, method), bodyFor(world));
+    rng
+      .pick(apps)
+      .requestInDialog(rng.pick(reported).dialogId, method, headersFor(rng, method), bodyFor(world));
   },
   (world) => {
     const { rng, apps, phones } = world;
@@ -122,8 +124,8 @@ const APP_ACTS: readonly ((world: World) => void)[] = [
       .request(`${method} sip:x@${rng.pick(phones).hostPort}`, headersFor(rng, method), bodyFor(world));
   },
   ({ rng, apps }) => {
-    const told = rng.pick(apps).told.filter(({ name }) => name === 'sent INVITE');
-    if (told.length > 0) rng.pick(apps).cancel(rng.pick(told).transactionId);
+    const reported = rng.pick(apps).reported.filter(({ name }) => name === 'sent INVITE');
+    if (reported.length > 0) rng.pick(apps).cancel(rng.pick(reported).transactionId);
   },
   (world) => {
     const { rng, apps, bench } = world;
@@ -165,7 +167,7 @@ async function play(seed: string): Promise<World> {
 
 /** Hangs up every dialog, disconnects all applications and lets the remaining timers expire. */
 async function end({ bench, apps, everyApp }: World): Promise<void> {
-  const names = new Set(everyApp.flatMap(({ told }) => told.map(({ dialogId }) => dialogId)));
+  const names = new Set(everyApp.flatMap(({ reported }) => reported.map(({ dialogId }) => dialogId)));
   for (const name of names) if (name !== '') apps[0]?.requestInDialog(name, 'BYE');
   for (const app of apps) bench.loseApplication(app);
   await bench.advance(200_000);
@@ -176,7 +178,9 @@ async function end({ bench, apps, everyApp }: World): Promise<void> {
  * request that an application received but never answered may end without one (RFC 4320 4.2).
  */
 function findUnanswered({ bench, everyApp }: World): string[] {
-  const given = new Set(everyApp.flatMap(({ told }) => told.map(({ sip }) => sip && bench.keyOf(sip))));
+  const given = new Set(
+    everyApp.flatMap(({ reported }) => reported.map(({ sip }) => sip && bench.keyOf(sip))),
+  );
   const statuses = new Map<string, Set<number>>();
   for (const { message } of bench.sent) {
     if (message.isRequest || message.status < 200) continue;

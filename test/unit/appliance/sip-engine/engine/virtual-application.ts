@@ -68,7 +68,7 @@ export interface ApplicationOptions {
 export class VirtualApplication implements EngineApplication {
   readonly id: string;
   readonly tags: readonly string[];
-  readonly told: ReceivedMessage[] = [];
+  readonly reported: ReceivedMessage[] = [];
   /** False once the connection is lost; `send` then accepts nothing. */
   isAlive = true;
   readonly #engine: () => SipEngine;
@@ -95,14 +95,14 @@ export class VirtualApplication implements EngineApplication {
 
   send(reply: ControlReply): SendOutcome {
     if (!this.isAlive) return 'notServing';
-    this.told.push(parseReply(reply));
+    this.reported.push(parseReply(reply));
     return 'taken';
   }
 
   /** Returns the names of the messages received since the last call, such as `INVITE, sent 180 INVITE`. */
   take(): string {
-    const news = this.told.slice(this.#taken);
-    this.#taken = this.told.length;
+    const news = this.reported.slice(this.#taken);
+    this.#taken = this.reported.length;
     return news.map(({ name }) => name).join(', ');
   }
 
@@ -111,9 +111,9 @@ export class VirtualApplication implements EngineApplication {
    * @throws If there is none.
    */
   last(name: string): ReceivedMessage {
-    const found = this.told.findLast((one) => one.name === name);
+    const found = this.reported.findLast((one) => one.name === name);
     if (found === undefined) {
-      throw new Error(`not told ${name}, only: ${this.told.map((one) => one.name).join(', ')}`);
+      throw new Error(`not told ${name}, only: ${this.reported.map((one) => one.name).join(', ')}`);
     }
     return found;
   }

@@ -39,14 +39,14 @@ function request({
   body = '',
 }: Sketch): string {
   const lines = [...COMMON, `CSeq: 7 ${method}`].filter((line) => !line.startsWith(`${without}:`));
-  return said(verdictOn(`${method} ${uri} SIP/2.0`, [...lines, ...extra], body));
+  return output(verdictOn(`${method} ${uri} SIP/2.0`, [...lines, ...extra], body));
 }
 
 function response(...extra: readonly string[]): string {
-  return said(verdictOn('SIP/2.0 200 OK', [...COMMON, 'CSeq: 7 INVITE', ...extra]));
+  return output(verdictOn('SIP/2.0 200 OK', [...COMMON, 'CSeq: 7 INVITE', ...extra]));
 }
 
-function said(verdict: CheckVerdict): string {
+function output(verdict: CheckVerdict): string {
   if (verdict.kind === 'good') return 'good';
   return verdict.kind === 'drop' ? `drop ${verdict.reason}` : `${String(verdict.status)} ${verdict.reason}`;
 }
@@ -182,11 +182,11 @@ spec('check-message', (it) => {
   });
 
   it('answers another SIP version with 505 regardless of other errors', () => {
-    assert.is(said(verdictOn('OPTIONS sip:a@b SIP/3.0', COMMON)), '505 Version Not Supported');
-    assert.is(said(verdictOn('SIP/3.0 200 OK', COMMON)), 'drop Version Not Supported');
+    assert.is(output(verdictOn('OPTIONS sip:a@b SIP/3.0', COMMON)), '505 Version Not Supported');
+    assert.is(output(verdictOn('SIP/3.0 200 OK', COMMON)), 'drop Version Not Supported');
     const cut = [...COMMON, 'CSeq: 7 OPTIONS', 'Content-Length: 9'];
-    assert.is(said(verdictOn('OPTIONS sip:a@b SIP/3.0', cut)), '505 Version Not Supported');
-    assert.match(said(verdictOn('OPTIONS sip:a@b SIP/2.0', cut)), '400 Bad Request: the body is shorter');
+    assert.is(output(verdictOn('OPTIONS sip:a@b SIP/3.0', cut)), '505 Version Not Supported');
+    assert.match(output(verdictOn('OPTIONS sip:a@b SIP/2.0', cut)), '400 Bad Request: the body is shorter');
   });
 
   it('drops an invalid ACK instead of answering it', () => {

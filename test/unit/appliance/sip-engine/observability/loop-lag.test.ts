@@ -28,24 +28,24 @@ class LateClock implements Clock {
 
 function bench(options: Partial<LoopLagOptions> = {}) {
   const clock = new LateClock();
-  const told: string[] = [];
+  const reported: string[] = [];
   const lag = new LoopLag({
     clock,
-    onOverload: (isOverloaded) => told.push(String(isOverloaded)),
+    onOverload: (isOverloaded) => reported.push(String(isOverloaded)),
     ...options,
   });
   lag.start();
   /** Advances through `count` samples. The pending timer is already set, so `lateMs` applies from the next one. */
-  const looks = async (count: number, lateMs: number): Promise<void> => {
-    for (let look = 0; look < count; look += 1) {
+  const samples = async (count: number, lateMs: number): Promise<void> => {
+    for (let sample = 0; sample < count; sample += 1) {
       clock.lateMs = lateMs;
       await clock.inner.advance(100 + lateMs);
     }
   };
-  return { clock, lag, told, looks };
+  return { clock, lag, reported, samples };
 }
 
-const LIMITS = { enterMs: 50, leaveMs: 20, badLooks: 3, goodLooks: 4 };
+const LIMITS = { enterMs: 50, leaveMs: 20, badSamples: 3, goodSamples: 4 };
 
 function decide(lags: readonly number[]): string {
   let now: Overload = { isOverloaded: false, against: 0 };
@@ -72,45 +72,45 @@ spec('loop-lag', (it) => {
   });
 
   it('reports no lag on an idle loop', async () => {
-    const { lag, looks } = bench();
-    await looks(50, 0);
+    const { lag, samples } = bench();
+    await samples(50, 0);
     assert.equal(lag.read(), { p50: 0, p99: 0, max: 0 });
     assert.not.ok(lag.isOverloaded);
   });
 
   it('reports the lag since the last read', async () => {
     const seen: number[] = [];
-    const { lag, looks } = bench({ onLook: (lagMs) => seen.push(lagMs) });
-    await looks(99, 4);
-    await looks(1, 250);
-    await looks(1, 0);
+    const { lag, samples } = bench({ onSample: (lagMs) => seen.push(lagMs) });
+    await samples(99, 4);
+    await samples(1, 250);
+    await samples(1, 0);
     assert.is(seen.length, 101);
     assert.equal(lag.read(), { p50: 4, p99: 4, max: 250 });
     assert.equal(lag.read(), { p50: 0, p99: 0, max: 0 });
   });
 
   it('notifies once when overload begins and once when it ends', async () => {
-    const { lag, told, looks } = bench();
-    await looks(20, 80);
+    const { lag, reported, samples } = bench();
+    await samples(20, 80);
     assert.ok(lag.isOverloaded);
-    assert.equal(told, ['true']);
-    await looks(40, 0);
+    assert.equal(reported, ['true']);
+    await samples(40, 0);
     assert.not.ok(lag.isOverloaded);
-    assert.equal(told, ['true', 'false']);
+    assert.equal(reported, ['true', 'false']);
   });
 
   it('keeps a bounded number of samples between reads', async () => {
-    const { lag, looks } = bench();
-    await looks(1, 900);
-    await looks(1100, 1);
+    const { lag, samples } = bench();
+    await samples(1, 900);
+    await samples(1100, 1);
     assert.equal(lag.read(), { p50: 1, p99: 1, max: 900 });
   });
 
   it('has idempotent start and stop', async () => {
-    const { clock, lag, looks } = bench();
+    const { clock, lag, samples } = bench();
     lag.start();
     assert.is(clock.inner.pendingTimers, 1);
-    await looks(10, 80);
+    await samples(10, 80);
     lag.stop();
     lag.stop();
     assert.is(clock.inner.pendingTimers, 0);

@@ -24,7 +24,7 @@ async function open(t: TestContext, options: Partial<MetricsServerOptions> = {})
   const clock = new FakeClock();
   const logged: string[] = [];
   let made = 0;
-  const bench = { health: { ok: true, sentence: 'serves' } };
+  const bench = { health: { ok: true, summary: 'serves' } };
   const server = new MetricsServer({
     metrics: { contentType: 'text/plain; version=0.0.4', text: async () => `made ${String((made += 1))}\n` },
     health: () => bench.health,
@@ -89,11 +89,11 @@ spec('metrics-server', (it) => {
 
   it('reports health on /health', async (t) => {
     const bench = await open(t);
-    assert.equal(JSON.parse((await fetchPath(bench.port, '/health')).body), { ok: true, sentence: 'serves' });
-    bench.health = { ok: false, sentence: 'no application is connected' };
+    assert.equal(JSON.parse((await fetchPath(bench.port, '/health')).body), { ok: true, summary: 'serves' });
+    bench.health = { ok: false, summary: 'no application is connected' };
     const unhealthy = await fetchPath(bench.port, '/health?verbose');
     assert.is(unhealthy.status, 503);
-    assert.equal(JSON.parse(unhealthy.body), { ok: false, sentence: 'no application is connected' });
+    assert.equal(JSON.parse(unhealthy.body), { ok: false, summary: 'no application is connected' });
   });
 
   it('returns 404 for other paths and methods', async (t) => {

@@ -195,8 +195,8 @@ spec('proxied INVITE', (it) => {
     bench.call();
     bench.proxy({ to: [11], provisional: '1500ms' });
     await bench.clock.advance(1510);
-    const said = taken(bench).filter((line) => line !== '11: INVITE');
-    assert.equal(said, ['caller: 408 INVITE', 'app: OK done']);
+    const output = taken(bench).filter((line) => line !== '11: INVITE');
+    assert.equal(output, ['caller: 408 INVITE', 'app: OK done']);
   });
 
   it('accepts a late 2xx from a timed-out target if no final response was sent', async () => {

@@ -80,7 +80,7 @@ export const ACCESS: MessageAccess<TestMessage> = {
 type Options = Partial<TransactionLayerOptions<TestMessage, TestFlow>>;
 
 export class SipEndpoint {
-  /** Entries of the form `<ms> <event>`, such as `500 send INVITE` or `0 told 200 INVITE`. */
+  /** Entries of the form `<ms> <event>`, such as `500 send INVITE` or `0 reported 200 INVITE`. */
   readonly log: string[] = [];
   readonly layer: TransactionLayer<TestMessage, TestFlow>;
   readonly clock: FakeClock;

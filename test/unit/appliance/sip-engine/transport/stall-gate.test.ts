@@ -67,7 +67,7 @@ spec('address ownership after a process stall', (it) => {
     const process = new Process(t);
     for (const answer of [
       () => new Promise<never>(() => undefined),
-      () => Promise.reject(new Error('away')),
+      () => Promise.reject(new Error('unavailable')),
     ]) {
       process.lost = answer;
       process.stall(500);

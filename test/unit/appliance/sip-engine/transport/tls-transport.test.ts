@@ -143,11 +143,11 @@ spec('SIP over TLS', (it) => {
   });
 
   it('fails to open with a missing or invalid certificate, or ticket keys of the wrong length', async (t) => {
-    for (const [material, said] of [
+    for (const [material, output] of [
       [{ key: 'none', cert: 'none' }, /cannot load the certificate for SIP over TLS/],
       [{ ...PAIR, ticketKeys: Buffer.alloc(47) }, /must be 48 bytes, got 47/],
     ] as const) {
-      await assertRejects(tls(t, material), said);
+      await assertRejects(tls(t, material), output);
     }
     await assertRejects(bench(t, 'tls'), /no certificate is configured/);
   });

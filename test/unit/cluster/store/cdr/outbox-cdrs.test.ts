@@ -177,8 +177,8 @@ spec('CDRs written through the outbox', (it) => {
       skills: [],
       trigger: undefined,
       trunkId: 'carrier',
-      home: 'a',
-      reason: 'asked' as const,
+      homeNodeId: 'a',
+      reason: 'requested' as const,
     };
     records.callback({ ...entry, arrivedWallMs: START_MS, state: 'waiting', attempts: 0 });
     records.callback({ ...entry, arrivedWallMs: START_MS, state: 'done', attempts: 1 });

@@ -111,7 +111,7 @@ spec('SQL statements for calls', (it) => {
 
   it('write a takeover to the audit log once', () => {
     const note = {
-      home: 'a',
+      homeNodeId: 'a',
       from: 'a',
       to: 'b',
       generation: 2,

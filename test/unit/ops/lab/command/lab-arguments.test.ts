@@ -29,7 +29,7 @@ spec('lab command arguments', (it) => {
 
   it('changes only the given WAN settings and restores the link unless --cut is given', () => {
     const { params } = parseLabArguments(['wan', '--delay', '30', '--loss', '2.5']);
-    assert.is(params['place'], 'dr');
+    assert.is(params['location'], 'dr');
     assert.is(
       JSON.stringify(params['change']),
       JSON.stringify({ delayMs: 30, lossPercent: 2.5, cut: false }),
@@ -53,7 +53,7 @@ spec('lab command arguments', (it) => {
   });
 
   it('rejects an invalid command, naming the argument and the fix', () => {
-    const wrong: readonly (readonly [words: readonly string[], said: RegExp])[] = [
+    const wrong: readonly (readonly [words: readonly string[], output: RegExp])[] = [
       [[], /^command: it is missing\. Use one of: status, kill/],
       [['explode'], /^command: there is no command "explode"\. Use one of: /],
       [['kill'], /^NODE: it is missing\. Usage: npm run lab -- kill NODE/],
@@ -67,7 +67,7 @@ spec('lab command arguments', (it) => {
       [['partition', 'a', 'b', '--only', 'http'], /^--only: "http" is not known\. Use one of: vrrp, redis/],
       [['heal', '--box', 'A/B'], /^--box: "A\/B" is not a valid box id\. Use 1 to 8 characters/],
     ];
-    for (const [words, said] of wrong) assert.match(refusal(...words), said);
+    for (const [words, output] of wrong) assert.match(refusal(...words), output);
   });
 
   it('lists every command in the help, within 100 columns', () => {

@@ -24,7 +24,7 @@ spec('npm start arguments', (it) => {
   });
 
   it('are rejected with the argument and the fix when invalid', () => {
-    const wrong: readonly (readonly [words: readonly string[], said: RegExp])[] = [
+    const wrong: readonly (readonly [words: readonly string[], output: RegExp])[] = [
       [['a'], /^a: npm start takes options only/],
       [['--layout', 'ring'], /^--layout: "ring" is not known/],
       [['--box', 'too-long-a-name'], /^--box: .* is not a valid box id/],
@@ -34,7 +34,7 @@ spec('npm start arguments', (it) => {
       [['--attach-address', '192.0.2.9/24'], /^--attach-address: /],
       [['--attach', 'eth0', '--attach-address', '192.0.2.9'], /^--attach-address: "192.0.2.9" is not valid/],
     ];
-    for (const [words, said] of wrong) assert.throws(() => parseStartArguments(words), said);
+    for (const [words, output] of wrong) assert.throws(() => parseStartArguments(words), output);
     assert.match(START_HELP, /--panel-listen/);
   });
 

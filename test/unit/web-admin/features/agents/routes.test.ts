@@ -29,7 +29,7 @@ const callAt = (callId: string, departmentId: string, seatId: string) => ({
   openedWallMs: 0,
   caller: { kind: 'trunk', trunkId: 't', number: '139' },
   other: { kind: 'seat', seatId },
-  place: { departmentId, priority: 0, arrivedWallMs: 0 },
+  queuePosition: { departmentId, priority: 0, arrivedWallMs: 0 },
 });
 
 /** Opens a panel in which agent 1001 is linked to the first account that logs in. */
@@ -59,9 +59,9 @@ spec("logged-in user's own seat", (it) => {
       200,
       '{"outcome":"readyOk"}',
     ]);
-    assert.equal(panel.orders.at(-1)?.params, { seat: 'seat-8001', command: 'ready', numbers: [] });
+    assert.equal(panel.commands.at(-1)?.params, { seat: 'seat-8001', command: 'ready', numbers: [] });
     await send(panel, own, ['POST', '/api/seat'], { kind: 'login', seatId: 'seat-8002', pin: '4001' });
-    assert.equal(panel.orders.at(-1)?.params, {
+    assert.equal(panel.commands.at(-1)?.params, {
       seat: 'seat-8002',
       command: 'login',
       numbers: ['1001', '4001'],
@@ -75,7 +75,7 @@ spec("logged-in user's own seat", (it) => {
     const panel = await openPanelWithAgent([{ ...SEAT, state: 'talking', isLeaving: true }, last]);
     const cookie = await panel.logIn(['agent'], ['reception']);
     await send(panel, cookie, ['POST', '/api/seat'], { kind: 'emergency' });
-    assert.is(panel.orders.at(-1)?.params['seat'], 'seat-8002');
+    assert.is(panel.commands.at(-1)?.params['seat'], 'seat-8002');
   });
 
   it('can replace an agent who forgot to log out but not one who is working, and audits each login', async () => {
@@ -138,18 +138,18 @@ spec('agents and seats', (it) => {
     const panel = await openPanelWithAgent();
     const cookie = await panel.logIn(['operations']);
     const body = { name: '王芳', pin: '47114711', departments: ['reception'], skills: [], language: 'zh' };
-    const [status, text] = await send(panel, cookie, ['POST', '/api/people/agents/1001'], body);
+    const [status, text] = await send(panel, cookie, ['POST', '/api/staff/agents/1001'], body);
     assert.equal([status, text], [200, '{"done":true}']);
-    const command = panel.orders.find(({ method }) => method === 'changeStaff');
+    const command = panel.commands.find(({ method }) => method === 'changeStaff');
     assert.match(JSON.stringify(command?.params), /"kind":"putAgent".*"pin":"47114711"/);
     assert.not.match(JSON.stringify([panel.store.entries, panel.logged]), /47114711/);
-    const [bad, said] = await send(panel, cookie, ['POST', '/api/people/agents/1001'], {
+    const [bad, output] = await send(panel, cookie, ['POST', '/api/staff/agents/1001'], {
       ...body,
       pin: '12',
     });
     assert.is(bad, 400);
-    assert.match(said, /Enter a PIN of 4 to 16 digits/);
-    assert.is((await send(panel, cookie, ['DELETE', '/api/people/agents/x']))[0], 400);
+    assert.match(output, /Enter a PIN of 4 to 16 digits/);
+    assert.is((await send(panel, cookie, ['DELETE', '/api/staff/agents/x']))[0], 400);
   });
 });
 
@@ -159,7 +159,7 @@ spec("agent's linked account", (it) => {
     const cookie = await panel.logIn(['operations']);
     const save = async (account: string): Promise<number> => {
       const body = { name: '王芳', departments: [], skills: [], language: 'zh', account };
-      return (await send(panel, cookie, ['POST', '/api/people/agents/1001'], body))[0];
+      return (await send(panel, cookie, ['POST', '/api/staff/agents/1001'], body))[0];
     };
     for (const account of ['li.wei@hospital.example', '王芳', 'Li Wei', 'x'.repeat(128)])
       assert.is(await save(account), 200, account);

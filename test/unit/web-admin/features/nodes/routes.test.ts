@@ -4,14 +4,14 @@ import { assert, spec } from '../../../../support/spec.js';
 
 async function sendCommand(panel: OpenedPanel, url: string, payload?: object): Promise<readonly unknown[]> {
   const headers = panel.headers(await panel.logIn(['operations']));
-  const before = panel.orders.length;
+  const before = panel.commands.length;
   const { statusCode } = await panel.server.inject({
     method: 'POST',
     url,
     headers,
     ...(payload === undefined ? {} : { payload }),
   });
-  return [statusCode, ...panel.orders.slice(before)];
+  return [statusCode, ...panel.commands.slice(before)];
 }
 
 async function openWatching(): Promise<OpenedPanel> {
@@ -48,7 +48,7 @@ spec('ending a callback request', (it) => {
       const answer = await panel.server.inject({ method: 'POST', url, headers });
       assert.equal(answer.json(), { isEnded });
     }
-    assert.equal(panel.orders.at(-1), { service: 'calls', method: 'endCallback', params: { call: 'k-1' } });
+    assert.equal(panel.commands.at(-1), { service: 'calls', method: 'endCallback', params: { call: 'k-1' } });
     assert.equal(auditOf(panel), [['callbackEnded', 'k-1', 'done']]);
   });
 });
@@ -83,7 +83,7 @@ spec('undoing an emergency', (it) => {
 spec('node commands', (it) => {
   it("send an address move to the address's current owner", async () => {
     const panel = await openWatching();
-    const asked = { service: 'node', method: 'move', params: { home: 'a' } };
+    const asked = { service: 'node', method: 'move', params: { homeNodeId: 'a' } };
     assert.equal(await sendCommand(panel, '/api/addresses/a/move'), [200, asked]);
     assert.equal(auditOf(panel), [['addressMoved', 'a', 'done']]);
     assert.equal(await sendCommand(panel, '/api/addresses/b/move'), [404], 'the address has no owner');

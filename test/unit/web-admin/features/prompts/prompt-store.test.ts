@@ -3,7 +3,7 @@ import { openLog } from '../../../../../cluster/base/log.js';
 import { WAV_RATE, writeWav } from '../../../../../ops/prompts/wav.js';
 import { PromptStore } from '../../../../../web-admin/features/prompts/prompt-store.js';
 import type { RecordingFolderPort } from '../../../../../web-admin/features/prompts/recording-folder.js';
-import { FakeConfigVersions } from '../../../../support/fakes/fake-configuration-documents.js';
+import { FakeConfigVersions } from '../../../../support/fakes/fake-config-versions.js';
 import { writePcmWav } from '../../../../support/pcm-wav.js';
 import { assert, assertRejects, spec } from '../../../../support/spec.js';
 
@@ -35,89 +35,89 @@ class FakeFolder implements RecordingFolderPort {
 class Node {
   readonly folder = new FakeFolder();
   readonly clock = new FakeClock();
-  readonly book: PromptStore;
+  readonly cache: PromptStore;
 
-  constructor(documents: FakeConfigVersions, fetch: (sha256: string) => Promise<Buffer | undefined>) {
+  constructor(configVersions: FakeConfigVersions, fetch: (sha256: string) => Promise<Buffer | undefined>) {
     this.folder.nowMs = this.clock.wallMs();
     const built = { ...GREETING, text: '您好', bytes: BUILT_IN.length, ms: 1000, recording: null };
-    this.book = new PromptStore({
+    this.cache = new PromptStore({
       builtIn: {
         list: async () => [built],
         find: async ({ name }) => (name === 'greeting' ? BUILT_IN : undefined),
       },
       folder: this.folder,
-      documents,
+      configVersions,
       fetch,
       clock: this.clock,
       log: openLog({ name: 'test', destination: { write: () => true } }),
     });
   }
 
-  heard = async (): Promise<Buffer | undefined> => this.book.find(GREETING);
+  heard = async (): Promise<Buffer | undefined> => this.cache.find(GREETING);
 }
 
 spec('custom prompt recordings', (it) => {
   it('play at once on the node that received them, and on another node once fully fetched', async () => {
-    const documents = new FakeConfigVersions();
+    const configVersions = new FakeConfigVersions();
     let isCut = true;
-    const a = new Node(documents, async () => undefined);
-    const b = new Node(documents, async (sha256) => (isCut ? undefined : a.book.findRecording(sha256)));
-    await a.book.replace(GREETING, writePcmWav(levelOf(5000)), 'li.na');
+    const a = new Node(configVersions, async () => undefined);
+    const b = new Node(configVersions, async (sha256) => (isCut ? undefined : a.cache.findRecording(sha256)));
+    await a.cache.replace(GREETING, writePcmWav(levelOf(5000)), 'li.na');
     assert.equal(
       await a.heard(),
       wavOf(5000),
       'the file is converted to the format that rtpengine plays directly',
     );
-    assert.is((await a.book.list())[0]?.recording?.by, 'li.na');
-    await b.book.sync();
-    assert.equal([await b.heard(), b.book.awaited], [BUILT_IN, [KEY]]);
+    assert.is((await a.cache.list())[0]?.recording?.by, 'li.na');
+    await b.cache.sync();
+    assert.equal([await b.heard(), b.cache.awaited], [BUILT_IN, [KEY]]);
     isCut = false;
-    await b.book.sync();
-    assert.equal([await b.heard(), b.book.awaited], [wavOf(5000), []]);
+    await b.cache.sync();
+    assert.equal([await b.heard(), b.cache.awaited], [wavOf(5000), []]);
   });
 
   it('keep playing until their replacement has arrived intact', async () => {
-    const documents = new FakeConfigVersions();
-    const a = new Node(documents, async () => undefined);
+    const configVersions = new FakeConfigVersions();
+    const a = new Node(configVersions, async () => undefined);
     let travels: Buffer | undefined;
-    const b = new Node(documents, async (sha256) => travels ?? a.book.findRecording(sha256));
-    await a.book.replace(GREETING, wavOf(5000), 'li.na');
-    await b.book.sync();
-    await a.book.replace(GREETING, wavOf(6000), 'li.na');
+    const b = new Node(configVersions, async (sha256) => travels ?? a.cache.findRecording(sha256));
+    await a.cache.replace(GREETING, wavOf(5000), 'li.na');
+    await b.cache.sync();
+    await a.cache.replace(GREETING, wavOf(6000), 'li.na');
     travels = wavOf(6000).subarray(0, 400);
-    await b.book.sync();
-    assert.equal([await b.heard(), b.book.awaited], [wavOf(5000), [KEY]]);
+    await b.cache.sync();
+    assert.equal([await b.heard(), b.cache.awaited], [wavOf(5000), [KEY]]);
     travels = undefined;
-    await b.book.sync();
+    await b.cache.sync();
     assert.equal(await b.heard(), wavOf(6000));
   });
 
   it('are rejected without any change if rtpengine cannot play them or the store write fails', async () => {
-    const documents = new FakeConfigVersions();
-    const { book, heard } = new Node(documents, async () => undefined);
-    await assertRejects(book.replace(GREETING, Buffer.from('ID3'), 'li.na'), /not a WAV file/);
+    const configVersions = new FakeConfigVersions();
+    const { cache, heard } = new Node(configVersions, async () => undefined);
+    await assertRejects(cache.replace(GREETING, Buffer.from('ID3'), 'li.na'), /not a WAV file/);
     await assertRejects(
-      book.replace({ language: 'en', name: 'other' }, wavOf(5000), 'li.na'),
+      cache.replace({ language: 'en', name: 'other' }, wavOf(5000), 'li.na'),
       /prompt .* does not exist/,
     );
-    documents.isAway = true;
-    await assertRejects(book.replace(GREETING, wavOf(5000), 'li.na'), /did not answer/);
-    await book.sync();
+    configVersions.isUnavailable = true;
+    await assertRejects(cache.replace(GREETING, wavOf(5000), 'li.na'), /did not answer/);
+    await cache.sync();
     assert.equal(await heard(), BUILT_IN);
   });
 
   it('play without the store, and can be reset to the built-in prompt', async () => {
-    const documents = new FakeConfigVersions();
-    const { book, heard, folder, clock } = new Node(documents, async () => undefined);
-    await book.replace(GREETING, wavOf(5000), 'li.na');
-    documents.isAway = true;
-    await book.sync();
+    const configVersions = new FakeConfigVersions();
+    const { cache, heard, folder, clock } = new Node(configVersions, async () => undefined);
+    await cache.replace(GREETING, wavOf(5000), 'li.na');
+    configVersions.isUnavailable = true;
+    await cache.sync();
     assert.equal(await heard(), wavOf(5000));
-    documents.isAway = false;
-    await book.reset(GREETING, 'li.na');
+    configVersions.isUnavailable = false;
+    await cache.reset(GREETING, 'li.na');
     assert.equal([await heard(), folder.index, folder.files.size], [BUILT_IN, {}, 1]);
     await clock.advance(601_000);
-    await book.sync();
+    await cache.sync();
     assert.is(folder.files.size, 0, 'the unused recording is deleted');
   });
 
@@ -125,9 +125,9 @@ spec('custom prompt recordings', (it) => {
     const node = new Node(new FakeConfigVersions(), async () => undefined);
     await node.folder.put('0'.repeat(64), wavOf(5000));
     node.folder.index = { [KEY]: '0'.repeat(64) };
-    await node.book.start();
-    node.book.stop();
-    await node.book.sync();
+    await node.cache.start();
+    node.cache.stop();
+    await node.cache.sync();
     assert.equal(await node.heard(), wavOf(5000));
   });
 });

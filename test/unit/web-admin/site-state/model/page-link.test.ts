@@ -23,7 +23,7 @@ class FakeStream implements PageStream {
     this.isClosed = true;
   }
 
-  say(event: StreamEvent, data: unknown): void {
+  emit(event: StreamEvent, data: unknown): void {
     this.#hear(event, JSON.stringify(data));
   }
 }
@@ -64,7 +64,7 @@ class Desk {
   }
 
   show(node: string): void {
-    this.stream.say('picture', { atWallMs: this.nowMs + AHEAD, node });
+    this.stream.emit('snapshot', { atWallMs: this.nowMs + AHEAD, node });
   }
 }
 
@@ -79,19 +79,19 @@ spec('page connection to the panel', (it) => {
     assert.ok(desk.streams.length >= 3, String(desk.streams.length));
     assert.is(desk.open, 1);
     desk.show('a');
-    assert.equal([desk.link.state.link, desk.link.state.picture?.node], ['open', 'a']);
+    assert.equal([desk.link.state.link, desk.link.state.snapshot?.node], ['open', 'a']);
   });
 
   it('is lost after three seconds of silence, dated from the last event in node time', () => {
     const desk = new Desk();
     desk.show('a');
     desk.wait(2000);
-    desk.stream.say('beat', desk.nowMs + AHEAD);
+    desk.stream.emit('heartbeat', desk.nowMs + AHEAD);
     desk.wait(3000);
     assert.is(desk.link.state.link, 'open');
     desk.wait(500);
-    const { link, heardAtWallMs, picture } = desk.link.state;
-    assert.equal([link, heardAtWallMs, picture?.node], ['lost', START + 2000 + AHEAD, 'a']);
+    const { link, heardAtWallMs, snapshot } = desk.link.state;
+    assert.equal([link, heardAtWallMs, snapshot?.node], ['lost', START + 2000 + AHEAD, 'a']);
     desk.wait(1000);
     desk.show('b');
     assert.equal([desk.link.state.link, desk.link.state.servedBefore], ['open', 'a']);
@@ -110,7 +110,7 @@ spec('page connection to the panel', (it) => {
   it('is lost when the node fails just as the stream ends with an expired token', () => {
     const desk = new Desk();
     desk.show('a');
-    desk.stream.say('over', 0);
+    desk.stream.emit('over', 0);
     assert.ok(desk.link.state.isRefused, 'a session check is requested');
     desk.link.reopen();
     assert.equal([desk.link.state.isRefused, desk.link.state.link], [false, 'open']);
@@ -121,7 +121,7 @@ spec('page connection to the panel', (it) => {
   it('keeps retrying while the session check gets no response', () => {
     const desk = new Desk();
     desk.show('a');
-    desk.stream.say('over', 0);
+    desk.stream.emit('over', 0);
     desk.wait(4000);
     assert.equal([desk.link.state.link, desk.streams.length], ['lost', 2]);
     desk.link.reopen();
@@ -147,17 +147,17 @@ spec('page connection to the panel', (it) => {
 spec('hidden page', (it) => {
   it('closes its stream after 30 seconds, and does not show stale data as live when visible again', () => {
     const desk = new Desk();
-    const beat = (seconds: number): void => {
+    const heartbeat = (seconds: number): void => {
       for (let second = 0; second < seconds; second += 1) {
         desk.wait(1000);
-        desk.stream.say('beat', desk.nowMs + AHEAD);
+        desk.stream.emit('heartbeat', desk.nowMs + AHEAD);
       }
     };
     desk.show('a');
     desk.isSeen = false;
-    beat(29);
+    heartbeat(29);
     assert.is(desk.open, 1, 'a brief tab switch keeps the stream');
-    beat(2);
+    heartbeat(2);
     assert.is(desk.open, 0);
     desk.wait(60_000);
     assert.is(desk.streams.length, 1, 'no stream is opened while the page is hidden');

@@ -191,12 +191,12 @@ spec('ACD properties', (it) => {
       arrivedWallMs: t.rng.integer(0, 20) * 100,
       priority: t.rng.integer(0, 2),
     }));
-    const told = [calls, [...calls].reverse()].map((some) => {
+    const reported = [calls, [...calls].reverse()].map((some) => {
       const bench = new QueueBench();
       for (const call of some) bench.arrive(call.callId, call);
       for (let seat = 0; seat < 30; seat += 1) bench.seat(`s${String(seat)}`);
       return bench.take();
     });
-    assert.is(told[0], told[1]);
+    assert.is(reported[0], reported[1]);
   });
 });

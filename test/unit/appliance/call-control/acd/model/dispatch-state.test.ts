@@ -8,9 +8,9 @@ spec('ACD: a callback entry', (it) => {
   const callback = {
     number: '1',
     trunkId: 't',
-    reason: 'asked',
+    reason: 'requested',
     ofCallId: 'c0',
-    home: 'a',
+    homeNodeId: 'a',
     attempts: 0,
     dueWallMs: START_MS + 5000,
   } as const;
@@ -81,7 +81,7 @@ spec('ACD: a callback entry', (it) => {
     bench.partnerCaller('k1', { callback });
     assert.is(bench.take(), '');
     bench.pass(5000);
-    assert.is(bench.take(), 'askPartner k1 s1');
+    assert.is(bench.take(), 'offerSeatToPartner k1 s1');
   });
 });
 
@@ -147,7 +147,7 @@ spec('ACD: an ordinary call', (it) => {
     bench.seat('s1');
     bench.arrive('c1');
     bench.reportNoResponse('s1');
-    assert.is(bench.take(), 'offer c1 s1, ignored offerUnheard');
+    assert.is(bench.take(), 'offer c1 s1, ignored offerNoResponse');
     bench.accept('s1');
     assert.is(bench.take(), 'connect c1 s1');
   });
@@ -426,7 +426,7 @@ spec('ACD: an emergency', (it) => {
     assert.ok(first.includes('offer e1 s2') && first.includes('offer e1 s3'), first);
     assert.not.match(first, /s4|s5/);
     bench.pass(10_000);
-    assert.is(bench.take(), 'ringOutside e1');
+    assert.is(bench.take(), 'ringExternal e1');
     bench.seat('s4');
     assert.is(bench.take(), 'offer e1 s4');
     bench.accept('s3');
@@ -443,7 +443,7 @@ spec('ACD: an emergency', (it) => {
     bench.pass(799);
     assert.is(bench.take(), '');
     bench.pass(1);
-    assert.is(bench.take(), 'ringOutside e1');
+    assert.is(bench.take(), 'ringExternal e1');
     bench.seat('s1');
     assert.is(bench.take(), 'offer e1 s1');
   });
@@ -462,12 +462,12 @@ spec('ACD: an emergency', (it) => {
     const bench = new QueueBench();
     bench.arrive('e1', { trigger: 'number' });
     bench.pass(15_000);
-    assert.is(bench.take(), 'ringOutside e1');
+    assert.is(bench.take(), 'ringExternal e1');
     for (let times = 0; times < 3; times += 1) {
       bench.do({ kind: 'emergencyExternalFailed', callId: 'e1' });
       assert.is(bench.take(), '');
       bench.pass(5000);
-      assert.is(bench.take(), 'ringOutside e1');
+      assert.is(bench.take(), 'ringExternal e1');
     }
     bench.pass(60_000);
     assert.is(bench.take(), '', 'the external number is already ringing');
@@ -520,7 +520,7 @@ spec('ACD: an emergency', (it) => {
     bench.arrive('e1', { trigger: 'number' });
     bench.take();
     bench.pass(60_000);
-    assert.is(bench.take(), 'ringOutside e1');
+    assert.is(bench.take(), 'ringExternal e1');
     bench.accept('s1');
     assert.is(bench.take(), 'connect e1 s1');
   });
@@ -533,7 +533,7 @@ spec('ACD: an emergency', (it) => {
     bench.nowMs += 10_000;
     bench.do({ kind: 'emergencyRaised', callId: 'c1', trigger: 'key 1' });
     bench.pass(30_000);
-    assert.is(bench.take(), 'ringOutside c1');
+    assert.is(bench.take(), 'ringExternal c1');
   });
 
   it('rings all available seats immediately when none is ready', () => {
@@ -582,7 +582,7 @@ spec('ACD: an emergency', (it) => {
     bench.seat('s1');
     bench.seat('s2', { state: 'notReady' });
     bench.arrive('e1', { trigger: 'number', urgentSinceWallMs: START_MS - 15_000 });
-    assert.is(bench.take(), 'offer e1 s1, offer e1 s2, ringOutside e1');
+    assert.is(bench.take(), 'offer e1 s1, offer e1 s2, ringExternal e1');
   });
 
   it('does not first ring a seat that missed the previous emergency', () => {
@@ -605,7 +605,7 @@ spec('ACD: an emergency', (it) => {
     assert.is(bench.take(), 'offer e3 s1, silent s1');
     bench.seat('s1', { state: 'notReady', reason: 'noAnswer' });
     bench.pass(60_000);
-    assert.is(bench.take(), 'ringOutside e3', 'the seat keeps ringing');
+    assert.is(bench.take(), 'ringExternal e3', 'the seat keeps ringing');
     bench.accept('s1');
     assert.is(bench.take(), 'connect e3 s1');
   });
@@ -656,7 +656,7 @@ spec('ACD: a caller on the partner', (it) => {
     bench.nowMs += 5;
     bench.arrive('c2');
     bench.seat('s1');
-    assert.is(bench.take(), 'askPartner c1 s1');
+    assert.is(bench.take(), 'offerSeatToPartner c1 s1');
     bench.seat('s2');
     assert.is(bench.take(), 'offer c2 s2');
   });
@@ -667,8 +667,8 @@ spec('ACD: a caller on the partner', (it) => {
     bench.nowMs += 5;
     bench.arrive('c2');
     bench.seat('s1');
-    bench.do({ kind: 'partnerTurnedDown', callId: 'c1', seatId: 's1' });
-    assert.is(bench.take(), 'askPartner c1 s1, offer c2 s1');
+    bench.do({ kind: 'partnerDeclined', callId: 'c1', seatId: 's1' });
+    assert.is(bench.take(), 'offerSeatToPartner c1 s1, offer c2 s1');
   });
 
   it('is offered the seat again when the partner does not respond, and the seat is not lost', () => {
@@ -676,7 +676,7 @@ spec('ACD: a caller on the partner', (it) => {
     bench.partnerCaller('c1');
     bench.seat('s1');
     bench.pass(100);
-    assert.is(bench.take(), 'askPartner c1 s1, askPartner c1 s1');
+    assert.is(bench.take(), 'offerSeatToPartner c1 s1, offerSeatToPartner c1 s1');
     bench.do({ kind: 'partnerLost' });
     bench.arrive('c2');
     assert.is(bench.take(), 'offer c2 s1');
@@ -751,7 +751,7 @@ spec('ACD: a seat on the partner', (it) => {
     bench.do({ kind: 'partnerAsks', callId: 'c1', seatId: 's1' });
     bench.do({ kind: 'partnerAsks', callId: 'c1', seatId: 's2' });
     bench.do({ kind: 'partnerAsks', callId: 'gone', seatId: 's2' });
-    assert.is(bench.take(), 'turnDown c1 s2, turnDown gone s2');
+    assert.is(bench.take(), 'declinePartnerSeat c1 s2, declinePartnerSeat gone s2');
     bench.accept('s1');
     assert.is(bench.take(), 'rang s1 answered, connect c1 s1');
   });
@@ -782,7 +782,7 @@ spec('ACD: a seat on the partner', (it) => {
     bench.arrive('e1', { trigger: 'number' });
     bench.arrive('c1');
     bench.do({ kind: 'partnerAsks', callId: 'c1', seatId: 's1' });
-    assert.is(bench.take(), 'offer e1 s1, turnDown c1 s1');
+    assert.is(bench.take(), 'offer e1 s1, declinePartnerSeat c1 s1');
   });
 });
 
@@ -945,13 +945,17 @@ const EVENTS: Readonly<Record<DispatchEvent['kind'], (bench: QueueBench) => Disp
   seatRemoved: () => ({ kind: 'seatRemoved', seatId: 's1' }),
   offerAccepted: ({ rings }) => ({ kind: 'offerAccepted', offerId: rings.get('s1') ?? 'none', seatId: 's1' }),
   offerRefused: ({ rings }) => ({ kind: 'offerRefused', offerId: rings.get('s1') ?? 'none', seatId: 's1' }),
-  offerUnheard: ({ rings }) => ({ kind: 'offerUnheard', offerId: rings.get('s1') ?? 'none', seatId: 's1' }),
+  offerNoResponse: ({ rings }) => ({
+    kind: 'offerNoResponse',
+    offerId: rings.get('s1') ?? 'none',
+    seatId: 's1',
+  }),
   callHandled: () => ({ kind: 'callHandled', departmentId: 'fever', durationMs: 1000 }),
   partnerEntry: () => ({ kind: 'partnerEntry', entry: PARTNER.state.entries['c1'] as never }),
   partnerEntryGone: () => ({ kind: 'partnerEntryGone', callId: 'c1' }),
   partnerSeat: () => ({ kind: 'partnerSeat', seat: PARTNER.state.seats['s1'] as never }),
   partnerAsks: () => ({ kind: 'partnerAsks', callId: 'c1', seatId: 's2' }),
-  partnerTurnedDown: () => ({ kind: 'partnerTurnedDown', callId: 'c1', seatId: 's1' }),
+  partnerDeclined: () => ({ kind: 'partnerDeclined', callId: 'c1', seatId: 's1' }),
   partnerRang: () => ({ kind: 'partnerRang', seatId: 's1', outcome: 'noAnswer' }),
   partnerHandled: () => ({ kind: 'partnerHandled', departmentId: 'fever', times: { meanMs: 1000 } }),
   partnerSynced: () => ({ kind: 'partnerSynced' }),
@@ -970,7 +974,7 @@ const MATRIX: Readonly<Record<string, Partial<Record<DispatchEvent['kind'], stri
     emergencyExternalFailed: 'ignored',
     offerAccepted: 'ignored',
     offerRefused: 'ignored',
-    offerUnheard: 'ignored',
+    offerNoResponse: 'ignored',
     partnerEntryGone: 'out',
     partnerLost: 'out',
   },
@@ -985,7 +989,7 @@ const MATRIX: Readonly<Record<string, Partial<Record<DispatchEvent['kind'], stri
     emergencyExternalFailed: 'ignored',
     offerAccepted: 'ignored',
     offerRefused: 'ignored',
-    offerUnheard: 'ignored',
+    offerNoResponse: 'ignored',
   },
   waiting: {
     entryArrived: 'ignored',
@@ -994,7 +998,7 @@ const MATRIX: Readonly<Record<string, Partial<Record<DispatchEvent['kind'], stri
     emergencyExternalFailed: 'ignored',
     offerAccepted: 'ignored',
     offerRefused: 'ignored',
-    offerUnheard: 'ignored',
+    offerNoResponse: 'ignored',
   },
   offered: {
     entryArrived: 'ignored',
@@ -1002,7 +1006,7 @@ const MATRIX: Readonly<Record<string, Partial<Record<DispatchEvent['kind'], stri
     emergencyUndone: 'ignored',
     emergencyExternalFailed: 'ignored',
     offerAccepted: 'out',
-    offerUnheard: 'ignored',
+    offerNoResponse: 'ignored',
   },
   everywhere: {
     entryArrived: 'ignored',
@@ -1010,7 +1014,7 @@ const MATRIX: Readonly<Record<string, Partial<Record<DispatchEvent['kind'], stri
     emergencyRaised: 'ignored',
     emergencyExternalFailed: 'ignored',
     offerAccepted: 'out',
-    offerUnheard: 'ignored',
+    offerNoResponse: 'ignored',
   },
 };
 

@@ -44,19 +44,19 @@ export function settings(changes: Partial<DispatchSettings> = {}): DispatchSetti
     strandedTo: 'appointments',
     reserve: 0,
     emergencyRingAllAfterMs: 5000,
-    emergencyOutsideAfterMs: 15_000,
+    emergencyExternalAfterMs: 15_000,
     ageingMs: 60_000,
     unansweredMax: 2,
     ...changes,
   };
 }
 
-function sayEffect(effect: DispatchEffect): string {
+function formatEffect(effect: DispatchEffect): string {
   switch (effect.kind) {
     case 'offer':
     case 'connect':
-    case 'askPartner':
-    case 'turnDown':
+    case 'offerSeatToPartner':
+    case 'declinePartnerSeat':
       return `${effect.kind} ${effect.callId} ${effect.seatId}`;
     case 'withdraw':
       return `withdraw ${effect.callId} ${effect.seatId} ${effect.why}`;
@@ -70,7 +70,7 @@ function sayEffect(effect: DispatchEffect): string {
       return `rang ${effect.seatId} ${effect.outcome}`;
     case 'ignored':
       return `ignored ${effect.event}`;
-    case 'ringOutside':
+    case 'ringExternal':
     case 'offerCallback':
     case 'expired':
       return `${effect.kind} ${effect.callId}`;
@@ -83,7 +83,7 @@ export class QueueBench {
   readonly effects: DispatchEffect[] = [];
   /** The ringing offer's ID, keyed by seat ID. */
   readonly rings = new Map<string, string>();
-  #said: string[] = [];
+  #recorded: string[] = [];
 
   constructor(changes: Partial<DispatchSettings> = {}, node = 'a') {
     this.state = openDispatch(node, settings(changes));
@@ -95,7 +95,7 @@ export class QueueBench {
     this.state = JSON.parse(JSON.stringify(step.state)) as DispatchState;
     for (const effect of step.effects) {
       this.effects.push(effect);
-      this.#said.push(sayEffect(effect));
+      this.#recorded.push(formatEffect(effect));
       if (effect.kind === 'offer') this.rings.set(effect.seatId, effect.offerId);
       if (effect.kind === 'withdraw' || effect.kind === 'connect') this.rings.delete(effect.seatId);
     }
@@ -103,9 +103,9 @@ export class QueueBench {
 
   /** Returns the effects since the previous invocation, joined by commas. */
   take(): string {
-    const said = this.#said.join(', ');
-    this.#said = [];
-    return said;
+    const recorded = this.#recorded.join(', ');
+    this.#recorded = [];
+    return recorded;
   }
 
   arrive(
@@ -169,7 +169,7 @@ export class QueueBench {
 
   /** Reports that the seat's phone has sent no response. */
   reportNoResponse(seatId: string): void {
-    this.do({ kind: 'offerUnheard', offerId: this.rings.get(seatId) ?? 'none', seatId });
+    this.do({ kind: 'offerNoResponse', offerId: this.rings.get(seatId) ?? 'none', seatId });
   }
 
   /** Advances time and sends a tick at each deadline, as the ACD's timer does. */

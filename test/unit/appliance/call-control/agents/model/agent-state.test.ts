@@ -13,7 +13,7 @@ const WRAP_UP_MS = 30_000;
 class Seat {
   state: AgentState = openSeat('s1', START_MS);
   nowMs = START_MS;
-  said: string[] = [];
+  recorded: string[] = [];
 
   do(event: AgentEvent): this {
     const step = nextAgentState(this.state, event, this.nowMs, { wrapUpMs: WRAP_UP_MS });
@@ -21,17 +21,17 @@ class Seat {
     this.state = JSON.parse(JSON.stringify(step.state)) as AgentState;
     for (const effect of step.effects) {
       if (effect.kind === 'seatChanged')
-        this.said.push([effect.state, effect.reason].filter(Boolean).join(' '));
-      else if (effect.kind === 'ignored') this.said.push(`ignored ${effect.event}`);
-      else this.said.push(`${effect.kind} ${effect.callId}`);
+        this.recorded.push([effect.state, effect.reason].filter(Boolean).join(' '));
+      else if (effect.kind === 'ignored') this.recorded.push(`ignored ${effect.event}`);
+      else this.recorded.push(`${effect.kind} ${effect.callId}`);
     }
     return this;
   }
 
   take(): string {
-    const said = this.said.join(', ');
-    this.said = [];
-    return said;
+    const recorded = this.recorded.join(', ');
+    this.recorded = [];
+    return recorded;
   }
 }
 
@@ -176,10 +176,10 @@ spec('agent state machine: every event in every state', (it) => {
         seat.take();
         const before = seat.state;
         seat.do(event);
-        const said = seat.take();
+        const recorded = seat.take();
         // Every state change must be reported, because the ACD acts on the last one that it received.
-        if (seat.state.name !== before.name) assert.match(said, new RegExp(`\\b${seat.state.name}\\b`));
-        if (!said.startsWith('ignored')) return seat.state.name;
+        if (seat.state.name !== before.name) assert.match(recorded, new RegExp(`\\b${seat.state.name}\\b`));
+        if (!recorded.startsWith('ignored')) return seat.state.name;
         assert.is(JSON.stringify(seat.state), JSON.stringify(before));
         return '-';
       });

@@ -3,7 +3,7 @@ import type {
   CallEffect,
   CallEvent,
   CallState,
-  Place,
+  QueuePosition,
   Target,
 } from '../../../../../../appliance/call-control/calls/model/call-types.js';
 import {
@@ -13,7 +13,7 @@ import {
 import { assert, spec } from '../../../../../support/spec.js';
 
 const NOW_MS = 1_700_000_000_000;
-const place = (trigger?: string): Place => ({
+const queuePosition = (trigger?: string): QueuePosition => ({
   departmentId: 'reception',
   priority: 0,
   skills: [],
@@ -25,21 +25,21 @@ const seat = (seatId: string): Target => ({ kind: 'seat', seatId });
 /** Returns the call after these events, as stored in live state. */
 function past(...events: readonly CallEvent[]): CallState {
   const party = { kind: 'trunk', trunkId: 'main', number: '1' } as const;
-  const facts = {
+  const attributes = {
     callId: 'c',
     sipCallId: 'i',
-    home: 'a',
+    homeNodeId: 'a',
     mediaCallId: 'm',
     sdp: 'offer',
     dialled: '1',
     party,
   };
-  let state = openCall({ ...facts, direction: 'inbound' }, NOW_MS - 6000);
+  let state = openCall({ ...attributes, direction: 'inbound' }, NOW_MS - 6000);
   for (const event of events) ({ state } = nextCallState(state, event, NOW_MS));
   return JSON.parse(JSON.stringify(state)) as CallState;
 }
 
-function say(effects: readonly CallEffect[]): string {
+function format(effects: readonly CallEffect[]): string {
   return effects
     .flatMap((effect): string[] => {
       if (effect.kind === 'note') return effect.step.kind === 'adopted' ? ['adopted'] : [];
@@ -50,11 +50,12 @@ function say(effects: readonly CallEffect[]): string {
 }
 
 const adopt = (state: CallState, ...alive: readonly string[]): string =>
-  say(adoptCall(state, new Set(alive), NOW_MS).effects);
+  format(adoptCall(state, new Set(alive), NOW_MS).effects);
 
-const waiting = (): CallState => past({ kind: 'queued', place: place() }, { kind: 'callerAnswered' });
+const waiting = (): CallState =>
+  past({ kind: 'queued', queuePosition: queuePosition() }, { kind: 'callerAnswered' });
 const ringing: readonly CallEvent[] = [
-  { kind: 'queued', place: place() },
+  { kind: 'queued', queuePosition: queuePosition() },
   { kind: 'callerAnswered' },
   { kind: 'seatOffered', offerId: 'o', seatId: 's1' },
 ];
@@ -68,18 +69,21 @@ const talking: readonly CallEvent[] = [
 spec('adoptCall', (it) => {
   it('re-enqueues a waiting call and restarts music on hold', () => {
     assert.is(adopt(waiting(), 'c-0'), 'adopted, enqueue, startMusic c-0');
-    assert.is(adoptCall(waiting(), new Set(['c-0']), NOW_MS).state.place?.arrivedWallMs, NOW_MS - 5000);
+    assert.is(
+      adoptCall(waiting(), new Set(['c-0']), NOW_MS).state.queuePosition?.arrivedWallMs,
+      NOW_MS - 5000,
+    );
   });
 
   it('leaves a ringing queue call for the ACD to offer again', () => {
     const { state, effects } = adoptCall(past(...ringing), new Set(['c-0']), NOW_MS);
     assert.equal(state.ringing, {});
-    assert.is(say(effects), 'adopted, enqueue, startMusic c-0');
+    assert.is(format(effects), 'adopted, enqueue, startMusic c-0');
   });
 
   it('rings a directly dialled target again on a new leg', () => {
     const internal = past(...talking, {
-      kind: 'transferAsked',
+      kind: 'transferRequested',
       legId: 'c-1',
       isReferred: true,
       to: seat('s2'),
@@ -99,7 +103,7 @@ spec('adoptCall', (it) => {
   it('ends the call and hangs up the seat if the caller has gone', () => {
     const { state, effects } = adoptCall(past(...talking), new Set(['c-1']), NOW_MS);
     assert.is(state.endReason, 'completed');
-    assert.is(say(effects), 'adopted, seatBusy s1, endLeg c-1, seatFree s1, close');
+    assert.is(format(effects), 'adopted, seatBusy s1, endLeg c-1, seatFree s1, close');
   });
 
   it('bridges a seat that had just answered', () => {
@@ -107,32 +111,35 @@ spec('adoptCall', (it) => {
   });
 
   it('re-enqueues the call if the seat that had just answered is gone', () => {
-    const said = adopt(past(...answered), 'c-0');
-    assert.is(said, 'adopted, seatBusy s1, seatFree s1, enqueue, startMusic c-0, enqueue, startMusic c-0');
+    const recorded = adopt(past(...answered), 'c-0');
+    assert.is(
+      recorded,
+      'adopted, seatBusy s1, seatFree s1, enqueue, startMusic c-0, enqueue, startMusic c-0',
+    );
   });
 
   it('resumes an unanswered call when its INVITE is redelivered', () => {
     const emergency = past(
-      { kind: 'queued', place: place('number') },
+      { kind: 'queued', queuePosition: queuePosition('number') },
       { kind: 'seatOffered', offerId: 'o', seatId: 's1' },
     );
     const { state, effects } = adoptCall(emergency, new Set(), NOW_MS);
-    assert.is(say(effects), 'adopted');
+    assert.is(format(effects), 'adopted');
     const back = nextCallState(state, { kind: 'callerBack', isAnswered: false }, NOW_MS);
-    assert.is(say(back.effects), 'enqueue, ringBack');
+    assert.is(format(back.effects), 'enqueue, ringBack');
     assert.equal(back.state.ringing, {});
   });
 
   it("treats a call answered in the previous process's last moment as answered", () => {
-    const ordinary = past({ kind: 'queued', place: place(undefined) });
+    const ordinary = past({ kind: 'queued', queuePosition: queuePosition(undefined) });
     const { state } = adoptCall(ordinary, new Set(), NOW_MS);
     const back = nextCallState(state, { kind: 'callerBack', isAnswered: true }, NOW_MS);
-    assert.is(say(back.effects), 'enqueue, startMusic c-0');
+    assert.is(format(back.effects), 'enqueue, startMusic c-0');
     assert.ok(back.state.caller.isAnswered);
   });
 
   it('ends a waiting call that has no queue position or target', () => {
-    const lost = { ...waiting(), place: undefined };
+    const lost = { ...waiting(), queuePosition: undefined };
     assert.is(adoptCall(lost, new Set(['c-0']), NOW_MS).state.endReason, 'noAnswer');
   });
 });

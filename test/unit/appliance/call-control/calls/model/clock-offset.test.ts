@@ -2,7 +2,7 @@ import {
   withLocalClock,
   toLocalClock,
 } from '../../../../../../appliance/call-control/calls/model/clock-offset.js';
-import { FakeLiveRecords } from '../../../../../support/fakes/fake-live-facts.js';
+import { FakeLiveRecords } from '../../../../../support/fakes/fake-live-records.js';
 import { assert, spec } from '../../../../../support/spec.js';
 import { QueueBench, START_MS } from '../../acd/model/queue-bench.js';
 
@@ -36,23 +36,31 @@ spec('clock offset conversion', (it) => {
   });
 
   it('shifts nested timestamps and changes nothing else', async () => {
-    const facts = new FakeLiveRecords();
+    const liveRecords = new FakeLiveRecords();
     const binding = { uri: 'sip:8001@10.77.0.101', untilWallMs: 5000, cseq: 7 };
     const entry = { skippedUntil: { 's-1': 6000 }, offersMade: 2, emergency: { sinceWallMs: 4000 } };
-    facts.put('seat', 's-1', { bindings: [binding], state: { wrapUpMs: 30, sinceWallMs: null } });
-    facts.put('queueEntry', 'c1', entry);
-    const ours = withLocalClock(facts, () => 1000);
-    const [seat, place] = [(await ours.all('seat')).get('s-1'), (await ours.all('queueEntry')).get('c1')];
+    liveRecords.put('seat', 's-1', { bindings: [binding], state: { wrapUpMs: 30, sinceWallMs: null } });
+    liveRecords.put('queueEntry', 'c1', entry);
+    const ours = withLocalClock(liveRecords, () => 1000);
+    const [seat, queueEntry] = [
+      (await ours.all('seat')).get('s-1'),
+      (await ours.all('queueEntry')).get('c1'),
+    ];
     assert.equal(seat, {
       bindings: [{ ...binding, untilWallMs: 4000 }],
       v: 1,
       state: { wrapUpMs: 30, sinceWallMs: null },
     });
-    assert.equal(place, { ...entry, skippedUntil: { 's-1': 5000 }, emergency: { sinceWallMs: 3000 }, v: 1 });
+    assert.equal(queueEntry, {
+      ...entry,
+      skippedUntil: { 's-1': 5000 },
+      emergency: { sinceWallMs: 3000 },
+      v: 1,
+    });
   });
 
   it('returns the value unchanged when the clocks agree', () => {
-    const told = { arrivedWallMs: 1 };
-    assert.is(toLocalClock(told, 0), told);
+    const reported = { arrivedWallMs: 1 };
+    assert.is(toLocalClock(reported, 0), reported);
   });
 });

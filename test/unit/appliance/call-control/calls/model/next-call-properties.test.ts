@@ -4,7 +4,7 @@ import type {
   CallEvent,
   CallState,
   Leg,
-  Place,
+  QueuePosition,
   Target,
 } from '../../../../../../appliance/call-control/calls/model/call-types.js';
 import {
@@ -16,7 +16,7 @@ import { assert, spec } from '../../../../../support/spec.js';
 
 const START_MS = 1_700_000_000_000;
 const STEPS = 60;
-const place: Place = {
+const queuePosition: QueuePosition = {
   departmentId: 'reception',
   priority: 0,
   skills: [],
@@ -44,24 +44,27 @@ class World {
     const party: Leg['party'] = isSeat
       ? { kind: 'seat', seatId: 's0' }
       : { kind: 'trunk', trunkId: 'main', number: '1' };
-    const facts = {
+    const attributes = {
       callId: 'c',
       sipCallId: 'i',
-      home: 'a',
+      homeNodeId: 'a',
       mediaCallId: 'm',
       sdp: 'offer',
       dialled: '1',
       party,
     };
-    this.state = openCall({ ...facts, direction: isSeat ? 'internal' : 'inbound' }, START_MS);
+    this.state = openCall({ ...attributes, direction: isSeat ? 'internal' : 'inbound' }, START_MS);
     this.legs.set('c-0', 'calling');
     const first: CallEvent = isSeat
-      ? { kind: 'dialled', target: rng.pick<Target>([{ kind: 'seat', seatId: 's1' }, this.#outside()]) }
-      : { kind: 'queued', place: rng.pick([place, { ...place, trigger: 'number 120' }]) };
+      ? { kind: 'dialled', target: rng.pick<Target>([{ kind: 'seat', seatId: 's1' }, this.#external()]) }
+      : {
+          kind: 'queued',
+          queuePosition: rng.pick([queuePosition, { ...queuePosition, trigger: 'number 120' }]),
+        };
     this.apply(first);
   }
 
-  #outside(): Target {
+  #external(): Target {
     return { kind: 'trunk', trunkIds: ['main', 'backup'], number: '2' };
   }
 
@@ -71,14 +74,18 @@ class World {
     const { state, effects } = nextCallState(before, event, START_MS);
     this.state = JSON.parse(JSON.stringify(state)) as CallState;
     assert.equal(this.state, JSON.parse(JSON.stringify(state)), 'the state survives a JSON round trip');
-    if (before.place !== undefined && state.place !== undefined)
-      assert.is(state.place.arrivedWallMs, before.place.arrivedWallMs, 'the waiting time is preserved');
+    if (before.queuePosition !== undefined && state.queuePosition !== undefined)
+      assert.is(
+        state.queuePosition.arrivedWallMs,
+        before.queuePosition.arrivedWallMs,
+        'the waiting time is preserved',
+      );
     for (const effect of effects) this.#execute(effect);
   }
 
   /** Applies one randomly chosen event that is possible now. */
   step(): void {
-    const { caller, other, ringing, place: waits, name } = this.state;
+    const { caller, other, ringing, queuePosition: waits, name } = this.state;
     const can: (() => void)[] = [];
     const event = (one: CallEvent): void =>
       void can.push(() => {
@@ -124,12 +131,12 @@ class World {
       const by = this.#rng.pick([caller, other]);
       const isReferred = by.party.kind === 'seat';
       event({ kind: 'legRenegotiated', legId: by.legId, sdp: 'new', isHold: this.#rng.integer(0, 1) === 1 });
-      const to = this.#rng.pick<Target | { kind: 'queue'; place: Place }>([
+      const to = this.#rng.pick<Target | { kind: 'queue'; queuePosition: QueuePosition }>([
         { kind: 'seat', seatId: 's90' } as const,
-        this.#outside(),
-        { kind: 'queue', place } as const,
+        this.#external(),
+        { kind: 'queue', queuePosition } as const,
       ]);
-      event({ kind: 'transferAsked', legId: by.legId, isReferred, to });
+      event({ kind: 'transferRequested', legId: by.legId, isReferred, to });
       can.push(() => {
         this.legs.set('d-1', 'up');
         this.busy.set('s80', (this.busy.get('s80') ?? 0) + 0);
@@ -140,8 +147,8 @@ class World {
     }
     if (this.#rng.integer(0, 20) === 0) event({ kind: 'waitedTooLong' });
     if (this.#rng.integer(0, 20) === 0) event({ kind: 'mediaLost' });
-    if (this.#rng.integer(0, 20) === 0) event({ kind: 'callbackAsked' });
-    if (this.#rng.integer(0, 10) === 0) event({ kind: 'outsideAsked', target: this.#outside() });
+    if (this.#rng.integer(0, 20) === 0) event({ kind: 'callbackRequested' });
+    if (this.#rng.integer(0, 10) === 0) event({ kind: 'externalRequested', target: this.#external() });
     if (this.#rng.integer(0, 10) === 0) event({ kind: 'emergencyRaised', trigger: 'key 1' });
     if (can.length > 0) this.#rng.pick(can)();
   }
@@ -157,7 +164,7 @@ class World {
       case 'refuseCaller':
         this.legs.delete(this.state.caller.legId);
         break;
-      case 'farewell':
+      case 'closingAnnouncement':
       case 'endLeg':
         this.legs.delete(effect.legId);
         break;
@@ -199,13 +206,13 @@ class World {
       case 'requestCallback':
       case 'refuseOffer':
       case 'moveInQueue':
-      case 'outsideFailed':
+      case 'externalFailed':
       case 'raiseEmergency':
       case 'undoEmergency':
       case 'startMusic':
       case 'stopMusic':
       case 'unblockMedia':
-      case 'restoreTalk':
+      case 'restoreBridge':
       case 'rebuildMedia':
       case 'notifyTransfer':
       case 'note':

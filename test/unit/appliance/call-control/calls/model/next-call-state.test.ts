@@ -4,7 +4,7 @@ import type {
   CallState,
   CallStateName,
   Leg,
-  Place,
+  QueuePosition,
   Target,
 } from '../../../../../../appliance/call-control/calls/model/call-types.js';
 import {
@@ -14,7 +14,7 @@ import {
 import { assert, spec } from '../../../../../support/spec.js';
 
 const START_MS = 1_700_000_000_000;
-const place = (more: Partial<Place> = {}): Place => ({
+const queuePosition = (more: Partial<QueuePosition> = {}): QueuePosition => ({
   departmentId: 'reception',
   priority: 0,
   skills: [],
@@ -22,19 +22,26 @@ const place = (more: Partial<Place> = {}): Place => ({
   trigger: undefined,
   ...more,
 });
-const outside: Target = { kind: 'trunk', trunkIds: ['main', 'backup'], number: '120' };
+const external: Target = { kind: 'trunk', trunkIds: ['main', 'backup'], number: '120' };
 const seat = (seatId: string): Target => ({ kind: 'seat', seatId });
 
 /** Drives the call state machine and records its effects as text. */
 class CallDriver {
   state: CallState;
   nowMs = START_MS;
-  #said: CallEffect[] = [];
+  #recorded: CallEffect[] = [];
 
   constructor(party: Leg['party'] = { kind: 'trunk', trunkId: 'main', number: '+8613800138000' }) {
     const direction = party.kind === 'seat' ? 'internal' : 'inbound';
-    const facts = { callId: 'c', sipCallId: 'i', home: 'a', mediaCallId: 'm', sdp: 'offer', dialled: '1' };
-    this.state = openCall({ ...facts, direction, party }, START_MS);
+    const attributes = {
+      callId: 'c',
+      sipCallId: 'i',
+      homeNodeId: 'a',
+      mediaCallId: 'm',
+      sdp: 'offer',
+      dialled: '1',
+    };
+    this.state = openCall({ ...attributes, direction, party }, START_MS);
   }
 
   do(...events: CallEvent[]): this {
@@ -42,26 +49,26 @@ class CallDriver {
       const { state, effects } = nextCallState(this.state, event, this.nowMs);
       // Round-trip through JSON, as in live state.
       this.state = JSON.parse(JSON.stringify(state)) as CallState;
-      this.#said.push(...effects);
+      this.#recorded.push(...effects);
     }
     return this;
   }
 
   /** @returns The effects since the previous invocation, without CDR steps. */
   take(): string {
-    const said = this.#said.filter(({ kind }) => kind !== 'note').map(describe);
-    this.#said = [];
-    return said.join(', ');
+    const recorded = this.#recorded.filter(({ kind }) => kind !== 'note').map(describe);
+    this.#recorded = [];
+    return recorded.join(', ');
   }
 
   notes(): string {
-    return this.#said.flatMap((effect) => (effect.kind === 'note' ? effect.step.kind : [])).join(', ');
+    return this.#recorded.flatMap((effect) => (effect.kind === 'note' ? effect.step.kind : [])).join(', ');
   }
 }
 
 function describe(effect: CallEffect): string {
   const values = Object.entries(effect).flatMap(([key, value]): string[] => {
-    if (['kind', 'sdp', 'place', 'why', 'offerId'].includes(key)) return [];
+    if (['kind', 'sdp', 'queuePosition', 'why', 'offerId'].includes(key)) return [];
     if (key === 'target') {
       const target = value as unknown as Target;
       return [target.kind === 'seat' ? target.seatId : `${target.trunkIds[0] ?? ''}:${target.number}`];
@@ -71,7 +78,7 @@ function describe(effect: CallEffect): string {
   return [effect.kind, ...values].join(' ');
 }
 
-const queued: CallEvent = { kind: 'queued', place: place() };
+const queued: CallEvent = { kind: 'queued', queuePosition: queuePosition() };
 const answered: CallEvent = { kind: 'callerAnswered' };
 const offered = (seatId: string): CallEvent => ({ kind: 'seatOffered', offerId: 'o', seatId });
 const takes = (legId: string): CallEvent => ({ kind: 'legAnswered', legId, sdp: 'answer' });
@@ -100,7 +107,7 @@ spec('call state machine', (it) => {
     assert.is(driver.do(takes('c-1')).take(), 'claimOffer s1, seatBusy s1');
     assert.is(driver.do(granted('s1')).take(), 'stopMusic c-0, join c-1');
     driver.do(joined('c-1'));
-    assert.equal([driver.state.name, driver.state.place], ['talking', undefined]);
+    assert.equal([driver.state.name, driver.state.queuePosition], ['talking', undefined]);
     assert.is(driver.do(gone('c-1')).take(), 'endLeg c-0, seatFree s1 true, close completed');
   });
 
@@ -121,8 +128,8 @@ spec('call state machine', (it) => {
       return driver.do({ kind: 'legFailed', legId: 'c-1', status }).take();
     };
     assert.match(fails(seat('s1'), 302), /refuseCaller 480/);
-    assert.match(fails(outside, 401), /ring c-2 backup:120/);
-    assert.match(fails({ ...outside, trunkIds: ['main'] }, 407), /refuseCaller 503/);
+    assert.match(fails(external, 401), /ring c-2 backup:120/);
+    assert.match(fails({ ...external, trunkIds: ['main'] }, 407), /refuseCaller 503/);
   });
 
   it("re-enqueues the patient with the original waiting time when the seat's phone is lost, in either direction", () => {
@@ -130,11 +137,11 @@ spec('call state machine', (it) => {
     const driver = talking();
     driver.nowMs += 60_000;
     assert.is(driver.do(lost).take(), 'seatFree s1 true, enqueue, startMusic c-0');
-    assert.equal([driver.state.name, driver.state.place?.arrivedWallMs], ['seeking', START_MS]);
+    assert.equal([driver.state.name, driver.state.queuePosition?.arrivedWallMs], ['waiting', START_MS]);
     assert.is(driver.do(offered('s2')).take(), 'ring c-2 s2');
     const back = new CallDriver({ kind: 'seat', seatId: 's1' });
     back.state = { ...back.state, direction: 'outbound', departmentId: 'reception' };
-    back.do({ kind: 'dialled', target: outside }, takes('c-1'), joined('c-1')).take();
+    back.do({ kind: 'dialled', target: external }, takes('c-1'), joined('c-1')).take();
     assert.is(back.do({ ...lost, legId: 'c-0' }).take(), 'seatFree s1 true, enqueue, startMusic c-1');
   });
 
@@ -147,7 +154,7 @@ spec('call state machine', (it) => {
   });
 
   it("hangs up an external party such as an ambulance when the patient's line is lost", () => {
-    const driver = waiting().do({ kind: 'outsideAsked', target: outside }, takes('c-1'), joined('c-1'));
+    const driver = waiting().do({ kind: 'externalRequested', target: external }, takes('c-1'), joined('c-1'));
     driver.take();
     const lost: CallEvent = { kind: 'legEnded', legId: 'c-0', isLost: true };
     assert.is(driver.do(lost).take(), 'endLeg c-1, close completed');
@@ -168,7 +175,7 @@ spec('call state machine', (it) => {
   it('keeps the queue position when a seat does not take the call', () => {
     const driver = waiting().do(offered('s1'), { kind: 'legFailed', legId: 'c-1', status: 486 });
     assert.is(driver.take(), 'ring c-1 s1, refuseOffer s1 486 true');
-    assert.is(driver.state.place?.arrivedWallMs, START_MS);
+    assert.is(driver.state.queuePosition?.arrivedWallMs, START_MS);
     assert.is(driver.do(offered('s2')).take(), 'ring c-2 s2');
     driver.do({ kind: 'legRinging', legId: 'c-2' }, { kind: 'legFailed', legId: 'c-2', status: 486 });
     assert.is(driver.take(), 'refuseOffer s2 486', 'the agent declined the call');
@@ -198,13 +205,16 @@ spec('call state machine', (it) => {
       driver.take(),
       'ring c-1 s1, claimOffer s1, seatBusy s1, endLeg c-1, seatFree s1 false, enqueue, startMusic c-0',
     );
-    assert.is(driver.state.name, 'seeking');
+    assert.is(driver.state.name, 'waiting');
   });
 
   it('plays ringback to an emergency until a person answers, including the external number', () => {
-    const driver = new CallDriver().do({ kind: 'queued', place: place({ trigger: 'number 120' }) });
+    const driver = new CallDriver().do({
+      kind: 'queued',
+      queuePosition: queuePosition({ trigger: 'number 120' }),
+    });
     assert.is(driver.take(), 'enqueue, ringBack');
-    driver.do(offered('s1'), { kind: 'outsideAsked', target: outside });
+    driver.do(offered('s1'), { kind: 'externalRequested', target: external });
     assert.is(driver.take(), 'ring c-1 s1, ring c-2 main:120');
     driver.do(takes('c-2'));
     assert.is(driver.take(), 'endLeg c-1 true, leaveQueue, join c-2');
@@ -213,7 +223,7 @@ spec('call state machine', (it) => {
   });
 
   it('tries the backup trunk when the first one fails, but not when the callee is busy', () => {
-    const driver = new CallDriver({ kind: 'seat', seatId: 's1' }).do({ kind: 'dialled', target: outside });
+    const driver = new CallDriver({ kind: 'seat', seatId: 's1' }).do({ kind: 'dialled', target: external });
     assert.is(driver.take(), 'seatBusy s1, ring c-1 main:120');
     assert.is(driver.do({ kind: 'legFailed', legId: 'c-1', status: 503 }).take(), 'ring c-2 backup:120');
     driver.do({ kind: 'legFailed', legId: 'c-2', status: 486 });
@@ -229,7 +239,12 @@ spec('call state machine', (it) => {
     assert.is(driver.do(other).take(), 'startMusic c-1');
   });
 
-  const refer = (to: Target): CallEvent => ({ kind: 'transferAsked', legId: 'c-1', isReferred: true, to });
+  const refer = (to: Target): CallEvent => ({
+    kind: 'transferRequested',
+    legId: 'c-1',
+    isReferred: true,
+    to,
+  });
 
   it('hangs up the transferor when the transfer target answers', () => {
     const driver = talking().do(refer(seat('s2')));
@@ -246,19 +261,22 @@ spec('call state machine', (it) => {
     const driver = talking().do(refer(seat('s2')));
     driver.take();
     driver.do({ kind: 'legFailed', legId: 'c-2', status: 486 });
-    assert.is(driver.take(), 'notifyTransfer c-1 486, stopMusic c-0, restoreTalk');
+    assert.is(driver.take(), 'notifyTransfer c-1 486, stopMusic c-0, restoreBridge');
     assert.is(driver.state.name, 'talking');
   });
 
   it('recalls a transferor who has hung up when the target does not answer', () => {
     const driver = talking().do(refer(seat('s2')), gone('c-1'));
-    assert.is(driver.state.name, 'seeking');
+    assert.is(driver.state.name, 'waiting');
     driver.take();
     assert.is(driver.do({ kind: 'legFailed', legId: 'c-2', status: 408 }).take(), 'ring c-3 s1');
     driver.do({ kind: 'legFailed', legId: 'c-3', status: 408 });
     assert.is(driver.take(), 'enqueue, startMusic c-0');
     const { state } = driver;
-    assert.equal([state.place?.departmentId, state.place?.arrivedWallMs], ['reception', state.openedWallMs]);
+    assert.equal(
+      [state.queuePosition?.departmentId, state.queuePosition?.arrivedWallMs],
+      ['reception', state.openedWallMs],
+    );
   });
 
   it('ends a direct call when neither the transfer target nor the recall is answered', () => {
@@ -275,27 +293,27 @@ spec('call state machine', (it) => {
   it('cancels a pending transfer when the call is queued before the target answers', () => {
     const driver = talking().do(refer(seat('s2')));
     driver.take();
-    driver.do({ kind: 'queued', place: place({ trigger: 'key 1' }) });
+    driver.do({ kind: 'queued', queuePosition: queuePosition({ trigger: 'key 1' }) });
     assert.is(driver.take(), 'endLeg c-2, notifyTransfer c-1 200, endLeg c-1, seatFree s1 true, enqueue');
     assert.equal([driver.state.other, driver.state.transfer], [undefined, undefined]);
   });
 
   it('frees the transferor immediately on a transfer to a queue', () => {
     const driver = talking().do({
-      kind: 'transferAsked',
+      kind: 'transferRequested',
       legId: 'c-1',
       isReferred: true,
-      to: { kind: 'queue', place: place({ departmentId: 'fever-clinic' }) },
+      to: { kind: 'queue', queuePosition: queuePosition({ departmentId: 'fever-clinic' }) },
     });
     assert.is(driver.take(), 'startMusic c-0, enqueue, notifyTransfer c-1 200, endLeg c-1, seatFree s1 true');
   });
 
   const raised = (): CallDriver =>
     talking().do({
-      kind: 'transferAsked',
+      kind: 'transferRequested',
       legId: 'c-1',
       isReferred: false,
-      to: { kind: 'queue', place: place({ trigger: 'hot key' }) },
+      to: { kind: 'queue', queuePosition: queuePosition({ trigger: 'hot key' }) },
     });
 
   it('keeps the agent connected after an escalation until an emergency seat answers', () => {
@@ -317,7 +335,10 @@ spec('call state machine', (it) => {
   });
 
   it('clears the emergency flag of a connected call when it is undone', () => {
-    const driver = new CallDriver().do({ kind: 'queued', place: place({ trigger: 'number 120' }) });
+    const driver = new CallDriver().do({
+      kind: 'queued',
+      queuePosition: queuePosition({ trigger: 'number 120' }),
+    });
     driver.do(offered('s1'), takes('c-1'), granted('s1'), joined('c-1')).take();
     assert.is(driver.state.isEmergency, true);
     assert.is(driver.do({ kind: 'emergencyUndone' }).take(), '');
@@ -328,31 +349,40 @@ spec('call state machine', (it) => {
     const driver = raised();
     driver.take();
     assert.is(driver.do(gone('c-1')).take(), 'seatFree s1 true, startMusic c-0');
-    assert.is(driver.state.name, 'seeking');
+    assert.is(driver.state.name, 'waiting');
     const late = raised().do(offered('s2'), takes('c-2'), granted('s2'));
     late.take();
     assert.is(late.do(gone('c-1')).take(), 'seatFree s1 true', 'no music while a leg is being bridged');
   });
 
   it('reports to the ACD that the external number did not answer', () => {
-    const driver = new CallDriver().do({ kind: 'queued', place: place({ trigger: 'number' }) });
-    driver.do({ kind: 'outsideAsked', target: { kind: 'trunk', trunkIds: ['main'], number: '120' } });
+    const driver = new CallDriver().do({
+      kind: 'queued',
+      queuePosition: queuePosition({ trigger: 'number' }),
+    });
+    driver.do({ kind: 'externalRequested', target: { kind: 'trunk', trunkIds: ['main'], number: '120' } });
     driver.take();
-    assert.is(driver.do({ kind: 'legFailed', legId: 'c-1', status: 486 }).take(), 'outsideFailed');
+    assert.is(driver.do({ kind: 'legFailed', legId: 'c-1', status: 486 }).take(), 'externalFailed');
   });
 
   it('tries every trunk for an emergency, because "busy" may only mean that the carrier has no line', () => {
-    const driver = new CallDriver().do({ kind: 'queued', place: place({ trigger: 'number' }) });
-    driver.do({ kind: 'outsideAsked', target: outside }).take();
+    const driver = new CallDriver().do({
+      kind: 'queued',
+      queuePosition: queuePosition({ trigger: 'number' }),
+    });
+    driver.do({ kind: 'externalRequested', target: external }).take();
     assert.is(driver.do({ kind: 'legFailed', legId: 'c-1', status: 486 }).take(), 'ring c-2 backup:120');
-    assert.is(driver.do({ kind: 'legFailed', legId: 'c-2', status: 404 }).take(), 'outsideFailed');
+    assert.is(driver.do({ kind: 'legFailed', legId: 'c-2', status: 404 }).take(), 'externalFailed');
   });
 
   it('keeps the time at which the call became an emergency when bridging fails', () => {
     const raisedLater = waiting();
     raisedLater.nowMs += 60_000;
     raisedLater.do({ kind: 'emergencyRaised', trigger: 'key 1' });
-    const byNumber = new CallDriver().do({ kind: 'queued', place: place({ trigger: 'number' }) });
+    const byNumber = new CallDriver().do({
+      kind: 'queued',
+      queuePosition: queuePosition({ trigger: 'number' }),
+    });
     for (const [driver, sinceMs] of [
       [byNumber, START_MS],
       [raisedLater, START_MS + 60_000],
@@ -364,16 +394,16 @@ spec('call state machine', (it) => {
         status: 503,
       });
       assert.match(driver.take(), /enqueue/);
-      assert.is(driver.state.place?.urgentSinceWallMs, sinceMs);
+      assert.is(driver.state.queuePosition?.urgentSinceWallMs, sinceMs);
     }
   });
 
   it('cancels the external leg when an emergency is undone', () => {
     const driver = new CallDriver().do(
-      { kind: 'queued', place: place({ trigger: 'number' }) },
+      { kind: 'queued', queuePosition: queuePosition({ trigger: 'number' }) },
       offered('s1'),
     );
-    driver.do({ kind: 'outsideAsked', target: { kind: 'trunk', trunkIds: ['main'], number: '120' } });
+    driver.do({ kind: 'externalRequested', target: { kind: 'trunk', trunkIds: ['main'], number: '120' } });
     driver.take();
     assert.match(driver.do({ kind: 'emergencyUndone' }).take(), /^endLeg c-2, undoEmergency/);
     assert.equal(Object.keys(driver.state.ringing), ['c-1'], "the ACD withdraws the seat's offer itself");
@@ -402,7 +432,7 @@ spec('call state machine', (it) => {
     );
     assert.equal([state.isEmergency, state.departmentId], [true, 'emergency']);
     const { state: ordinary } = talking().do(taken, joined(leg.legId));
-    assert.equal([ordinary.isEmergency, ordinary.departmentId], [false, place({}).departmentId]);
+    assert.equal([ordinary.isEmergency, ordinary.departmentId], [false, queuePosition({}).departmentId]);
   });
 
   it('ends the call after three consecutive rtpengine failures', () => {
@@ -420,17 +450,17 @@ spec('call state machine', (it) => {
     const driver = waiting();
     driver.state = { ...driver.state, isEmergency: true };
     assert.match(driver.do({ kind: 'departmentClosed' }).take(), /^raiseEmergency/);
-    assert.is(driver.state.name, 'seeking');
+    assert.is(driver.state.name, 'waiting');
   });
 
   it('plays a closing announcement before ending a call that cannot be served', () => {
     assert.is(
       new CallDriver().do({ kind: 'departmentClosed' }).take(),
-      'answerCaller, farewell c-0 closed, close closed',
+      'answerCaller, closingAnnouncement c-0 closed, close closed',
     );
     assert.is(
       waiting().do({ kind: 'waitedTooLong' }).take(),
-      'farewell c-0 maxWait, leaveQueue, close maxWait',
+      'closingAnnouncement c-0 maxWait, leaveQueue, close maxWait',
     );
   });
 
@@ -438,10 +468,10 @@ spec('call state machine', (it) => {
     const driver = waiting().do({ kind: 'emergencyRaised', trigger: 'key 1' });
     assert.is(driver.take(), 'raiseEmergency key 1');
     assert.is(driver.do({ kind: 'emergencyUndone' }).take(), 'undoEmergency');
-    const moved = place({ departmentId: 'fever-clinic', arrivedWallMs: START_MS + 5 });
-    assert.is(driver.do({ kind: 'movedByTrigger', place: moved }).take(), 'moveInQueue');
+    const moved = queuePosition({ departmentId: 'fever-clinic', arrivedWallMs: START_MS + 5 });
+    assert.is(driver.do({ kind: 'movedByTrigger', queuePosition: moved }).take(), 'moveInQueue');
     assert.equal(
-      [driver.state.place?.departmentId, driver.state.place?.arrivedWallMs],
+      [driver.state.queuePosition?.departmentId, driver.state.queuePosition?.arrivedWallMs],
       ['fever-clinic', START_MS],
     );
   });
@@ -449,13 +479,13 @@ spec('call state machine', (it) => {
   it('keeps the queue position for a requested callback, except for an emergency', () => {
     const driver = waiting().do({ kind: 'callerAnswered' });
     driver.take();
-    driver.do({ kind: 'callbackAsked' });
+    driver.do({ kind: 'callbackRequested' });
     assert.is(driver.state.endReason, 'callback');
-    const said = driver.take();
-    assert.ok(said.indexOf('requestCallback') < said.indexOf('farewell'), said);
+    const recorded = driver.take();
+    assert.ok(recorded.indexOf('requestCallback') < recorded.indexOf('closingAnnouncement'), recorded);
     const urgent = waiting().do({ kind: 'callerAnswered' }, { kind: 'emergencyRaised', trigger: 'key 1' });
     urgent.take();
-    assert.is(urgent.do({ kind: 'callbackAsked' }).take(), 'ignored callbackAsked');
+    assert.is(urgent.do({ kind: 'callbackRequested' }).take(), 'ignored callbackRequested');
   });
 
   it('rebuilds the media when rtpengine has lost the call', () => {
@@ -475,9 +505,9 @@ const leg: Leg = {
 
 /** One event of each kind; any of them may arrive in any state. */
 const EVENTS: { readonly [K in CallEvent['kind']]: Extract<CallEvent, { kind: K }> } = {
-  queued: { kind: 'queued', place: place() },
-  dialled: { kind: 'dialled', target: outside },
-  outsideAsked: { kind: 'outsideAsked', target: outside },
+  queued: { kind: 'queued', queuePosition: queuePosition() },
+  dialled: { kind: 'dialled', target: external },
+  externalRequested: { kind: 'externalRequested', target: external },
   callerBack: { kind: 'callerBack', isAnswered: false },
   callerAnswered: { kind: 'callerAnswered' },
   callerAnswerFailed: { kind: 'callerAnswerFailed', status: 488 },
@@ -492,17 +522,17 @@ const EVENTS: { readonly [K in CallEvent['kind']]: Extract<CallEvent, { kind: K 
   joinFailed: { kind: 'joinFailed', legId: 'c-1', status: 503 },
   legEnded: { kind: 'legEnded', legId: 'c-1' },
   legRenegotiated: { kind: 'legRenegotiated', legId: 'c-1', sdp: 'new', isHold: true },
-  transferAsked: { kind: 'transferAsked', legId: 'c-1', isReferred: true, to: seat('s2') },
+  transferRequested: { kind: 'transferRequested', legId: 'c-1', isReferred: true, to: seat('s2') },
   legTaken: { kind: 'legTaken', byLegId: 'c-1', isReferred: true, leg },
   legGiven: { kind: 'legGiven', legId: 'c-1' },
   overflowed: { kind: 'overflowed', departmentId: 'reception' },
-  movedByTrigger: { kind: 'movedByTrigger', place: place() },
+  movedByTrigger: { kind: 'movedByTrigger', queuePosition: queuePosition() },
   emergencyRaised: { kind: 'emergencyRaised', trigger: 'key 1' },
   triggerNoted: { kind: 'triggerNoted', triggerId: 't' },
   emergencyUndone: { kind: 'emergencyUndone' },
   waitedTooLong: { kind: 'waitedTooLong' },
   departmentClosed: { kind: 'departmentClosed' },
-  callbackAsked: { kind: 'callbackAsked' },
+  callbackRequested: { kind: 'callbackRequested' },
   mediaRenewed: { kind: 'mediaRenewed', mediaCallId: 'n', legId: 'c-1', sdp: 'new' },
   countLost: { kind: 'countLost' },
   mediaLost: { kind: 'mediaLost' },
@@ -511,7 +541,7 @@ const EVENTS: { readonly [K in CallEvent['kind']]: Extract<CallEvent, { kind: K 
 
 /** A call in each state, with one leg c-1 of seat s1. */
 const IN_STATE: Readonly<Record<CallStateName, () => CallDriver>> = {
-  seeking: () => waiting().do(offered('s1')),
+  waiting: () => waiting().do(offered('s1')),
   connecting: () => waiting().do(offered('s1'), takes('c-1')),
   talking,
   ended: () => talking().do(gone('c-1')),
@@ -522,43 +552,43 @@ type Row = Readonly<Partial<Record<CallEvent['kind'], Outcome>>>;
 
 /** The state that each event leads to from each state; `*` covers all other events. */
 const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> = {
-  seeking: {
-    '*': 'seeking',
+  waiting: {
+    '*': 'waiting',
     offerGranted: 'ignored',
     joined: 'ignored',
     joinFailed: 'ignored',
     legRenegotiated: 'ignored',
     callerBack: 'ignored',
-    transferAsked: 'ignored',
+    transferRequested: 'ignored',
     legTaken: 'ignored',
     legGiven: 'ignored',
     legAnswered: 'connecting',
     callerAnswerFailed: 'ended',
     waitedTooLong: 'ended',
     departmentClosed: 'ended',
-    callbackAsked: 'ended',
+    callbackRequested: 'ended',
     closeAsked: 'ended',
   },
   connecting: {
     '*': 'connecting',
     queued: 'ignored',
     dialled: 'ignored',
-    outsideAsked: 'ignored',
+    externalRequested: 'ignored',
     legRinging: 'ignored',
     callerBack: 'ignored',
     legAnswered: 'ignored',
     waitedTooLong: 'ignored',
-    callbackAsked: 'ignored',
+    callbackRequested: 'ignored',
     legFailed: 'ignored',
     legRenegotiated: 'ignored',
-    transferAsked: 'ignored',
+    transferRequested: 'ignored',
     legTaken: 'ignored',
     legGiven: 'ignored',
     joined: 'talking',
-    joinFailed: 'seeking',
-    offerWithdrawn: 'seeking',
-    offerOver: 'seeking',
-    legEnded: 'seeking',
+    joinFailed: 'waiting',
+    offerWithdrawn: 'waiting',
+    offerOver: 'waiting',
+    legEnded: 'waiting',
     callerAnswerFailed: 'ended',
 
     departmentClosed: 'ended',
@@ -574,7 +604,7 @@ const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> =
     triggerNoted: 'talking',
     emergencyRaised: 'talking',
     seatOffered: 'talking',
-    transferAsked: 'seeking',
+    transferRequested: 'waiting',
     legTaken: 'connecting',
     legGiven: 'ended',
     legEnded: 'ended',
@@ -592,12 +622,12 @@ spec('call state transition matrix', (it) => {
         const driver = make();
         assert.is(driver.state.name, name);
         driver.take();
-        const said = driver.do(event).take();
-        const outcome = said.includes('ignored') ? 'ignored' : driver.state.name;
+        const recorded = driver.do(event).take();
+        const outcome = recorded.includes('ignored') ? 'ignored' : driver.state.name;
         assert.is(
           outcome,
           MATRIX[name][event.kind] ?? MATRIX[name]['*'],
-          `${name} and ${event.kind}: ${said}`,
+          `${name} and ${event.kind}: ${recorded}`,
         );
       }
     });

@@ -10,10 +10,10 @@ const PRINTED = [
 
 spec('readSessions', (it) => {
   it("separates own sessions from replicas of the partner's", () => {
-    assert.equal(readSessions(PRINTED), { own: ['a-1-0f0f'], copies: ['b-7-1e1e'] });
+    assert.equal(readSessions(PRINTED), { own: ['a-1-0f0f'], replicas: ['b-7-1e1e'] });
   });
 
   it('returns empty lists when there are no sessions', () => {
-    assert.equal(readSessions('No sessions on this media relay.\n'), { own: [], copies: [] });
+    assert.equal(readSessions('No sessions on this media relay.\n'), { own: [], replicas: [] });
   });
 });

@@ -16,18 +16,18 @@ const leg = (count: number, more: object = {}): object => ({
   ...more,
 });
 /** The smallest call record that any release could have written. */
-const CALL = { callId: 'c', home: 'a', name: 'talking', caller: leg(0), other: leg(1) };
+const CALL = { callId: 'c', homeNodeId: 'a', name: 'talking', caller: leg(0), other: leg(1) };
 
-function stateAfterAdoption(fact: object): string {
-  const state = readCall(fact);
+function stateAfterAdoption(record: object): string {
+  const state = readCall(record);
   return state === undefined ? 'nobody' : adoptCall(state, new Set(['c-0', 'c-1']), NOW_MS).state.name;
 }
 
 spec('decoding live state from another release', (it) => {
   it("fills in defaults for a call's missing fields", () => {
     assert.is(stateAfterAdoption(CALL), 'talking');
-    const { ringing, place, mediaCallId, joinsFailed } = readCall(CALL) ?? {};
-    assert.equal([ringing, place, mediaCallId, joinsFailed], [{}, undefined, 'c', 0]);
+    const { ringing, queuePosition, mediaCallId, joinsFailed } = readCall(CALL) ?? {};
+    assert.equal([ringing, queuePosition, mediaCallId, joinsFailed], [{}, undefined, 'c', 0]);
   });
 
   it('keeps two parties connected when the state or party kind is unknown', () => {
@@ -42,11 +42,14 @@ spec('decoding live state from another release', (it) => {
       'c-3': { legId: 'c-3' },
       'c-2': { legId: 'c-2', target: { kind: 'seat', seatId: 's' }, hasRung: true },
     };
-    const place = { departmentId: 'reception', arrivedWallMs: 5 };
-    const state = readCall({ ...CALL, name: 'triaged', other: undefined, place, ringing });
-    assert.is(state?.name, 'seeking');
+    const queuePosition = { departmentId: 'reception', arrivedWallMs: 5 };
+    const state = readCall({ ...CALL, name: 'triaged', other: undefined, queuePosition, ringing });
+    assert.is(state?.name, 'waiting');
     assert.equal(Object.keys(state?.ringing ?? {}), ['c-2']);
-    assert.equal([state?.place?.priority, state?.place?.skills, state?.place?.arrivedWallMs], [0, [], 5]);
+    assert.equal(
+      [state?.queuePosition?.priority, state?.queuePosition?.skills, state?.queuePosition?.arrivedWallMs],
+      [0, [], 5],
+    );
   });
 
   it('preserves unknown fields for the release that understands them', () => {
@@ -55,14 +58,14 @@ spec('decoding live state from another release', (it) => {
   });
 
   it('rejects calls and queue entries that lack required fields', () => {
-    for (const fact of [{ ...CALL, caller: undefined }, {}, null, 7, { ...CALL, caller: {} }])
-      assert.is(readCall(fact), undefined);
-    for (const fact of [{ callId: 'c' }, null, 'x']) assert.is(readQueueEntry(fact), undefined);
+    for (const record of [{ ...CALL, caller: undefined }, {}, null, 7, { ...CALL, caller: {} }])
+      assert.is(readCall(record), undefined);
+    for (const record of [{ callId: 'c' }, null, 'x']) assert.is(readQueueEntry(record), undefined);
   });
 
   it("fills in defaults for a queue entry's missing fields", () => {
-    const fact = { callId: 'c', departmentId: 'reception', arrivedWallMs: 5, mediaNode: 'a', mood: 1 };
-    const entry = readQueueEntry(fact);
+    const record = { callId: 'c', departmentId: 'reception', arrivedWallMs: 5, mediaNode: 'a', mood: 1 };
+    const entry = readQueueEntry(record);
     assert.equal(
       [entry?.enteredWallMs, entry?.priority, entry?.offersMade, entry?.skippedUntil],
       [5, 0, 0, {}],

@@ -16,16 +16,16 @@ import { parseRouting } from '../../../../../../firmware-config/load/parse-routi
 import { assert, spec } from '../../../../../support/spec.js';
 
 /** This assignment also checks that validated routing has the type that the rules expect. */
-const DOCUMENT: RoutingConfig = parseRouting(exampleRouting);
-const { numberPlan } = DOCUMENT;
+const CONFIG: RoutingConfig = parseRouting(exampleRouting);
+const { numberPlan } = CONFIG;
 
 const THURSDAY_NOON: LocalTime = { date: '2026-11-26', weekday: 4, minutes: 12 * 60 };
 const THURSDAY_NIGHT: LocalTime = { date: '2026-11-26', weekday: 4, minutes: 23 * 60 };
 const SUNDAY_NOON: LocalTime = { date: '2026-11-29', weekday: 7, minutes: 12 * 60 };
 
-function route(dialled: string, changes: { caller?: string; at?: LocalTime; document?: RoutingConfig } = {}) {
-  const { caller = '13800138000', at = THURSDAY_NOON, document = DOCUMENT } = changes;
-  return decideRoute(document, { dialled, caller, at });
+function route(dialled: string, changes: { caller?: string; at?: LocalTime; config?: RoutingConfig } = {}) {
+  const { caller = '13800138000', at = THURSDAY_NOON, config = CONFIG } = changes;
+  return decideRoute(config, { dialled, caller, at });
 }
 
 spec('telephone numbers', (it) => {
@@ -144,7 +144,7 @@ spec('inbound routing', (it) => {
   it('treats an emergency number as an emergency at any hour and ignores caller rules', () => {
     const callers = [{ id: 'pest', number: '+8613800138000', priority: 0, departmentId: 'complaints' }];
     for (const at of [THURSDAY_NOON, THURSDAY_NIGHT, SUNDAY_NOON]) {
-      const found = route('120', { at, document: { ...DOCUMENT, callers } });
+      const found = route('120', { at, config: { ...CONFIG, callers } });
       assert.is(found.kind === 'queue' && found.isEmergency && found.departmentId, 'emergency');
     }
   });
@@ -154,13 +154,13 @@ spec('inbound routing', (it) => {
       { id: 'ward', number: '+86138*', priority: 2 },
       { id: 'surgery', number: '+8613800138000', priority: 3, departmentId: 'fever-clinic' },
     ];
-    const document = { ...DOCUMENT, callers };
-    const one = route('65129000', { document, caller: '13800138001' });
+    const config = { ...CONFIG, callers };
+    const one = route('65129000', { config, caller: '13800138001' });
     assert.equal(one.kind === 'queue' && [one.departmentId, one.priority], ['reception', 2]);
-    const other = route('65129000', { document });
+    const other = route('65129000', { config });
     assert.equal(other.kind === 'queue' && [other.departmentId, other.priority], ['fever-clinic', 3]);
     assert.is(other.reason.ruleId, 'surgery');
-    const withheld = route('65129000', { document, caller: '' });
+    const withheld = route('65129000', { config, caller: '' });
     assert.is(withheld.kind === 'queue' && withheld.priority, 0);
   });
 
@@ -168,20 +168,20 @@ spec('inbound routing', (it) => {
     assert.is(route('65129999').kind, 'unknown');
     assert.is(route('nobody').kind, 'unknown');
     const otherwise = { departmentId: 'reception', priority: 0, skills: [] };
-    const found = route('65129999', { document: { ...DOCUMENT, otherwise } });
+    const found = route('65129999', { config: { ...CONFIG, otherwise } });
     assert.is(found.kind === 'queue' && found.departmentId, 'reception');
   });
 
   it('reports a closure for a cycle of closed departments', () => {
     const closed = { weekly: [], exceptions: [] };
-    const departments = DOCUMENT.departments.map((one) => ({ ...one, hours: closed, closedTo: 'reception' }));
-    assert.is(route('65129000', { document: { ...DOCUMENT, departments } }).kind, 'closed');
+    const departments = CONFIG.departments.map((one) => ({ ...one, hours: closed, closedTo: 'reception' }));
+    assert.is(route('65129000', { config: { ...CONFIG, departments } }).kind, 'closed');
   });
 });
 
 spec('outbound routing', (it) => {
   it("uses the rule's trunks in order", () => {
-    const found = decideOutbound(DOCUMENT, '01065001234');
+    const found = decideOutbound(CONFIG, '01065001234');
     assert.equal(found.kind === 'trunks' && [found.number, found.trunkIds], [
       '+861065001234',
       ['main', 'backup'],
@@ -189,7 +189,7 @@ spec('outbound routing', (it) => {
   });
 
   it('rejects a number that has no rule and names it', () => {
-    const found = decideOutbound(DOCUMENT, '8103');
+    const found = decideOutbound(CONFIG, '8103');
     assert.is(found.kind, 'refused');
     assert.equal(found.reason.values, { number: '8103' });
   });
@@ -197,10 +197,10 @@ spec('outbound routing', (it) => {
   it('rejects a number whose most specific rule has no trunks', () => {
     const abroad = { id: 'satellites', number: '+881*', trunkIds: [] };
     const all = { id: 'all', number: '+*', trunkIds: ['main'] };
-    const document: RoutingConfig = parseRouting({ ...exampleRouting, outbound: [all, abroad] });
-    assert.is(decideOutbound(document, '008816312345678').reason.ruleId, 'satellites');
-    assert.is(decideOutbound(document, '008816312345678').kind, 'refused');
-    assert.is(decideOutbound(document, '004930123456').kind, 'trunks');
+    const config: RoutingConfig = parseRouting({ ...exampleRouting, outbound: [all, abroad] });
+    assert.is(decideOutbound(config, '008816312345678').reason.ruleId, 'satellites');
+    assert.is(decideOutbound(config, '008816312345678').kind, 'refused');
+    assert.is(decideOutbound(config, '004930123456').kind, 'trunks');
   });
 });
 
@@ -213,16 +213,16 @@ spec('routing dry run', (it) => {
   ];
 
   it('reports no changes for the same configuration', () => {
-    const report = dryRun(DOCUMENT, DOCUMENT, calls);
+    const report = dryRun(CONFIG, CONFIG, calls);
     assert.equal([report.calls, report.same, report.changed, report.emergenciesLost], [4, 4, [], []]);
   });
 
   it('reports rerouted calls and warns of lost emergencies', () => {
-    const numbers = DOCUMENT.numbers.map((rule) => {
+    const numbers = CONFIG.numbers.map((rule) => {
       if (rule.id === 'appointment-line') return { ...rule, departmentId: 'reception' };
       return rule.id === 'emergency-inside' ? { ...rule, isEmergency: false } : rule;
     });
-    const report = dryRun(DOCUMENT, { ...DOCUMENT, numbers }, calls);
+    const report = dryRun(CONFIG, { ...CONFIG, numbers }, calls);
     assert.is(report.same, 1);
     assert.equal(report.moves, [
       { from: 'appointments', to: 'reception', calls: 2 },

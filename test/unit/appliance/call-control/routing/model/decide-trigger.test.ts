@@ -1,6 +1,6 @@
 import { decideTrigger } from '../../../../../../appliance/call-control/routing/model/decide-trigger.js';
 import {
-  matchWord,
+  matchKeyword,
   readText,
 } from '../../../../../../appliance/call-control/routing/model/match-keywords.js';
 import type { RoutingConfig } from '../../../../../../appliance/call-control/routing/model/routing-types.js';
@@ -8,10 +8,10 @@ import { exampleRouting } from '../../../../../../firmware-config/defaults/examp
 import { parseRouting } from '../../../../../../firmware-config/load/parse-routing.js';
 import { assert, spec } from '../../../../../support/spec.js';
 
-const DOCUMENT: RoutingConfig = parseRouting(exampleRouting);
+const CONFIG: RoutingConfig = parseRouting(exampleRouting);
 
 function textDecision(text: string, confidence = 1) {
-  return decideTrigger(DOCUMENT, { kind: 'text', text, source: 'call-taker', confidence });
+  return decideTrigger(CONFIG, { kind: 'text', text, source: 'call-taker', confidence });
 }
 
 /** Sample texts with the expected action and reason. */
@@ -31,7 +31,7 @@ const SENTENCES: readonly (readonly [text: string, action: string, reason: strin
   ['孩子发烧两天', 'department', 'trigger.word'],
   ['发烧，后来抽搐', 'emergency', 'trigger.word'],
   ['我要投诉', 'department', 'trigger.word'],
-  ['想预约挂号', 'none', 'trigger.noWord'],
+  ['想预约挂号', 'none', 'trigger.noKeyword'],
   ['He has CHEST PAIN!', 'emergency', 'trigger.word'],
   ['severe chest-pains since noon', 'emergency', 'trigger.word'],
   ['ＣＨＥＳＴ　ＰＡＩＮ', 'emergency', 'trigger.word'],
@@ -44,10 +44,10 @@ const SENTENCES: readonly (readonly [text: string, action: string, reason: strin
   ['severe chest\npain', 'emergency', 'trigger.word'],
   ['no chest\npain', 'none', 'trigger.denied'],
   ['不，是胸痛', 'emergency', 'trigger.word'],
-  ['a pain in the chest', 'none', 'trigger.noWord'],
-  ['keystroke', 'none', 'trigger.noWord'],
-  ['feverish', 'none', 'trigger.noWord'],
-  ['', 'none', 'trigger.noWord'],
+  ['a pain in the chest', 'none', 'trigger.noKeyword'],
+  ['keystroke', 'none', 'trigger.noKeyword'],
+  ['feverish', 'none', 'trigger.noKeyword'],
+  ['', 'none', 'trigger.noKeyword'],
 ];
 
 spec('keyword triggers', (it) => {
@@ -71,11 +71,14 @@ spec('keyword triggers', (it) => {
   });
 });
 
-spec('matchWord', (it) => {
+spec('matchKeyword', (it) => {
   it('returns the keyword as configured and matches plurals', () => {
-    assert.equal(matchWord('Chest Pain', readText('chest pains')), { word: 'Chest Pain', isDenied: false });
-    assert.is(matchWord('stroke', readText('strokes of luck'))?.isDenied, false);
-    assert.is(matchWord('pas', readText('pass')), undefined);
+    assert.equal(matchKeyword('Chest Pain', readText('chest pains')), {
+      word: 'Chest Pain',
+      isDenied: false,
+    });
+    assert.is(matchKeyword('stroke', readText('strokes of luck'))?.isDenied, false);
+    assert.is(matchKeyword('pas', readText('pass')), undefined);
   });
 });
 
@@ -87,9 +90,9 @@ spec('DTMF triggers', (it) => {
       departmentId: 'complaints',
       action: { kind: 'callback' },
     } as const;
-    const document = { ...DOCUMENT, keys: [...DOCUMENT.keys, special] };
+    const config = { ...CONFIG, dtmf: [...CONFIG.dtmf, special] };
     const press = (key: string, departmentId: string) =>
-      decideTrigger(document, { kind: 'key', key, departmentId });
+      decideTrigger(config, { kind: 'key', key, departmentId });
     assert.is(press('1', 'appointments').action.kind, 'emergency');
     assert.is(press('1', 'complaints').action.kind, 'callback');
     assert.is(press('1', 'complaints').reason.ruleId, 'key-here');
@@ -99,7 +102,7 @@ spec('DTMF triggers', (it) => {
 
 spec("the agent's hot key", (it) => {
   it('raises an emergency without any rule', () => {
-    const decision = decideTrigger({ ...DOCUMENT, keys: [], words: [] }, { kind: 'hotKey' });
+    const decision = decideTrigger({ ...CONFIG, dtmf: [], keywords: [] }, { kind: 'hotKey' });
     assert.is(decision.action.kind, 'emergency');
   });
 });

@@ -8,7 +8,7 @@ import { exampleRouting } from '../../../../../../firmware-config/defaults/examp
 import { parseRouting } from '../../../../../../firmware-config/load/parse-routing.js';
 import { assert, spec } from '../../../../../support/spec.js';
 
-const DOCUMENT: RoutingConfig = parseRouting(exampleRouting);
+const CONFIG: RoutingConfig = parseRouting(exampleRouting);
 const AT = { date: '2026-11-26', weekday: 4, minutes: 12 * 60 };
 
 function typed(callId: string, word: string, changes: Partial<PastTrigger> = {}): PastTrigger {
@@ -29,20 +29,23 @@ function pressed(callId: string, key: string, changes: Partial<PastTrigger> = {}
 }
 
 function without(word: string): RoutingConfig {
-  const words = DOCUMENT.words.map((rule) => ({ ...rule, words: rule.words.filter((one) => one !== word) }));
-  return { ...DOCUMENT, words };
+  const keywords = CONFIG.keywords.map((rule) => ({
+    ...rule,
+    keywords: rule.keywords.filter((one) => one !== word),
+  }));
+  return { ...CONFIG, keywords };
 }
 
 spec('trigger dry run', (it) => {
   it('reports no changes for the same configuration', () => {
     const past = [typed('1', '胸痛'), typed('2', 'chest pain'), pressed('3', '2'), pressed('4', '9')];
-    const { triggers, same, moves } = dryRunTriggers(DOCUMENT, DOCUMENT, past);
+    const { triggers, same, moves } = dryRunTriggers(CONFIG, CONFIG, past);
     assert.equal([triggers, same, moves], [4, 4, []]);
   });
 
   it('reports the emergencies that a removed keyword would no longer raise', () => {
     const past = [typed('1', '胸痛'), typed('1', '胸痛'), typed('2', '胸痛'), typed('3', '昏迷')];
-    const report = dryRunTriggers(DOCUMENT, without('胸痛'), past);
+    const report = dryRunTriggers(CONFIG, without('胸痛'), past);
     assert.equal(report.moves, [{ input: 'text', word: '胸痛', from: 'emergency', to: 'none', calls: 3 }]);
     assert.equal([report.triggers, report.same, report.emergenciesLost], [4, 1, ['1', '2']]);
     const joined = joinTriggerReports(report, report);
@@ -58,14 +61,14 @@ spec('trigger dry run', (it) => {
       { ...typed('dialled', '120'), input: 'number' },
       { ...typed('hot key', ''), input: 'hotKey' },
     ];
-    const report = dryRunTriggers(DOCUMENT, without('胸痛'), past);
+    const report = dryRunTriggers(CONFIG, without('胸痛'), past);
     assert.equal([report.triggers, report.same, report.emergenciesLost], [1, 0, []]);
   });
 
   it('reports matches that a lower confidence threshold would accept', () => {
-    const words = DOCUMENT.words.map((rule) => ({ ...rule, confidenceMin: 0.2 }));
+    const keywords = CONFIG.keywords.map((rule) => ({ ...rule, confidenceMin: 0.2 }));
     const past = [typed('1', '胸痛', { confidence: 0.3, outcome: 'nothing' })];
-    const { moves } = dryRunTriggers(DOCUMENT, { ...DOCUMENT, words }, past);
+    const { moves } = dryRunTriggers(CONFIG, { ...CONFIG, keywords }, past);
     assert.equal(moves, [{ input: 'text', word: '胸痛', from: 'none', to: 'emergency', calls: 1 }]);
   });
 
@@ -75,7 +78,7 @@ spec('trigger dry run', (it) => {
       pressed('1', '1'),
       pressed('2', '1', { call: { callId: '2', dialled: '65129114', caller: '', at: AT } }),
     ];
-    const report = dryRunTriggers(DOCUMENT, { ...DOCUMENT, keys: [...DOCUMENT.keys, here] }, past);
+    const report = dryRunTriggers(CONFIG, { ...CONFIG, dtmf: [...CONFIG.dtmf, here] }, past);
     assert.equal(report.moves, [{ input: 'key', word: '1', from: 'emergency', to: 'callback', calls: 1 }]);
     assert.equal(report.emergenciesLost, ['1']);
   });

@@ -22,7 +22,7 @@ function question(dialled: string, routing: RoutingConfig): RouteQuery {
     routing,
     dialled,
     callerNumber: '',
-    callsOutside: true,
+    allowExternalCalls: true,
     nowWallMs: 1,
     at: { date: '2026-11-26', weekday: 4, minutes: 12 * 60 },
     findByExtension: (extension) => telephony.seats.find((seat) => seat.extension === extension),
@@ -33,7 +33,7 @@ function question(dialled: string, routing: RoutingConfig): RouteQuery {
 function lead(plan: ReturnType<typeof planRoute>): string {
   switch (plan.kind) {
     case 'queue':
-      return `queue ${plan.place.departmentId}`;
+      return `queue ${plan.queuePosition.departmentId}`;
     case 'dial':
       return plan.target.kind === 'seat' ? `seat ${plan.target.seatId}` : `out ${plan.target.number}`;
     case 'refuse':
@@ -66,7 +66,7 @@ spec("routing a seat's call", (it) => {
     const claimed = { ...question('01065129000', { ...example, callers }), callerNumber: '13800138000' };
     const priorityOf = (peer: 'seat' | 'trunk'): number | undefined => {
       const plan = planRoute(peer, claimed);
-      return plan.kind === 'queue' ? plan.place.priority : undefined;
+      return plan.kind === 'queue' ? plan.queuePosition.priority : undefined;
     };
     assert.equal([priorityOf('seat'), priorityOf('trunk')], [0, 5]);
   });
@@ -93,7 +93,10 @@ spec("routing a seat's call", (it) => {
       ['8005', 'seat seat-8005'],
       ['01065129000', 'queue reception'],
     ] as const)
-      assert.is(lead(planRoute('seat', { ...question(dialled, catchAll), callsOutside: false })), where);
+      assert.is(
+        lead(planRoute('seat', { ...question(dialled, catchAll), allowExternalCalls: false })),
+        where,
+      );
   });
 
   it("keeps the hospital's emergency number internal even if an outbound rule matches", () => {
@@ -104,7 +107,13 @@ spec("routing a seat's call", (it) => {
 
 spec('overflow and closing', (it) => {
   const closed = { weekly: [], exceptions: [] };
-  const place = { departmentId: 'reception', priority: 0, skills: [], arrivedWallMs: 1, trigger: undefined };
+  const queuePosition = {
+    departmentId: 'reception',
+    priority: 0,
+    skills: [],
+    arrivedWallMs: 1,
+    trigger: undefined,
+  };
   const at = { date: '2026-11-26', weekday: 4, minutes: 12 * 60 };
   const close = (standIn?: string): RoutingConfig => ({
     ...example,
@@ -115,10 +124,12 @@ spec('overflow and closing', (it) => {
       ...(id === 'complaints' && standIn !== undefined ? { closedTo: standIn } : {}),
     })),
   });
-  const say = (events: ReturnType<typeof planOverflow>): readonly string[] =>
-    events.map((event) => (event.kind === 'movedByTrigger' ? `to ${event.place.departmentId}` : event.kind));
+  const format = (events: ReturnType<typeof planOverflow>): readonly string[] =>
+    events.map((event) =>
+      event.kind === 'movedByTrigger' ? `to ${event.queuePosition.departmentId}` : event.kind,
+    );
   const kindsOf = (routing: RoutingConfig, trigger?: string): readonly string[] =>
-    say(planOverflow(routing, 'complaints', { ...place, trigger }, at));
+    format(planOverflow(routing, 'complaints', { ...queuePosition, trigger }, at));
 
   it('overflows to the target or its covering department, or ends the call if both are closed', () => {
     assert.equal(kindsOf(example), ['overflowed']);
@@ -132,7 +143,7 @@ spec('overflow and closing', (it) => {
 
   it('moves a call to the covering department when its own closes, or announces the closure', () => {
     const plan = (routing: RoutingConfig): readonly string[] =>
-      say(planClosing(routing, { ...place, departmentId: 'complaints' }, at));
+      format(planClosing(routing, { ...queuePosition, departmentId: 'complaints' }, at));
     assert.equal(plan(example), []);
     assert.equal(plan(close('appointments')), ['to appointments']);
     assert.equal(plan(close()), ['departmentClosed']);

@@ -198,7 +198,7 @@ spec('transaction and dialog IDs (2.5)', (it) => {
     const { app, call } = answered();
     call.request('INFO');
     call.request('INFO');
-    const ids = app.told.filter(({ name }) => name === 'INFO').map(({ transactionId }) => transactionId);
+    const ids = app.reported.filter(({ name }) => name === 'INFO').map(({ transactionId }) => transactionId);
     assert.is(new Set(ids).size, 2);
     for (const id of ids)
       assert.ok(/^[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/.test(id));
@@ -254,11 +254,11 @@ spec('CDRs (2.9)', (it) => {
     app.answer('BYE', 200);
     assert.is(recorder.take(), `${ATTEMPT}, cdr:start uas, cdr:stop normal-release`);
     assert.equal(
-      recorder.told.map(({ sip }) => (sip?.isRequest === true ? sip.method : String(sip?.status))),
+      recorder.reported.map(({ sip }) => (sip?.isRequest === true ? sip.method : String(sip?.status))),
       ['INVITE', '200', 'BYE'],
     );
     assert.equal(
-      recorder.told.map(({ fields }) => fields[2]),
+      recorder.reported.map(({ fields }) => fields[2]),
       ['network', 'application', 'network'],
     );
   });
@@ -333,9 +333,9 @@ spec('CDRs (2.9)', (it) => {
     call.learn(phone.last('180 INVITE'));
     call.request('BYE');
     app.answer('BYE', 200);
-    const told = on.recorder.take().split(', ');
-    assert.is(told.length, 2, told.join());
-    assert.ok(told[1]?.startsWith('cdr:stop'));
+    const reported = on.recorder.take().split(', ');
+    assert.is(reported.length, 2, reported.join());
+    assert.ok(reported[1]?.startsWith('cdr:stop'));
   });
 
   it('records nothing for a re-INVITE, whatever its outcome', () => {

@@ -33,7 +33,7 @@ spec('session timer negotiation for incoming calls', (it) => {
     const { app, phone } = ringing(stage(), offer('60'));
     assert.is(phone.received.at(-1)?.status, 422);
     assert.is(phone.received.at(-1)?.minSe, 90);
-    assert.is(app.told.length, 0);
+    assert.is(app.reported.length, 0);
   });
 
   it('confirms the peer as refresher and adds Require: timer (table 2)', () => {

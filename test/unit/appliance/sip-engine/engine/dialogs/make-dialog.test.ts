@@ -70,8 +70,8 @@ spec('UAC dialog (12.1.2)', (it) => {
   });
 
   it('records UPDATE support from the Allow header', () => {
-    assert.is(uac(responseOf(200, 'INVITE', { Allow: 'ACK,UPDATE' })).takesUpdate, true);
-    assert.is(uac(responseOf(200, 'INVITE', { Allow: 'ACK, BYE' })).takesUpdate, false);
+    assert.is(uac(responseOf(200, 'INVITE', { Allow: 'ACK,UPDATE' })).supportsUpdate, true);
+    assert.is(uac(responseOf(200, 'INVITE', { Allow: 'ACK, BYE' })).supportsUpdate, false);
   });
 
   it('uses the Request-URI as target if the response has no Contact', () => {

@@ -74,7 +74,7 @@ spec('requests in a dialog that awaits adoption', (it) => {
     call.cancel();
     assert.is(phone.take(), '100 INVITE, 200 CANCEL, 487 INVITE');
     next.command(`adopt|${dialogId}`);
-    assert.is(next.told.filter(({ name }) => name === 'INVITE').length, 0);
+    assert.is(next.reported.filter(({ name }) => name === 'INVITE').length, 0);
   });
 
   it('frees the queue slot of a request that has already been answered', () => {
@@ -86,7 +86,7 @@ spec('requests in a dialog that awaits adoption', (it) => {
     call.request('INFO');
     next.command(`adopt|${dialogId}`);
     assert.equal(
-      next.told.filter(({ sip }) => sip?.isRequest === true).map(({ name }) => name),
+      next.reported.filter(({ sip }) => sip?.isRequest === true).map(({ name }) => name),
       ['INFO'],
     );
   });
@@ -107,6 +107,6 @@ spec('requests in a dialog that awaits adoption', (it) => {
     for (let count = 0; count < 20; count += 1) call.request('INFO');
     assert.is(phone.take(), Array(4).fill('500 INFO').join(', '));
     next.command(`adopt|${dialogId}`);
-    assert.is(next.told.filter(({ name }) => name === 'INFO').length, 16);
+    assert.is(next.reported.filter(({ name }) => name === 'INFO').length, 16);
   });
 });

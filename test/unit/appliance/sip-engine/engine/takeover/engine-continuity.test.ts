@@ -37,19 +37,19 @@ interface PairedCall extends Paired {
   readonly call: PhoneCall;
 }
 
-async function paired(said: PhoneRequestOptions = {}, options: BenchOptions = {}): Promise<PairedCall> {
+async function paired(output: PhoneRequestOptions = {}, options: BenchOptions = {}): Promise<PairedCall> {
   const on = pairedStage(options);
   const call = on.phone.call();
-  call.invite(said);
+  call.invite(output);
   await on.a.settle();
   return { ...on, call };
 }
 
 async function pairedAnswered(
-  said: PhoneRequestOptions = {},
+  output: PhoneRequestOptions = {},
   options: BenchOptions = {},
 ): Promise<PairedCall & { readonly dialogId: string }> {
-  const all = await paired(said, options);
+  const all = await paired(output, options);
   all.app.answer('INVITE', 200, {}, SDP);
   await all.a.settle();
   all.call.ack(all.phone.last('200 INVITE'));
@@ -367,7 +367,7 @@ spec('takeover: established calls', (it) => {
     await all.a.engine.takeOver('a', 2, true);
     assert.is(all.app.take(), 'INVITE');
     all.app.command('dialogs|desk');
-    assert.equal(JSON.parse(all.app.told.at(-1)?.fields[4] ?? ''), [all.dialogId]);
+    assert.equal(JSON.parse(all.app.reported.at(-1)?.fields[4] ?? ''), [all.dialogId]);
     all.app.command(`adopt|${all.dialogId}`);
     const record = all.stores[0].readAll('a').find(({ key }) => key.startsWith('d/'))?.record ?? '{}';
     assert.is((JSON.parse(record) as { gen: number }).gen, 2);
@@ -448,7 +448,7 @@ spec('takeover: established calls', (it) => {
     const next = all.b.application({ tags: ['other'] });
     next.command('dialogs|desk');
     next.command(`adopt|${all.dialogId}`);
-    const [list, adopted] = next.told;
+    const [list, adopted] = next.reported;
     assert.equal(JSON.parse(list?.fields[4] ?? ''), [all.dialogId]);
     const adoptedDialog = JSON.parse(adopted?.fields[4] ?? '{}') as Record<string, unknown>;
     assert.is(adoptedDialog['payload'], '{"seat":7}');
@@ -480,7 +480,7 @@ spec('engine restart while live state is unavailable', (it) => {
   const restarted = async () => {
     const all = await pairedAnswered();
     const next = new EngineBench({ clock: all.clock, continuity: all.stores[0], seed: 'node a again' });
-    all.stores[0].setState('away');
+    all.stores[0].setState('unavailable');
     const resumed = next.engine.resume('a');
     const app = next.application(TAGS);
     next.moveHere(all.phone);
@@ -511,7 +511,7 @@ spec('engine restart while live state is unavailable', (it) => {
 spec('moving a dialog to the other service address', (it) => {
   const read = ({ app, dialogId }: { app: VirtualApplication; dialogId: string }): string => {
     app.command(`read|${dialogId}`);
-    return app.told.at(-1)?.fields[4] ?? '';
+    return app.reported.at(-1)?.fields[4] ?? '';
   };
 
   it('announces the new address in the next re-INVITE and fails over with that address', async () => {
@@ -551,7 +551,7 @@ spec('moving a dialog to the other service address', (it) => {
       ['read|nothing', '', /unable to find dialog/],
     ] as const) {
       all.app.command(fields, '', {}, text);
-      assert.match(all.app.told.at(-1)?.name ?? '', problem);
+      assert.match(all.app.reported.at(-1)?.name ?? '', problem);
     }
     all.call.request('BYE');
     all.app.answer('BYE', 200);
@@ -1220,7 +1220,7 @@ spec('adopt, dialogs and payload commands', (it) => {
     next.command('dialogs|desk');
     assert.is(next.take(), `OK [], OK ${JSON.stringify([dialogId])}`);
     next.command(`adopt|${dialogId}`);
-    const adoptedDialog = JSON.parse(next.told.at(-1)?.fields[4] ?? '{}') as Record<
+    const adoptedDialog = JSON.parse(next.reported.at(-1)?.fields[4] ?? '{}') as Record<
       string,
       Record<string, string>
     >;
@@ -1268,7 +1268,7 @@ spec('adopt, dialogs and payload commands', (it) => {
     const answer = SDP.replace('4000', '5000');
     call.ack(on.phone.last('200 INVITE'), { body: answer });
     on.app.command(`adopt|${on.app.last('ACK').dialogId}`);
-    const adoptedDialog = JSON.parse(on.app.told.at(-1)?.fields[4] ?? '{}') as Record<
+    const adoptedDialog = JSON.parse(on.app.reported.at(-1)?.fields[4] ?? '{}') as Record<
       string,
       Record<string, string>
     >;
@@ -1291,7 +1291,7 @@ spec('adopt, dialogs and payload commands', (it) => {
     next.command(`payload|${dialogId}`, '', {}, 'Grüße');
     next.command(`adopt|${dialogId}`);
     assert.is(
-      (JSON.parse(next.told.at(-1)?.fields[4] ?? '{}') as Record<string, unknown>)['payload'],
+      (JSON.parse(next.reported.at(-1)?.fields[4] ?? '{}') as Record<string, unknown>)['payload'],
       'Grüße',
     );
   });

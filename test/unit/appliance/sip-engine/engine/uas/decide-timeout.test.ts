@@ -11,7 +11,7 @@ const waits = (forMs: number, then: InviteTimeout['then'] = 'relay'): InviteTime
 
 spec('INVITE timeout while waiting for an application', (it) => {
   const matrix: readonly [
-    sentence: string,
+    title: string,
     Pick<PendingInvite, 'isListed' | 'isRelayed' | 'isHeld'>,
     expected: InviteTimeout | undefined,
   ][] = [
@@ -28,18 +28,18 @@ spec('INVITE timeout while waiting for an application', (it) => {
     ],
     ['of the partner, listed', { isListed: true, isRelayed: true, isHeld: false }, waits(1000, 'refuse')],
   ];
-  for (const [sentence, who, expected] of matrix)
-    it(sentence, () => {
+  for (const [title, who, expected] of matrix)
+    it(title, () => {
       assert.equal(decideInviteTimeout({ ...who, ...NEW }, LIMITS), expected);
     });
 
   it('treats every call as ordinary without a fallback table', () => {
     const limits = { ...LIMITS, fallbackAfterMs: undefined };
-    for (const [sentence, who] of matrix)
+    for (const [title, who] of matrix)
       assert.equal(
         decideInviteTimeout({ ...who, ...NEW }, limits),
         who.isHeld ? undefined : waits(5000, 'refuse'),
-        sentence,
+        title,
       );
   });
 

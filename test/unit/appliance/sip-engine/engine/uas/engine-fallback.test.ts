@@ -250,7 +250,7 @@ spec('emergency fallback when no application answers', (it) => {
 });
 
 /** The possible behaviours of an application. */
-const WAYS = ['away', 'hung', 'answers'] as const;
+const WAYS = ['unavailable', 'hung', 'answers'] as const;
 const RUNS = 60;
 const STEP_MS = 100;
 const PLAYED_MS = 8000;
@@ -285,7 +285,7 @@ class Incident {
 
   constructor(seed: string) {
     const rng = seededRng(seed);
-    const pick = (): (typeof WAYS)[number] => WAYS[rng.integer(0, WAYS.length - 1)] ?? 'away';
+    const pick = (): (typeof WAYS)[number] => WAYS[rng.integer(0, WAYS.length - 1)] ?? 'unavailable';
     const perhaps = (atMs: number): number => (rng.integer(0, 2) === 0 ? atMs : Infinity);
     const [here, there] = [pick(), pick()];
     const diesAtMs = perhaps(rng.integer(STEP_MS, 3000));
@@ -338,7 +338,7 @@ class Incident {
   }
 
   #join(bench: EngineBench, way: (typeof WAYS)[number]): VirtualApplication | undefined {
-    if (way === 'away') return undefined;
+    if (way === 'unavailable') return undefined;
     const application = bench.application({ id: `app${String(this.#applications.length)}` });
     this.#applications.push(application);
     if (way === 'answers') this.#willing.add(application);
@@ -364,7 +364,7 @@ class Incident {
 
   /** Counts the INVITEs that the application received and that were neither answered nor cancelled. */
   #countOpen(application: VirtualApplication): number {
-    const cancelled = application.told
+    const cancelled = application.reported
       .filter(({ name }) => name === 'CANCEL')
       .map((one) => one.transactionId);
     const isOpen = (id: string): boolean =>
@@ -373,8 +373,8 @@ class Incident {
   }
 }
 
-function invitesOf({ told }: VirtualApplication): readonly string[] {
-  return told.filter(({ name }) => name === 'INVITE').map(({ transactionId }) => transactionId);
+function invitesOf({ reported }: VirtualApplication): readonly string[] {
+  return reported.filter(({ name }) => name === 'INVITE').map(({ transactionId }) => transactionId);
 }
 
 /** Returns the distinct final responses to INVITE, ignoring retransmissions. */

@@ -17,22 +17,22 @@ spec('audit entry description', (it) => {
     const detail = {
       kind: 'endIsolation',
       subject: 'a',
-      sentence: 's',
+      summary: 's',
       reason: 'a fire',
       requestedBy: 'Li Na',
     };
-    const [sentence = '', ...others] = describeAudit(detail, EN);
-    assert.match(sentence, /^Restore full operation on node a/);
+    const [summary = '', ...others] = describeAudit(detail, EN);
+    assert.match(summary, /^Restore full operation on node a/);
     assert.equal(others, ['Reason: a fire', 'Requested by Li Na']);
-    assert.equal(describeAudit({ kind: 'ofLater', sentence: 'as it was written' }, EN), [
-      'as it was written',
-    ]);
+    assert.equal(describeAudit({ kind: 'ofLater', summary: 'as it was written' }, EN), ['as it was written']);
   });
 
   it('shows the login factor and move results, and omits unknown details', () => {
     assert.equal(describeAudit({ factor: 'totp', colour: 'red' }, EN), ['Authenticator app']);
     const texts: Readonly<Record<TextKey, string>> = en;
     const kept = { from: 'a', to: 'b', kept: '3', lost: '0', tookMs: '80' };
-    assert.equal(describeAudit(kept, createTranslator(texts, {})), ['a → b: calls preserved 3, dropped 0, 80 ms']);
+    assert.equal(describeAudit(kept, createTranslator(texts, {})), [
+      'a → b: calls preserved 3, dropped 0, 80 ms',
+    ]);
   });
 });

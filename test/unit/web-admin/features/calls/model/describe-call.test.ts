@@ -65,7 +65,7 @@ const TRIGGERS: readonly (readonly [changes: Partial<RecordedTrigger>, zh: strin
     'Caller pressed 9 · No action taken',
   ],
   [
-    { input: 'text', word: '', reason: 'trigger.noWord', outcome: 'nothing' },
+    { input: 'text', word: '', reason: 'trigger.noKeyword', outcome: 'nothing' },
     '已录入主诉，未命中关键词',
     'Symptoms entered; no keywords matched',
   ],
@@ -144,7 +144,7 @@ spec('feedback on entered symptoms', (it) => {
     );
     const none = { action: { kind: 'none' }, outcome: 'nothing' };
     assert.match(
-      describe({ ...none, reason: { key: 'trigger.noWord', values: {} } }).text,
+      describe({ ...none, reason: { key: 'trigger.noKeyword', values: {} } }).text,
       /未命中关键词/,
     );
     const denied = describe({ ...none, reason: { ...reason, key: 'trigger.denied' } });

@@ -44,34 +44,34 @@ spec('routing row edits', (it) => {
 
   it('map validation problems to their row and field', () => {
     const problems = [
-      { path: 'words[2].action.departmentId', fix: 'Name another.' },
+      { path: 'keywords[2].action.departmentId', fix: 'Name another.' },
       { path: 'numbers', fix: 'Mark one.' },
-      { path: 'keys[0].key', fix: 'Give one.' },
+      { path: 'dtmf[0].key', fix: 'Give one.' },
     ];
-    assert.equal(findRowProblems(problems, 'words'), [
+    assert.equal(findRowProblems(problems, 'keywords'), [
       { at: 2, name: ['action', 'departmentId'], fix: 'Name another.' },
     ]);
     assert.equal(findRowProblems(problems, 'numbers'), []);
   });
 
   it('keep the problems of other rows, and renumber them after a removal', () => {
-    const problems = ['numbers[1].number', 'numbers[4].id', 'keys[1].key', 'numbers'].map((path) => ({
+    const problems = ['numbers[1].number', 'numbers[4].id', 'dtmf[1].key', 'numbers'].map((path) => ({
       path,
       fix: '',
     }));
     const pathsAfter = (at: number, isGone: boolean): readonly string[] =>
       problemsAfter(problems, 'numbers', { at, isGone }).map(({ path }) => path);
-    assert.equal(pathsAfter(1, false), ['numbers[4].id', 'keys[1].key', 'numbers']);
-    assert.equal(pathsAfter(1, true), ['numbers[3].id', 'keys[1].key', 'numbers']);
-    assert.equal(pathsAfter(9, true), ['numbers[1].number', 'numbers[4].id', 'keys[1].key', 'numbers']);
+    assert.equal(pathsAfter(1, false), ['numbers[4].id', 'dtmf[1].key', 'numbers']);
+    assert.equal(pathsAfter(1, true), ['numbers[3].id', 'dtmf[1].key', 'numbers']);
+    assert.equal(pathsAfter(9, true), ['numbers[1].number', 'numbers[4].id', 'dtmf[1].key', 'numbers']);
   });
 
   it('apply schema defaults to cleared fields and drop fields that do not apply', () => {
     const row = { id: 'k', key: '3', departmentId: null, action: { kind: 'department', priority: null } };
     const action = { kind: 'department', priority: 0, skills: [] };
-    assert.equal(completeRow('keys', row), { id: 'k', key: '3', action });
+    assert.equal(completeRow('dtmf', row), { id: 'k', key: '3', action });
     const other = { ...row, action: { kind: 'callback', departmentId: 'reception' } };
-    assert.equal(completeRow('keys', other)['action'], { kind: 'callback' });
+    assert.equal(completeRow('dtmf', other)['action'], { kind: 'callback' });
   });
 });
 
@@ -81,9 +81,9 @@ spec('pasted routing JSON', (it) => {
     const read = readRouting(short);
     assert.equal(read?.numbers[0]?.skills, []);
     assert.equal(read?.departments[0]?.hours?.exceptions, []);
-    assert.equal([read?.callers, read?.words], [[], []]);
+    assert.equal([read?.callers, read?.keywords], [[], []]);
     assert.equal(readRouting(routing), routing);
-    for (const bad of [null, 7, [], 'text', { numbers: 5 }, { keys: [1] }])
+    for (const bad of [null, 7, [], 'text', { numbers: 5 }, { dtmf: [1] }])
       assert.is(readRouting(bad), undefined);
   });
 });

@@ -8,7 +8,7 @@ import type { OwnershipRecordsPort } from '../../../cluster/ownership/ownership-
 export class FakeOwnershipRecords implements OwnershipRecordsPort {
   readonly #own = new Map<string, string>();
   #partner: FakeOwnershipRecords | undefined;
-  #isAway = false;
+  #isUnavailable = false;
   #isHanging = false;
 
   /** Creates two instances that are partners of each other. */
@@ -19,8 +19,8 @@ export class FakeOwnershipRecords implements OwnershipRecordsPort {
     return pair;
   }
 
-  setAway(isAway: boolean): void {
-    this.#isAway = isAway;
+  setUnavailable(isUnavailable: boolean): void {
+    this.#isUnavailable = isUnavailable;
   }
 
   /** Simulates a power loss, after which live state is empty. */
@@ -46,12 +46,12 @@ export class FakeOwnershipRecords implements OwnershipRecordsPort {
 
   async publish(texts: ReadonlyMap<string, string>): Promise<void> {
     await this.#answer();
-    for (const [home, text] of texts) this.#own.set(home, text);
+    for (const [homeNodeId, text] of texts) this.#own.set(homeNodeId, text);
   }
 
   async #answer(): Promise<void> {
     await (this.#isHanging ? new Promise(() => undefined) : Promise.resolve());
-    if (this.#isAway)
-      throw clusterErrors.LIVE_STATE_AWAY({ host: 'fake', port: 0, what: 'answer', deadlineMs: 0 });
+    if (this.#isUnavailable)
+      throw clusterErrors.LIVE_STATE_UNAVAILABLE({ host: 'fake', port: 0, what: 'answer', deadlineMs: 0 });
   }
 }

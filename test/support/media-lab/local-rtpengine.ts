@@ -17,8 +17,8 @@ export class LocalRtpengine {
   readonly url: string;
   #program: RunningProgram | undefined;
 
-  private constructor(words: readonly string[], redisPort: string, url: string) {
-    this.#words = words;
+  private constructor(args: readonly string[], redisPort: string, url: string) {
+    this.#words = args;
     this.#redisPort = redisPort;
     this.url = url;
   }

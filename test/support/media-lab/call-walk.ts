@@ -2,7 +2,7 @@
  * A random walk through one long call, in which the parties hold, change media, transfer and are transferred. Each step
  * has two halves, so that rtpengine can fail while a phone is ringing.
  */
-import type { Party, Place, Target } from '../../../appliance/call-control/calls/model/call-types.js';
+import type { Party, QueuePosition, Target } from '../../../appliance/call-control/calls/model/call-types.js';
 import type { CallSession } from '../../../appliance/call-control/calls/call-session.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import type { Codec } from '../../../cluster/base/tone.js';
@@ -24,7 +24,7 @@ function seat(name: string): Extract<Target, { kind: 'seat' }> {
   return { kind: 'seat', seatId: name };
 }
 
-export function placeOf(trigger?: string): Place {
+export function queuePositionOf(trigger?: string): QueuePosition {
   return { departmentId: 'd', priority: 0, skills: [], arrivedWallMs: 0, trigger };
 }
 
@@ -82,9 +82,10 @@ export class CallWalk {
    * Checks that a caller waiting for a ringing seat hears music on hold and can send DTMF, even after a codec change.
    */
   async #wait(): Promise<void> {
-    const { caller, other, place } = this.#mustCall().state;
+    const { caller, other, queuePosition } = this.#mustCall().state;
     const line = this.#lab.findLine(caller.legId);
-    if (!caller.isAnswered || other !== undefined || place === undefined || line === undefined) return;
+    if (!caller.isAnswered || other !== undefined || queuePosition === undefined || line === undefined)
+      return;
     if (this.#rng.integer(0, 1) === 1) await this.#speakOther(line);
     const key = String(this.#rng.integer(0, 9));
     this.#words.push(`- ${line.name}: waits and presses ${key}`);
@@ -158,7 +159,7 @@ export class CallWalk {
     },
     'calls without an offer': async () => {
       this.#take(await this.#lab.inviteWithoutOffer(this.#newTelephone(), PATIENT));
-      this.#mustCall().apply({ kind: 'queued', place: placeOf() });
+      this.#mustCall().apply({ kind: 'queued', queuePosition: queuePositionOf() });
       this.#mustCall().apply({ kind: 'callerAnswered' });
       return this.#answerAt(await this.#offerSeat());
     },
@@ -214,9 +215,9 @@ export class CallWalk {
   #transfers(one: Line, whom: Line): Choices {
     const call = this.#mustCall();
     const ask = async (to: Target | undefined, isReferred: boolean): Promise<Line> => {
-      const place = placeOf(isReferred ? undefined : 'key');
-      const where = to ?? ({ kind: 'queue', place } as const);
-      call.apply({ kind: 'transferAsked', legId: one.legId, isReferred, to: where });
+      const queuePosition = queuePositionOf(isReferred ? undefined : 'key');
+      const where = to ?? ({ kind: 'queue', queuePosition } as const);
+      call.apply({ kind: 'transferRequested', legId: one.legId, isReferred, to: where });
       return to === undefined ? this.#offerSeat() : this.#lab.ringsAt(this.#newestName);
     };
     return {
@@ -269,7 +270,7 @@ export class CallWalk {
 
   async #callIn(ringFirstMs: number): Promise<void> {
     this.#take(await this.#lab.invite(this.#newTelephone(), PATIENT, ringFirstMs));
-    this.#mustCall().apply({ kind: 'queued', place: placeOf() });
+    this.#mustCall().apply({ kind: 'queued', queuePosition: queuePositionOf() });
   }
 
   async #callOut(target: Target): Promise<void> {
@@ -278,9 +279,9 @@ export class CallWalk {
     this.#mustCall().apply({ kind: 'dialled', target });
   }
 
-  async #dial(isOutside: boolean): Promise<Line> {
+  async #dial(isExternal: boolean): Promise<Line> {
     const { name } = this.#newTelephone();
-    await this.#callOut(isOutside ? { kind: 'trunk', trunkIds: [name], number: '1' } : seat(name));
+    await this.#callOut(isExternal ? { kind: 'trunk', trunkIds: [name], number: '1' } : seat(name));
     return this.#lab.ringsAt(name);
   }
 

@@ -100,7 +100,7 @@ export class MediaLab {
       loopback: 'lo',
       interfaceOf: () => 'lo',
       dtmfPort: keysPort,
-      readCopy: () => Promise.resolve(false),
+      readReplica: () => Promise.resolve(false),
       clock: this.clock,
       log: this.#log,
       onEvent: (event) => {
@@ -185,9 +185,15 @@ export class MediaLab {
     { ringFirstMs, mediaCallId }: { readonly ringFirstMs: number; readonly mediaCallId: string | undefined },
   ): Line {
     const callId = line.legId.replace(/-0$/, '');
-    const facts = { callId, sipCallId: callId, home: 'a', direction: 'inbound', dialled: '1' } as const;
+    const attributes = {
+      callId,
+      sipCallId: callId,
+      homeNodeId: 'a',
+      direction: 'inbound',
+      dialled: '1',
+    } as const;
     const media = { mediaCallId: mediaCallId ?? this.#newMediaCallId(callId), party, sdp };
-    const opened = openCall({ ...facts, ...media }, this.clock.wallMs());
+    const opened = openCall({ ...attributes, ...media }, this.clock.wallMs());
     const state: CallState =
       mediaCallId === undefined ? opened : { ...opened, caller: { ...opened.caller, isAnswered: true } };
     const call: CallSession = new CallSession(state, {
@@ -237,7 +243,7 @@ export class MediaLab {
 
   readonly #signalling: SignallingPort = {
     ...noopSignalling,
-    lastSentSdp: (legId) => this.#lines.get(legId)?.told,
+    lastSentSdp: (legId) => this.#lines.get(legId)?.remoteSdp,
     ringBack: (legId, early) => {
       if (early !== undefined) this.#lines.get(legId)?.acceptAnswer(early.sdp);
     },
@@ -271,7 +277,7 @@ export class MediaLab {
     if (line === undefined || line.isClosed) throw signallingErrors.SIGNALLING_GONE({ leg: legId });
     // RFC 3261 14.2
     if (line.isChanging) throw signallingErrors.SIGNALLING_REFUSED({ leg: legId, status: 491 });
-    return line.acceptOffer(sdp ?? line.told ?? '');
+    return line.acceptOffer(sdp ?? line.remoteSdp ?? '');
   }
 
   #newLine(telephone: Telephone | undefined, legId: string): Line {

@@ -51,7 +51,7 @@ export class Line {
   /** The call that this leg currently belongs to. */
   call: CallSession | undefined;
   /** The last SDP offer or answer received from rtpengine. */
-  told: string | undefined;
+  remoteSdp: string | undefined;
   isRinging = false;
   isHolding = false;
   /** True while this leg's own re-INVITE is in progress. */
@@ -89,7 +89,7 @@ export class Line {
       firstSequence,
       hasInbandDtmf,
       loseEvery: 0,
-      rtcpEveryMs: 0,
+      rtcpIntervalMs: 0,
       clock,
       rng,
       onKey: () => undefined,
@@ -103,13 +103,13 @@ export class Line {
   }
 
   ring(telephone: Telephone, sdp: string): void {
-    Object.assign(this, { telephone, told: sdp, isRinging: true });
+    Object.assign(this, { telephone, remoteSdp: sdp, isRinging: true });
   }
 
   /** Accepts an SDP offer and returns the answer. */
   async acceptOffer(sdp: string): Promise<string> {
     const media = await this.open();
-    this.told = sdp;
+    this.remoteSdp = sdp;
     if (this.telephone?.alwaysRekeys === true) media.changeKey();
     if (!media.acceptOffer(sdp)) throw new Error(`${this.name} speaks nothing of ${sdp}`);
     return media.answer();
@@ -117,12 +117,12 @@ export class Line {
 
   /** Applies an SDP answer. Returns false if it is unusable. */
   acceptAnswer(sdp: string): boolean {
-    this.told = sdp;
+    this.remoteSdp = sdp;
     return this.#media?.acceptAnswer(sdp) === true;
   }
 
   async answer(): Promise<void> {
-    const sdp = await this.acceptOffer(this.told ?? '');
+    const sdp = await this.acceptOffer(this.remoteSdp ?? '');
     this.#end(this.#announcer);
     this.isRinging = false;
     this.call?.apply({ kind: 'legAnswered', legId: this.legId, sdp });
@@ -130,7 +130,7 @@ export class Line {
 
   /** Sends early media, as a carrier does before the answer. */
   async sendEarlyMedia(): Promise<void> {
-    const early = { status: 183, sdp: await this.acceptOffer(this.told ?? '') } as const;
+    const early = { status: 183, sdp: await this.acceptOffer(this.remoteSdp ?? '') } as const;
     this.call?.apply({ kind: 'legRinging', legId: this.legId, early });
   }
 
@@ -141,7 +141,7 @@ export class Line {
       this.telephone = { ...telephone, codecs: telephone.codecs.filter((one) => one !== codec) };
     this.#announcer = this.#newMedia([codec]);
     await this.#announcer.open();
-    this.#announcer.acceptOffer(this.told ?? '');
+    this.#announcer.acceptOffer(this.remoteSdp ?? '');
     const early = { status: 183, sdp: this.#announcer.answer() } as const;
     this.call?.apply({ kind: 'legRinging', legId: this.legId, early });
   }
@@ -172,7 +172,7 @@ export class Line {
     if (hasNewKey || this.telephone?.alwaysRekeys === true) media.changeKey();
     media.direction = isHolding ? 'sendonly' : 'sendrecv';
     this.isChanging = true;
-    const answer = await this.call?.renew(this.legId, media.offer(), this.told ?? '');
+    const answer = await this.call?.renew(this.legId, media.offer(), this.remoteSdp ?? '');
     this.isChanging = false;
     if (answer === undefined) {
       if (isMoved) this.#end(media);

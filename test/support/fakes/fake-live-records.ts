@@ -9,10 +9,10 @@ import {
 export class FakeLiveRecords implements LiveRecordsPort {
   readonly #texts = new Map<string, string>();
   /** If true, reads fail. */
-  isAway = false;
+  isUnavailable = false;
 
-  put(kind: LiveRecordKind, id: string, fact: object): void {
-    this.#texts.set(`${kind} ${id}`, JSON.stringify({ ...fact, v: LIVE_RECORDS_VERSION }));
+  put(kind: LiveRecordKind, id: string, record: object): void {
+    this.#texts.set(`${kind} ${id}`, JSON.stringify({ ...record, v: LIVE_RECORDS_VERSION }));
   }
 
   remove(kind: LiveRecordKind, id: string): void {
@@ -20,7 +20,7 @@ export class FakeLiveRecords implements LiveRecordsPort {
   }
 
   all(kind: LiveRecordKind): Promise<ReadonlyMap<string, unknown>> {
-    if (this.isAway) return Promise.reject(new Error('no answer'));
+    if (this.isUnavailable) return Promise.reject(new Error('no answer'));
     const own = [...this.#texts].filter(([key]) => key.startsWith(`${kind} `));
     return Promise.resolve(
       new Map(own.map(([key, text]) => [key.slice(kind.length + 1), JSON.parse(text) as unknown])),

@@ -1,4 +1,4 @@
-/** In-memory store of versioned configurations. Set `isAway` to make it unavailable. */
+/** In-memory store of versioned configurations. Set `isUnavailable` to make it unavailable. */
 import { clusterErrors } from '../../../cluster/errors.js';
 import type {
   ConfigVersionsPort,
@@ -7,22 +7,22 @@ import type {
 } from '../../../cluster/store/config/config-versions-port.js';
 
 export class FakeConfigVersions implements ConfigVersionsPort {
-  isAway = false;
+  isUnavailable = false;
   hasLeader = true;
   /** If set, `findActive` returns this for every kind, simulating a stale replica. */
   copy: StoredConfig | undefined;
-  #documents: StoredConfig[] = [];
+  #stored: StoredConfig[] = [];
   #nowMs = 0;
 
   async add(kind: string, json: string, createdBy: string): Promise<ConfigVersion> {
     await this.#reach();
-    const known = this.#documents.find((one) => one.kind === kind && one.json === json);
+    const known = this.#stored.find((one) => one.kind === kind && one.json === json);
     return versionOf(known ?? this.#put(kind, json, createdBy));
   }
 
   async addFirst(kind: string, json: string, createdBy: string): Promise<void> {
     await this.#reach();
-    if (this.#documents.some((one) => one.kind === kind)) return;
+    if (this.#stored.some((one) => one.kind === kind)) return;
     const { version } = this.#put(kind, json, createdBy);
     await this.activate(kind, version, createdBy);
   }
@@ -34,7 +34,7 @@ export class FakeConfigVersions implements ConfigVersionsPort {
     insteadOf?: number,
   ): Promise<ConfigVersion> {
     const wanted = await this.getVersion(kind, version);
-    const active = this.#documents.find((one) => one.kind === kind && one.isActive);
+    const active = this.#stored.find((one) => one.kind === kind && one.isActive);
     const isExpected =
       active === undefined || [insteadOf ?? active.version, version].includes(active.version);
     if (!isExpected) return versionOf(wanted);
@@ -48,14 +48,14 @@ export class FakeConfigVersions implements ConfigVersionsPort {
       activatedWallMs: (this.#nowMs += 1),
       isRolledBack: false,
     };
-    this.#documents = this.#documents.map((one) => {
+    this.#stored = this.#stored.map((one) => {
       if (one.kind !== kind) return one;
       return one.version === version
         ? { ...one, ...(one.isActive ? {} : activated) }
         : { ...one, isActive: false };
     });
     return versionOf(
-      this.#documents.find((one) => one.kind === kind && one.version === version) as StoredConfig,
+      this.#stored.find((one) => one.kind === kind && one.version === version) as StoredConfig,
     );
   }
 
@@ -68,25 +68,25 @@ export class FakeConfigVersions implements ConfigVersionsPort {
     const before = this.#findActive(kind);
     const json = await change(before?.json);
     if (this.#findActive(kind)?.version !== before?.version) return this.change(kind, change, changedBy);
-    const known = this.#documents.find((one) => one.kind === kind && one.json === json);
+    const known = this.#stored.find((one) => one.kind === kind && one.json === json);
     const { version } = known ?? this.#put(kind, json, changedBy);
     return this.#activate(kind, version, changedBy);
   }
 
   async rollBack(kind: string, activatedBy: string, insteadOf?: number): Promise<ConfigVersion> {
     await this.#reach();
-    const active = this.#documents.find((one) => one.kind === kind && one.isActive);
+    const active = this.#stored.find((one) => one.kind === kind && one.isActive);
     if (insteadOf !== undefined && insteadOf !== active?.version)
       return versionOf(await this.getVersion(kind, insteadOf));
-    const [previous] = this.#documents
+    const [previous] = this.#stored
       .filter(
         (one) => one.kind === kind && !one.isActive && one.activatedWallMs !== null && !one.isRolledBack,
       )
       .sort((a, b) => (b.activatedWallMs ?? 0) - (a.activatedWallMs ?? 0));
     if (previous === undefined)
-      throw clusterErrors.STORE_NO_SUCH_DOCUMENT({ kind, version: 'previously active' });
+      throw clusterErrors.STORE_NO_SUCH_CONFIG({ kind, version: 'previously active' });
     const activated = await this.activate(kind, previous.version, activatedBy);
-    this.#documents = this.#documents.map((one) =>
+    this.#stored = this.#stored.map((one) =>
       one.kind === kind && one.version === active?.version ? { ...one, isRolledBack: true } : one,
     );
     return activated;
@@ -105,25 +105,25 @@ export class FakeConfigVersions implements ConfigVersionsPort {
 
   async getVersion(kind: string, version: number): Promise<StoredConfig> {
     await this.#reach();
-    const found = this.#documents.find((one) => one.kind === kind && one.version === version);
-    if (found === undefined) throw clusterErrors.STORE_NO_SUCH_DOCUMENT({ kind, version: String(version) });
+    const found = this.#stored.find((one) => one.kind === kind && one.version === version);
+    if (found === undefined) throw clusterErrors.STORE_NO_SUCH_CONFIG({ kind, version: String(version) });
     return found;
   }
 
   async list(kind: string): Promise<readonly ConfigVersion[]> {
     await this.#reach();
-    const some = this.#documents.filter((one) => one.kind === kind).map(versionOf);
+    const some = this.#stored.filter((one) => one.kind === kind).map(versionOf);
     return some.sort((a, b) => b.version - a.version);
   }
 
   #findActive(kind: string): StoredConfig | undefined {
-    return this.#documents.find((one) => one.kind === kind && one.isActive);
+    return this.#stored.find((one) => one.kind === kind && one.isActive);
   }
 
   #put(kind: string, json: string, createdBy: string): StoredConfig {
-    const version = this.#documents.filter((one) => one.kind === kind).length + 1;
+    const version = this.#stored.filter((one) => one.kind === kind).length + 1;
     const fresh = { isActive: false, activatedBy: null, activatedWallMs: null, isRolledBack: false };
-    const document = {
+    const config = {
       kind,
       version,
       sha256: json,
@@ -132,19 +132,20 @@ export class FakeConfigVersions implements ConfigVersionsPort {
       json,
       ...fresh,
     };
-    this.#documents.push(document);
-    return document;
+    this.#stored.push(config);
+    return config;
   }
 
   async #reach(): Promise<void> {
     await Promise.resolve();
-    if (this.isAway) throw clusterErrors.STORE_AWAY({ host: 'fake', port: 0, problem: 'it is away' });
+    if (this.isUnavailable)
+      throw clusterErrors.STORE_UNAVAILABLE({ host: 'fake', port: 0, problem: 'it is away' });
   }
 }
 
-function versionOf(document: StoredConfig): ConfigVersion {
-  const { kind, version, sha256, createdBy, createdWallMs } = document;
-  const { isActive, activatedBy, activatedWallMs, isRolledBack } = document;
+function versionOf(config: StoredConfig): ConfigVersion {
+  const { kind, version, sha256, createdBy, createdWallMs } = config;
+  const { isActive, activatedBy, activatedWallMs, isRolledBack } = config;
   return {
     kind,
     version,
