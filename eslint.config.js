@@ -11,12 +11,13 @@ import tseslint from 'typescript-eslint';
 /** The only files that may use timers, randomness and the environment directly. All others have them injected. */
 const AT_THE_MACHINE = ['cluster/base/**', '**/main.ts', '**/*-main.ts', 'ops/setup/**', 'test/**'];
 
-const TIMER = 'A timer belongs to a state: use clock.schedule or clock.sleep (cluster/base/clock.ts).';
-const MONOTONIC = 'Use clock.monotonicMs (cluster/base/clock.ts), so that a test can move time.';
+const TIMER =
+  'Use clock.schedule or clock.sleep (cluster/base/clock.ts), so that a test can control the timer.';
+const MONOTONIC = 'Use clock.monotonicMs (cluster/base/clock.ts), so that a test can advance time.';
 const WALL = 'Use clock.wallMs (cluster/base/clock.ts), so that a test can set the time.';
-const RANDOM = 'Use an injected Rng (cluster/base/rng.ts), so that a seed repeats a run.';
+const RANDOM = 'Use an injected Rng (cluster/base/rng.ts), so that a run can be reproduced from its seed.';
 const ENVIRONMENT = 'Only main.ts reads the environment; take a parsed configuration instead.';
-const EXIT = 'Only main.ts ends the process, after its calls are handed over; throw an error instead.';
+const EXIT = 'Only main.ts may exit the process, after handing off its calls; throw an error instead.';
 
 const TIMER_NAMES = ['setTimeout', 'setInterval', 'setImmediate'];
 
@@ -48,7 +49,7 @@ const BANNED_MODULES = [
 const UVU = { group: ['uvu', 'uvu/*'], message: 'Import spec and assert from test/support/spec.ts.' };
 const ONLY = {
   selector: "MemberExpression[property.name='only']",
-  message: 'A left-over .only hides every other test.',
+  message: 'Remove .only: it disables every other test.',
 };
 
 export default tseslint.config(

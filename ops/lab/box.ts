@@ -139,7 +139,7 @@ export class Box {
     });
     await step(async () => {
       await this.failBackAll();
-      return 'every service address is at its home';
+      return 'every service address is on its home node';
     });
   }
 

@@ -112,7 +112,7 @@ function describeReplication(replication: RedisReplication): string {
   }
   const { followers, behindSeconds } = replication;
   if (followers === 0 || behindSeconds === undefined) return 'no replica';
-  return behindSeconds <= STEADY_SECONDS ? 'in step' : `${String(behindSeconds)} s behind`;
+  return behindSeconds <= STEADY_SECONDS ? 'in sync' : `${String(behindSeconds)} s behind`;
 }
 
 function stateRows(nodes: readonly NodeStatus[]): Row[] {

@@ -36,9 +36,10 @@ function parsed(args: readonly string[]) {
  */
 export function parseBenchArguments(args: readonly string[]): BenchArguments {
   const { values, positionals } = parsed(args);
-  if (positionals.length > 1) throw new BenchUsageError(`one name, not ${String(positionals.length)}`);
+  if (positionals.length > 1)
+    throw new BenchUsageError(`expected one name, got ${String(positionals.length)}`);
   if (values.trials !== undefined && !/^[1-9]\d{0,5}$/.test(values.trials)) {
-    throw new BenchUsageError(`--trials needs a whole number from 1, not "${values.trials}"`);
+    throw new BenchUsageError(`--trials must be a positive integer, got "${values.trials}"`);
   }
   return {
     kind: values.soak === true ? 'soak' : 'bench',

@@ -46,13 +46,13 @@ async function load({ kind, name }: BenchArguments): Promise<Bench> {
   const known = discover(kind);
   const address = name === undefined ? undefined : known.get(name);
   if (address === undefined) {
-    const problem = name === undefined ? `no ${kind} is named` : `there is no ${kind} "${name}"`;
-    throw new BenchUsageError(`${problem}; there are: ${[...known.keys()].join(', ') || 'none'}`);
+    const problem = name === undefined ? `no ${kind} name was given` : `there is no ${kind} "${name}"`;
+    throw new BenchUsageError(`${problem}; available: ${[...known.keys()].join(', ') || 'none'}`);
   }
   const bench: unknown = await import(address);
   if (!isBench(bench)) throw new TypeError(`${address} does not export name, metrics and run`);
   if (bench.name !== name)
-    throw new TypeError(`${address} has the name "${bench.name}" instead of its file's`);
+    throw new TypeError(`${address} has the name "${bench.name}", which differs from its file name`);
   return bench;
 }
 

@@ -15,18 +15,21 @@ export const name = 'calls';
 export const metrics: Metrics = {
   seatRingMs: {
     unit: 'ms',
-    help: 'ordinary calls, 50 a second: first INVITE of the trunk to the INVITE at a seat',
+    help: 'time from the first trunk INVITE to the INVITE at a seat, ordinary calls at 50 calls/s',
   },
-  emergencyRingMs: { unit: 'ms', help: 'the same for emergencies' },
-  failedCalls: { unit: 'calls', help: 'of a run: not answered, or cut off' },
-  placedCalls: { unit: 'calls', help: 'of a run' },
-  steadySeatRingMs: { unit: 'ms', help: 'ordinary calls, 20 a second, which this machine carries' },
-  steadyEmergencyRingMs: { unit: 'ms', help: 'the same for emergencies' },
-  steadyFailedCalls: { unit: 'calls', help: 'of a run: not answered, or cut off' },
-  cpuMsPerCall: { unit: 'ms', help: 'engine, call control, rtpengine and Redis of both nodes' },
-  engineCpuMsPerCall: { unit: 'ms', help: 'of that, the SIP engines' },
-  controlCpuMsPerCall: { unit: 'ms', help: 'of that, call control' },
-  relayCpuMsPerCall: { unit: 'ms', help: 'of that, rtpengine' },
+  emergencyRingMs: { unit: 'ms', help: 'the same for emergency calls' },
+  failedCalls: { unit: 'calls', help: 'calls per run that were unanswered or dropped' },
+  placedCalls: { unit: 'calls', help: 'calls placed per run' },
+  steadySeatRingMs: { unit: 'ms', help: 'time to ring a seat, ordinary calls at a sustainable 20 calls/s' },
+  steadyEmergencyRingMs: { unit: 'ms', help: 'the same for emergency calls' },
+  steadyFailedCalls: { unit: 'calls', help: 'calls per run that were unanswered or dropped' },
+  cpuMsPerCall: {
+    unit: 'ms',
+    help: 'CPU time per call of the SIP engine, call control, rtpengine and Redis on both nodes',
+  },
+  engineCpuMsPerCall: { unit: 'ms', help: 'CPU time per call of the SIP engines' },
+  controlCpuMsPerCall: { unit: 'ms', help: 'CPU time per call of call control' },
+  relayCpuMsPerCall: { unit: 'ms', help: 'CPU time per call of rtpengine' },
 };
 export const trials = { full: 3, quick: 1 };
 

@@ -16,11 +16,17 @@ export const name = 'fallback';
 export const metrics: Metrics = {
   killedRingMs: {
     unit: 'ms',
-    help: 'call control killed: INVITE to ringing, at its successor or the partner',
+    help: 'time from INVITE to ringing after call control is killed, via the restarted process or the partner',
   },
-  hungRingMs: { unit: 'ms', help: 'call control stands still: INVITE to ringing at the partner' },
-  outsideRingMs: { unit: 'ms', help: 'that of both nodes stands still: INVITE to ringing outside' },
-  lostCalls: { unit: 'calls', help: 'of a trial: rang nowhere' },
+  hungRingMs: {
+    unit: 'ms',
+    help: 'time from INVITE to ringing via the partner while call control is stalled',
+  },
+  outsideRingMs: {
+    unit: 'ms',
+    help: 'time from INVITE to ringing at the external number while call control is stalled on both nodes',
+  },
+  lostCalls: { unit: 'calls', help: 'calls per trial that never rang' },
 };
 export const trials = { full: 6, quick: 2 };
 
@@ -96,7 +102,7 @@ async function measure(context: BenchContext, trunk: UaFarm, metric: string): Pr
   const placed = async (): Promise<readonly CallReport[]> =>
     (await trunk.calls('carrier')).filter(({ id }) => ids.includes(id));
   const hasRung = ({ times }: CallReport): boolean => times.ringing !== undefined;
-  await until('all ring', async () => (await placed()).every(hasRung), RING_TIMEOUT_MS).catch(
+  await until('all calls ring', async () => (await placed()).every(hasRung), RING_TIMEOUT_MS).catch(
     () => undefined,
   );
   const calls = await placed();

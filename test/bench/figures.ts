@@ -34,10 +34,10 @@ export type Metrics = Readonly<Record<string, Metric>>;
  * @throws RangeError if there are no samples or `percent` is out of range.
  */
 export function nearestRank(sorted: readonly number[], percent: number): number {
-  if (!(percent > 0 && percent <= 100)) throw new RangeError(`no percentile: ${String(percent)}`);
+  if (!(percent > 0 && percent <= 100)) throw new RangeError(`invalid percentile: ${String(percent)}`);
   // Multiply before dividing: in floating point, 0.95 * 20 is slightly more than 19.
   const value = sorted[Math.ceil((percent * sorted.length) / 100) - 1];
-  if (value === undefined) throw new RangeError('a percentile of no samples');
+  if (value === undefined) throw new RangeError('cannot compute a percentile without samples');
   return value;
 }
 

@@ -106,12 +106,12 @@ class Deadline {
   constructor(plan: BenchPlan, { nowMs, stop }: BenchEnvironment) {
     this.signal = AbortSignal.any([this.#timeUp.signal, stop]);
     this.#abortTimer = setTimeout(() => {
-      this.#timeUp.abort(new Error('the time of the bench is up'));
+      this.#timeUp.abort(new Error('the benchmark reached its time limit'));
     }, plan.abortAtMs - nowMs());
     let giveUp = (): void => undefined;
     this.gaveUp = new Promise((_, reject) => {
       giveUp = () => {
-        reject(new Error('the bench did not return after its time was up'));
+        reject(new Error('the benchmark did not return after its time limit'));
       };
     });
     this.gaveUp.catch(() => undefined);
@@ -168,7 +168,7 @@ export async function runBench(
     );
   const problems = await problemsOfRun(bench, context, deadline);
   deadline.cancel();
-  if (deadline.isTimeUp) log('its time was up: the figures are of fewer trials');
+  if (deadline.isTimeUp) log('time limit reached: the figures are based on fewer trials');
   if (stop.aborted) problems.push('it was stopped');
   problems.push(...samples.missing().map((metric) => `no sample for the declared metric "${metric}"`));
   return { figures: samples.figures(), problems };

@@ -14,15 +14,15 @@ import type { BenchContext } from './frame.js';
 
 export const name = 'frozen';
 export const metrics: Metrics = {
-  beforeMs: { unit: 'ms', help: 'callers of a, before: INVITE of the trunk to the INVITE at a seat' },
+  beforeMs: { unit: 'ms', help: 'baseline time from the trunk INVITE to the INVITE at a seat on node a' },
   firstMs: {
     unit: 'ms',
-    help: 'the same for who calls in the first 100 ms after live state of b stood still',
+    help: 'the same for calls in the first 100 ms after Redis on node b stalls',
   },
-  laterMs: { unit: 'ms', help: 'the same for who calls after that, while it stands still' },
-  firstAddedMs: { unit: 'ms', help: 'p99 of the first 100 ms, less p99 of the time before' },
-  laterAddedMs: { unit: 'ms', help: 'p99 after that, less p99 of the time before' },
-  silentCalls: { unit: 'calls', help: 'callers of a for whom no seat rang, of all times' },
+  laterMs: { unit: 'ms', help: 'the same for later calls during the stall' },
+  firstAddedMs: { unit: 'ms', help: 'p99 of the first 100 ms minus the baseline p99' },
+  laterAddedMs: { unit: 'ms', help: 'p99 of the later calls minus the baseline p99' },
+  silentCalls: { unit: 'calls', help: 'calls to node a for which no seat rang, in all phases' },
 };
 /** Number of freezes. */
 export const trials = { full: 60, quick: 20 };
@@ -85,7 +85,7 @@ async function freezeRepeatedly(
   for (let time = 0; time < context.trials; time += 1) {
     await clock.sleep(Math.max(0, startMs + time * STALL_INTERVAL_MS - clock.monotonicMs()));
     if (!(await waitsForPartner(box))) {
-      context.log('a does not wait for b: nothing to measure this time');
+      context.log('node a is not waiting for node b: nothing to measure in this trial');
       continue;
     }
     frozenMs.push(await phones.nowMs());

@@ -28,16 +28,19 @@ export const name = 'lab';
 export const metrics: Metrics = {
   startMs: {
     unit: 'ms',
-    help: 'start of a box until every daemon is up, stores and replicas in step, every address at home',
+    help: 'time from lab site start until all daemons are up, replicas are in sync and addresses are on their home nodes',
   },
-  stopMs: { unit: 'ms', help: 'taking it down, until no process or namespace is left' },
-  vipMoveMs: { unit: 'ms', help: "longest silence of the dead owner's address, pinged every 5 ms" },
+  stopMs: { unit: 'ms', help: 'time to stop the lab site, until no process or namespace remains' },
+  vipMoveMs: { unit: 'ms', help: "longest outage of the failed node's service address, pinged every 5 ms" },
   storeWritePauseMs: {
     unit: 'ms',
-    help: 'death of the leader to the next acknowledged write through the survivor',
+    help: 'time from the failure of the store leader to the next acknowledged write on the surviving node',
   },
-  rejoinMs: { unit: 'ms', help: 'power-on until everything is in step and the address is home' },
-  vipReturnMs: { unit: 'ms', help: 'longest silence of the address while it is moved home' },
+  rejoinMs: {
+    unit: 'ms',
+    help: 'time from power-on until the node is in sync and its service address has failed back',
+  },
+  vipReturnMs: { unit: 'ms', help: 'longest outage of the service address during failback' },
 };
 export const trials = { full: 20, quick: 5 };
 export const deadlineMs = 30 * 60_000;
@@ -67,7 +70,7 @@ async function ensureSiteLeader(box: Box): Promise<SiteNodeId> {
     if (leader?.id === 'd') await box.killService('d', 'rqlited');
     await clock.sleep(1500);
   }
-  throw new Error('no node of the site became leader of the store');
+  throw new Error('no node of the primary site became the store leader');
 }
 
 async function killLeader(box: Box, context: BenchContext): Promise<void> {
@@ -132,7 +135,7 @@ async function startAndStop(context: BenchContext, work: (box: Box) => Promise<v
     context.add('stopMs', await timed(() => box.stop()));
   }
   const left = await traces.find();
-  if (left.length > 0) throw new Error(`the box has left: ${left.join('; ')}`);
+  if (left.length > 0) throw new Error(`the lab site left behind: ${left.join('; ')}`);
 }
 
 export async function run(context: BenchContext): Promise<void> {
@@ -142,7 +145,7 @@ export async function run(context: BenchContext): Promise<void> {
     for (let trial = 1; trial <= context.trials; trial += 1) {
       if (context.signal.aborted || context.remainingMs() < TRIAL_MS_MAX) return;
       await killLeader(box, context);
-      context.log(`death ${String(trial)} of ${String(context.trials)}`);
+      context.log(`node failure ${String(trial)} of ${String(context.trials)}`);
     }
   });
 }

@@ -17,13 +17,19 @@ export const name = 'ladder';
 export const metrics: Metrics = {
   partnerSeatRingMs: {
     unit: 'ms',
-    help: '19a, only the partner has seats, and one is busy: INVITE to ringing',
+    help: 'target 19a: time from INVITE to ringing when only the partner has seats and one is busy',
   },
-  noRelayRingMs: { unit: 'ms', help: '19c, the relay has stood still since just before the first caller' },
-  noLiveStateRingMs: { unit: 'ms', help: '19d, live state stands still' },
-  drOutsideRingMs: { unit: 'ms', help: '19e, nobody is logged in at the DR site: until it rings outside' },
-  drSeatRingMs: { unit: 'ms', help: '19e, at a seat of the DR site' },
-  unheardCalls: { unit: 'calls', help: 'of ten: not answered, or one of the two hears nothing' },
+  noRelayRingMs: {
+    unit: 'ms',
+    help: 'target 19c: time to ringing when rtpengine stalls just before the first call',
+  },
+  noLiveStateRingMs: { unit: 'ms', help: 'target 19d: time to ringing while Redis is stalled' },
+  drOutsideRingMs: {
+    unit: 'ms',
+    help: 'target 19e: time until the external number rings when no agent is logged in at the DR site',
+  },
+  drSeatRingMs: { unit: 'ms', help: 'target 19e: time until a seat at the DR site rings' },
+  unheardCalls: { unit: 'calls', help: 'calls out of ten that were unanswered or lacked two-way audio' },
 };
 export const trials = { full: 6, quick: 2 };
 
@@ -97,12 +103,12 @@ class LadderBench {
         (await patients()).filter((call) => hears(call, takerHz)).length,
         (await taken()).filter((call) => hears(call, CARRIER_HZ)).length,
       );
-    await until('all hear', async () => (await countHeard()) === CALLS, AUDIO_TIMEOUT_MS).catch(
+    await until('all parties have audio', async () => (await countHeard()) === CALLS, AUDIO_TIMEOUT_MS).catch(
       () => undefined,
     );
     const withoutAudio = CALLS - (await countHeard());
     this.#context.add('unheardCalls', withoutAudio);
-    if (withoutAudio > 0) this.#context.log(`${metric}: ${String(withoutAudio)} unheard`);
+    if (withoutAudio > 0) this.#context.log(`${metric}: ${String(withoutAudio)} calls without audio`);
     // The caller gets ringback before any phone rings. Phones answer immediately, so the answer time stands in for the
     // ring time.
     for (const { times } of await patients())

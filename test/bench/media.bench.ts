@@ -13,11 +13,14 @@ import type { BenchContext } from './frame.js';
 
 export const name = 'media';
 export const metrics: Metrics = {
-  heldCalls: { unit: 'calls', help: 'that talk over both nodes at the same time' },
-  brokenCalls: { unit: 'calls', help: 'of them, over before the end' },
-  sentPackets: { unit: 'packets', help: 'by all parties' },
-  lostPackets: { unit: 'packets', help: 'of those, by their sequence numbers' },
-  besideLostPackets: { unit: 'packets', help: 'of a call of the same length between two phones alone' },
+  heldCalls: { unit: 'calls', help: 'concurrent connected calls across both nodes' },
+  brokenCalls: { unit: 'calls', help: 'calls that ended prematurely' },
+  sentPackets: { unit: 'packets', help: 'RTP packets sent by all parties' },
+  lostPackets: { unit: 'packets', help: 'RTP packets lost, by sequence number' },
+  besideLostPackets: {
+    unit: 'packets',
+    help: 'RTP packets lost in a direct call of the same length between two phones (baseline)',
+  },
 };
 export const trials = { full: 1, quick: 1 };
 
@@ -83,7 +86,7 @@ class MediaLoad {
       await clock.sleep(50);
     }
     await waitFor(
-      'all talk',
+      'all calls are connected',
       async () => {
         const talking = await this.calls();
         return talking.length === calls * 2 || notYet(talking.length);
@@ -123,7 +126,7 @@ export async function run(context: BenchContext): Promise<void> {
     const load = new MediaLoad(phones, trunk);
     await load.open(calls);
     await load.dial(calls);
-    context.log(`${String(calls)} calls talk for ${String(seconds)} s`);
+    context.log(`${String(calls)} calls stay connected for ${String(seconds)} s`);
     await clock.sleep(seconds * 1000);
     const talking = await load.calls();
     context.add('heldCalls', calls);

@@ -13,11 +13,11 @@ import type { BenchContext } from './frame.js';
 
 export const name = 'phones';
 export const metrics: Metrics = {
-  ringMs: { unit: 'ms', help: 'called after the death: until the phone rings' },
-  unreached: { unit: 'phones', help: 'of those that were called: none rang within 5 s' },
+  ringMs: { unit: 'ms', help: 'time until a phone rings when called after the node failure' },
+  unreached: { unit: 'phones', help: 'called phones that did not ring within 5 s' },
   registerRatio: {
     unit: '',
-    help: 'registrations in the 30 s after the death, as a multiple of the 30 s before',
+    help: 'registrations in the 30 s after the node failure, as a multiple of those in the 30 s before',
   },
 };
 export const trials = { full: 5, quick: 1 };
@@ -108,7 +108,7 @@ export async function run(context: BenchContext): Promise<void> {
       context.add('registerRatio', registered / usual);
       await box.powerOn('a');
       await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 60_000 });
-      context.log(`death ${String(trial)} of ${String(context.trials)}`);
+      context.log(`node failure ${String(trial)} of ${String(context.trials)}`);
     }
   });
 }

@@ -11,12 +11,12 @@ export const name = 'sip-takeover';
 export const metrics: Metrics = {
   takeoverImportMs: {
     unit: 'ms',
-    help: 'the partner has the address, to its report that it has the 500 calls',
+    help: 'time from the partner acquiring the address until it reports all 500 calls',
   },
-  takeoverReadMs: { unit: 'ms', help: 'of that, reading the replica' },
+  takeoverReadMs: { unit: 'ms', help: 'part of the takeover time spent reading the replica' },
   takeoverFirstExchangeMs: {
     unit: 'ms',
-    help: 'death to the first answer to a phone, adoption by the application included',
+    help: 'time from the node failure to the first response to a phone, including adoption by the application',
   },
 };
 export const trials = { full: 10, quick: 3 };
@@ -34,7 +34,7 @@ async function measure(context: BenchContext, lab: TakeoverLab): Promise<void> {
   await lab.addAddress('b', SERVICE_ADDRESSES.a);
   const ownedMs = clock.monotonicMs();
   const { readMs, dialogs } = (await lab.takeOver('b', 'a', 2)) as { readMs: number; dialogs: number };
-  if (dialogs !== CALLS) throw new Error(`${String(dialogs)} calls of ${String(CALLS)} were taken over`);
+  if (dialogs !== CALLS) throw new Error(`${String(dialogs)} of ${String(CALLS)} calls were taken over`);
   context.add('takeoverImportMs', clock.monotonicMs() - ownedMs);
   context.add('takeoverReadMs', readMs);
   await lab.node('b').application.do('adopt');

@@ -13,27 +13,27 @@ import { clock } from '../support/box/test-box.js';
 
 export const name = 'sip';
 
-const CPU = 'CPU time of engine and application a call (INVITE, 200, ACK, BYE, 200)';
-const SETUP = 'INVITE to 200 as the caller sees it';
+const CPU = 'CPU time per call of engine and application (INVITE, 200, ACK, BYE, 200)';
+const SETUP = 'time from INVITE to 200 at the caller';
 
 export const metrics: Metrics = {
-  uasCpuMsPerCall: { unit: 'ms', help: `${CPU}; the application answers; 100 calls/s` },
-  uasEngineCpuMsPerCall: { unit: 'ms', help: 'of that, the engine' },
+  uasCpuMsPerCall: { unit: 'ms', help: `${CPU}; UAS application at 100 calls/s` },
+  uasEngineCpuMsPerCall: { unit: 'ms', help: "the engine's part of that CPU time" },
   uasEngineShare: {
     unit: '',
-    help: 'engine to application, the same library everywhere: for other machines',
+    help: 'ratio of engine to application CPU time, for comparison across machines',
   },
   uasCpuMsPerCallAt200: { unit: 'ms', help: 'the same at 200 calls/s' },
   uasCpuMsPerCallAt400: { unit: 'ms', help: 'the same at 400 calls/s' },
-  b2buaCpuMsPerCall: { unit: 'ms', help: `${CPU}; the application connects two; 100 calls/s` },
-  b2buaEngineCpuMsPerCall: { unit: 'ms', help: 'of that, the engine' },
-  b2buaEngineShare: { unit: '', help: 'engine to application' },
+  b2buaCpuMsPerCall: { unit: 'ms', help: `${CPU}; B2BUA application at 100 calls/s` },
+  b2buaEngineCpuMsPerCall: { unit: 'ms', help: "the engine's part of that CPU time" },
+  b2buaEngineShare: { unit: '', help: 'ratio of engine to application CPU time' },
   b2buaCpuMsPerCallAt200: { unit: 'ms', help: 'the same at 200 calls/s, for 60 s without --quick' },
-  uasSetupMs: { unit: 'ms', help: `${SETUP}, 100 calls/s, one application that answers` },
-  b2buaSetupMs: { unit: 'ms', help: `${SETUP}, 100 calls/s, through createB2BUA` },
+  uasSetupMs: { unit: 'ms', help: `${SETUP}; UAS application at 100 calls/s` },
+  b2buaSetupMs: { unit: 'ms', help: `${SETUP}; B2BUA application (createB2BUA) at 100 calls/s` },
   b2buaSetupMsAt200: { unit: 'ms', help: 'the same at 200 calls/s' },
-  rssKiBPerCall: { unit: 'KiB', help: 'growth of the engine by 1000 calls that stand, per call' },
-  failedCalls: { unit: 'calls', help: 'in each of the runs above' },
+  rssKiBPerCall: { unit: 'KiB', help: 'engine memory growth per call with 1000 established calls' },
+  failedCalls: { unit: 'calls', help: 'failed calls in each of the runs above' },
 };
 export const trials = { full: 3, quick: 1 };
 export const deadlineMs = 30 * 60_000;
@@ -160,7 +160,7 @@ async function measure(plan: Plan, context: BenchContext): Promise<void> {
     if (plan.setup !== undefined) for (const ms of sipp.responseMs) context.add(plan.setup, ms);
     context.add('failedCalls', calls - sipp.successful);
     const rate = `${plan.kind} ${String(plan.callsPerSecond)}/s x ${String(plan.seconds)} s`;
-    const cost = `${totalMsPerCall.toFixed(2)} ms CPU a call (engine ${report.engineMsPerCall.toFixed(2)})`;
+    const cost = `${totalMsPerCall.toFixed(2)} ms CPU per call (engine ${report.engineMsPerCall.toFixed(2)})`;
     const ends = `${String(sipp.successful)} of ${String(calls)} calls, ${String(sipp.retransmissions)} retransmissions`;
     context.log(`${rate}: ${cost}, ${ends}`);
   });

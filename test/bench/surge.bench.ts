@@ -19,11 +19,14 @@ export const name = 'surge';
 export const metrics: Metrics = {
   emergencyWithin10s: {
     unit: '%',
-    help: 'emergencies for which a seat rang within 10 s, as a hospital counts',
+    help: 'emergency calls for which a seat rang within 10 s of simulated hospital time',
   },
-  simulatedWithin10s: { unit: '%', help: 'the same in the simulation of the same rules' },
-  emergencyWaitMs: { unit: 'ms', help: 'INVITE of the trunk to INVITE at a seat, as a hospital counts' },
-  refusedCalls: { unit: 'calls', help: 'ordinary ones that were sent elsewhere' },
+  simulatedWithin10s: { unit: '%', help: 'the same figure from a simulation of the same rules' },
+  emergencyWaitMs: {
+    unit: 'ms',
+    help: 'time from the trunk INVITE to the INVITE at a seat, in simulated hospital time',
+  },
+  refusedCalls: { unit: 'calls', help: 'ordinary calls that were rejected' },
 };
 export const trials = { full: 1, quick: 1 };
 

@@ -14,72 +14,71 @@ import { notYet, waitFor } from '../support/wait.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
 
-const OF_20_MS =
-  'only of parties that send a packet each 20 ms; the others send each 100 ms, for want of cores';
+const OF_20_MS = 'only parties that send a packet every 20 ms; the others send every 100 ms to save CPU';
 
 export const name = 'takeover';
 export const metrics: Metrics = {
   lostEstablished: {
     unit: 'calls',
-    help: 'of a death: talked before, and do not hear each other after it',
+    help: 'connected calls without two-way audio after the failure',
   },
-  lostHeld: { unit: 'calls', help: 'were on hold, and hear no music' },
+  lostHeld: { unit: 'calls', help: 'held calls without music on hold after the failure' },
   lostQueued: {
     unit: 'calls',
-    help: 'waited, and have lost their place or their clock',
+    help: 'queued calls that lost their queue position or waiting time',
   },
   lostRinging: {
     unit: 'calls',
-    help: 'a seat rang, and none rings within 1.5 s of the takeover',
+    help: 'ringing calls for which no seat rings within 1.5 s of the takeover',
   },
-  ownedCalls: { unit: 'calls', help: 'of the dead node, in all these states' },
+  ownedCalls: { unit: 'calls', help: 'calls on the failed node, in all states' },
   queueTau: {
     unit: '',
-    help: "Kendall's tau of the queue before and after; 1: the same order",
+    help: "Kendall's tau of the queue order before and after the failure; 1 means unchanged",
   },
   mediaGapPackets: {
     unit: 'packets',
-    help: `of each direction of each talk; ${OF_20_MS}`,
+    help: `RTP packets lost per direction of each connected call; ${OF_20_MS}`,
   },
   srtpBackMs: {
     unit: 'ms',
-    help: 'calls in which one party encrypts: until both hear each other again',
+    help: 'time until two-way audio returns in calls with one SRTP party',
   },
   mediaGapPlannedPackets: {
     unit: 'packets',
-    help: 'lost or doubled in a direction by a move there and back; of calls that are not transcoded',
+    help: 'RTP packets lost or duplicated per direction by a planned move and failback, without transcoding',
   },
   inviteDelayMs: {
     unit: 'ms',
-    help: 'UDP, first copy sent within 150 ms of the death: answer later than usual',
+    help: 'added response delay for a UDP INVITE first sent within 150 ms of the failure',
   },
   inviteDelayLaterMs: {
     unit: 'ms',
-    help: 'UDP, sent after that, within a second',
+    help: 'added response delay for a UDP INVITE sent later, within 1 s of the failure',
   },
   inviteDelayStreamMs: {
     unit: 'ms',
-    help: 'over TCP and TLS, sent within a second of the death',
+    help: 'added response delay for a TCP or TLS INVITE sent within 1 s of the failure',
   },
   unansweredInvites: {
     unit: 'calls',
-    help: 'of all these, without a final answer after 8 s',
+    help: 'INVITEs sent during the failure that have no final response after 8 s',
   },
   answeredUnprotected: {
     unit: 'answers',
-    help: 'before the death: 100s and 2xx that the partner did not hold',
+    help: "100 and 2xx responses sent before the failure without the partner's acknowledgement",
   },
   failedOperations: {
     unit: 'operations',
-    help: 'of two on each call that goes on, all pairs in rotation: refused, or the wrong thing is heard after it',
+    help: 'operations that were rejected or left the wrong audio; two per surviving call, rotating through all pairs',
   },
   dyingMs: {
     unit: 'ms',
-    help: 'from the order until the node is known to be silent, which counts as its death',
+    help: 'time from the kill command until the node is confirmed silent, which counts as the time of failure',
   },
   knownAfterMs: {
     unit: 'ms',
-    help: 'from the order until the survivor knows all calls',
+    help: 'time from the kill command until the surviving node has all calls',
   },
 };
 export const trials = { full: 20, quick: 5 };
@@ -211,7 +210,7 @@ class TakeoverBench {
     const rang = (number: string): boolean => before.seats.get(number)?.progress === 'ringing';
     const held = scene.held.map((one) => (hasMusic(before.patients.get(one)) ? one : ''));
     const missing = held.filter((one) => one === '').length;
-    if (missing > 0) this.#context.log(`${String(missing)} were not on hold yet when the node died`);
+    if (missing > 0) this.#context.log(`${String(missing)} were not on hold yet when the node failed`);
     const expected = { ...scene, held, ringing: scene.ringing.map((one) => (rang(one) ? one : '')) };
     this.#judge(expected, await this.#snapshot(), rung, queue, await this.#ward.queue('b'));
     this.#judgeMedia(scene, before, gap);
@@ -343,7 +342,7 @@ class TakeoverBench {
     for (const { protocol, sentMs, tookMs } of asked) {
       if (tookMs === undefined) {
         this.#context.log(
-          `no answer: ${protocol}, sent ${(sentMs - failedMs).toFixed(0)} ms after the death`,
+          `no response: ${protocol}, sent ${(sentMs - failedMs).toFixed(0)} ms after the failure`,
         );
         continue;
       }
@@ -401,13 +400,13 @@ export async function run(context: BenchContext): Promise<void> {
   await withBenchBox(Ward.hospital(size), async (box, phones, trunk) => {
     const ward = new Ward(box, phones, trunk, size);
     await ward.open();
-    context.log('everybody is logged in');
+    context.log('all agents are logged in');
     const bench = new TakeoverBench(context, box, ward);
     for (let count = 1; count <= context.trials; count += 1) {
       if (context.signal.aborted || context.remainingMs() < TRIAL_MS_MAX) return;
       const failure = FAILURE_MODES[(count - 1) % FAILURE_MODES.length] ?? 'power';
       await bench.trial(failure);
-      context.log(`death ${String(count)} of ${String(context.trials)}: ${failure}`);
+      context.log(`node failure ${String(count)} of ${String(context.trials)}: ${failure}`);
     }
   });
 }

@@ -13,13 +13,16 @@ import type { BenchContext } from './frame.js';
 
 export const name = 'web';
 export const metrics: Metrics = {
-  firstPaintMs: { unit: 'ms', help: 'overview loaded anew until its queues are there' },
-  firstPaintBusyMs: { unit: 'ms', help: 'the same with 200 calls on the machine' },
-  liveLagMs: { unit: 'ms', help: 'INVITE of a caller until the page has been told of him, with 200 calls' },
-  apiMs: { unit: 'ms', help: 'answers at 200 requests a second beside 20 calls a second' },
-  apiFailed: { unit: 'answers', help: 'of a run: none, or not 200' },
-  seatRingMs: { unit: 'ms', help: 'these calls: first INVITE to the INVITE at a seat' },
-  seatRingAloneMs: { unit: 'ms', help: 'the same with nobody at the panel' },
+  firstPaintMs: { unit: 'ms', help: 'time from reloading the overview until its queues are shown' },
+  firstPaintBusyMs: { unit: 'ms', help: 'the same with 200 concurrent calls' },
+  liveLagMs: {
+    unit: 'ms',
+    help: "time from a caller's INVITE until the page receives the call, with 200 concurrent calls",
+  },
+  apiMs: { unit: 'ms', help: 'API response time at 200 requests/s and 20 calls/s' },
+  apiFailed: { unit: 'answers', help: 'API requests per run with no response or a status other than 200' },
+  seatRingMs: { unit: 'ms', help: 'time from the first INVITE to the INVITE at a seat under that API load' },
+  seatRingAloneMs: { unit: 'ms', help: 'the same without API load' },
 };
 export const trials = { full: 10, quick: 4 };
 export const quickMs = 420_000;
@@ -141,11 +144,11 @@ export async function run(context: BenchContext): Promise<void> {
       await measurePaint(context, browser, 'firstPaintMs');
       await callIn(trunk, '136', CONCURRENT_CALLS, CALLS_PER_SECOND);
       await clock.sleep(3000);
-      context.log(`${String(CONCURRENT_CALLS)} calls stand`);
+      context.log(`${String(CONCURRENT_CALLS)} calls are established`);
       await measurePaint(context, browser, 'firstPaintBusyMs');
       await measureLag(context, browser, trunk);
       await hangUpAll(trunk, phones);
-      context.log('they have hung up');
+      context.log('all callers have hung up');
       const cookies = await browser.page.context().cookies();
       // Close the browser first: in production it would not share a machine with call processing.
       await browser.close();

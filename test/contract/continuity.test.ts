@@ -158,9 +158,9 @@ spec('continuity: restarted local Redis', { deadlineMs: 30_000 }, (it) => {
     const { a, b, ownOfA } = await openRedis(t, { own });
     await whenState(a, 'paired');
     a.onReset(() => {
-      a.put('a1', 'goes on', 'again');
+      a.put('a1', 'still active', 'again');
     });
-    a.put('a1', 'goes on', 'once');
+    a.put('a1', 'still active', 'once');
     a.put('a1', 'ends meanwhile', 'once');
     a.put('a2', 'all end', 'once');
     assert.is(await a.whenHeld(5_000), 'ack');
@@ -169,7 +169,7 @@ spec('continuity: restarted local Redis', { deadlineMs: 30_000 }, (it) => {
     a.remove('a1', 'ends meanwhile');
     a.remove('a2', 'all end');
     ownOfA.begin();
-    await whenPartnerReads(b, { 'goes on': 'again' });
+    await whenPartnerReads(b, { 'still active': 'again' });
     assert.equal(await b.readPartner('a2'), []);
   });
 
@@ -179,7 +179,7 @@ spec('continuity: restarted local Redis', { deadlineMs: 30_000 }, (it) => {
     const resets: string[] = [];
     a.onReset(() => {
       resets.push('first');
-      throw new Error('a listener that fails');
+      throw new Error('listener failure');
     });
     a.onReset(() => resets.push('second'));
     await restartOwnOfAEmpty();
@@ -218,7 +218,7 @@ spec('continuity: secured Redis', { deadlineMs: 30_000 }, (it) => {
     await continuity.open();
     await whenState(continuity, 'alone');
     continuity.put('a1', 'dialog-1', 'kept');
-    await waitFor('it is written', async () => (await continuity.readOwn('a1')).length === 1);
+    await waitFor('the record is written', async () => (await continuity.readOwn('a1')).length === 1);
     assert.equal(await continuity.readPartner('a1'), []);
   });
 });
@@ -253,7 +253,7 @@ spec('replica of a failed partner', { deadlineMs: 30_000 }, (it) => {
     // Write directly, so that no port rewrites the record after the restart.
     const ownOfA = await connect(pair.ownOfA.port);
     await ownOfA.request('store', (client) => client.hSet('sip:a1', 'dialog-1', 'kept'));
-    await waitFor('b has it', async () => Object.keys((await records()) as object).length === 1);
+    await waitFor('b has the record', async () => Object.keys((await records()) as object).length === 1);
     // Simulate the record of an earlier takeover.
     await recordTakeover(1);
     await kept.check(held);
@@ -270,6 +270,9 @@ spec('replica of a failed partner', { deadlineMs: 30_000 }, (it) => {
 
     await recordTakeover(2);
     await kept.check(held);
-    await waitFor('it follows', async () => Object.keys((await records()) as object).length === 0);
+    await waitFor(
+      'the replica follows the primary',
+      async () => Object.keys((await records()) as object).length === 0,
+    );
   });
 });

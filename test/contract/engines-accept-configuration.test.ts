@@ -76,7 +76,7 @@ async function waitForOutput(program: ReturnType<typeof startIsolated>, expected
   await waitFor(
     `the program prints ${String(expected)}`,
     () => {
-      if (program.hasEnded()) throw new Error(`it ended: ${program.output()}`);
+      if (program.hasEnded()) throw new Error(`the program exited: ${program.output()}`);
       return expected.test(program.output()) || notYet(program.output().slice(-400));
     },
     { deadlineMs: 15_000 },

@@ -117,7 +117,7 @@ spec('live-state records in an unhealthy Redis', (it) => {
     redis.signal('SIGSTOP');
     const startMs = cpuTimeMs();
     for (let count = 0; count < 10_000; count += 1) records.put('call', String(count % 50), { count });
-    assert.ok(cpuTimeMs() - startMs < 1000, 'nobody waits');
+    assert.ok(cpuTimeMs() - startMs < 1000, 'writes do not block');
     assert.ok(records.status().unsent > 0);
     redis.signal('SIGCONT');
     await arrived(records);

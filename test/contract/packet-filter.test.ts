@@ -132,7 +132,7 @@ async function sendUdp(t: TestContext, address: string, port: number, bytes: num
   const input = 'x'.repeat(bytes);
   const target = `UDP:${address}:${String(port)},bind=${UNKNOWN_HOST}`;
   await run(inNamespace(lanSpace, ['socat', '-b', '65000', '-u', 'STDIN', target]), { clock, input });
-  await waitFor('it arrives', () => received().length === bytes || notYet(received().length), {
+  await waitFor('the packet arrives', () => received().length === bytes || notYet(received().length), {
     deadlineMs: 1000,
   });
   return received().length;

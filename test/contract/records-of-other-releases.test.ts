@@ -31,8 +31,8 @@ function ofNext(record: LiveRecord): LiveRecord {
 }
 
 const RELEASES = {
-  'the release before': (record: LiveRecord): LiveRecord => record,
-  'an invented next one': ofNext,
+  'the previous release': (record: LiveRecord): LiveRecord => record,
+  'a hypothetical next release': ofNext,
 };
 
 /** Describes a connected call by its two legs, and a waiting call by its arrival time. */

@@ -326,7 +326,7 @@ spec('B2BUA and proxy applications', (it, before) => {
     await first.expectRequest('ACK');
     const two = await second.expectRequest('INVITE');
     bench.called(second, two).answer(two, 404);
-    const refused = await a.peer.expect('the best refusal arrives', ({ status }) => status >= 400);
+    const refused = await a.peer.expect('the best failure response arrives', ({ status }) => status >= 400);
     assert.ok([404, 486].includes(refused.status));
     a.ackFailure(invite, refused);
     assert.is((await bench.application.result(command))['connected'], false);

@@ -50,9 +50,12 @@ spec('outgoing calls from an application', (it, before) => {
     const { invite, callee, command } = await bench.receiveCall(t);
     callee.answer(invite, 100);
     callee.answer(invite, 180);
-    await bench.application.expect('180 is told', 'provisional', { of: command, status: 180 });
+    await bench.application.expect('the 180 is reported', 'provisional', { of: command, status: 180 });
     callee.answer(invite, 183, { body: sdp(42_002) });
-    const early = await bench.application.expect('183 is told', 'provisional', { of: command, status: 183 });
+    const early = await bench.application.expect('the 183 is reported', 'provisional', {
+      of: command,
+      status: 183,
+    });
     assert.ok(String(early['text']).endsWith(sdp(42_002)));
     callee.answer(invite, 200, { body: sdp(42_002) });
     await callee.incoming('ACK');
@@ -110,7 +113,7 @@ spec('outgoing calls from an application', (it, before) => {
 
   it('sends the INVITE to an outbound proxy with the Request-URI unchanged', async (t) => {
     const proxy = await bench.openPeer(t);
-    const uri = 'sip:somebody@example.invalid';
+    const uri = 'sip:user@example.invalid';
     const command = bench.application.begin('createUAC', {
       uri,
       options: { localSdp: sdp(), proxy: proxy.uri('').replace('@', '') },
@@ -247,7 +250,7 @@ spec('outgoing calls from an application', (it, before) => {
   it('holds a CANCEL until the first response arrives (RFC 3261 9.1)', async (t) => {
     const { peer, invite, callee, command } = await bench.receiveCall(t);
     // The peer may receive the INVITE before the application learns that it was sent.
-    await bench.application.expect('the INVITE is out', 'sent', { of: command });
+    await bench.application.expect('the INVITE is sent', 'sent', { of: command });
     const cancel = bench.application.begin('cancel', { of: command });
     callee.answer(invite, 100);
     const arrived = await peer.expectRequest('CANCEL');
@@ -261,7 +264,7 @@ spec('outgoing calls from an application', (it, before) => {
   it('sends a CANCEL with its Reason after 180, and the INVITE fails with 487', async (t) => {
     const { peer, invite, callee, command } = await bench.receiveCall(t);
     callee.answer(invite, 180);
-    await bench.application.expect('180 is told', 'provisional', { of: command });
+    await bench.application.expect('the 180 is reported', 'provisional', { of: command });
     const headers = { Reason: 'SIP;cause=200;text="Call completed elsewhere"' };
     await bench.application.do('cancel', { of: command, headers });
     const cancel = await peer.expectRequest('CANCEL');
@@ -275,7 +278,7 @@ spec('outgoing calls from an application', (it, before) => {
   it('sends ACK and then BYE when a CANCEL crosses the 200', async (t) => {
     const { peer, invite, callee, command } = await bench.receiveCall(t);
     callee.answer(invite, 180);
-    await bench.application.expect('180 is told', 'provisional', { of: command });
+    await bench.application.expect('the 180 is reported', 'provisional', { of: command });
     await bench.application.do('cancel', { of: command });
     respondOutOfDialog(await peer.expectRequest('CANCEL'), 481);
     callee.answer(invite, 200, { body: sdp() });
@@ -293,7 +296,7 @@ spec('outgoing calls from an application', (it, before) => {
     await bench.application.result(command);
     second.answer(invite, 200, { body: sdp() });
     const bye = await peer.expect(
-      'the second gets a BYE',
+      'the second target receives a BYE',
       (message) => message.method === 'BYE' && tagOf(headerOf(message, 'To')) === second.localTag,
     );
     second.answer(bye, 200);

@@ -230,7 +230,7 @@ spec('dialog initiated by a phone', (it, before) => {
     call.learn(first);
     const rack = `${headerOf(first, 'RSeq')} ${headerOf(invite, 'CSeq')}`;
     await call.exchange('PRACK', 200, { headers: [['RAck', rack]] });
-    await bench.application.expect('the PRACK is told', 'prack', { request: name });
+    await bench.application.expect('the PRACK is reported', 'prack', { request: name });
     await bench.application.do('createUAS', { request: name, options: { localSdp: sdp(41_000) } });
     await call.response(invite, 200);
     call.ack(invite);
@@ -258,7 +258,7 @@ spec('dialog initiated by a phone', (it, before) => {
     call.cancel(invite);
     await call.peer.expectResponse(200, 'CANCEL');
     call.ackFailure(invite, await call.response(invite, 487));
-    await bench.application.expect('the CANCEL is told', 'cancel', { request: name });
+    await bench.application.expect('the CANCEL is reported', 'cancel', { request: name });
     const late = bench.application.begin('createUAS', { request: name, options: { localSdp: sdp() } });
     await bench.failure(late);
     assert.is(
@@ -278,7 +278,7 @@ spec('dialog initiated by a phone', (it, before) => {
     const terminated = await call.response(invite, 487);
     assert.is(tagOf(headerOf(terminated, 'To')), tagOf(headerOf(ringing, 'To')));
     call.ackFailure(invite, terminated);
-    await bench.application.expect('the CANCEL is told', 'cancel', { request: name });
+    await bench.application.expect('the CANCEL is reported', 'cancel', { request: name });
   });
 
   it('answers a CANCEL that crosses the 200 and leaves no half-open call', async (t) => {

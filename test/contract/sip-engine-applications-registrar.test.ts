@@ -21,7 +21,7 @@ spec('registrar implemented by an application', (it, before) => {
     const call = await bench.startCall(t, 'registrar');
     const sender = new Registration(call);
     await sender.register('phone1');
-    const { user, protocol, port } = await bench.application.expect('it is registered', 'registered');
+    const { user, protocol, port } = await bench.application.expect('the phone is registered', 'registered');
     assert.equal({ user, protocol, port }, { user: 'phone1', protocol: 'udp', port: call.peer.port });
     bench.application.begin('call', { user: 'phone1' });
     const invite = await call.peer.expectRequest('INVITE');
@@ -43,7 +43,7 @@ spec('registrar implemented by an application', (it, before) => {
     const call = RawDialog.calling({ peer, engine: bench.engine.at('tcp'), user: 'registrar' });
     const closedPort = 'sip:phone3@127.0.0.1:9;transport=tcp';
     await new Registration(call).register('phone3', closedPort);
-    await bench.application.expect('it is registered', 'registered', { user: 'phone3' });
+    await bench.application.expect('the phone is registered', 'registered', { user: 'phone3' });
     bench.application.begin('call', { user: 'phone3' });
     const invite = await peer.expectRequest('INVITE');
     assert.is(invite.uri, closedPort);

@@ -26,8 +26,8 @@ spec('a caller greeted while the seat rings', { deadlineMs: 60_000 }, (it, befor
   for (const [who, seat] of [
     ['a patient', 'sealed'],
     ['a patient', 'plain'],
-    ['a colleague who encrypts', 'sealed'],
-    ['a colleague who encrypts', 'plain'],
+    ['an SRTP colleague', 'sealed'],
+    ['an SRTP colleague', 'plain'],
   ] as const)
     it(`has two-way audio between ${who} and a ${seat} seat`, async (t) => {
       const phone = seat === 'sealed' ? sealed : plain;

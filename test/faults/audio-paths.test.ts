@@ -56,11 +56,11 @@ spec('audio paths through rtpengine', (it) => {
     );
     line.call?.apply({ kind: 'queued', queuePosition: queuePositionOf() });
     await waitFor('the caller is answered', () => line.call?.state.caller.isAnswered);
-    await lab.untilDtmfReported(line, '1', 'he waits');
+    await lab.untilDtmfReported(line, '1', 'while queued');
     lab.add({ ...kind, name: 'seat', hz: 550 });
     line.call?.apply({ kind: 'seatOffered', offerId: 'offer', seatId: 'seat' });
     await lab.ringsAt('seat');
-    await lab.untilDtmfReported(line, '2', 'it rings at a seat');
+    await lab.untilDtmfReported(line, '2', 'while a seat rings');
   });
 
   it(
@@ -79,7 +79,7 @@ spec('audio paths through rtpengine', (it) => {
       patient.call?.apply({ kind: 'seatOffered', offerId: 'offer', seatId: 'seat' });
       const seat = await lab.ringsAt('seat');
       await seat.answer();
-      await waitFor('they talk', () => patient.call?.state.name === 'talking');
+      await waitFor('the call is connected', () => patient.call?.state.name === 'talking');
       lab.add({ ...kind, name: 'colleague', hz: 650, isSecure: true });
       const to = { kind: 'seat', seatId: 'colleague' } as const;
       patient.call?.apply({ kind: 'transferRequested', legId: seat.legId, isReferred: true, to });

@@ -8,7 +8,7 @@ import { notYet, waitFor } from '../support/wait.js';
 
 const URL_NAMED = `https://${HOST_NAME}:8443/`;
 const URL_B = `https://${SERVICE_ADDRESSES.b}:8443/`;
-const GIVEN = 'somebody else has chosen this';
+const GIVEN = 'chosen by an administrator';
 const AT_ONCE_MS = 2000;
 /** Remaining lifetime of the approval request, long enough to observe it as pending. */
 const LEFT_MS = 6000;
@@ -261,7 +261,7 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
       details: {},
       summary: '昨夜的申请',
       reason: '无人处理',
-      requestedBy: 'somebody',
+      requestedBy: 'requester',
       state: 'pending',
       requestedWallMs: nowMs - 60_000,
       expiresWallMs: nowMs + LEFT_MS,

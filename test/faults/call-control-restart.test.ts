@@ -53,7 +53,7 @@ spec('call recovery after a call-control restart', { deadlineMs: 120_000 }, (it,
         const call = calls.find((one) => rings(one) && one.caller === (caller ?? one.caller));
         if (call !== undefined) return { phone, id: call.id };
       }
-      return notYet('nobody rings');
+      return notYet('no seat rings');
     });
 
   async function talk(): Promise<{ patient: string; seat: string; phone: Phone }> {

@@ -174,7 +174,7 @@ spec('calls during component failures', { deadlineMs: 90_000 }, (it, before) => 
 
   for (const [how, signal] of [
     ['killed', 'SIGKILL'],
-    ['restarted by order', 'SIGINT'],
+    ['restarted on request', 'SIGINT'],
   ] as const) {
     it(`keeps a ringing call and connects it after the SIP engine is ${how}`, async (t) => {
       const urgent = await lab.plugIn('8001');

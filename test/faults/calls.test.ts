@@ -437,7 +437,7 @@ spec('calls', { deadlineMs: 60_000 }, (it, before) => {
         .map(({ id }) => id);
     };
     const first = await lab.phones.call(second.extension, '8007');
-    const [rung = ''] = await waitFor('it rings', async () => {
+    const [rung = ''] = await waitFor('the phone rings', async () => {
       const ids = await ringing();
       return ids.length > 0 ? ids : notYet('silence');
     });

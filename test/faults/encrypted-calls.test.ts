@@ -221,7 +221,7 @@ spec('an SRTP call', { deadlineMs: 120_000 }, (it, before) => {
         'carrier',
         ids.patient,
         ({ audio }) => audio.sent >= sent + packets,
-        'he sends',
+        'the caller sends RTP',
       );
     };
     await waitForReplication('a', 'b');

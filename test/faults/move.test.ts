@@ -172,8 +172,8 @@ spec('moving a service address', { deadlineMs: 120_000 }, (it, before) => {
       return nowMs;
     };
     await ringsAgain(0, 'a seat rings');
-    await ringsAgain(await moveFrom('a'), 'it rings from the partner');
-    const seat = await ringsAgain(await moveFrom('b'), 'it rings from home');
+    await ringsAgain(await moveFrom('a'), 'the call rings from the partner');
+    const seat = await ringsAgain(await moveFrom('b'), 'the call rings from its home node');
     await lab.phones.command({ do: 'answer', call: seat.id });
     await lab.waitForTwoWayAudio(carrier(id), party(other, seat.id));
     await lab.trunk.command({ do: 'hangUp', call: id });

@@ -43,7 +43,7 @@ class End {
         this.downs += 1;
       },
       onMessage: (message) => {
-        if (message['kind'] === 'bang') throw new Error('a handler that fails');
+        if (message['kind'] === 'bang') throw new Error('handler failure');
         this.messages.push(message);
       },
     });
@@ -113,7 +113,7 @@ spec('node link', (it) => {
       a.link.stop();
       b.link.stop();
     });
-    await waitFor('both ends up', () => a.link.isUp && b.link.isUp);
+    await waitFor('both ends are connected', () => a.link.isUp && b.link.isUp);
     for (let number = 0; number < 1000; number += 1) assert.ok(a.link.send({ kind: 'count', number }));
     b.link.send({ kind: 'bang' });
     b.link.send({ kind: 'after', text: '胸痛' });
@@ -132,7 +132,7 @@ spec('node link', (it) => {
       a.link.stop();
       b.link.stop();
     });
-    await waitFor('both ends up', () => a.link.isUp && b.link.isUp);
+    await waitFor('both ends are connected', () => a.link.isUp && b.link.isUp);
     const numbers = (): unknown => b.messages.map(({ number }) => number);
     a.link.send({ kind: 'count', number: 1 });
     await clock.sleep(HEARTBEAT_INTERVAL_MS);
@@ -142,7 +142,7 @@ spec('node link', (it) => {
     await waitFor('the urgent message arrives', () => b.messages.length > 0);
     assert.equal(numbers(), [1, 2]);
     a.link.stop();
-    await waitFor('the rest', () => b.messages.length === 3);
+    await waitFor('the remaining messages', () => b.messages.length === 3);
   });
 
   it('goes down when the other end stops, and up again when it returns', async (t) => {
@@ -158,14 +158,14 @@ spec('node link', (it) => {
     await waitFor('down', () => !a.link.isUp);
     assert.not.ok(a.link.send({ kind: 'lost' }));
     b = new End(B, A, port, key);
-    await waitFor('up again', () => a.link.isUp && b.link.isUp);
+    await waitFor('the link is up again', () => a.link.isUp && b.link.isUp);
     assert.equal([a.ups, a.downs], [2, 1]);
   });
 
   it('goes down on silence, although the connection is still open', async (t) => {
     const { a, b, hold } = await openHeld(t);
     hold.isHeld = true;
-    await waitFor('both down', () => a.downs === 1 && b.downs === 1);
+    await waitFor('both ends are disconnected', () => a.downs === 1 && b.downs === 1);
   });
 
   it('stays up when this process stalls', async (t) => {
@@ -181,7 +181,7 @@ spec('node link', (it) => {
   it('reconnects and stays up after the connection is closed between two live ends', async (t) => {
     const { a, b, hold } = await openHeld(t);
     hold.cut();
-    await waitFor('up again', () => a.ups > 1 && b.ups > 1);
+    await waitFor('the link is up again', () => a.ups > 1 && b.ups > 1);
     await clock.sleep(1000);
     assert.equal([a.link.isUp, b.link.isUp, a.ups, b.ups], [true, true, 2, 2]);
   });

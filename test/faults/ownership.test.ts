@@ -72,13 +72,13 @@ spec('address ownership under component failures', { deadlineMs: 60_000 }, (it, 
     });
     await clock.sleep(2000);
     assert.equal(await findHolders(box), ['a', 'b']);
-    await assertOneAnswererEach('adverts are lost');
+    await assertOneAnswererEach('VRRP advertisements are lost');
     const { summary } = await box.nodeStatus('a');
     assert.match(summary, /heartbeat path lost: the partner holds 10\.77\.0\.12/);
     await box.heal();
     await waitForFailback();
     assert.equal(await ownershipOf(box), before, 'no generation was raised');
-    await assertOneAnswererEach('after the heal');
+    await assertOneAnswererEach('after the partition heals');
   });
 
   it('moves an address at most once when VRRP is lost between overloaded nodes', async (t) => {
@@ -97,7 +97,7 @@ spec('address ownership under component failures', { deadlineMs: 60_000 }, (it, 
     }
     const moves = (await generations()).map((generation, index) => generation - (before[index] ?? 0));
     assert.ok(Math.max(...moves) <= 1, `generations raised: ${moves.join(', ')}`);
-    await assertOneAnswererEach('adverts are lost, and the node services stand still again and again');
+    await assertOneAnswererEach('VRRP advertisements are lost and the node services stall repeatedly');
   });
 
   for (const service of ['keepalived', 'node', 'redis-own', 'redis-partner']) {

@@ -107,7 +107,7 @@ spec('established calls after the application is killed', { deadlineMs: 40_000 }
     await first.kill();
     await call.exchange('BYE', 200);
     const successor = await startHolder(t, { adopt: true });
-    const { adopted } = await successor.expect('it has asked for dialogs', 'adopted');
+    const { adopted } = await successor.expect('the application has requested its dialogs', 'adopted');
     assert.is(adopted, 0);
   });
 });
@@ -167,7 +167,7 @@ spec('ringing call after the application is killed', { deadlineMs: 15_000 }, (it
 async function isRefused(peer: RawSipPeer): Promise<boolean> {
   const call = startCall(peer);
   const invite = call.invite();
-  const final = await peer.expect('it is answered', ({ status }) => status >= 200, 2_000, call.callId);
+  const final = await peer.expect('the call is answered', ({ status }) => status >= 200, 2_000, call.callId);
   if (final.status >= 300) {
     call.ackFailure(invite, final);
     return final.status === 503;
@@ -206,7 +206,7 @@ spec('planned engine restart', { deadlineMs: 20_000 }, (it) => {
       serviceAddresses: [{ id: 'a', address: '127.0.0.1' }],
       pendingInviteMs: 10_000,
     };
-    await store.line('live state is there', (line) => line.includes('Ready to accept'));
+    await store.line('live state is available', (line) => line.includes('Ready to accept'));
     const before = await EngineProcess.start({ config });
     t.defer(() => before.stop());
     engine = before;
@@ -214,7 +214,7 @@ spec('planned engine restart', { deadlineMs: 20_000 }, (it) => {
     const call = startCall(await openPeer(t));
     const invite = call.invite();
     await call.response(invite, 180);
-    await first.expect('its application has heard so', 'rings');
+    await first.expect('the application is notified', 'rings');
     before.signal('SIGINT');
     assert.is(await before.ended(), '0');
     engine = await EngineProcess.start({ config, listen: [`udp:127.0.0.1:${String(before.at().port)}`] });

@@ -82,7 +82,7 @@ function costlyHeaders(name: string, form: string): Costly[] {
         const what = JSON.stringify([name, start, piece, end]);
         found.push({ what: `${what} once`, bytes: requestWith(name, [line(64_000)]) });
         if (form === 'address')
-          found.push({ what: `${what} at its longest`, bytes: requestWith(name, [line(3900)]) });
+          found.push({ what: `${what} at maximum length`, bytes: requestWith(name, [line(3900)]) });
         for (const [count, bytes] of [
           [1, 2000],
           [3, 3900],

@@ -91,7 +91,7 @@ spec('takeover of calls in intermediate states', { deadlineMs: 120_000 }, (it, b
       '8006',
       undefined,
       ({ progress }) => progress === 'up',
-      'they talk',
+      'the call is connected',
     );
     await lab.waitForTwoWayAudio(party('8005', ids.consultation), party('8006', id));
     await lab.hears(lab.trunk, 'carrier', ids.consulted, 'music');

@@ -192,7 +192,7 @@ spec('carriers over TCP and TLS', { deadlineMs: 90_000 }, (it, before) => {
 
   it('attribute a call to a registering trunk by the Contact that it targets', async (t) => {
     t.defer(() => lab.reset([seat]));
-    await untilSeen('registered', 'has registered the house', ({ registrations }) =>
+    await untilSeen('registered', 'has accepted the registration', ({ registrations }) =>
       registrations.some(({ isRegistered }) => isRegistered),
     );
     const to = `sip:${ACCOUNT.username}@${SERVICE_ADDRESSES.a}:5061;transport=tls`;

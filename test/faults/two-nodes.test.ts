@@ -147,7 +147,7 @@ spec('two nodes', { deadlineMs: 90_000 }, (it, before) => {
       await lab.until(
         ...([lab.trunk, `carrier-${index % 3 === 0 ? 'a' : 'b'}`, id] as const),
         ({ progress }) => progress === 'up',
-        'who waits is answered',
+        'the queued caller is answered',
       );
       callers.push(number);
       calls += 1;

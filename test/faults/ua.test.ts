@@ -164,7 +164,7 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
     const [report] = await bothHear(call);
     assert.equal([report?.audio.refused, report?.audio.payloadTypes], [0, [0]]);
     await here.command({ do: 'press', call: call.ours, keys: '5#' });
-    const heard = await until(there, call.bob, 'the keys arrive', ({ audio }) => audio.keys === '5#');
+    const heard = await until(there, call.bob, 'the DTMF digits arrive', ({ audio }) => audio.keys === '5#');
     assert.is(heard.audio.lost, 0);
   });
 
@@ -176,7 +176,7 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
         until(
           farm,
           agent,
-          `${agent} is told of ${String(loss)} % loss`,
+          `${agent} receives a report of ${String(loss)} % loss`,
           ({ audio: { remoteReception } }) =>
             remoteReception?.roundTripMs !== undefined && Math.abs(remoteReception.lossPercent - loss) < 5,
           id,
@@ -228,9 +228,9 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
     const { agent: bob, endpoint: server } = await open(t, there);
     const { agent: alice } = await open(t, here, { server });
     const id = await here.call(alice, '8002');
-    await until(here, alice, 'it rings', is('ringing'), id);
+    await until(here, alice, 'the phone rings', is('ringing'), id);
     await here.command({ do: 'hangUp', call: id });
-    const { status, endedBy } = await until(here, alice, 'it is over', is('over'), id);
+    const { status, endedBy } = await until(here, alice, 'the call has ended', is('over'), id);
     assert.equal([status, endedBy], [487, 'us']);
     assert.equal((await until(there, bob, 'Bob does not ring', is('over'))).endedBy, 'them');
   });
@@ -245,7 +245,7 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
     }
     await there.command({ do: 'policy', agent: bob, policy: { kind: 'ring' } });
     const id = await here.call(alice, '8002');
-    const { id: theirs } = await until(there, bob, 'it rings', is('ringing'));
+    const { id: theirs } = await until(there, bob, 'the phone rings', is('ringing'));
     await there.command({ do: 'reject', call: theirs, status: 480 });
     assert.is((await until(here, alice, 'rejected', is('over'), id)).status, 480);
   });
@@ -274,7 +274,7 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
     );
     assert.equal(referred, [100, 180, 200]);
     await here.command({ do: 'hangUp', call: call.ours });
-    const { id, dialled } = await until(here, carol, 'Carol talks', is('up'));
+    const { id, dialled } = await until(here, carol, 'Carol is connected', is('up'));
     assert.is(dialled, '8003');
     await hears(here, carol, id, BOB_HZ);
   });
@@ -294,7 +294,7 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
     const { id } = await until(
       there,
       carol,
-      'Carol talks to Bob',
+      'Carol is connected to Bob',
       (one) => one.progress === 'up' && one.id !== first,
     );
     await hears(there, carol, id, BOB_HZ);
@@ -315,7 +315,7 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
     const { agent: alice } = await open(t, here, { server });
     const headers = [['P-Asserted-Identity', '<sip:01065129000@hospital.example>']] as const;
     await here.call(alice, '13911112222', '8001', { headers });
-    const { id, dialled } = await until(there, trunk, 'it rings', is('ringing'));
+    const { id, dialled } = await until(there, trunk, 'the phone rings', is('ringing'));
     assert.is(dialled, '13911112222');
     const invite = (await there.command({ do: 'invite', call: id })) as {
       uri: string;
@@ -339,7 +339,7 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
     const { endpoint: server } = await open(t, there, { policy: { kind: 'answer', afterMs: 0 } });
     const { agent: alice } = await open(t, here, { server });
     await here.call(alice, '8002', undefined, { hangUpAfterMs: 200 });
-    const { times, endedBy } = await until(here, alice, 'it ends', is('over'));
+    const { times, endedBy } = await until(here, alice, 'the call ends', is('over'));
     assert.is(endedBy, 'us');
     assert.ok((times.over ?? 0) - (times.up ?? 0) >= 200);
     assert.is(times.ringing, undefined);
@@ -488,10 +488,10 @@ spec('lab user agents', { deadlineMs: 30_000 }, (it, before) => {
     assert.match(ok.body, 'RTP/AVP 8 0 101');
     calling.learn(ok);
     calling.ack(invite, { body: sdp() });
-    await until(here, agent, 'it sends where the ACK says', ({ audio }) => audio.sent > 5);
+    await until(here, agent, 'RTP is sent to the address in the ACK', ({ audio }) => audio.sent > 5);
     calling.request('BYE');
     await peer.expectResponse(200, 'BYE');
-    await until(here, agent, 'it is over', is('over'));
+    await until(here, agent, 'the call has ended', is('over'));
   });
 
   it('answer OPTIONS and reject an unsupported required extension with 420', async (t) => {

@@ -94,7 +94,7 @@ spec('node units under systemd', { deadlineMs: 60_000 }, (it, before) => {
     systemd = await bootSystemd(t, { clock, files, shown });
     await systemd.run('systemctl', 'start', ...units).catch(async (error: unknown) => {
       const log = await systemd.run('journalctl', '--no-pager', '-o', 'cat', '-n', '60');
-      throw new Error(`they do not start: ${log}`, { cause: error });
+      throw new Error(`the units do not start: ${log}`, { cause: error });
     });
   });
 

@@ -16,10 +16,10 @@ import { waitFor } from '../support/wait.js';
 
 export const name = 'faults';
 export const metrics: Metrics = {
-  faults: { unit: 'calls', help: 'calls that were there, of each fault' },
+  faults: { unit: 'calls', help: 'calls in progress at each fault' },
   healedMs: {
     unit: 'ms',
-    help: 'from the end of a fault until everybody hears again, looked at each second',
+    help: 'time from the end of a fault until all parties have audio, checked every second',
   },
 };
 export const trials = { full: 300, quick: 10 };
@@ -53,14 +53,14 @@ function drawFault(rng: Rng): Fault {
   const forMs = `for ${String(stallMs)} ms`;
   const later = `${String(afterMs)} ms later`;
   return rng.pick<Fault>([
-    { words: `${service} of ${node} dies`, run: (box) => box.killService(node, service) },
+    { words: `${service} on ${node} crashes`, run: (box) => box.killService(node, service) },
     {
-      words: `${service} of ${node} stands still ${forMs}`,
+      words: `${service} on ${node} stalls ${forMs}`,
       run: (box) => box.freezeService(node, service, stallMs),
     },
-    { words: `${node} stands still ${forMs}`, run: (box) => box.freeze(node, stallMs) },
+    { words: `${node} stalls ${forMs}`, run: (box) => box.freeze(node, stallMs) },
     {
-      words: `${service} of ${node} dies, and ${later} ${node}`,
+      words: `${service} on ${node} crashes, and ${later} node ${node} fails`,
       run: async (box) => {
         await box.killService(node, service);
         await clock.sleep(afterMs);
@@ -69,7 +69,7 @@ function drawFault(rng: Rng): Fault {
       },
     },
     {
-      words: `${service} of ${node} dies, and ${later} the address of ${other(node)} comes there`,
+      words: `${service} on ${node} crashes, and ${later} the address of ${other(node)} fails back`,
       run: async (box) => {
         await box.killService(node, service);
         await clock.sleep(afterMs);
@@ -77,7 +77,7 @@ function drawFault(rng: Rng): Fault {
       },
     },
     {
-      words: `the cable of ${node} is pulled ${forMs}`,
+      words: `${node} is disconnected from the network ${forMs}`,
       run: async (box) => {
         await box.unplug(node);
         await clock.sleep(stallMs);
@@ -85,7 +85,7 @@ function drawFault(rng: Rng): Fault {
       },
     },
     {
-      words: `the nodes do not hear each other ${forMs}`,
+      words: `the nodes are partitioned ${forMs}`,
       run: async (box) => {
         await box.partition('a', 'b');
         await clock.sleep(stallMs);
@@ -132,7 +132,7 @@ async function injectFault(box: Box, ward: Ward, scene: Scene, fault: Fault): Pr
   const healedMs = await waitForRecovery(ward, scene, fault.words);
   await box.failBackAll();
   await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 40_000 });
-  await waitForRecovery(ward, scene, `${fault.words}, and when all was in step`);
+  await waitForRecovery(ward, scene, `${fault.words}, after the nodes were back in sync`);
   return healedMs;
 }
 

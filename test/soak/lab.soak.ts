@@ -19,12 +19,15 @@ import {
 
 export const name = 'lab';
 export const metrics: Metrics = {
-  cycleStartMs: { unit: 'ms', help: 'start of a box, of many in a row' },
-  cycleStopMs: { unit: 'ms', help: 'taking it down, after which nothing of it is left' },
-  watchedSeconds: { unit: 's', help: 'time watched beside four processes that take every core' },
-  answeredLooks: { unit: '%', help: 'looks at the watched box that were answered' },
-  termChanges: { unit: 'changes', help: 'changes of the Raft term while watched; must be 0' },
-  addressMoves: { unit: 'moves', help: 'other owners or generations seen while watched; must be 0' },
+  cycleStartMs: { unit: 'ms', help: 'time to start a lab site, over many consecutive cycles' },
+  cycleStopMs: { unit: 'ms', help: 'time to stop the lab site and remove all its resources' },
+  watchedSeconds: { unit: 's', help: 'observation time while four processes load every core' },
+  answeredLooks: { unit: '%', help: 'status polls that the lab site answered' },
+  termChanges: { unit: 'changes', help: 'Raft term changes during the observation; must be 0' },
+  addressMoves: {
+    unit: 'moves',
+    help: 'changes of address owner or generation during the observation; must be 0',
+  },
 };
 export const trials = { full: 20, quick: 2 };
 
@@ -47,8 +50,8 @@ async function cycle(context: BenchContext): Promise<void> {
     context.add('cycleStopMs', clock.monotonicMs() - stopMs);
   }
   const left = await traces.find();
-  if (left.length > 0) throw new Error(`the box has left: ${left.join('; ')}`);
-  if (warnings.length > 0) throw new Error(`the box said: ${warnings.join('; ')}`);
+  if (left.length > 0) throw new Error(`the lab site left behind: ${left.join('; ')}`);
+  if (warnings.length > 0) throw new Error(`the lab site reported: ${warnings.join('; ')}`);
 }
 
 function startHogs(): ChildProcess[] {
@@ -90,7 +93,7 @@ async function watch(context: BenchContext, watchMs: number): Promise<void> {
     await box.start();
     await until('everything is in sync', () => isEverythingInSync(box), 30_000);
     const first = await poll(box);
-    if (first === undefined) throw new Error('the box does not answer');
+    if (first === undefined) throw new Error('the lab site does not respond');
     hogs.push(...startHogs());
     const startMs = clock.monotonicMs();
     const polls: (Seen | undefined)[] = [];
@@ -108,9 +111,12 @@ async function watch(context: BenchContext, watchMs: number): Promise<void> {
     context.add('addressMoves', new Set([first, ...answered].map(({ owners }) => owners)).size - 1);
     const moved = answered.find(({ term, owners }) => term !== first.term || owners !== first.owners);
     if (moved !== undefined)
-      throw new Error(`something moved under load: ${JSON.stringify({ first, moved })}`);
-    if (answered.length < ANSWERED_MIN * polls.length) throw new Error('the box was seldom seen');
-    if (warnings.length > 0) throw new Error(`the box said: ${warnings.join('; ')}`);
+      throw new Error(
+        `the Raft term or address ownership changed under load: ${JSON.stringify({ first, moved })}`,
+      );
+    if (answered.length < ANSWERED_MIN * polls.length)
+      throw new Error('the lab site answered too few status polls');
+    if (warnings.length > 0) throw new Error(`the lab site reported: ${warnings.join('; ')}`);
   } finally {
     for (const hog of hogs) hog.kill('SIGKILL');
     await box.stop();
@@ -120,7 +126,7 @@ async function watch(context: BenchContext, watchMs: number): Promise<void> {
 export async function run(context: BenchContext): Promise<void> {
   for (let number = 1; number <= context.trials && !context.signal.aborted; number += 1) {
     await cycle(context);
-    context.log(`cycle ${String(number)} of ${String(context.trials)} left nothing`);
+    context.log(`cycle ${String(number)} of ${String(context.trials)} left nothing behind`);
   }
   await watch(context, context.quick ? WATCH_MS.quick : WATCH_MS.full);
 }

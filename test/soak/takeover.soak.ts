@@ -12,18 +12,18 @@ import { Ward } from '../support/box/ward.js';
 
 export const name = 'takeover';
 export const metrics: Metrics = {
-  calls: { unit: 'calls', help: 'in every state, of each death' },
+  calls: { unit: 'calls', help: 'calls in all states at each node failure' },
   openRecords: {
     unit: 'records',
-    help: 'not closed 30 s after all calls had ended; must be 0',
+    help: 'CDRs still open 30 s after all calls ended; must be 0',
   },
   wrongRecords: {
     unit: 'records',
-    help: 'more or fewer than there were calls; must be 0',
+    help: 'difference between the number of CDRs and the number of calls; must be 0',
   },
   leftovers: {
     unit: 'things',
-    help: 'dialogs, facts and calls of the relay, 30 s after that; must be 0',
+    help: 'dialogs, live-state records and rtpengine sessions that remain after a further 30 s; must be 0',
   },
 };
 export const trials = { full: 200, quick: 2 };
@@ -91,7 +91,7 @@ export async function run(context: BenchContext): Promise<void> {
       await box.kill(victim);
       await ward.bringBack(victim);
       await ward.clear();
-      context.log(`death ${String(count)} of ${String(context.trials)}: ${victim}`);
+      context.log(`node failure ${String(count)} of ${String(context.trials)}: ${victim}`);
     }
     await judge(context, box, ward);
   });

@@ -28,7 +28,7 @@ function isErrorClass(value: unknown): value is new (...parameters: never[]) => 
 function strictMatcher(expects: unknown): unknown {
   if (typeof expects === 'string') {
     throw new TypeError(
-      `"${expects}" would only be the message of the assertion; give a regular expression or an error class`,
+      `"${expects}" would only be used as the assertion message; pass a regular expression or an error class`,
     );
   }
   return isErrorClass(expects) ? (error: unknown) => error instanceof expects : expects;
@@ -85,7 +85,7 @@ export async function assertRejects(
   try {
     await (typeof work === 'function' ? work() : work);
   } catch (caught) {
-    error = caught ?? new Error('rejected with nothing');
+    error = caught ?? new Error('rejected without a reason');
   }
   if (error === undefined) uvuAssert.unreachable('Expected the promise to be rejected');
   if (expects !== undefined && !matches(error, expects)) {

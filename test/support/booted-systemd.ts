@@ -119,7 +119,7 @@ export async function bootSystemd(t: TestContext, options: BootOptions): Promise
   const { clock, files, shown } = options;
   await access(SYSTEMD).catch(() => t.skip(`${SYSTEMD} does not exist (package systemd)`));
   const groups = await findControlGroups();
-  if (groups === undefined) return t.skip('control groups of version 2 are not mounted');
+  if (groups === undefined) return t.skip('cgroup v2 is not mounted');
   const state = await prepare(t, clock, files);
   const group = join(groups, `wardline-test-${String(process.pid)}`);
   await mkdir(group);

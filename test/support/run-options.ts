@@ -39,7 +39,7 @@ export const RUN_USAGE = `Usage: npm test -- [WORD...] [options]
 function wholeNumber(option: string, text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   if (!/^[1-9]\d{0,5}$/.test(text))
-    throw new UsageError(`${option} needs a whole number from 1, not "${text}"`);
+    throw new UsageError(`${option} must be a positive integer, got "${text}"`);
   return Number(text);
 }
 

@@ -265,7 +265,7 @@ function leakedResources(): string[] {
 }
 
 function failLeak(): void {
-  const names = leakedResources().join(', ') || 'something Node does not name';
+  const names = leakedResources().join(', ') || 'a handle that Node.js does not identify';
   failFile('this file', 'leaked handles', `still open after the last test: ${names}; close it with t.defer`);
   process.exit(1);
 }

@@ -88,7 +88,7 @@ interface Seen {
 }
 
 function timeoutError(description: string, why: string, polls: number, last: Seen): Error {
-  const times = polls === 1 ? '1 look' : `${String(polls)} looks`;
+  const times = polls === 1 ? '1 look' : `${String(polls)} polls`;
   const message = `waited for: ${description}; ${why} (${times}); last seen: ${last.seen}`;
   return new Error(message, last.cause === undefined ? undefined : { cause: last.cause });
 }

@@ -58,7 +58,7 @@ const CHECKS: readonly Check[] = [
     ],
   },
   {
-    title: 'every state machine has a drawing and a matrix test',
+    title: 'every state machine has a diagram and a matrix test',
     check: findStateMachineProblems,
     clean: {
       'appliance/call-control/calls/model/call-state.ts': DRAWING,
@@ -66,7 +66,7 @@ const CHECKS: readonly Check[] = [
     },
     broken: [
       [
-        /has no drawing/,
+        /has no state diagram/,
         {
           'appliance/call-control/calls/model/call-state.ts': '// one -> two\nconst arrow = () => 1;',
           'test/unit/call-state.test.ts': MATRIX,
@@ -83,7 +83,7 @@ const CHECKS: readonly Check[] = [
     ],
   },
   {
-    title: 'no note of unfinished work is without an ADR or issue',
+    title: 'every note of unfinished work refers to an ADR or issue',
     check: findUntrackedNotes,
     clean: { 'ops/a.ts': `// ${NOTE} (#12): later\n// ${NOTE}: see ADR-0004\n` },
     broken: [
@@ -92,7 +92,7 @@ const CHECKS: readonly Check[] = [
     ],
   },
   {
-    title: 'the decisions are numbered without gaps and have their three headings',
+    title: 'the ADRs are numbered without gaps and have their three headings',
     check: findDecisionProblems,
     clean: { 'docs/adr/0001-one.md': ADR, 'docs/adr/0002-two.md': ADR, 'docs/adr/README.md': '# Index' },
     broken: [
@@ -103,7 +103,7 @@ const CHECKS: readonly Check[] = [
     ],
   },
   {
-    title: 'no file names a path of one machine',
+    title: 'no file contains a machine-specific path',
     check: findMachinePaths,
     clean: {
       'README.md': 'see ops/home/x and /etc/wardline, $HOME/root/x, https://a.example/home/x',
@@ -115,7 +115,7 @@ const CHECKS: readonly Check[] = [
     ],
   },
   {
-    title: 'every npm command that is named exists',
+    title: 'every documented npm command exists',
     check: findUnknownCommands,
     clean: {
       'package.json': '{"scripts":{"start":"x","lab":"x","test:unit":"x"}}',
@@ -128,7 +128,7 @@ const CHECKS: readonly Check[] = [
     ],
   },
   {
-    title: 'every program that the documents name is there',
+    title: 'every documented program exists',
     check: findMissingPrograms,
     clean: { 'README.md': 'node /opt/wardline/dist/ops/a-main.js --to DIR', 'ops/a-main.ts': '' },
     broken: [[/^README\.md:2: there is no dist\/ops\/gone\.js/, { 'README.md': '\nnode dist/ops/gone.js' }]],

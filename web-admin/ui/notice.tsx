@@ -28,7 +28,7 @@ export function ErrorNotice({
           {known === undefined ? action : null} <span className="code">{code}</span>
           {(error.body.fields ?? []).map(({ path, problem, fix }) => (
             <div key={`${path} ${problem}`}>
-              {/* Request problems are worded by the validation library, and all problems are in English, so those cases show only the fix. */}
+              {/* Show only the fix for request errors (worded by the validation library) and in Chinese (problems are English only). */}
               <b>{path}</b>{' '}
               {code === 'PANEL_BAD_REQUEST' || language !== 'en'
                 ? fixText(language, fix)

@@ -21,7 +21,7 @@ export const CONTROL_TEXTS = {
   noTransport: 'requested protocol/transport not available',
   peerLacks100rel: 'Remote endpoint does not support 100rel',
   /** Reply to `elsewhere`. */
-  nowhereElse: 'the call has no other way',
+  nowhereElse: 'the call has no fallback route',
   /** Reply to `adopt` and `payload`. */
   unknownDialogToAdopt: 'unable to find dialog for dialog id provided',
 } as const;

@@ -60,7 +60,7 @@ function requestLineProblem(
   requestUri: string,
   version: string,
 ): string | undefined {
-  if (!isAllOf(requestUri, URI)) return 'the Request-URI is none';
+  if (!isAllOf(requestUri, URI)) return 'invalid Request-URI';
   const strict = method.length + requestUri.length + version.length + '  SIP/'.length === line.length;
   return strict ? undefined : 'white space in the start line';
 }
@@ -120,7 +120,7 @@ function findColon(text: string, nameEnd: number): number {
 export function indexHeaders(text: string, start: number, isCrLf: boolean): HeaderIndex {
   const names: (HeaderName | undefined)[] = [];
   const offsets: number[] = [];
-  let problem = !isCrLf && text.includes('\r', start) ? 'a CR among lines that end with LF alone' : undefined;
+  let problem = !isCrLf && text.includes('\r', start) ? 'a CR in a message with LF line endings' : undefined;
   let pos = start;
   while (pos < text.length) {
     const lineEnd = findLineEnd(text, pos, isCrLf);

@@ -66,7 +66,7 @@ function frameBody(bytes: Buffer, bodyStart: number, header: SipMessage): Framed
   try {
     const length = header.contentLength ?? bodyEnd - bodyStart;
     if (bodyStart + length <= bodyEnd) return { bodyEnd: bodyStart + length };
-    return { bodyEnd, problem: 'the body is shorter than Content-Length says' };
+    return { bodyEnd, problem: 'the body is shorter than Content-Length' };
   } catch (error) {
     if (!(error instanceof SipSyntaxError)) throw error;
     return { bodyEnd, problem: error.message };
@@ -96,11 +96,11 @@ function parseSection(bytes: Buffer, section: HeaderSection): ParseResult {
   const lineEnd = text.indexOf('\n');
   const line = text.slice(0, isCrLf ? lineEnd - 1 : lineEnd);
   const startLine = line.includes('\r') ? undefined : findStartLine(line);
-  if (startLine === undefined) return { kind: 'malformed', reason: 'the start line is not one of SIP' };
+  if (startLine === undefined) return { kind: 'malformed', reason: 'invalid SIP start line' };
   const index = indexHeaders(text, lineEnd + 1, isCrLf);
   const whole = new SipMessage({ bytes, start, text, startLine, index, body: bytes.subarray(bodyStart) });
   const { bodyEnd, problem } = frameBody(bytes, bodyStart, whole);
-  const unended = section.isEnded ? undefined : 'the header section does not end';
+  const unended = section.isEnded ? undefined : 'the header section is not terminated';
   const reason = startLine.problem ?? index.problem ?? unended ?? problem;
   if (reason !== undefined) return malformed(reason, whole);
   if (bodyEnd === bytes.length) return { kind: 'message', message: whole };
@@ -114,6 +114,6 @@ export function parseSipMessage(bytes: Buffer): ParseResult {
   while (bytes[start] === CR || bytes[start] === LF) start += 1;
   if (isKeepAlive(bytes)) return { kind: 'keep-alive' };
   const section = findHeaderSection(bytes, start);
-  if (section === undefined) return { kind: 'malformed', reason: 'there is no line' };
+  if (section === undefined) return { kind: 'malformed', reason: 'no start line' };
   return parseSection(bytes, section);
 }

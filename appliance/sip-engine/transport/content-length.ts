@@ -33,10 +33,10 @@ export function readBodyLength(text: string, isCrLf: boolean): BodyLength {
     const at = index * STRIDE;
     const digits = trimFolded(text, offsets[at + 2] ?? 0, offsets[at + 3] ?? 0);
     const length = findNumber(digits, LENGTH_MAX);
-    if (length === undefined) return { problem: 'Content-Length is no number' };
-    if (bytes !== undefined && bytes !== length) return { problem: 'two different Content-Length' };
+    if (length === undefined) return { problem: 'Content-Length is not a number' };
+    if (bytes !== undefined && bytes !== length) return { problem: 'conflicting Content-Length headers' };
     bytes = length;
   }
   // RFC 3261 20.14: Content-Length is mandatory on streams.
-  return bytes === undefined ? { problem: 'there is no Content-Length' } : { bytes };
+  return bytes === undefined ? { problem: 'Content-Length is missing' } : { bytes };
 }

@@ -87,7 +87,7 @@ export class LabMethods {
   }
 
   async #powerOn(node: string): Promise<CommandAnswer> {
-    let addressSummary = 'every service address is at its home';
+    let addressSummary = 'every service address is on its home node';
     await this.#runSerialized(node, async () => {
       try {
         const areAllOnHomeNode = await this.#box.powerOn(node);
@@ -153,7 +153,7 @@ export class LabMethods {
 
   async #heal(): Promise<CommandAnswer> {
     await this.#box.heal();
-    return { message: 'cuts, cables and WANs are as they were at the start' };
+    return { message: 'all partitions, pulled cables and WAN impairments are undone' };
   }
 
   async #fillDisk(node: string): Promise<CommandAnswer> {

@@ -199,7 +199,7 @@ class BoxStart {
         return `durable state: ${leader} leads, ${String(rafts.length)} voters agree`;
       await clock.sleep(POLL_INTERVAL_MS);
     }
-    return 'durable state: no leader that all agree on yet';
+    return 'durable state: no agreed leader yet';
   }
 
   async #attach(): Promise<void> {

@@ -85,7 +85,7 @@ export async function openNotifyReceiver(
   for (let waitedMs = 0; !existsSync(socketPath); waitedMs += 5) {
     if (ending.how !== undefined || waitedMs >= OPEN_TIMEOUT_MS) {
       child.kill('SIGKILL');
-      throw new Error(`${socketPath} cannot be opened: ${ending.how ?? 'it takes too long'}`);
+      throw new Error(`${socketPath} cannot be opened: ${ending.how ?? 'timed out'}`);
     }
     await clock.sleep(5);
   }

@@ -90,7 +90,7 @@ export class HospitalTraffic {
       });
     }
     void this.#run();
-    const callers = this.#hasCallers ? `callers on ${Object.keys(addresses).join(' and ')}` : 'nobody calls';
+    const callers = this.#hasCallers ? `callers on ${Object.keys(addresses).join(' and ')}` : 'no callers';
     return `hospital: ${String(seats.length)} agents at their phones, ${callers}`;
   }
 

@@ -68,9 +68,9 @@ export function renderTraffic(report: TrafficReport): readonly string[] {
   ];
   return [
     `  calls now   ${String(waiting)} waiting, ${String(talking)} talking`,
-    `  until now   ${past.join(', ')}`,
-    `  answered    ${String(waitsMs.length)}: half within ${seconds(percentile(waitsMs, 0.5))}, the longest after ${seconds(percentile(waitsMs, 1))}`,
-    `  emergency   ${String(emergencyWaitsMs.length)}: half within ${seconds(percentile(emergencyWaitsMs, 0.5))}, the longest after ${seconds(percentile(emergencyWaitsMs, 1))}`,
+    `  so far      ${past.join(', ')}`,
+    `  answered    ${String(waitsMs.length)}: median wait ${seconds(percentile(waitsMs, 0.5))}, longest ${seconds(percentile(waitsMs, 1))}`,
+    `  emergency   ${String(emergencyWaitsMs.length)}: median wait ${seconds(percentile(emergencyWaitsMs, 0.5))}, longest ${seconds(percentile(emergencyWaitsMs, 1))}`,
     ...nodes.flatMap((node) => seatRows(seats, node)),
   ];
 }

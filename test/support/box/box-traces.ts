@@ -82,6 +82,6 @@ export class BoxTraces {
     const found = (await findProcesses()).filter(
       ({ net, processes }) => this.#known.has(net) || this.#known.has(processes),
     );
-    return found.map(({ pid }) => `process ${pid} in a namespace of the box`);
+    return found.map(({ pid }) => `process ${pid} in a namespace of the lab site`);
   }
 }

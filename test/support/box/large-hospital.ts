@@ -54,7 +54,7 @@ export function largeHospital(count: number, emergencySeats: number, more: objec
   }));
   const agents = largeSeats(count).map(({ agent }) => ({
     id: agent,
-    name: `Call-taker ${agent}`,
+    name: `Agent ${agent}`,
     pinHash,
     departments: [],
     skills: [],

@@ -62,7 +62,7 @@ export class LastingCalls {
   /** Queues one caller on each node. */
   async fillQueue(): Promise<void> {
     for (const node of SITE_NODES) this.#waiting.push([node, await this.#dial(node, APPOINTMENTS)]);
-    await waitFor('both wait', async () => {
+    await waitFor('both callers are queued', async () => {
       this.#queue = await this.#queueAt('a');
       return (this.#queue as readonly unknown[]).length === 2 || notYet(this.#queue);
     });

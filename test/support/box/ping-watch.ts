@@ -36,8 +36,7 @@ export function parsePing(text: string): PingReport {
  */
 export function longestSilenceMs({ repliesMs }: PingReport, fromMs: number, toMs: number): number {
   const last = repliesMs.at(-1);
-  if (last === undefined || last < fromMs)
-    throw new RangeError('no reply after the moment that is looked at');
+  if (last === undefined || last < fromMs) throw new RangeError('no ping reply after the given time');
   const moments = Number.isFinite(toMs) && last < toMs ? [...repliesMs, toMs] : repliesMs;
   const gaps = moments.slice(1).map((endMs, index) => ({ startMs: moments[index] ?? 0, endMs }));
   const within = gaps.filter(({ startMs, endMs }) => endMs >= fromMs && startMs <= toMs);

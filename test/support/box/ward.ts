@@ -119,7 +119,7 @@ export class Ward {
     this.#size = size;
     const seats = [...largeSeats(seatsOf(size)).slice(RESERVED)];
     const colleague = seats.pop();
-    if (colleague === undefined) throw new RangeError('a ward without seats');
+    if (colleague === undefined) throw new RangeError('the ward has no seats');
     this.#seats = seats;
     this.#colleague = colleague;
   }
@@ -383,7 +383,7 @@ export class Ward {
     const brought = this.#transferred.get(number);
     const seat =
       brought === undefined ? (await this.seats()).get(number) : await this.#phones.report(brought);
-    if (patient.progress !== 'up' || seat?.progress !== 'up') throw new Error('it is not up');
+    if (patient.progress !== 'up' || seat?.progress !== 'up') throw new Error('the call is not connected');
     return { patient, seat };
   }
 
@@ -455,7 +455,9 @@ export class Ward {
     await waitFor(`${number} stays connected after the transfer`, async () => {
       const patient = await this.#patient(number);
       const { progress } = await this.#phones.report(seat.id);
-      return (patient.progress === 'up' && progress === 'over') || notYet(`who transferred is ${progress}`);
+      return (
+        (patient.progress === 'up' && progress === 'over') || notYet(`the transferor's state is ${progress}`)
+      );
     });
   }
 

@@ -23,7 +23,7 @@ function errorOf(block: () => unknown): unknown {
     block();
     return undefined;
   } catch (error) {
-    return error ?? new Error('something empty was thrown');
+    return error ?? new Error('a falsy value was thrown');
   }
 }
 

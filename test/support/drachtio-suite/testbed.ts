@@ -131,7 +131,7 @@ export async function startTestbed(t: TestContext): Promise<Testbed> {
   await waitFor(
     'the testbed is ready',
     () => {
-      if (child.exitCode !== null) throw new Error(`it ended: ${output()}`);
+      if (child.exitCode !== null) throw new Error(`the program exited: ${output()}`);
       return output().includes('testbed ready\n') || notYet(output());
     },
     { deadlineMs: 20_000, signal: t.signal },

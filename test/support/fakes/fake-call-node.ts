@@ -108,7 +108,7 @@ export class FakeCallNode {
       isIsolated: () => Promise.resolve(false),
       isFenced: () => false,
       onReplicas: () => undefined,
-      openToneParty: () => Promise.reject(new Error('no test calls here')),
+      openToneParty: () => Promise.reject(new Error('test calls are not supported by this fake')),
       rng: seededRng(id),
       log: openLog({ name: 'test', level: 'silent' }),
     });

@@ -74,7 +74,7 @@ export class CallWalk {
    */
   async #persistCall(): Promise<void> {
     if (this.#rng.integer(0, 2) > 0) return;
-    this.#words.push('- is written down');
+    this.#words.push('- state is saved');
     await this.#lab.media.persistCall(this.#mustCall().state.mediaCallId);
   }
 
@@ -125,18 +125,18 @@ export class CallWalk {
     // It does not matter what the holding party hears.
     if (line.isHolding) return [];
     const expected = `${String(counterpart.isHolding ? MUSIC_HZ : counterpart.telephone?.hz)} Hz`;
-    return heard === expected ? [] : [`${line.name} hears ${heard}, and not ${expected}`];
+    return heard === expected ? [] : [`${line.name} hears ${heard} instead of ${expected}`];
   }
 
   #talking(): readonly [Line, Line] {
     const { caller, other, name } = this.#mustCall().state;
     const lines = [caller, other].map((leg) => this.#lab.findLine(leg?.legId ?? ''));
     if (name === 'talking' && lines[0] !== undefined && lines[1] !== undefined) return [lines[0], lines[1]];
-    throw new Error(`${this.story}: nobody talks any more, it is ${name}`);
+    throw new Error(`${this.story}: the call is no longer connected; its state is ${name}`);
   }
 
   #mustCall(): CallSession {
-    if (this.#call === undefined) throw new Error('nobody has called');
+    if (this.#call === undefined) throw new Error('no call has been placed');
     return this.#call;
   }
 
@@ -181,7 +181,7 @@ export class CallWalk {
       this.#mustCall().apply({ kind: 'dialled', target: { kind: 'trunk', trunkIds: [name], number: '1' } });
       return this.#answerAt(await this.#lab.ringsAt(name));
     },
-    'dials by a line that fails after early media': async () => {
+    'dials over a trunk that fails after early media': async () => {
       const [first, second] = [this.#newTelephone().name, this.#newTelephone().name];
       await this.#callOut({ kind: 'trunk', trunkIds: [first, second], number: '1' });
       const line = await this.#lab.ringsAt(first);
@@ -205,9 +205,9 @@ export class CallWalk {
         hasNewKey: true,
       }),
       moves: change({ isMoved: true }),
-      'moves with a new key': change({ isMoved: true, hasNewKey: true }),
-      'has a new key': change({ hasNewKey: true }),
-      'speaks another codec': change({ codecs: [otherCodec(one)] }),
+      'changes address and key': change({ isMoved: true, hasNewKey: true }),
+      'changes key': change({ hasNewKey: true }),
+      'changes codec': change({ codecs: [otherCodec(one)] }),
       refreshes: change({}),
     };
   }
@@ -221,19 +221,19 @@ export class CallWalk {
       return to === undefined ? this.#offerSeat() : this.#lab.ringsAt(this.#newestName);
     };
     return {
-      'hands on': async () => this.#answerAt(await ask(seat(this.#newTelephone().name), true)),
-      'hands on, he moves': async () => {
+      'transfers the call': async () => this.#answerAt(await ask(seat(this.#newTelephone().name), true)),
+      'transfers the call while the other party changes address': async () => {
         const line = await ask(seat(this.#newTelephone().name), true);
         await whom.change({ isMoved: true, hasNewKey: true });
         return this.#answerAt(line);
       },
-      'hands on in vain': async () => {
+      'transfers the call to a busy seat': async () => {
         const line = await ask(seat(this.#newTelephone().name), true);
         return () => {
           line.decline(486);
         };
       },
-      'sends him to a queue': async () => this.#answerAt(await ask(undefined, true)),
+      'transfers the call to a queue': async () => this.#answerAt(await ask(undefined, true)),
       'raises an emergency': async () => this.#answerAt(await ask(undefined, false)),
       'raises an emergency by mistake': async () => {
         await ask(undefined, false);
@@ -241,14 +241,14 @@ export class CallWalk {
           call.apply({ kind: 'emergencyUndone' });
         };
       },
-      'asks a colleague and hands on': () => this.#consult(one),
+      'makes an attended transfer': () => this.#consult(one),
     };
   }
 
   /** Performs an attended transfer, which takes the colleague's leg from a consultation call. */
   async #consult(one: Line): Promise<Continuation> {
     const { telephone } = one;
-    if (telephone === undefined) throw new Error('it has no telephone');
+    if (telephone === undefined) throw new Error('the line has no phone');
     await one.change({ isHolding: true });
     const second = await this.#lab.invite(telephone, seat(telephone.name), 0);
     const colleague = this.#newTelephone();
@@ -261,7 +261,7 @@ export class CallWalk {
     );
     return () => {
       const leg = second.call?.state.other;
-      if (leg === undefined) throw new Error('the colleague has gone');
+      if (leg === undefined) throw new Error('the colleague has hung up');
       this.#mustCall().apply({ kind: 'legTaken', byLegId: one.legId, isReferred: true, leg });
       second.call?.apply({ kind: 'legGiven', legId: leg.legId });
       line.call = this.#call;

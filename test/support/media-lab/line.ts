@@ -77,7 +77,7 @@ export class Line {
   /** @param codecs Defaults to the phone's codecs. */
   #newMedia(codecs: readonly Codec[] | undefined): UaMedia {
     const { telephone } = this;
-    if (telephone === undefined) throw new Error('no telephone has this line');
+    if (telephone === undefined) throw new Error('the line belongs to no phone');
     const { clock, rng, ticker } = this.#options;
     const { hz, isSecure, hasInbandDtmf = false, firstSequence } = telephone;
     const media = new UaMedia({
@@ -111,7 +111,7 @@ export class Line {
     const media = await this.open();
     this.remoteSdp = sdp;
     if (this.telephone?.alwaysRekeys === true) media.changeKey();
-    if (!media.acceptOffer(sdp)) throw new Error(`${this.name} speaks nothing of ${sdp}`);
+    if (!media.acceptOffer(sdp)) throw new Error(`${this.name} supports no codec in ${sdp}`);
     return media.answer();
   }
 
@@ -201,7 +201,7 @@ export class Line {
     const tones = [...new Set(heard.map(({ hz }) => `${String(hz)} Hz`))];
     // Tolerate one rejected packet, which may have been in flight during a rekey.
     return (
-      [...tones, ...(strange > 1 ? [`${String(strange)} strange packets`] : [])].join(' and ') || 'nothing'
+      [...tones, ...(strange > 1 ? [`${String(strange)} unexpected packets`] : [])].join(' and ') || 'nothing'
     );
   }
 

@@ -179,13 +179,13 @@ function makePeers(
   setup: PanelSetup,
 ): PeersPort {
   return {
-    snapshot: setup.peer ?? (() => Promise.reject(new Error('no peer here'))),
+    snapshot: setup.peer ?? (() => Promise.reject(new Error('this panel has no peer'))),
     command: (node, ...request) =>
       commandsOver(async (service, method, params) => {
         asked.push({ service: `${node} ${service}`, method, params });
         return answers.get(`${node} ${method}`) ?? { ok: true };
       }).ask(...request),
-    recording: () => Promise.reject(new Error('no peer here')),
+    recording: () => Promise.reject(new Error('this panel has no peer')),
   };
 }
 

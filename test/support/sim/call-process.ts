@@ -144,7 +144,7 @@ export class CallProcess {
       clock,
       rng,
       log,
-      openToneParty: () => Promise.reject(new Error('no test calls here')),
+      openToneParty: () => Promise.reject(new Error('test calls are not supported by this fake')),
     });
   }
 

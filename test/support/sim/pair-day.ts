@@ -217,7 +217,7 @@ export class PairDay {
           if (known.holder !== node) return;
           this.#owners.set(key, node);
           if (owner !== undefined && owner !== node)
-            this.#recordViolation(`${key} is at ${owner} and ${node} (${name})`);
+            this.#recordViolation(`${key} is owned by both ${owner} and ${node} (${name})`);
         },
         onClosed: () => undefined,
         onJoined: (one, other, hears) => {
@@ -310,7 +310,7 @@ export class PairDay {
 
   /** Boots both nodes before the switch forwards traffic, so that each takes both addresses in the same generation. */
   #startPartitioned(): void {
-    this.#note('apart at first');
+    this.#note('initially partitioned');
     this.model.cut('everything');
     this.model.clock.schedule(SETTLE_MS / 2, () => {
       this.model.cut('nothing');
@@ -483,6 +483,6 @@ export class PairDay {
     // Closing a CDR twice is harmless, because the store knows which node owns it (continuity rule 15).
     for (const [callId, nodes] of model.records)
       if (nodes.length === 0 && !isUnprotected(callId))
-        this.#recordViolation(`the record of ${callId} is open`);
+        this.#recordViolation(`the CDR of ${callId} is still open`);
   }
 }

@@ -458,7 +458,7 @@ export class SignallingModel implements SignallingPort {
   call({ legId, devices, localAddress, ringMs }: OutgoingCall): void {
     const { network } = this.#engine;
     const person = network.findPerson(devices[0]?.[0] ?? '');
-    if (person === undefined) throw new Error(`nobody has the telephone ${String(devices[0]?.[0])}`);
+    if (person === undefined) throw new Error(`unknown phone ${String(devices[0]?.[0])}`);
     this.#made += 1;
     const homeNodeId = network.homeNodeIdOf(localAddress);
     const id = `${legId} ${String(this.#clock.monotonicMs())} ${String(this.#made)}`;
@@ -493,7 +493,7 @@ export class SignallingModel implements SignallingPort {
   async renegotiate(legId: string, sdp: string): Promise<string> {
     await this.#clock.sleep(2);
     const leg = this.#legs.get(legId);
-    if (leg?.phase !== 'up') throw new Error('the leg has gone');
+    if (leg?.phase !== 'up') throw new Error('the leg has ended');
     if (leg.line.state !== 'over') return sdp;
     this.#engine.drop(leg);
     this.emit({ kind: 'ended', legId, cause: '481' });
@@ -519,11 +519,11 @@ export class SignallingModel implements SignallingPort {
   }
 
   readLeg(): Promise<object> {
-    return Promise.reject(new Error('nobody transfers here'));
+    return Promise.reject(new Error('transfers are not simulated'));
   }
 
   takeLeg(): Promise<void> {
-    return Promise.reject(new Error('nobody transfers here'));
+    return Promise.reject(new Error('transfers are not simulated'));
   }
 
   giveLeg(legId: string): void {

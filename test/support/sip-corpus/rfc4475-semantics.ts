@@ -106,7 +106,7 @@ export const RFC4475_SEMANTICS: readonly CorpusMessage[] = [
     name: 'bext01',
     section: '3.3.5',
     title: 'Proxy-Require and Require',
-    prescribed: 'accept; 420 by who knows the extensions',
+    prescribed: 'accept; the layer that knows the extensions responds 420',
     bytes: ofLines(
       'OPTIONS sip:user@example.com SIP/2.0',
       'To: sip:j_user@example.com',
@@ -126,7 +126,7 @@ export const RFC4475_SEMANTICS: readonly CorpusMessage[] = [
     name: 'invut',
     section: '3.3.6',
     title: 'Unknown Content-Type',
-    prescribed: 'accept; 415 by who reads the body',
+    prescribed: 'accept; the layer that reads the body responds 415',
     bytes: ofLines(
       'INVITE sip:user@example.com SIP/2.0',
       'Contact: <sip:caller@host5.example.net>',
@@ -253,7 +253,7 @@ export const RFC4475_SEMANTICS: readonly CorpusMessage[] = [
     name: 'zeromf',
     section: '3.3.11',
     title: 'Max-Forwards of Zero',
-    prescribed: 'accept; 483 by who would forward it',
+    prescribed: 'accept; a proxy responds 483',
     bytes: ofLines(
       'OPTIONS sip:user@example.com SIP/2.0',
       'To: sip:user@example.com',
@@ -271,7 +271,7 @@ export const RFC4475_SEMANTICS: readonly CorpusMessage[] = [
     name: 'cparam01',
     section: '3.3.12',
     title: 'REGISTER with a Contact Header Parameter',
-    prescribed: 'accept; unknownparam is of the header',
+    prescribed: 'accept; unknownparam is a header parameter',
     bytes: ofLines(
       'REGISTER sip:example.com SIP/2.0',
       'Via: SIP/2.0/UDP saturn.example.com:5060;branch=z9hG4bKkdjuw',
@@ -290,7 +290,7 @@ export const RFC4475_SEMANTICS: readonly CorpusMessage[] = [
     name: 'cparam02',
     section: '3.3.13',
     title: 'REGISTER with a url-parameter',
-    prescribed: 'accept; unknownparam is of the URI',
+    prescribed: 'accept; unknownparam is a URI parameter',
     bytes: ofLines(
       'REGISTER sip:example.com SIP/2.0',
       'Via: SIP/2.0/UDP saturn.example.com:5060;branch=z9hG4bKkdjuw',
@@ -309,7 +309,7 @@ export const RFC4475_SEMANTICS: readonly CorpusMessage[] = [
     name: 'regescrt',
     section: '3.3.14',
     title: 'REGISTER with a URL Escaped Header',
-    prescribed: 'accept; the Route is of the URI',
+    prescribed: 'accept; the Route is part of the URI',
     bytes: ofLines(
       'REGISTER sip:example.com SIP/2.0',
       'To: sip:user@example.com',
@@ -328,7 +328,7 @@ export const RFC4475_SEMANTICS: readonly CorpusMessage[] = [
     name: 'sdp01',
     section: '3.3.15',
     title: 'Unacceptable Accept Offering',
-    prescribed: 'accept; 406 by who answers',
+    prescribed: 'accept; the UAS responds 406',
     bytes: ofLines(
       'INVITE sip:user@example.com SIP/2.0',
       'To: sip:j_user@example.com',
@@ -357,7 +357,7 @@ export const RFC4475_SEMANTICS: readonly CorpusMessage[] = [
     name: 'inv2543',
     section: '3.4.1',
     title: 'INVITE with RFC 2543 Syntax',
-    prescribed: 'accept, by who wants to stay compatible with RFC 2543',
+    prescribed: 'accept if compatibility with RFC 2543 is required',
     bytes: ofLines(
       'INVITE sip:UserB@example.com SIP/2.0',
       'Via: SIP/2.0/UDP iftgw.example.com',

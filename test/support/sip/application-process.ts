@@ -131,7 +131,7 @@ export class ApplicationProcess {
       if (error instanceof CommandFailed) return error;
       throw error;
     }
-    throw new Error(`command ${String(id)} was done instead of failing`);
+    throw new Error(`command ${String(id)} succeeded but was expected to fail`);
   }
 
   /** Waits for an unconsumed event with these fields, and consumes it. */

@@ -111,7 +111,7 @@ export class LineProcess {
     );
     if (found.line !== undefined) return found.line;
     throw new Error(
-      `it ended (${String(this.#exit)}) instead of: ${description}\n${this.#errors.slice(-SHOWN_MAX)}`,
+      `the process exited (${String(this.#exit)}) while waiting for: ${description}\n${this.#errors.slice(-SHOWN_MAX)}`,
     );
   }
 

@@ -32,7 +32,7 @@ export class PhoneFarm {
     this.#process.write(JSON.stringify({ id, do: command, ...fields }));
     const start = `{"id":${String(id)},`;
     const line = await this.#process.line(
-      `the phones have done: ${command}`,
+      `the phones have completed: ${command}`,
       (one) => one.startsWith(start),
       deadlineMs,
     );

@@ -70,13 +70,13 @@ export class TakeoverLab {
   }
 
   get phones(): PhoneFarm {
-    if (this.#farm === undefined) throw new Error('the phones are not there yet');
+    if (this.#farm === undefined) throw new Error('the phones have not been started');
     return this.#farm;
   }
 
   node(id: SiteNodeId): LabNode {
     const node = this.#nodes.get(id);
-    if (node === undefined) throw new Error(`node ${id} is not there yet`);
+    if (node === undefined) throw new Error(`node ${id} has not been started`);
     return node;
   }
 

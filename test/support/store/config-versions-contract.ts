@@ -12,7 +12,7 @@ export async function keepsVersions(configVersions: ConfigVersionsPort): Promise
   const first = await configVersions.add('routing', '{"a":1}', 'li');
   const second = await configVersions.add('routing', '{"a":2}', 'wang');
   assert.equal([first.version, second.version, first.isActive], [1, 2, false]);
-  assert.equal(await configVersions.add('routing', '{"a":1}', 'somebody else'), first);
+  assert.equal(await configVersions.add('routing', '{"a":1}', 'another author'), first);
   assert.is((await configVersions.add('telephony', '{"a":1}', 'li')).version, 1);
 
   await configVersions.activate('routing', 1, 'li');

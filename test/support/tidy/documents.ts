@@ -69,7 +69,7 @@ export function findUntrackedNotes(files: ProjectFiles): string[] {
 export function findMachinePaths(files: ProjectFiles): string[] {
   return select(files, (path) => path !== 'package-lock.json').flatMap(([path, text]) =>
     [...text.matchAll(/(?<![\w.$}~-])\/(?:work|home|root|Users)\/[\w.-]+|\b[A-Z]:\\\\?\w/g)].map(
-      (match) => `${positionOf(path, text, match.index)}: ${match[0]} is a path of one machine`,
+      (match) => `${positionOf(path, text, match.index)}: ${match[0]} is a machine-specific path`,
     ),
   );
 }

@@ -35,7 +35,7 @@ export function findStateMachineProblems(files: ProjectFiles): string[] {
     ([path, text]) => {
       const name = posix.basename(path, '.ts');
       return [
-        ...(hasDiagram(text) ? [] : [`${path} has no drawing of its states in a comment`]),
+        ...(hasDiagram(text) ? [] : [`${path} has no state diagram in a comment`]),
         ...(hasMatrixTest(files, path)
           ? []
           : [`${path} has no matrix test: a ${name}*.test.ts that imports it and names its matrix`]),

@@ -106,7 +106,7 @@ spec('bench command', { deadlineMs: 30_000 }, (it, before) => {
   it('lists the available benchmarks and exits with 2 for an unknown name', async (t) => {
     const end = await runCommand(t, makeBenches(t, { 'bench/good.bench.js': GOOD }), ['lab']);
     assert.is(end.exitCode, 2);
-    assert.match(end.stderr, /there is no bench "lab"; there are: good/);
+    assert.match(end.stderr, /there is no bench "lab"; available: good/);
   });
 
   it('rejects a module that is not a benchmark or whose name differs from its file', async (t) => {

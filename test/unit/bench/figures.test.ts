@@ -59,7 +59,7 @@ spec('benchmark figures', (it) => {
   });
 
   it('throw for an empty list or an invalid percentile', () => {
-    assert.throws(() => nearestRank([], 50), /no samples/);
+    assert.throws(() => nearestRank([], 50), /without samples/);
     assert.throws(() => nearestRank([1], 0), RangeError);
     assert.throws(() => nearestRank([1], NaN), RangeError);
     assert.throws(() => nearestRank([1], 101), RangeError);

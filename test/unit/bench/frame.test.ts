@@ -43,8 +43,8 @@ spec('benchmark arguments', (it) => {
 
   it('are rejected when invalid', () => {
     assert.throws(() => parseBenchArguments(['lab', '--trails', '7']), BenchUsageError);
-    assert.throws(() => parseBenchArguments(['lab', '--trials', '0']), /--trials needs a whole number/);
-    assert.throws(() => parseBenchArguments(['lab', 'calls']), /one name, not 2/);
+    assert.throws(() => parseBenchArguments(['lab', '--trials', '0']), /--trials must be a positive integer/);
+    assert.throws(() => parseBenchArguments(['lab', 'calls']), /expected one name, got 2/);
   });
 });
 
@@ -132,7 +132,7 @@ spec('benchmark run', (it) => {
       await new Promise(() => {});
     });
     const end = await runBench(bench, { ...PLAN, abortAtMs: 20, giveUpAtMs: 40 }, surroundings());
-    assert.match(end.problems.join(), 'did not return after its time was up');
+    assert.match(end.problems.join(), 'did not return after its time limit');
   });
 
   it('fails when it is stopped', async () => {

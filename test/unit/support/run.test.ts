@@ -61,7 +61,7 @@ spec('the arguments of the runner', (it) => {
 
   it('rejects unknown options and invalid values', () => {
     assert.throws(() => parseRunArguments(['--fliter', 'x'], {}, 2), /--fliter/);
-    assert.throws(() => parseRunArguments(['--jobs', '0'], {}, 2), /--jobs needs a whole number from 1/);
+    assert.throws(() => parseRunArguments(['--jobs', '0'], {}, 2), /--jobs must be a positive integer/);
     assert.throws(() => parseRunArguments(['--timeout', '1e9'], {}, 2), UsageError);
     assert.throws(() => parseRunArguments([], { WARDLINE_TEST_SLOWNESS: 'slow' }, 2), /SLOWNESS/);
   });

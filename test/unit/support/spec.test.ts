@@ -96,7 +96,7 @@ const KNOWN_NUMBER = seededRng('a-known-seed/s/draws').integer(0, 2 ** 32 - 1);
 
 const RAW_UVU_TRAPS: readonly Scenario[] = [
   {
-    title: 'a before that throws fails every test with its error',
+    title: 'a before hook that throws fails every test with its error',
     code: `spec('s', (it, before) => { before(() => { throw new Error('no daemon'); });
       it('one', () => assert.ok(1)); it('two', () => assert.ok(1)); });`,
     exitCode: 1,
@@ -104,7 +104,7 @@ const RAW_UVU_TRAPS: readonly Scenario[] = [
     cases: [/^failed s: one: the before hook failed: .*no daemon/, /^failed s: two: .*no daemon/],
   },
   {
-    title: 'a second before does not make up for the first',
+    title: 'a second before hook does not mask the failure of the first',
     code: `spec('s', (it, before) => { before(() => { throw new Error('no daemon'); }); before(() => {});
       it('one', () => assert.ok(1)); });`,
     exitCode: 1,
@@ -112,21 +112,21 @@ const RAW_UVU_TRAPS: readonly Scenario[] = [
     cases: [/^failed s: one: the before hook failed: .*no daemon/],
   },
   {
-    title: 'nobody has to call run',
+    title: 'tests run without an explicit call to run()',
     code: `spec('s', (it) => { it('fails', () => assert.ok(0)); });`,
     exitCode: 1,
     counts: [0, 1, 0],
     cases: [/^failed s: fails: Expected value to be truthy/],
   },
   {
-    title: 'a left-over only is an error, not a filter',
+    title: 'a leftover .only is an error, not a filter',
     code: `spec('s', (it) => { it.only('one', () => assert.ok(1)); it('two', () => assert.ok(1)); });`,
     exitCode: 1,
     counts: [0, 2, 0],
     cases: [/^failed s: \(definition\): .*it\.only is not a function/, /\(no tests\)/],
   },
   {
-    title: 'a thrown value that is no Error fails its test and the next ones run',
+    title: 'a thrown non-Error value fails its test, and later tests still run',
     code: `spec('s', (it) => { it('text', () => { throw 'text'; }); it('nothing', () => { throw undefined; });
       it('odd', () => { throw Object.assign(new Error('odd'), { name: 7, operator: 8 }); });
       it('next', () => assert.ok(1)); });`,
@@ -152,7 +152,7 @@ const RAW_UVU_TRAPS: readonly Scenario[] = [
     ],
   },
   {
-    title: 'a test that never resolves is named at its deadline and the next one runs',
+    title: 'a test that never resolves is reported at its deadline, and the next test runs',
     code: `spec('s', (it) => { it('never', { deadlineMs: 40 }, () => new Promise(() => {}));
       it('next', () => assert.ok(1)); });`,
     exitCode: 1,
@@ -160,7 +160,7 @@ const RAW_UVU_TRAPS: readonly Scenario[] = [
     cases: [/^failed s: never: Error: not finished within its deadline of 40 ms/, /^passed s: next/],
   },
   {
-    title: 'a server left listening is named and does not hang the process',
+    title: 'a server left listening is reported and does not hang the process',
     code: `import net from 'node:net';
       spec('s', (it) => { it('listens', () => { net.createServer().listen(0); assert.ok(1); }); });`,
     exitCode: 1,
@@ -192,14 +192,14 @@ const EMPTINESS: readonly Scenario[] = [
     cases: [/^failed s: does nothing: it made no assertion/],
   },
   {
-    title: 'a throws with a text instead of a pattern fails',
+    title: 'assert.throws with a string instead of a pattern fails',
     code: `spec('s', (it) => { it('loose', () => assert.throws(() => { throw new Error('other'); }, 'disk full')); });`,
     exitCode: 1,
     counts: [0, 1, 0],
     cases: [/"disk full" would only be the message/],
   },
   {
-    title: 'a throws with an error class looks at the class',
+    title: 'assert.throws with an error class checks the class',
     code: `const throwing = () => { throw new TypeError('x'); };
       spec('s', (it) => { it('right', () => assert.throws(throwing, TypeError));
       it('wrong', () => assert.throws(throwing, RangeError)); });`,
@@ -208,7 +208,7 @@ const EMPTINESS: readonly Scenario[] = [
     cases: [/^passed s: right/, /^failed s: wrong/],
   },
   {
-    title: 'two tests with one name fail',
+    title: 'duplicate test names fail',
     code: `spec('s', (it) => { it('same', () => assert.ok(1)); it('same', () => assert.ok(1)); });`,
     exitCode: 1,
     counts: [2, 1, 0],
@@ -232,14 +232,14 @@ const EMPTINESS: readonly Scenario[] = [
 
 const ENDINGS: readonly Scenario[] = [
   {
-    title: 'a test that ends the process with 0 fails the file by name',
+    title: 'a test that calls process.exit(0) fails the file and is named',
     code: `spec('s', (it) => { it('leaves', () => { process.exit(0); }); it('next', () => assert.ok(1)); });`,
     exitCode: 1,
     counts: [0, 1, 0],
     cases: [/\(ended early\): the process ended during "s: leaves"/],
   },
   {
-    title: 'an error out of a timer fails the running test and the next one runs',
+    title: 'an error thrown in a timer fails the running test, and the next test runs',
     code: `spec('s', (it) => {
       it('stray', () => new Promise(() => { setTimeout(() => { throw new Error('out of nowhere'); }, 5); }));
       it('next', () => assert.ok(1)); });`,
@@ -248,7 +248,7 @@ const ENDINGS: readonly Scenario[] = [
     cases: [/^failed s: stray: Error: out of nowhere/, /^passed s: next/],
   },
   {
-    title: 'a rejection that nobody waits for fails the running test',
+    title: 'an unhandled rejection fails the running test',
     code: `spec('s', (it) => { it('stray', async () => { assert.ok(1); void Promise.reject(new Error('dropped'));
       await new Promise((resolve) => setTimeout(resolve, 20)); }); });`,
     exitCode: 1,
@@ -264,7 +264,7 @@ const ENDINGS: readonly Scenario[] = [
     cases: [/\(error outside of any test\): Error: too late/],
   },
   {
-    title: 'a clean-up that never ends is given up',
+    title: 'a clean-up that never ends times out',
     slowness: '0.1',
     code: `spec('s', (it) => { it('hangs', (t) => { t.defer(() => new Promise(() => {})); assert.ok(1); });
       it('next', () => assert.ok(1)); });`,
@@ -276,7 +276,7 @@ const ENDINGS: readonly Scenario[] = [
 
 const GOOD: readonly Scenario[] = [
   {
-    title: 'passing tests end with 0',
+    title: 'passing tests exit with code 0',
     code: `await 0; spec('a', (it) => { it('x', () => assert.ok(1)); }); await new Promise((r) => setTimeout(r, 20));
       spec('b', (it) => { it('y', async () => assert.is(1, 1)); });`,
     exitCode: 0,
@@ -284,7 +284,7 @@ const GOOD: readonly Scenario[] = [
     output: /2 passed, 0 failed, 0 skipped/,
   },
   {
-    title: 'a skipped test is counted as skipped with its reason, also from a before',
+    title: 'a skip in a test or a before hook is counted with its reason',
     code: `spec('s', (it) => { it('x', (t) => t.skip('needs root')); it('y', () => assert.ok(1)); });
       spec('r', (it, before) => { before((t) => t.skip('no rqlited')); it('z', () => assert.ok(0)); });`,
     exitCode: 0,
@@ -293,7 +293,7 @@ const GOOD: readonly Scenario[] = [
     output: /skipped: s: x: needs root/,
   },
   {
-    title: 'clean-ups run in reverse order, those of a before after the last test',
+    title: 'clean-ups run in reverse order, and those of a before hook run after the last test',
     code: `const order = []; process.on('exit', () => console.log('order', order.join(' ')));
       spec('s', (it, before) => { before((t) => { t.defer(() => order.push('frame')); });
       it('x', (t) => { t.defer(() => order.push('first')); t.defer(() => order.push('second')); assert.ok(1); });
@@ -303,7 +303,7 @@ const GOOD: readonly Scenario[] = [
     output: /order second first y frame/,
   },
   {
-    title: 'the deadline aborts the signal and the clean-ups run all the same',
+    title: 'the deadline aborts the signal, and the clean-ups still run',
     code: `spec('s', (it) => { it('x', { deadlineMs: 30 }, async (t) => {
       t.signal.addEventListener('abort', () => console.log(t.signal.reason.message));
       t.defer(() => console.log('cleaned')); await new Promise(() => {}); }); });`,

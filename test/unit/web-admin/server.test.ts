@@ -46,7 +46,7 @@ spec('panel HTTP server', (it) => {
 
   it('serves /healthz without reading the node report', async () => {
     const { server } = await openPanel({
-      status: { read: () => Promise.reject(new Error('must not be asked')) },
+      status: { read: () => Promise.reject(new Error('must not be called')) },
     });
     const answer = await server.inject('/healthz');
     assert.is(answer.statusCode, 200);

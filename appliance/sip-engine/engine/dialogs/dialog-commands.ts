@@ -105,7 +105,7 @@ export class DialogCommands {
         ? writeNok(ids, `there is no service address ${addressId.slice(0, 40)} for the dialog`)
         : writeAdopted(ids, describeForAdoption(dialog));
     } catch (error) {
-      return writeNok(ids, error instanceof Error ? error.message : 'the record cannot be read');
+      return writeNok(ids, error instanceof Error ? error.message : 'cannot parse the dialog record');
     }
   }
 }

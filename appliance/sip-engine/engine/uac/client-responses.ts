@@ -28,7 +28,7 @@ import { NotSentError } from '../../transport/transport-port.js';
 
 const NO_APPLICATION = {
   cause: 480,
-  text: 'nobody is there any more',
+  text: 'Application disconnected',
   record: 'system-initiated-termination',
 } as const;
 

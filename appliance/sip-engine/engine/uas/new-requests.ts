@@ -280,7 +280,7 @@ export class NewRequests {
       contacts.some(({ uri, params }) =>
         this.#claims.isForeign({ contact: uri, source, user, instance: instanceOf(params) }),
       );
-    return isForeign ? { status: 403, reason: 'Contact of somebody else' } : undefined;
+    return isForeign ? { status: 403, reason: 'Contact belongs to another user' } : undefined;
   }
 
   #rejectUnrouted(request: ServerRequest): void {

@@ -57,7 +57,7 @@ class Named<T> {
 
   get(name: string): T {
     const thing = this.#byName.get(name);
-    if (thing === undefined) throw new Error(`nothing here is called "${name}"`);
+    if (thing === undefined) throw new Error(`unknown object "${name}"`);
     return thing;
   }
 }
@@ -139,7 +139,7 @@ function sdpFunction(source: SdpSource): () => string | Promise<string> {
   if (source.kind === 'function') return () => source.sdp;
   if (source.kind === 'promise') return () => new Promise((resolve) => setTimeout(resolve, 20, source.sdp));
   return () => {
-    throw new Error('the application cannot make an SDP');
+    throw new Error('the application cannot create an SDP');
   };
 }
 

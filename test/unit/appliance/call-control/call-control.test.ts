@@ -90,7 +90,7 @@ spec('BLF', (it) => {
     assert.ok(isLit());
     a.disconnect();
     await clock.advance(SOON_MS);
-    assert.not.ok(isLit(), 'nobody knows');
+    assert.not.ok(isLit(), 'the state is unknown while the partner is disconnected');
     a.connect(b);
     await clock.advance(SOON_MS);
     assert.ok(isLit());
@@ -806,11 +806,11 @@ spec("an agent's phone that loses power during a call", (it) => {
     a.register('8005', 'the same');
     a.recorded.length = 0;
     a.register('8005', 'the same');
-    b.register('8005', 'anew');
+    b.register('8005', 'renewed');
     assert.equal(a.recorded, []);
     await clock.advance(SOON_MS);
     assert.equal(a.recorded, [ask], 'the partner reported the new registration');
-    a.register('8005', 'anew');
+    a.register('8005', 'renewed');
     assert.equal(a.recorded, [ask, ask]);
     await clock.advance(140_000);
     assert.ok(a.recorded.length > 2, 'the registration has expired');

@@ -6,7 +6,7 @@ const NAME = 'Wang Xiaoming 王小明';
 const PASSWORD = 'correct horse battery staple';
 
 const { STORE_UNAVAILABLE } = defineErrors({
-  STORE_UNAVAILABLE: { message: 'the store is away', action: 'Start the store.', retryable: true },
+  STORE_UNAVAILABLE: { message: 'the store is unavailable', action: 'Start the store.', retryable: true },
 });
 
 function openTestLog(options: { level?: 'debug' | 'info' } = {}) {
@@ -143,7 +143,7 @@ spec('the log', (it) => {
       'write failed',
     );
     const err = records()[0]?.['err'] as Record<string, unknown>;
-    assert.is(err['message'], 'the store is away: cannot send: connect refused');
+    assert.is(err['message'], 'the store is unavailable: cannot send: connect refused');
     assert.is(err['code'], 'STORE_UNAVAILABLE');
     assert.is(err['action'], 'Start the store.');
     assert.is(err['retryable'], true);

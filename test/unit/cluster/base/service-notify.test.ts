@@ -251,7 +251,7 @@ spec('service notification', (it) => {
       const { notify, clock } = open(socketPath, WATCHDOG_USEC, t);
       notify.ready();
       notify.status('x');
-      notify.startWatchdog(() => Promise.reject(new Error('asked for nobody')));
+      notify.startWatchdog(() => Promise.reject(new Error('unexpected liveness check')));
       assert.is(clock.pendingTimers, 0, 'a liveness check was scheduled');
     }
     assert.is(programsRunning(), before);

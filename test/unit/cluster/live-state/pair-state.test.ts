@@ -15,7 +15,7 @@ const EVENTS: Readonly<Record<string, PairEvent>> = {
   missed: { kind: 'missed' },
   'probed in 9.9 ms': { kind: 'probed', ackMs: 9.9 },
   'probed in 10 ms': { kind: 'probed', ackMs: 10 },
-  'probed in vain': { kind: 'probed', ackMs: undefined },
+  'probe failed': { kind: 'probed', ackMs: undefined },
 };
 
 /** Each row is a starting state and each column an event, in the order above. `-` means no change. */

@@ -156,7 +156,7 @@ spec('ownership', (it) => {
     b.setMaster(true);
     assert.equal([b.state(), b.weight()], ['Taker', 150]);
     await clock.advance(1000);
-    assert.is(b.lines.filter((line) => line.includes('cannot read')).length, 1, 'told once');
+    assert.is(b.lines.filter((line) => line.includes('cannot read')).length, 1, 'reported once');
   });
 
   it('delays neither decisions nor interface changes when Redis hangs', async (t) => {

@@ -10,24 +10,36 @@ const ALONE: SiteRoleView = {
 };
 
 const CASES: readonly (readonly [string, Partial<SiteRoleView>, string])[] = [
-  ['nobody answers it', {}, 'isolated'],
-  ['its partner has gone on all the time', { isPartnerFull: true }, 'full'],
-  ['the DR site says that it waits', { drSite: 'waiting' }, 'full'],
-  ['the DR site serves the hospital', { drSite: 'serving' }, 'fenced'],
-  ['the DR site serves, whatever the partner says', { drSite: 'serving', isPartnerFull: true }, 'fenced'],
-  ['two persons say so', { isConfirmed: true }, 'full'],
+  ['no other node responds', {}, 'isolated'],
+  ['its partner has been running without interruption', { isPartnerFull: true }, 'full'],
+  ['the DR site reports that it is on standby', { drSite: 'waiting' }, 'full'],
+  ['the DR site is active', { drSite: 'serving' }, 'fenced'],
+  [
+    "the DR site is active, regardless of the partner's role",
+    { drSite: 'serving', isPartnerFull: true },
+    'fenced',
+  ],
+  ['two people have confirmed it', { isConfirmed: true }, 'full'],
   ['only its processes were restarted', { before: 'full' }, 'full'],
-  ['nobody could have taken over', { hasDrSite: false }, 'full'],
-  ['the DR site takes over while it runs', { before: 'full', drSite: 'serving' }, 'fenced'],
-  ['the DR site serves, whatever persons say', { drSite: 'serving', isConfirmed: true }, 'fenced'],
-  ['the DR site that served falls silent', { before: 'fenced', isPartnerFull: true }, 'fenced'],
-  ['two persons say that the silent one is gone', { before: 'fenced', isConfirmed: true }, 'full'],
-  ['the DR site waits again', { before: 'fenced', drSite: 'waiting' }, 'full'],
+  ['there is no DR site that could have taken over', { hasDrSite: false }, 'full'],
+  ['the DR site takes over while the node is running', { before: 'full', drSite: 'serving' }, 'fenced'],
+  [
+    'the DR site is active, despite a manual confirmation',
+    { drSite: 'serving', isConfirmed: true },
+    'fenced',
+  ],
+  ['the previously active DR site stops responding', { before: 'fenced', isPartnerFull: true }, 'fenced'],
+  [
+    'two people confirm that the unresponsive DR site is down',
+    { before: 'fenced', isConfirmed: true },
+    'full',
+  ],
+  ['the DR site returns to standby', { before: 'fenced', drSite: 'waiting' }, 'full'],
 ];
 
 spec("a node's site role", (it) => {
   for (const [when, seen, siteRole] of CASES)
-    it(`is ${siteRole === 'isolated' ? 'an island' : siteRole} when ${when}`, () => {
+    it(`is ${siteRole} when ${when}`, () => {
       assert.is(decideSiteRole({ ...ALONE, ...seen }), siteRole);
     });
 });

@@ -27,12 +27,12 @@ const target = { departmentId: 'reception' };
 
 const REFUSALS: readonly (readonly [title: string, input: unknown, path: string])[] = [
   [
-    'a number for a department that is not there',
+    'a number for an unknown department',
     changed((all) => (all.numbers[2] = { ...all.numbers[2], departmentId: 'ghost' })),
     'numbers[2].departmentId',
   ],
   [
-    'a word that leads nowhere',
+    'a keyword for an unknown department',
     changed(
       (all) =>
         (all.keywords[1] = { ...all.keywords[1], action: { kind: 'department', departmentId: 'ghost' } }),
@@ -40,27 +40,27 @@ const REFUSALS: readonly (readonly [title: string, input: unknown, path: string]
     'keywords[1].action.departmentId',
   ],
   [
-    'a stand-in that is not there',
+    'an unknown after-hours department',
     changed((all) => (all.departments[2] = { ...all.departments[2], closedTo: 'ghost' })),
     'departments[2].closedTo',
   ],
   [
-    'two rules of one name',
+    'duplicate rule IDs',
     changed((all) => all.dtmf.push({ id: 'key-fever', key: '5', action: { kind: 'emergency' } })),
     'dtmf[3].id',
   ],
   [
-    'a number that stands twice',
+    'a duplicate number',
     changed((all) => all.numbers.push({ id: 'again', number: '120', ...target })),
     'numbers[5].number',
   ],
   [
-    'one key twice in the same queue',
+    'a duplicate DTMF digit in one queue',
     changed((all) => all.dtmf.push({ id: 'again', key: '1', action: { kind: 'callback' } })),
     'dtmf[3].key',
   ],
   [
-    'no number for emergencies',
+    'no emergency number',
     changed((all) => (all.numbers = [{ id: 'main', number: '100', ...target }])),
     'numbers',
   ],
@@ -76,18 +76,18 @@ const REFUSALS: readonly (readonly [title: string, input: unknown, path: string]
     'departments[0].hours.weekly[0].to',
   ],
   [
-    'closed departments that lead in a circle',
+    'a cycle of after-hours departments',
     changed((all) => (all.departments[1] = { ...all.departments[1], closedTo: 'appointments' })),
     'departments[1].closedTo',
   ],
   ['an unknown key', changed((all) => (all['nmubers'] = [])), 'nmubers'],
   [
-    'a number in another spelling',
+    'a number that is not normalised',
     changed((all) => (all.numbers[0] = { ...all.numbers[0], number: '010-6512 9120' })),
     'numbers[0].number',
   ],
   [
-    'a time that is none',
+    'an invalid time',
     changed(
       (all) =>
         (all.departments[0] = {
@@ -98,7 +98,7 @@ const REFUSALS: readonly (readonly [title: string, input: unknown, path: string]
     'departments[0].hours.weekly[0].from',
   ],
   [
-    'an action that is none',
+    'an unknown action',
     changed((all) => (all.dtmf[0] = { ...all.dtmf[0], action: { kind: 'explode' } })),
     'dtmf[0].action',
   ],

@@ -47,25 +47,25 @@ function withDirectory(groups: readonly object[], more: object = {}): unknown {
 
 const REFUSALS: readonly Refusal[] = [
   {
-    title: 'a time zone is one that the clock knows',
+    title: 'rejects an unknown time zone',
     input: changed((site) => (site['timeZone'] = 'Asia/Schanghai')),
     path: 'timeZone',
     fix: /Asia\/Shanghai/,
   },
   {
-    title: 'a group of the directory makes nobody duty manager',
+    title: 'rejects a directory group that grants the duty manager role',
     input: withDirectory([{ group: NURSES, roles: ['dutyManager'] }]),
     path: 'signIn.ldap.groups[0].roles[0]',
     fix: /a duty manager must have a local account/,
   },
   {
-    title: 'a group of the directory does not combine administrators',
+    title: 'rejects a directory group that combines administrator roles',
     input: withDirectory([{ group: HEADS, roles: ['systemAdministrator', 'auditAdministrator'] }]),
     path: 'signIn.ldap.groups[0].roles',
     fix: /different groups/,
   },
   {
-    title: 'a group of the directory stands once',
+    title: 'rejects a duplicate directory group',
     input: withDirectory([
       { group: NURSES, roles: ['agent'] },
       { group: NURSES.toUpperCase(), roles: ['supervisor'] },
@@ -74,7 +74,7 @@ const REFUSALS: readonly Refusal[] = [
     fix: /in one entry/,
   },
   {
-    title: 'a directory is not asked without TLS',
+    title: 'rejects a directory without TLS',
     input: withDirectory([{ group: NURSES, roles: ['agent'] }], {
       servers: ['ldap://dc1.hospital.example'],
     }),
@@ -82,67 +82,67 @@ const REFUSALS: readonly Refusal[] = [
     fix: /ldaps:/,
   },
   {
-    title: 'an unknown key is refused with the nearest known one',
+    title: 'rejects an unknown key and suggests the closest known key',
     input: changed((site) => (site['layuot'] = 'pair+dr')),
     path: 'layuot',
     fix: /Did you mean "layout"/,
   },
   {
-    title: 'an unknown key deep in a node is refused',
+    title: 'rejects an unknown nested key of a node',
     input: changed((site) => (site.nodes[1] = { ...site.nodes[1], colour: 'red' })),
     path: 'nodes[1].colour',
     fix: /known keys are id, location/,
   },
   {
-    title: 'an address outside the subnet is refused',
+    title: 'rejects an address outside the subnet',
     input: changed((site) => (site.nodes[0] = { ...site.nodes[0], address: '10.99.0.1' })),
     path: 'nodes[0].address',
     fix: /within the subnet of "site"/,
   },
   {
-    title: "the subnet's broadcast address is refused",
+    title: "rejects the subnet's broadcast address",
     input: changed((site) => (site.nodes[0] = { ...site.nodes[0], address: '10.77.0.255' })),
     path: 'nodes[0].address',
     fix: /within the subnet/,
   },
   {
-    title: 'two nodes with one name are refused',
+    title: 'rejects duplicate node names',
     input: changed((site) => (site.nodes[1] = { ...site.nodes[1], id: 'a' })),
     path: 'nodes[1].id',
     fix: /a unique name/,
   },
   {
-    title: 'a service address that is a gateway is refused',
+    title: 'rejects a service address that equals a gateway',
     input: changed((site) => (site.nodes[1] = { ...site.nodes[1], serviceAddress: '10.77.0.254' })),
     path: 'nodes[1].serviceAddress',
     fix: /an unused address/,
   },
   {
-    title: 'a full node without a service address is refused',
+    title: 'rejects a full node without a service address',
     input: changed((site) => delete site.nodes[0]?.['serviceAddress']),
     path: 'nodes[0].serviceAddress',
     fix: /has this node as its home node/,
   },
   {
-    title: 'a port inside the RTP range is refused',
+    title: 'rejects a port inside the RTP range',
     input: changed((site) => (site['ports'] = { panel: 30_001 })),
     path: 'ports.panel',
     fix: /outside 30000 to 39999/,
   },
   {
-    title: 'two equal ports are refused',
+    title: 'rejects duplicate ports',
     input: changed((site) => (site['ports'] = { redisOwn: 4001 })),
     path: 'ports.redisOwn',
     fix: /a different port/,
   },
   {
-    title: 'an empty RTP range is refused',
+    title: 'rejects an empty RTP range',
     input: changed((site) => (site['rtp'] = { portMin: 30_000, portMax: 30_000 })),
     path: 'rtp.portMax',
     fix: /above 30000/,
   },
   {
-    title: 'an even number of voters is refused',
+    title: 'rejects an even number of voters',
     input: changed((site) =>
       site.nodes.push({
         id: 'e',
@@ -156,7 +156,7 @@ const REFUSALS: readonly Refusal[] = [
     fix: /even number of voters/,
   },
   {
-    title: 'overlapping subnets are refused',
+    title: 'rejects overlapping subnets',
     input: changed(
       (site) =>
         (site.locations[1] = { ...site.locations[1], subnet: '10.76.0.0/14', gateway: '10.78.0.254' }),
@@ -165,25 +165,25 @@ const REFUSALS: readonly Refusal[] = [
     fix: /a separate subnet/,
   },
   {
-    title: 'an advert interval that flaps or is slow is refused',
+    title: 'rejects a VRRP advertisement interval that is out of range',
     input: changed((site) => (site['vrrp'] = { advertIntervalMs: 5 })),
     path: 'vrrp.advertIntervalMs',
     fix: /from 20 to 100/,
   },
   {
-    title: 'a Raft lease longer than the heartbeat is refused',
+    title: 'rejects a Raft lease longer than the heartbeat',
     input: changed((site) => (site['raft'] = { leaderLeaseMs: 400 })),
     path: 'raft.leaderLeaseMs',
     fix: /at most 300/,
   },
   {
-    title: 'a missing field is named with what belongs there',
+    title: 'names a missing field and its expected value',
     input: changed((site) => delete site['siteId']),
     path: 'siteId',
     fix: /short name/,
   },
   {
-    title: 'something that is no document is refused',
+    title: 'rejects input that is not an object',
     input: 'hello',
     path: '',
     fix: /docs\/administrator\/installation\.md/,

@@ -63,78 +63,78 @@ interface Finding {
 
 const FINDINGS: readonly Finding[] = [
   {
-    title: 'a program that a package brings is named with its package',
+    title: 'reports a missing program with its package',
     facts: without('/usr/bin/rtpengine'),
     expected:
       /^machine\.packages: \/usr\/bin\/rtpengine does not exist\. Run "apt-get install rtpengine-daemon"\.$/,
   },
   {
-    title: 'a store without its program is named',
+    title: 'reports a missing rqlited',
     facts: without('/usr/local/bin/rqlited'),
     expected: /^node\.paths\.rqlited: \/usr\/local\/bin\/rqlited does not exist\. /,
   },
   {
-    title: 'a release that was not built is named with the page that says how',
+    title: 'reports an unbuilt release with a link to the instructions',
     facts: without('/opt/wardline/artefacts/programs/calls.js', '/opt/wardline/artefacts/panel'),
     expected:
       /^node\.paths\.wardline: .*programs\/calls\.js does not exist\. .*docs\/administrator\/installation\.md/,
   },
   {
-    title: 'a program in a folder that services do not see is named',
+    title: 'reports a program in a folder that is hidden from services',
     facts: { programs: new Map([...PROGRAMS, ['/usr/local/bin/rqlited', '/tmp/rqlited']]) },
     expected: /^node\.paths\.rqlited: \/tmp\/rqlited is not visible inside the service sandbox\. /,
   },
   {
-    title: 'a release that only root may read is named with the command that opens it',
+    title: 'reports a release that only root can read, with the command that fixes it',
     facts: { unreadablePrograms: new Set(['/opt/wardline/artefacts/programs/calls.js']) },
     expected:
       /^node\.paths\.wardline: .*calls\.js is not accessible to .*"chmod -R go\+rX \/opt\/wardline\/"/,
   },
   {
-    title: 'a certificate that is not where the document says is named with its field',
+    title: 'reports a missing certificate with its config field',
     facts: { namedFiles: [{ ...CERTIFICATE, state: 'missing' }] },
     expected: /^node\.sipTls\.certFile: \/etc\/ssl\/sip\.pem does not exist\. /,
   },
   {
-    title: 'a certificate that its service may not read is named with what opens it',
+    title: 'reports a certificate that its service cannot read, with the fix',
     facts: { namedFiles: [{ ...CERTIFICATE, state: 'closed' }] },
     expected:
       /^node\.sipTls\.certFile: .* not readable by the user wardline-sip\. Run "chgrp wardline-sip \/etc\/ssl\/sip\.pem"/,
   },
   {
-    title: 'a certificate in a folder that services do not see is named',
+    title: 'reports a certificate in a folder that is hidden from services',
     facts: { namedFiles: [{ ...CERTIFICATE, file: '/tmp/sip.pem', state: 'readable' }] },
     expected: /^node\.sipTls\.certFile: \/tmp\/sip\.pem is not visible inside the service sandbox\. /,
   },
   {
-    title: 'the Node of Debian 12 is too old',
+    title: 'reports the Node.js of Debian 12 as too old',
     facts: { nodeVersion: 'v18.20.4' },
     expected:
       /^node\.paths\.node: \/usr\/bin\/node is Node v18\.20\.4\. Install Node 22\.12 or later \(or 20\.x from 20\.19/,
   },
   {
-    title: 'a Node 22 that our bundler refuses is too old',
+    title: 'reports a Node.js 22 that is too old for the bundler',
     facts: { nodeVersion: 'v22.11.0' },
     expected: /^node\.paths\.node: \/usr\/bin\/node is Node v22\.11\.0\. /,
   },
   {
-    title: 'a clock that nobody sets is named',
+    title: 'reports an unsynchronised clock',
     facts: { isClockSynchronised: false },
     expected: /^machine\.clock: is not synchronised with a time server\. /,
   },
   {
-    title: 'an interface that does not exist is named, with those that do',
+    title: 'reports a missing interface and lists the existing ones',
     facts: { interfaces: new Map([['ens3', ['10.77.0.1']]]) },
     expected: /^node\.interface: .*no interface "eth0"\. .*Available: ens3\.$/,
   },
   {
-    title: 'an own address that is nowhere is named',
+    title: 'reports a node address that is not configured',
     facts: { interfaces: new Map([['eth0', []]]) },
     expected:
       /^site\.nodes\[0\]\.address: 10\.77\.0\.1 is not on .*"eth0"\. Assign this address to the machine/,
   },
   {
-    title: 'an own address on another interface is found there',
+    title: 'reports a node address on the wrong interface',
     facts: {
       interfaces: new Map([
         ['eth0', []],
@@ -144,86 +144,86 @@ const FINDINGS: readonly Finding[] = [
     expected: /It is on "eth1"/,
   },
   {
-    title: 'a stranger who answers for a service address is named by its network card',
+    title: 'reports the MAC address of another host that uses a service address',
     facts: { arpAnswers: [...SUITABLE_HOST.arpAnswers, { address: '10.77.0.12', mac: '02:00:00:00:00:99' }] },
     expected: /^site\.nodes\[1\]\.serviceAddress: 10\.77\.0\.12 is in use by .*02:00:00:00:00:99\)\./,
   },
   {
-    title: 'not being able to ask who has an address is a problem of its own',
+    title: 'reports a failed ARP check',
     facts: { arpAnswers: [], arpProblem: 'arping: not found' },
     expected: /^machine\.network: .*arping: not found\. .*iputils-arping/,
   },
   {
-    title: 'a port held by a packaged unit is freed by disabling that',
+    title: 'suggests disabling the packaged unit that holds a port',
     facts: held({ unit: 'redis-server.service', address: '127.0.0.1' }),
     expected:
       /^site\.ports\.redisOwn: TCP port 6379 is held by redis-server \(process 7\) on 127\.0\.0\.1\. Run "systemctl disable --now redis-server\.service"/,
   },
   {
-    title: 'a port held by a program of somebody is freed by ending that',
+    title: 'suggests stopping the program that holds a port',
     facts: held({ port: 8443, program: 'nginx' }),
     expected: /^site\.ports\.panel: .*nginx \(process 7\) on every address\. Stop that process/,
   },
   {
-    title: 'a port held by an unknown process asks for root',
+    title: 'suggests running as root when the process that holds a port is unknown',
     facts: { heldPorts: [{ protocol: 'udp', address: '*', port: 5060, program: '' }] },
     expected: /^site\.ports\.sip: UDP port 5060 is held by a process that this user cannot see .*as root/,
   },
   {
-    title: 'a port in the RTP range on a service address is in the way',
+    title: 'reports a port in use in the RTP range of a service address',
     facts: held({ protocol: 'udp', address: '10.77.0.12', port: 30_004, program: 'asterisk' }),
     expected: /^site\.rtp: UDP port 30004 is held by asterisk/,
   },
   {
-    title: 'SSH at a port that the packet filter closes is named',
+    title: 'reports SSH on a port that the packet filter blocks',
     facts: held({ port: 2222, program: 'sshd' }),
     expected:
       /^node\.sshPort: SSH listens on port 2222, but the firewall would open only port 22\. Set "sshPort": 2222/,
   },
   {
-    title: 'a data folder that takes nothing is named with what the system says',
+    title: 'reports an unwritable data folder with the system error',
     facts: {
       dataFolder: { fileSystem: 'other', freeBytes: 0, writeProblem: 'EROFS: read-only file system' },
     },
     expected: /^node\.paths\.data: cannot write to \/var\/lib\/wardline: EROFS/,
   },
   {
-    title: 'a data folder that is nearly full is named with what is left',
+    title: 'reports a nearly full data folder with its free space',
     facts: { dataFolder: { fileSystem: 'other', freeBytes: GIB } },
     expected: /^node\.paths\.data: .* has 1024 MiB left\. Free at least 2048 MiB/,
   },
   {
-    title: 'a run folder on a disk would write keys to it',
+    title: 'reports a run folder on disk, where keys would be persisted',
     facts: { runFolder: { fileSystem: 'other', freeBytes: GIB } },
     expected: /^node\.paths\.run: \/run\/wardline is on a disk/,
   },
   {
-    title: 'swap would write keys to a disk',
+    title: 'reports swap, which could write keys to disk',
     facts: { swapBytes: GIB },
     expected: /^machine\.swap: .*swapoff -a/,
   },
   {
-    title: 'a clock from before the build is wrong',
+    title: 'reports a clock earlier than the build time',
     facts: { wallMs: 0 },
     expected: /^machine\.clock: shows 1970-01-01T.*before this program was built \(2026-01-01T/,
   },
   {
-    title: "a clock behind the partner's is wrong",
+    title: "reports a clock behind the partner's",
     facts: { partnerClockOffsetMs: 2000.4 },
     expected: /^machine\.clock: is 2000 ms behind the partner's\./,
   },
   {
-    title: "a clock ahead of the partner's is wrong",
+    title: "reports a clock ahead of the partner's",
     facts: { partnerClockOffsetMs: -501 },
     expected: /^machine\.clock: is 501 ms ahead of the partner's\./,
   },
   {
-    title: 'too little memory is named with what is needed',
+    title: 'reports insufficient memory with the required amount',
     facts: { memoryBytes: GIB },
     expected: /^machine\.memory: is 1024 MiB\. Provide at least 2048 MiB of memory\.$/,
   },
   {
-    title: 'too few open files for the media relay are named',
+    title: 'reports an open-file limit that is too low for rtpengine',
     facts: { openFilesMax: 65_536 },
     expected: /^machine\.openFiles: .*limit is 65536,.*150000\. Set fs\.nr_open/,
   },

@@ -54,7 +54,7 @@ spec('status table', (it) => {
     assert.is(row(text, 'holds'), '10.77.0.11');
     assert.is(row(text, '10.77.0.12'), 'BACKUP other');
     assert.is(row(text, 'raft'), 'leader');
-    assert.is(row(text, 'live master'), 'in step');
+    assert.is(row(text, 'live master'), 'in sync');
     assert.is(row(text, 'live replica'), 'link down');
     assert.is(row(text, 'disk'), '100 % used');
     assert.match(text, /durable state led by a in term 7/);

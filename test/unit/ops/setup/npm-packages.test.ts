@@ -96,16 +96,16 @@ spec('npm packages', (it) => {
 spec('npm failure', (it) => {
   const cases: readonly (readonly [name: string, output: string, message: RegExp])[] = [
     ['a closed port', 'npm error code ECONNREFUSED', /are missing \(fastify\) .* offline mirror/],
-    ['no name service', 'npm error errno EAI_AGAIN', /cannot be reached/],
+    ['a DNS failure', 'npm error errno EAI_AGAIN', /cannot be reached/],
     [
       'a certificate that is not trusted',
       'npm error code SELF_SIGNED_CERT_IN_CHAIN',
       /npm config set cafile/,
     ],
     ['a full disk', 'npm error code ENOSPC', /The disk filled up/],
-    ['a lockfile that does not fit', 'npm error code EUSAGE', /are out of sync: run "npm install"/],
-    ['a package that was changed', 'npm error code EINTEGRITY', /does not match package-lock.json/],
-    ['anything else', 'npm error code ELIFECYCLE', /could not install fastify: fix the error/],
+    ['an out-of-date lockfile', 'npm error code EUSAGE', /are out of sync: run "npm install"/],
+    ['an integrity mismatch', 'npm error code EINTEGRITY', /does not match package-lock.json/],
+    ['an unknown error', 'npm error code ELIFECYCLE', /could not install fastify: fix the error/],
   ];
   for (const [name, output, message] of cases) {
     it(`explains ${name} in one sentence with the fix and the log path`, () => {

@@ -88,7 +88,7 @@ spec('session revoked on one node', (it) => {
     const { a, b } = pair;
     const { cookie } = await begin(pair);
     const [account] = a.identity.options.cache.accounts;
-    if (account === undefined) throw new Error('there is a first account');
+    if (account === undefined) throw new Error('an account already exists');
     await Promise.all([a, b].map(({ clock }) => clock.advance(90_000)));
     a.identity.revokeAll(account, account.accountId);
     await Promise.all([a, b].map(({ clock }) => clock.advance(1000)));
@@ -108,7 +108,7 @@ spec('session revoked on one node', (it) => {
     const { key } = await begin(pair);
     await b.identity.options.cache.refresh();
     const [account] = a.identity.options.cache.accounts;
-    if (account === undefined) throw new Error('there is a first account');
+    if (account === undefined) throw new Error('an account already exists');
     await Promise.all([a, b].map(({ clock }) => clock.advance(30_000)));
     const second = await post(b, '/api/session', { name: 'li.na', password: PASSWORD });
     await Promise.all([a, b].map(({ clock }) => clock.advance(1000)));

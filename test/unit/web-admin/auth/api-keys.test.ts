@@ -145,7 +145,7 @@ spec('lost passkey', (it) => {
     const panel = await openPanel();
     const cookie = await panel.logIn(['operations']);
     const [account] = panel.identity.options.cache.accounts;
-    if (account === undefined) throw new TypeError('nobody has logged in');
+    if (account === undefined) throw new TypeError('no user has logged in');
     const next = { ...account, passkeys: [passkey('phone'), passkey('ring')] };
     Reflect.deleteProperty(next, 'totpKey');
     await panel.identity.replace(next, 'test');

@@ -37,7 +37,7 @@ spec('merging identity data from two nodes', (it) => {
 
   it('keeps the later cut-off time of a revocation', () => {
     const [early, late] = [1, 2].map((beforeWallMs) => ({ subject: 'li', beforeWallMs }));
-    if (early === undefined || late === undefined) throw new Error('two are made');
+    if (early === undefined || late === undefined) throw new Error('expected two items');
     assert.equal(mergeRevocations([late], [early]), [late]);
     assert.equal(mergeRevocations([early], [late]), [late]);
   });

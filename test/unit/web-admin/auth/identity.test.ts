@@ -97,7 +97,7 @@ spec('setup and login', (it) => {
   it('requires an assigned password to be changed before anything else is allowed', async () => {
     const panel = await openPanel();
     const { cookie } = await begin(panel);
-    const given = { name: 'wang.fang', password: 'given by somebody else' };
+    const given = { name: 'wang.fang', password: 'set by an administrator' };
     const fields = { displayName: '王芳', roles: ['operations'], departments: [] };
     assert.is((await post(panel, '/api/accounts', { ...given, ...fields }, cookie)).status, 200);
     const second = await post(panel, '/api/session', given);
@@ -185,7 +185,7 @@ spec('setup and login', (it) => {
     const guess = async (from: number, to: number): Promise<string | undefined> => {
       let code: string | undefined;
       for (let index = from; index <= to; index += 1) {
-        const login = { name: `somebody-${String(index)}`, password: 'wrong' };
+        const login = { name: `user-${String(index)}`, password: 'wrong' };
         code = (await post(panel, '/api/session', login)).body.error?.code;
       }
       return code;

@@ -7,8 +7,8 @@ import { makeFolder } from '../../../support/store/make-folder.js';
 
 spec('panel health self-check', (it) => {
   for (const [what, days] of [
-    ['of the hospital', 2],
-    ['that has ended', -1],
+    ['issued by the hospital', 2],
+    ['that has expired', -1],
   ] as const)
     it(`succeeds with a certificate ${what}`, async (t) => {
       const { server } = await openPanel({ tls: makeHospitalCertificate(makeFolder(t), days) });

@@ -47,7 +47,7 @@ spec('snapshot stream route', (it) => {
     const panel = await openPanel();
     const port = await listen(t, panel);
     const reader = await read(panel, port, await panel.logIn(['operations']), '4711');
-    const snapshot = await waitFor('the picture', () => /^data: (\{.*\})$/m.exec(reader.text())?.[1]);
+    const snapshot = await waitFor('the snapshot', () => /^data: (\{.*\})$/m.exec(reader.text())?.[1]);
     const { node, nodes } = JSON.parse(snapshot) as { node: string; nodes: readonly object[] };
     assert.equal([node, nodes.length], ['a', 3]);
     reader.response.destroy();
@@ -89,10 +89,10 @@ spec('snapshot stream route', (it) => {
     identity.findSession = findSession;
     resumers[0]?.();
     const reader = await read(panel, port, cookie);
-    await waitFor('the picture', () => reader.text().includes('event: picture'));
+    await waitFor('the snapshot', () => reader.text().includes('event: picture'));
     assert.is(listening, 1, 'only the second client is subscribed');
     reader.response.destroy();
-    await waitFor('nobody listens', () => listening === 0);
+    await waitFor('no client is subscribed', () => listening === 0);
   });
 
   it('allows two streams per seat for the whole site on one node', () => {
@@ -112,7 +112,7 @@ spec('snapshot stream route', (it) => {
     const panel = await openPanel();
     const port = await listen(t, panel);
     const reader = await read(panel, port, await panel.logIn(['operations']));
-    await waitFor('the picture', () => reader.text().includes('event: picture'));
+    await waitFor('the snapshot', () => reader.text().includes('event: picture'));
     reader.response.pause();
     const call = {
       callId: 'x',

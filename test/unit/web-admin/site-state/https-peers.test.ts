@@ -52,8 +52,8 @@ spec('HttpsPeers', (it) => {
   });
 
   for (const [what, days] of [
-    ['is of an authority that nobody here knows', 2],
-    ['has ended', -1],
+    ['is issued by an unknown CA', 2],
+    ['has expired', -1],
   ] as const)
     it(`queries a peer although its certificate ${what}`, async (t) => {
       const own = makeHospitalCertificate(makeFolder(t), days);

@@ -129,7 +129,7 @@ class Bench {
     const state = this.opened.pop();
     if (state === undefined) throw new Error('no call');
     const { callback } = state;
-    if (callback === undefined) throw new Error('nobody is called back');
+    if (callback === undefined) throw new Error('no callback was expected');
     this.desk.callClosed({ ...state, answeredWallMs, callback: { ...callback, status } });
     this.seat('wrapUp');
     this.seat('ready');
@@ -342,7 +342,7 @@ spec('callbacks', (it) => {
     const first = new Bench();
     first.desk.keep(callOf(PATIENT), queuePosition, 'requested');
     const [note] = first.notes;
-    if (note === undefined) throw new Error('nothing is written down');
+    if (note === undefined) throw new Error('expected a saved record');
     const bench = new Bench();
     bench.seat();
     assert.is(bench.desk.hasRecorded('stored'), false);

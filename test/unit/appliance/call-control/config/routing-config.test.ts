@@ -287,12 +287,12 @@ spec('routing configuration', (it) => {
     const bench = new Bench();
     await bench.versioned.poll();
     const { version } = await bench.versioned.propose(changed(), 'wang');
-    bench.calls = new Error('the store is away');
+    bench.calls = new Error('the store is unavailable');
     await bench.versioned.startDryRun(version, 'wang');
     await bench.clock.advance(0);
     assert.equal(
       [bench.versioned.dryRun?.state, bench.versioned.dryRun?.problem],
-      ['failed', 'the store is away'],
+      ['failed', 'the store is unavailable'],
     );
     bench.calls = [];
     await bench.versioned.startDryRun(1, 'wang');

@@ -79,7 +79,7 @@ class Bench {
         this.released.push(why);
       },
       handOff: (homeNodeId: string) => {
-        this.recorded.push(`let go ${homeNodeId}`);
+        this.recorded.push(`release ${homeNodeId}`);
         return this.left;
       },
       rekey: (ids: ReadonlySet<string>) => Promise.resolve(this.rekeyed.push(...ids)),
@@ -122,7 +122,7 @@ class Bench {
             ? note('engine takes', homeNodeId, generation)
             : Promise.reject(new Error('ill'));
         },
-        release: (homeNodeId, generation) => note('engine lets go', homeNodeId, generation),
+        release: (homeNodeId, generation) => note('engine releases', homeNodeId, generation),
         forgetReleased: (homeNodeId, generation) => note('engine forgets', homeNodeId, generation),
       },
       log: openLog({ name: 'test', level: 'silent' }),
@@ -198,9 +198,9 @@ spec('takeover', (it) => {
 
   it('takes over and hands off once per generation', async () => {
     const bench = new Bench();
-    assert.is(await bench.hold('b', 'b', 1), 'let go b, engine lets go b 1');
+    assert.is(await bench.hold('b', 'b', 1), 'release b, engine releases b 1');
     assert.is(await bench.hold('b', 'a', 2), 'engine takes b 2');
-    assert.is(await bench.hold('b', 'b', 3), 'let go b, engine lets go b 3');
+    assert.is(await bench.hold('b', 'b', 3), 'release b, engine releases b 3');
     assert.is(await bench.hold('b', 'a', 4), 'engine takes b 4');
   });
 
@@ -228,7 +228,7 @@ spec('takeover', (it) => {
     const bench = new Bench();
     await bench.hold('a', 'a', 1);
     assert.is(await bench.hold('a', 'a', 3, false, { ownedFrom: 1 }), '');
-    assert.is(await bench.hold('a', 'b', 4), 'let go a, engine lets go a 4');
+    assert.is(await bench.hold('a', 'b', 4), 'release a, engine releases a 4');
     assert.is(await bench.hold('a', 'a', 5), 'engine takes a 5');
   });
 
@@ -286,7 +286,7 @@ spec('takeover', (it) => {
     await bench.hold('a', 'b', 2);
     partner.put('takeover', 'a', { generation: 1 });
     await bench.clock.advance(8000);
-    assert.equal(bench.recorded, ['let go a', 'engine lets go a 2']);
+    assert.equal(bench.recorded, ['release a', 'engine releases a 2']);
     partner.put('takeover', 'a', { generation: 2 });
     await bench.clock.advance(1000);
     assert.equal(bench.recorded.slice(2), ['engine forgets a 2']);
@@ -360,7 +360,7 @@ spec('takeover', (it) => {
   });
 
   it('hands off calls that a restarted process finds on an address held by the partner', async () => {
-    assert.is(await new Bench().hold('a', 'b', 5), 'let go a, engine lets go a 5');
+    assert.is(await new Bench().hold('a', 'b', 5), 'release a, engine releases a 5');
   });
 
   it('reports the numbers of kept and lost calls, also after a restart', async () => {

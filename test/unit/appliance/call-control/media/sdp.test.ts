@@ -55,7 +55,7 @@ spec('SDP helpers', (it) => {
     const theirs = keys(`${two}own`);
     assert.ok(isSameKey(theirs, keys(`${one}x`, `${two}y==|2^31`), keys(`${one}z`, `${two}y`)));
     assert.not(isSameKey(theirs, keys(`${one}x`, `${two}y`), keys(`${one}x`, `${two}z`)));
-    assert.ok(isSameKey(sdp(...AUDIO), sdp(...AUDIO), sdp(...AUDIO)), 'nobody encrypts');
+    assert.ok(isSameKey(sdp(...AUDIO), sdp(...AUDIO), sdp(...AUDIO)), 'neither party uses SRTP');
   });
 
   it('reject an offer without a supported codec and name what was offered', () => {
@@ -66,7 +66,7 @@ spec('SDP helpers', (it) => {
     ]) {
       try {
         withOneCodec(text);
-        assert.unreachable('it was taken');
+        assert.unreachable('the input was accepted');
       } catch (error) {
         assert.ok(isOperatingError(error, 'MEDIA_NO_CODEC'), String(error));
       }

@@ -48,6 +48,10 @@ spec('answering a digest challenge', (it) => {
       'the nonce was stale',
     );
     const other = ASKED.replace('carrier', 'gateway');
-    assert.is(answer(request, message(401, { 'WWW-Authenticate': other })), 'house secret', 'another asks');
+    assert.is(
+      answer(request, message(401, { 'WWW-Authenticate': other })),
+      'house secret',
+      'the challenge comes from another realm',
+    );
   });
 });

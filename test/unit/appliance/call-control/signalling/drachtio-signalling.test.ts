@@ -181,7 +181,7 @@ async function open(t: TestContext) {
   const port = await engine.start();
   const signalling = new DrachtioSignalling({ host: '127.0.0.1', port, secret: 's', clock, log });
   const untilEngine = (isWanted: boolean): Promise<unknown> =>
-    waitFor(isWanted ? 'the engine is there' : 'it has gone', () => isThere === isWanted);
+    waitFor(isWanted ? 'the engine is connected' : 'the engine is disconnected', () => isThere === isWanted);
   signalling.start(listener as SignallingListener);
   await untilEngine(true);
   t.defer(() => {
@@ -201,7 +201,7 @@ async function open(t: TestContext) {
   };
   const comes = async (sipCallId: string): Promise<void> => {
     engine.invite(sipCallId);
-    await waitFor('somebody calls', () => calls.length === 1);
+    await waitFor('a call arrives', () => calls.length === 1);
   };
   return { engine, signalling, clock, calls, events, die, restart, comes };
 }

@@ -56,7 +56,7 @@ spec('trunk monitor', (it) => {
     const clock = new FakeClock();
     const watch = new TrunkMonitor({
       trunks: telephony.trunks.map((trunk) => ({ ...trunk, optionsEverySeconds: 0 })),
-      signalling: { probe: () => Promise.reject(new Error('it was asked')) },
+      signalling: { probe: () => Promise.reject(new Error('the trunk was probed unexpectedly')) },
       clock,
       log: openLog({ name: 'test', level: 'silent' }),
     });

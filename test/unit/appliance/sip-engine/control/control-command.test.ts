@@ -18,7 +18,7 @@ function refusal(payload: string | Uint8Array): { id: string; outcome: string; m
     const { id, outcome, message } = error;
     return { id, outcome, message };
   }
-  throw new Error('it was taken');
+  throw new Error('the input was accepted');
 }
 
 const ACK = 'ACK sip:b@10.0.0.9 SIP/2.0\r\nContent-Length: 0\r\n\r\n';

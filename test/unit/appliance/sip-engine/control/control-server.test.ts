@@ -203,7 +203,7 @@ spec('control port', (it) => {
     const { application, logged } = await bench(t, {
       handlers: {
         onCommand: () => {
-          throw new Error('a mistake of ours');
+          throw new Error('internal error');
         },
         onApplicationGone: () => undefined,
       },
@@ -212,7 +212,7 @@ spec('control port', (it) => {
     client.send('i|adopt|d', 'j|ping');
     assert.match((await client.waitForAnswers(3))[1]!, /^response\|i\|NOK\|Server error: /);
     assert.is(client.answers[2], 'response|j|OK|pong');
-    assert.ok(logged.some((line) => line.includes('a mistake of ours')));
+    assert.ok(logged.some((line) => line.includes('internal error')));
   });
 
   it('drops an application whose send queue is full without blocking the others', async (t) => {

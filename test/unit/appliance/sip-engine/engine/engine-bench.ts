@@ -234,7 +234,8 @@ export class EngineBench {
 
   #carry(bytes: Buffer, flow: SipFlow): void {
     const parsed = parseSipMessage(bytes);
-    if (parsed.kind !== 'message') throw new Error(`the engine sent rubbish: ${bytes.toString()}`);
+    if (parsed.kind !== 'message')
+      throw new Error(`the engine sent an unparsable message: ${bytes.toString()}`);
     this.sent.push({ atMs: this.clock.monotonicMs(), message: parsed.message, bytes, flow });
     const { protocol, remoteAddress, remotePort, localAddress, localPort } = flow;
     if (this.partner?.address === remoteAddress) {

@@ -30,7 +30,8 @@ function messageOf(reply: ControlReply): { sip: SipMessage | undefined; sipText:
   if (reply.sip === undefined) return { sip: undefined, sipText: '' };
   const bytes = typeof reply.sip === 'string' ? Buffer.from(reply.sip, 'utf8') : Buffer.from(reply.sip);
   const parsed = parseSipMessage(bytes);
-  if (parsed.kind !== 'message') throw new Error(`an application was told rubbish: ${bytes.toString()}`);
+  if (parsed.kind !== 'message')
+    throw new Error(`an application received an unparsable message: ${bytes.toString()}`);
   return { sip: parsed.message, sipText: bytes.toString('latin1') };
 }
 
@@ -113,7 +114,7 @@ export class VirtualApplication implements EngineApplication {
   last(name: string): ReceivedMessage {
     const found = this.reported.findLast((one) => one.name === name);
     if (found === undefined) {
-      throw new Error(`not told ${name}, only: ${this.reported.map((one) => one.name).join(', ')}`);
+      throw new Error(`${name} was not received; got: ${this.reported.map((one) => one.name).join(', ')}`);
     }
     return found;
   }

@@ -99,7 +99,7 @@ export class VirtualPhone {
   last(name: string): SipMessage {
     const found = this.received.findLast((message) => nameOf(message) === name);
     if (found === undefined) {
-      throw new Error(`no ${name} came, only: ${this.received.map(nameOf).join(', ')}`);
+      throw new Error(`no ${name} was received; got: ${this.received.map(nameOf).join(', ')}`);
     }
     return found;
   }

@@ -162,7 +162,7 @@ export class ProxyBench {
       `To: ${to}`,
       'Call-ID: call-1',
       `CSeq: ${String(cseq)} ${method}`,
-      `Contact: <sip:somebody@${flow.remoteAddress}>`,
+      `Contact: <sip:user@${flow.remoteAddress}>`,
       ...lines,
       'Content-Length: 0',
     ];

@@ -80,7 +80,7 @@ const EVENTS: Readonly<Record<string, Event>> = {
   'provisional time-out': { kind: 'timer', branch: 0, timer: 'provisional' },
   'final time-out': { kind: 'timer', branch: 0, timer: 'final' },
   CANCEL: { kind: 'cancel' },
-  'of no branch': { kind: 'lost', branch: 9, status: 408 },
+  'response for an unknown branch': { kind: 'lost', branch: 9, status: 408 },
 };
 
 const OTHER_POLICY = { ...POLICY, isInvite: false };
@@ -93,11 +93,11 @@ const STATES: Readonly<Record<string, State>> = {
   'Searching, ended, next rings': stateOf('Searching', ['ended', 'ringing'], NO_MORE),
   'Searching, last one calling': stateOf('Searching', ['calling'], NO_MORE),
   'Searching, last one ringing': stateOf('Searching', ['ringing'], NO_MORE),
-  'Searching, ringing, no INVITE': stateOf('Searching', ['ringing'], { policy: OTHER_POLICY }),
+  'Searching, ringing, non-INVITE': stateOf('Searching', ['ringing'], { policy: OTHER_POLICY }),
   'Stopping, cancelled': stateOf('Stopping', ['cancelled'], { isCancelled: true }),
   'Stopping, two cancelled': stateOf('Stopping', ['cancelled', 'cancelled'], { isCancelled: true }),
   'Answered, cancelled': stateOf('Answered', ['cancelled', 'ended']),
-  'Answered, no INVITE': stateOf('Answered', ['calling', 'ended'], { policy: OTHER_POLICY }),
+  'Answered, non-INVITE': stateOf('Answered', ['calling', 'ended'], { policy: OTHER_POLICY }),
   Failed: stateOf('Failed', ['ended']),
 };
 
@@ -166,7 +166,7 @@ const MATRIX: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'final time-out': 'Searching expired: cancel 0',
     CANCEL: 'Stopping cancelled: cancel 0, -final 0',
   },
-  'Searching, ringing, no INVITE': {
+  'Searching, ringing, non-INVITE': {
     '200': 'Answered ended: forward 200, report 200, -final 0, done',
     '302': `Searching ended calling [sip:next]: report 302, -final 0, ${BEGIN.replace('next', 'fresh')}`,
     '486': `Searching ended calling: report 486, -final 0, ${BEGIN}`,
@@ -194,7 +194,7 @@ const MATRIX: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     CANCEL: 'Stopping cancelled cancelled: ',
   },
   'Answered, cancelled': { '200': 'Answered cancelled ended: forward 200' },
-  'Answered, no INVITE': {},
+  'Answered, non-INVITE': {},
   Failed: {},
 };
 

@@ -26,7 +26,7 @@ function answered(options: { readonly flow?: ReturnType<typeof flowOf> } = {}): 
 
 function inDialog(method: string, route: string, more: Partial<RequestOptions> = {}): RequestOptions {
   const lines = [`Route: ${route}`, 'Max-Forwards: 70'];
-  return { method, uri: 'sip:somebody@192.0.2.11', to: CALLEE, branch: `z9hG4bK${method}`, lines, ...more };
+  return { method, uri: 'sip:user@192.0.2.11', to: CALLEE, branch: `z9hG4bK${method}`, lines, ...more };
 }
 
 spec('in-dialog request of a proxied call', (it) => {
@@ -36,7 +36,7 @@ spec('in-dialog request of a proxied call', (it) => {
     bench.request(inDialog('BYE', route, { cseq: 2 }));
     assert.equal(taken(bench), ['11: ACK', '11: BYE']);
     const bye = bench.last(11);
-    assert.is(bye.requestUri, 'sip:somebody@192.0.2.11');
+    assert.is(bye.requestUri, 'sip:user@192.0.2.11');
     assert.equal(bye.headerAll('Route'), []);
     assert.is(bye.header('Max-Forwards'), '69');
     bench.answer(11, 200);

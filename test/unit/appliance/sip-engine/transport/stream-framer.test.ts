@@ -56,32 +56,34 @@ const STREAMS: Readonly<Record<string, readonly [text: string, expected: Partial
   'a ping after a lone CR': ['\r\r\n\r\n\n', { messages: [], pings: 1 }],
   'a single CRLF, which is a pong': ['\r\n', { messages: [], pings: 0 }],
   'lines that end with LF alone': [LF_ONLY + message('a'), { messages: [LF_ONLY, message('a')] }],
-  'a length that is folded and has blanks': [
+  'a folded Content-Length with white space': [
     `OPTIONS sip:a SIP/2.0\r\ncontent-length \t:\r\n  2 \r\n\r\nab${message('b')}`,
     {
       messages: ['OPTIONS sip:a SIP/2.0\r\ncontent-length \t:\r\n  2 \r\n\r\nab', message('b')],
     },
   ],
-  'the same length twice': [
+  'two equal Content-Length headers': [
     `OPTIONS sip:a SIP/2.0\r\nl: 1\r\nContent-Length: 01\r\n\r\na${message('b')}`,
     { messages: ['OPTIONS sip:a SIP/2.0\r\nl: 1\r\nContent-Length: 01\r\n\r\na', message('b')] },
   ],
-  'two lengths': [
+  'conflicting Content-Length headers': [
     'OPTIONS sip:a SIP/2.0\r\nl: 1\r\nContent-Length: 2\r\n\r\nab',
     {
-      messages: ['OPTIONS sip:a SIP/2.0\r\nl: 1\r\nContent-Length: 2\r\n\r\n<two different Content-Length>'],
-      fault: 'two different Content-Length',
+      messages: [
+        'OPTIONS sip:a SIP/2.0\r\nl: 1\r\nContent-Length: 2\r\n\r\n<conflicting Content-Length headers>',
+      ],
+      fault: 'conflicting Content-Length headers',
     },
   ],
-  'no length': [
+  'no Content-Length': [
     WITHOUT_LENGTH + message('lost'),
-    { messages: [`${WITHOUT_LENGTH}<there is no Content-Length>`], fault: 'there is no Content-Length' },
+    { messages: [`${WITHOUT_LENGTH}<Content-Length is missing>`], fault: 'Content-Length is missing' },
   ],
-  'a length in the body or in another header is none': [
+  'a Content-Length inside the body or another header is ignored': [
     `OPTIONS sip:a SIP/2.0\r\nX: 1\r\n Content-Length: 5\r\n\r\nContent-Length: 5`,
-    { fault: 'there is no Content-Length' },
+    { fault: 'Content-Length is missing' },
   ],
-  'a negative length': ['A b SIP/2.0\r\nl: -1\r\n\r\n', { fault: 'Content-Length is no number' }],
+  'a negative Content-Length': ['A b SIP/2.0\r\nl: -1\r\n\r\n', { fault: 'Content-Length is not a number' }],
   'a body above the limit': [
     `A b SIP/2.0\r\nl: 201\r\n\r\n${'x'.repeat(201)}`,
     { messages: ['A b SIP/2.0\r\nl: 201\r\n\r\n<the body is too large>'], fault: 'the body is too large' },
@@ -94,8 +96,8 @@ const STREAMS: Readonly<Record<string, readonly [text: string, expected: Partial
     '!m sip:a SIP/2.0\r\nl: 0\r\n\r\n',
     { messages: ['!m sip:a SIP/2.0\r\nl: 0\r\n\r\n'] },
   ],
-  'something else than SIP': ['\x16\x03\x01\x02\x00', { messages: [], fault: 'not a SIP message' }],
-  'a message that has not ended': [message('a', 'body').slice(0, -1), { messages: [], isPartial: true }],
+  'data that is not SIP': ['\x16\x03\x01\x02\x00', { messages: [], fault: 'not a SIP message' }],
+  'an incomplete message': [message('a', 'body').slice(0, -1), { messages: [], isPartial: true }],
 };
 
 spec('stream framing', (it) => {

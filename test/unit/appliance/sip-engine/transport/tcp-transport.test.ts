@@ -102,7 +102,7 @@ spec('SIP over TCP', (it) => {
     client.send('OPTIONS sip:a SIP/2.0\r\nCall-ID: 1\r\n\r\nlost');
     const [{ text, flow, problem }] = (await waitForMessages(one)) as [(typeof one.got)[0]];
     assert.is(text, 'OPTIONS sip:a SIP/2.0\r\nCall-ID: 1\r\n\r\n');
-    assert.is(problem, 'there is no Content-Length');
+    assert.is(problem, 'Content-Length is missing');
     client.send(message('lost as well'));
     one.layer.send(Buffer.from('400'), flow, new Sender());
     await client.waitForText('400');

@@ -40,7 +40,7 @@ spec('hospital traffic', (it) => {
       waitsMs: [1000, 2000, 9000],
       emergencyWaitsMs: [],
     });
-    assert.match(lines.join('\n'), /3: half within 2\.0 s, the longest after 9\.0 s/);
+    assert.match(lines.join('\n'), /3: median wait 2\.0 s, longest 9\.0 s/);
     assert.match(lines.join('\n'), /8000 no phone[^]*8005 not ready/);
     assert.ok(
       lines.every((line) => line.length <= 80),

@@ -925,7 +925,7 @@ const EVENTS: Readonly<Record<DispatchEvent['kind'], (bench: QueueBench) => Disp
   entryRestored: () => {
     const other = STATES['waiting']?.() ?? new QueueBench();
     const entry = other.state.entries['c1'];
-    if (entry === undefined) throw new Error('it waits');
+    if (entry === undefined) throw new Error('expected a queue entry');
     return { kind: 'entryRestored', entry };
   },
   entryLeft: () => ({ kind: 'entryLeft', callId: 'c1', why: 'abandoned' }),

@@ -11,7 +11,7 @@ import { assert, spec } from '../../../../../support/spec.js';
 const CONFIG: RoutingConfig = parseRouting(exampleRouting);
 
 function textDecision(text: string, confidence = 1) {
-  return decideTrigger(CONFIG, { kind: 'text', text, source: 'call-taker', confidence });
+  return decideTrigger(CONFIG, { kind: 'text', text, source: 'agent', confidence });
 }
 
 /** Sample texts with the expected action and reason. */
@@ -32,7 +32,7 @@ const SENTENCES: readonly (readonly [text: string, action: string, reason: strin
   ['发烧，后来抽搐', 'emergency', 'trigger.word'],
   ['我要投诉', 'department', 'trigger.word'],
   ['想预约挂号', 'none', 'trigger.noKeyword'],
-  ['He has CHEST PAIN!', 'emergency', 'trigger.word'],
+  ['Dad has CHEST PAIN!', 'emergency', 'trigger.word'],
   ['severe chest-pains since noon', 'emergency', 'trigger.word'],
   ['ＣＨＥＳＴ　ＰＡＩＮ', 'emergency', 'trigger.word'],
   ['no chest pain', 'none', 'trigger.denied'],
@@ -61,7 +61,7 @@ spec('keyword triggers', (it) => {
   it('act only above the confidence threshold, but are recorded either way', () => {
     const unsure = textDecision('胸痛', 0.3);
     assert.equal([unsure.action.kind, unsure.reason.key], ['none', 'trigger.uncertain']);
-    assert.equal(unsure.reason.values, { word: '胸痛', source: 'call-taker', confidence: '0.3' });
+    assert.equal(unsure.reason.values, { word: '胸痛', source: 'agent', confidence: '0.3' });
     assert.is(textDecision('胸痛', 0.5).action.kind, 'emergency');
   });
 

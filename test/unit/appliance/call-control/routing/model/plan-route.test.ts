@@ -165,7 +165,7 @@ spec('mayCallBack', (it) => {
     ['01065129000', false, false],
     ['8005', false, false],
   ] as const)
-    it(`${number} may be called back for: ${isAllowed ? 'anybody' : isUrgentAllowed ? 'an emergency' : 'nobody'}`, () => {
+    it(`${number} may be called back for: ${isAllowed ? 'any call' : isUrgentAllowed ? 'emergencies only' : 'no call'}`, () => {
       for (const routing of [mobile, { ...catchAll, outbound }]) {
         assert.is(mayCallBack(question(number, routing), false), isAllowed);
         assert.is(mayCallBack(question(number, routing), true), isUrgentAllowed);

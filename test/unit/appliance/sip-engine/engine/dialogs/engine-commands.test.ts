@@ -288,7 +288,7 @@ spec('CDRs (2.9)', (it) => {
   });
 
   for (const isRinging of [false, true]) {
-    it(`records call-canceled when the caller cancels ${isRinging ? 'while it rang' : 'before anybody answered'}`, () => {
+    it(`records call-canceled when the caller cancels ${isRinging ? 'while it is ringing' : 'before any response'}`, () => {
       const on = recorded();
       const { app, call } = ringing(on);
       if (isRinging) app.answer('INVITE', 180);

@@ -299,8 +299,8 @@ spec('other outgoing requests', (it) => {
   });
 
   for (const [why, status] of [
-    ['that the peer does not know any more', 481],
-    ['that nobody answers', 408],
+    ['rejected with 481', 481],
+    ['that times out', 408],
   ] as const) {
     it(`ends the subscription on a NOTIFY ${why} (RFC 6665 4.2.2)`, async () => {
       const bench = new EngineBench();

@@ -15,18 +15,18 @@ spec('INVITE timeout while waiting for an application', (it) => {
     Pick<PendingInvite, 'isListed' | 'isRelayed' | 'isHeld'>,
     expected: InviteTimeout | undefined,
   ][] = [
-    ['ordinary, held', { isListed: false, isRelayed: false, isHeld: true }, undefined],
-    ['ordinary, not held', { isListed: false, isRelayed: false, isHeld: false }, waits(5000, 'refuse')],
+    ['ordinary call, held', { isListed: false, isRelayed: false, isHeld: true }, undefined],
+    ['ordinary call, not held', { isListed: false, isRelayed: false, isHeld: false }, waits(5000, 'refuse')],
     ['with a fallback, held', { isListed: true, isRelayed: false, isHeld: true }, waits(2000)],
     ['with a fallback, not held', { isListed: true, isRelayed: false, isHeld: false }, waits(2000)],
-    ['of the partner, held', { isListed: false, isRelayed: true, isHeld: true }, waits(1000, 'refuse')],
-    ['of the partner, not held', { isListed: false, isRelayed: true, isHeld: false }, waits(1000, 'refuse')],
+    ["partner's call, held", { isListed: false, isRelayed: true, isHeld: true }, waits(1000, 'refuse')],
+    ["partner's call, not held", { isListed: false, isRelayed: true, isHeld: false }, waits(1000, 'refuse')],
     [
-      'of the partner, listed, held',
+      "partner's call, listed, held",
       { isListed: true, isRelayed: true, isHeld: true },
       waits(1000, 'refuse'),
     ],
-    ['of the partner, listed', { isListed: true, isRelayed: true, isHeld: false }, waits(1000, 'refuse')],
+    ["partner's call, listed", { isListed: true, isRelayed: true, isHeld: false }, waits(1000, 'refuse')],
   ];
   for (const [title, who, expected] of matrix)
     it(title, () => {
