@@ -154,7 +154,7 @@ export function planBox(boxId: string, site: SiteConfig): BoxPlan {
   const locations = site.locations.map((location) => planLocation(boxId, location));
   const hub = locations.find((location) => location.id === 'site');
   if (hub === undefined)
-    throw new Error('a site document always has the place "site" (checked by parseSite)');
+    throw new Error('a site configuration always has the location "site" (checked by parseSite)');
   const remoteLocations = locations.filter((location) => location !== hub);
   return {
     boxId,

@@ -78,7 +78,7 @@ export class EventStream {
   /** Sends a heartbeat, so that the page and any proxies see that the connection is alive. */
   heartbeat(atWallMs: number): void {
     if (this.#isFull) this.#missedHeartbeats += 1;
-    else this.#isFull = !this.#writer.write(`event: beat\ndata: ${String(atWallMs)}\n\n`);
+    else this.#isFull = !this.#writer.write(`event: heartbeat\ndata: ${String(atWallMs)}\n\n`);
   }
 
   drained(): void {
@@ -96,6 +96,6 @@ export class EventStream {
     this.#number += 1;
     const at = atWallMs === undefined ? [] : [`"atWallMs":${String(atWallMs)}`];
     const data = `{${[...at, ...parts].join(',')}}`;
-    this.#isFull = !this.#writer.write(`id: ${String(this.#number)}\nevent: picture\ndata: ${data}\n\n`);
+    this.#isFull = !this.#writer.write(`id: ${String(this.#number)}\nevent: snapshot\ndata: ${data}\n\n`);
   }
 }

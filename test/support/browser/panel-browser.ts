@@ -7,6 +7,7 @@ import type { Box } from '../../../ops/lab/box.js';
 import { getSpace } from '../../../ops/lab/box-plan.js';
 import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/auth/totp.js';
 import { findEndpoint, findSchemaMismatches } from '../panel/find-schema-mismatches.js';
+import { logArchive } from '../daemon-logs.js';
 import { projectRoot } from '../project-files.js';
 import { waitFor } from '../wait.js';
 
@@ -15,6 +16,7 @@ export const PASSWORD = 'a password of the test';
 /** Screenshots for manual review, kept as an artefact of every run. */
 const SHOTS = join(projectRoot, 'artefacts/panel-shots');
 const STEP_MS = 30_000;
+const LAST_SCREEN_TIMEOUT_MS = 3000;
 const TABS_MAX = 40;
 
 /** Passkeys require a host name. This one is not in the lab site's DNS. */
@@ -125,7 +127,12 @@ export class PanelBrowser {
     return new PanelBrowser(browser, page, axe);
   }
 
+  /** Saves the last screen beside the daemons' logs, where it is kept if the test file fails, and closes the browser. */
   async close(): Promise<void> {
+    if (logArchive !== undefined) {
+      const path = join(logArchive, `browser-${String(Date.now())}.png`);
+      await this.page.screenshot({ path, timeout: LAST_SCREEN_TIMEOUT_MS }).catch(() => undefined);
+    }
     await this.#browser.close();
   }
 

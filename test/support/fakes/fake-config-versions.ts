@@ -139,7 +139,7 @@ export class FakeConfigVersions implements ConfigVersionsPort {
   async #reach(): Promise<void> {
     await Promise.resolve();
     if (this.isUnavailable)
-      throw clusterErrors.STORE_UNAVAILABLE({ host: 'fake', port: 0, problem: 'it is away' });
+      throw clusterErrors.STORE_UNAVAILABLE({ host: 'fake', port: 0, problem: 'it is unavailable' });
   }
 }
 

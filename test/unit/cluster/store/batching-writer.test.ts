@@ -123,7 +123,7 @@ spec('BatchingWriter', (it) => {
     const backlog = writer.backlog();
     assert.equal([backlog.entries, backlog.isStoreReachable], [60, false]);
     assert.is(backlog.oldestAgeMs, 3_600_000);
-    assert.match(backlog.lastError ?? '', /writing to the store: .*it is away/);
+    assert.match(backlog.lastError ?? '', /writing to the store: .*it is unavailable/);
     // Attempts are at most 5 s apart, and half that on average with jitter.
     assert.ok(store.attempts > 3600 / 5 && store.attempts < 3600, String(store.attempts));
     store.state = 'up';

@@ -89,7 +89,7 @@ spec('snapshot stream route', (it) => {
     identity.findSession = findSession;
     resumers[0]?.();
     const reader = await read(panel, port, cookie);
-    await waitFor('the snapshot', () => reader.text().includes('event: picture'));
+    await waitFor('the snapshot', () => reader.text().includes('event: snapshot'));
     assert.is(listening, 1, 'only the second client is subscribed');
     reader.response.destroy();
     await waitFor('no client is subscribed', () => listening === 0);
@@ -112,7 +112,7 @@ spec('snapshot stream route', (it) => {
     const panel = await openPanel();
     const port = await listen(t, panel);
     const reader = await read(panel, port, await panel.logIn(['operations']));
-    await waitFor('the snapshot', () => reader.text().includes('event: picture'));
+    await waitFor('the snapshot', () => reader.text().includes('event: snapshot'));
     reader.response.pause();
     const call = {
       callId: 'x',

@@ -841,7 +841,7 @@ spec('snapshot event stream', (it) => {
     assert.is(written.length, 2);
     assert.is(topicsOf(written[0]).length, 14);
     assert.equal(topicsOf(written[1]), ['atWallMs', 'queues', 'calls']);
-    assert.match(written[1] ?? '', /^id: 2\nevent: picture\n/);
+    assert.match(written[1] ?? '', /^id: 2\nevent: snapshot\n/);
   });
 
   it('pauses while the connection is congested, then sends only the latest snapshot', () => {
