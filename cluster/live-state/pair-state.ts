@@ -1,5 +1,5 @@
 /**
- * State machine that decides whether calls wait for replication to the partner (continuity.md, rule 12). Pure.
+ * State machine that decides whether calls wait for replication to the partner (continuity rule 12). Pure.
  *
  *             resumed             probed in < 10 ms
  *     away -------------> alone ---------------------> paired(0) <--- acked ---+

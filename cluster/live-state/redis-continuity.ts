@@ -1,6 +1,6 @@
 /**
  * Writes the SIP engine's records to the local Redis and reads the partner's records from the local replica
- * (continuity.md, rules 10 to 14). It matches the engine's `ContinuityPort`, which this folder may not import; the
+ * (continuity rules 10 to 14). It matches the engine's `ContinuityPort`, which this folder may not import; the
  * contract suite keeps the two compatible.
  *
  * Changes are sent in exchanges, one at a time. An exchange is a pipeline of writes, followed by one WAIT if a call

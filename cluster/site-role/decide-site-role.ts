@@ -1,5 +1,5 @@
 /**
- * Decides the site role of a node, which determines what it may do (continuity.md rules 6 and 7). Pure.
+ * Decides the site role of a node, which determines what it may do (continuity rules 6 and 7). Pure.
  *
  *     switched on ──► Island ──► Full ◄──► Fenced
  *                        └────────────────────▲

@@ -1,6 +1,6 @@
 /**
  * A node fails with 500 established calls; its partner takes over the service address and continues all of them
- * (continuity.md rules 10 to 13). Failure detection time is not measured: the test moves the address itself.
+ * (continuity rules 10 to 13). Failure detection time is not measured: the test moves the address itself.
  */
 import { inspect } from 'node:util';
 import { SERVICE_ADDRESSES } from '../support/box/test-box.js';

@@ -64,7 +64,7 @@ const $ = (id) => document.getElementById(id);
 const setText = (id, text) => { $(id).textContent = text; };
 const clock = (iso) => iso ? new Date(iso).toLocaleString('zh-CN', { hour12: false }) : '—';
 const severities = { up: 'good', starting: 'soon', waiting: 'soon', stopping: 'soon', failed: 'bad' };
-const words = { up: '运行中', starting: '启动中', waiting: '等待重启', stopping: '停止中', stopped: '已停止', failed: '失败' };
+const stateNames = { up: '运行中', starting: '启动中', waiting: '等待重启', stopping: '停止中', stopped: '已停止', failed: '失败' };
 const titles = {
   home: (s) => ['节点 ' + s.node.id + ' 运行中', 'Node ' + s.node.id + ' is active'],
   failedOver: (s) => ['节点 ' + s.node.id + ' 已接管节点 ' + s.homeNodeId + ' 的虚拟IP', 'Node ' + s.node.id + ' has taken over the service address of node ' + s.homeNodeId],
@@ -99,7 +99,7 @@ function show(s) {
   setText('summary', s.report.summary || '');
   const daemons = s.report.daemons.map((d) => {
     const key = d.state.toLowerCase();
-    return line(d.name, Object.hasOwn(words, key) ? words[key] + ' ' + d.state : d.state, d.detail, Object.hasOwn(severities, key) ? severities[key] : 'unknown');
+    return line(d.name, Object.hasOwn(stateNames, key) ? stateNames[key] + ' ' + d.state : d.state, d.detail, Object.hasOwn(severities, key) ? severities[key] : 'unknown');
   });
   $('daemons').replaceChildren(...(s.report.state === 'fresh' ? daemons : [noReport(s.report)]));
 }

@@ -139,7 +139,7 @@ function pairAlarms(node: SnapshotNode, nowWallMs: number): readonly Alarm[] {
   ];
 }
 
-/** Returns alarms for a partner that is alive but whose VRRP advertisements do not arrive (continuity.md, rule 4). */
+/** Returns alarms for a partner that is alive but whose VRRP advertisements do not arrive (continuity rule 4). */
 function heartbeatAlarms({ nodeId, serviceAddresses }: SnapshotNode): readonly Alarm[] {
   return serviceAddresses
     .filter(({ isPathLost }) => isPathLost === true)

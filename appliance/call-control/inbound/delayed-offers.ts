@@ -1,6 +1,6 @@
 /**
  * Handles INVITEs without SDP (RFC 3261 13.2.1): the caller gets our offer and then waits as an answered call. An
- * emergency gets an offer even while rtpengine is failing, and its media then bypasses rtpengine (continuity.md, rule
+ * emergency gets an offer even while rtpengine is failing, and its media then bypasses rtpengine (continuity rule
  * 19c).
  */
 import type { Log } from '../../../cluster/base/log.js';

@@ -1,7 +1,7 @@
 /**
  * Tracks which node holds each service address, as the node service publishes it in live state, and the generation
  * under which CDRs are written. After a takeover the generation is higher than any that the failed node used
- * (continuity.md rule 15).
+ * (continuity rule 15).
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';

@@ -1,5 +1,5 @@
 /**
- * Monitors whether the partner holds the dialog state of this node's SIP engine (continuity.md, rule 12). It relays the
+ * Monitors whether the partner holds the dialog state of this node's SIP engine (continuity rule 12). It relays the
  * engine's own status to the panel, which cannot query the engine directly.
  */
 import type { Clock } from '../../../cluster/base/clock.js';

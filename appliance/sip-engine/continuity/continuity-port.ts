@@ -1,5 +1,5 @@
 /**
- * Storage for the state that the partner needs to take over this engine's calls (continuity.md, rules 12 to 14). A
+ * Storage for the state that the partner needs to take over this engine's calls (continuity rules 12 to 14). A
  * record is a JSON string stored by service address and key.
  *
  * Writes never throw and never wait for an unhealthy store, so a replication failure cannot lose a call. When the store

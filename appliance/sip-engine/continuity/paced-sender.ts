@@ -1,5 +1,5 @@
 /**
- * Rate-limits the requests sent after a takeover (continuity.md, rule 17). A burst of a thousand re-INVITEs would
+ * Rate-limits the requests sent after a takeover (continuity rule 17). A burst of a thousand re-INVITEs would
  * overrun phone and LAN buffers and delay the calls that are ringing. Jobs run by priority, then by age, and at most
  * `jobsMax` run in any window of `spanMs`.
  *

@@ -1,5 +1,5 @@
 /**
- * Writes snapshots for the partner whenever state changes (continuity.md rules 12 to 14). Without a continuity port,
+ * Writes snapshots for the partner whenever state changes (continuity rules 12 to 14). Without a continuity port,
  * nothing is written and nothing waits.
  *
  * Key prefixes: `d/` for dialogs, `t/` for INVITE transactions, `b/` for bindings. Each record is stored under the
@@ -75,7 +75,7 @@ export class SnapshotPublisher {
     return this.#generations.get(addressId) ?? 0;
   }
 
-  /** @returns false if a higher generation is already known, so the given one is stale (continuity.md rule 2). */
+  /** @returns false if a higher generation is already known, so the given one is stale (continuity rule 2). */
   raiseGeneration(addressId: string, generation: number): boolean {
     if (generation < this.generationOf(addressId)) return false;
     this.#generations.set(addressId, generation);

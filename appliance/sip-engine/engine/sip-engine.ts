@@ -222,7 +222,7 @@ export class SipEngine {
   }
 
   /**
-   * Takes over the partner's calls on a service address (continuity.md rules 2 and 11).
+   * Takes over the partner's calls on a service address (continuity rules 2 and 11).
    * @param isNotTakenOver The partner had not yet taken over the calls that this engine released.
    * @throws SIP_STALE_GENERATION, or the store's error if it cannot be read.
    */

@@ -1,7 +1,7 @@
 /**
  * Rechecks address ownership after the process or its machine has stalled, because the partner may have taken over its
  * service addresses and calls in the meantime. Until the check completes, nothing is sent or processed: an old INVITE
- * would ring a second seat, and an old timer would end a call that continues on the partner (continuity.md rule 3).
+ * would ring a second seat, and an old timer would end a call that continues on the partner (continuity rule 3).
  *
  * Traffic is held for at most `CHECK_TIMEOUT_MS`. A node that cannot find out keeps the addresses it had (rule 5).
  */

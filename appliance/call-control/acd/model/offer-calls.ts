@@ -113,7 +113,7 @@ function firstSeat(draft: DispatchDraft, entry: QueueEntry, ringing: readonly Se
   const partners = draft.nonRingingPartnerSeats();
   return (
     chooseEmergencySeat(entry, nonRinging.filter(takesEmergencies), nowWallMs) ??
-    // The partner's seat is rung without asking (continuity.md, rule 19a). At worst it is busy and the next seat rings.
+    // The partner's seat is rung without asking (continuity rule 19a). At worst it is busy and the next seat rings.
     chooseEmergencySeat(entry, partners.filter(takesEmergencies), nowWallMs) ??
     takeFromOrdinary(draft, entry) ??
     // A seat that is not meant for emergencies is better than none.

@@ -1,5 +1,5 @@
 /**
- * Handles the partner's updates about its callers and seats, and its seat offers (continuity.md, rule 16).
+ * Handles the partner's updates about its callers and seats, and its seat offers (continuity rule 16).
  *
  *     dispatches the seat                     has the caller
  *         │  offerSeatToPartner(call, seat) ─────────────► │  if first in the queue and not ringing: ring the seat

@@ -23,7 +23,7 @@ export interface Seat {
   readonly takesEmergencies: boolean;
   /** The phone is registered. */
   readonly isReachable: boolean;
-  /** The only node that offers calls to this seat (continuity.md, rule 16). */
+  /** The only node that offers calls to this seat (continuity rule 16). */
   readonly dispatchNode: string;
   /** When the seat became ready; used by the longest-idle strategy. */
   readonly idleSinceWallMs: number;

@@ -1,5 +1,5 @@
 /**
- * Takes over the calls of a service address that has moved to this node (continuity.md rules 2, 11). All records are
+ * Takes over the calls of a service address that has moved to this node (continuity rules 2, 11). All records are
  * read together and restored in one step. Only the resulting messages are paced, because phones drop bursts.
  */
 import { isOperatingError } from '../../../../cluster/base/errors.js';

@@ -167,7 +167,7 @@ export class ServerRequestTable {
 
   /**
    * Sends 100 Trying once the partner has stored the INVITE, because a 100 stops the caller's retransmissions
-   * (continuity.md rule 14).
+   * (continuity rule 14).
    */
   sendTrying(request: ServerRequest): void {
     this.publishInvite(request);

@@ -191,7 +191,7 @@ export class ServerRequests {
   adopt(request: ServerRequest): void {
     this.#table.keep(request);
     request.isRecorded = true;
-    // Replicate it from here, so that the next takeover finds it (continuity.md rule 11).
+    // Replicate it from here, so that the next takeover finds it (continuity rule 11).
     this.#table.publishInvite(request);
     this.#newRequests.expectApplication('invite');
     this.#newRequests.offer(request, { verb: 'invite' });

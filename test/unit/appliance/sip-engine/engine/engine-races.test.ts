@@ -143,7 +143,7 @@ spec('BYE races', (it) => {
     assert.is(phone.take(), 'BYE, 481 INVITE');
   });
 
-  it("cancels a pending outgoing re-INVITE before sending the application's BYE (facts 2.6)", () => {
+  it("cancels a pending outgoing re-INVITE before sending the application's BYE", () => {
     const { app, phone, call, dialogId } = answered();
     app.requestInDialog(dialogId, 'INVITE', {}, SDP);
     call.respond(phone.last('INVITE'), 100);

@@ -1,4 +1,4 @@
-/** Tests how the engine rewrites headers from applications (facts 2.7). */
+/** Tests how the engine rewrites headers from applications. */
 import {
   findContentType,
   tagOf,

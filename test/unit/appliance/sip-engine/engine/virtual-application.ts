@@ -23,7 +23,7 @@ export interface ReceivedMessage {
   readonly sipText: string;
 }
 
-/** Index of the first field after the metadata in drachtio's protocol (facts 2.4). */
+/** Index of the first field after the metadata in drachtio's protocol. */
 const AFTER_META = { message: 8, echo: 10 };
 
 function messageOf(reply: ControlReply): { sip: SipMessage | undefined; sipText: string } {

@@ -1,4 +1,4 @@
-/** Tests what the engine sends to applications: echoes, IDs, error texts and CDRs (facts 2.4, 2.5, 2.8, 2.9). */
+/** Tests what the engine sends to applications: echoes, IDs, error texts and CDRs. */
 import { assert, spec } from '../../../../../support/spec.js';
 import { answered, calling, connected, clearReceived, ringing, stage, type Stage } from '../bench-calls.js';
 import { EngineBench, TRANSACTION_TIMEOUT_MS, SDP } from '../engine-bench.js';

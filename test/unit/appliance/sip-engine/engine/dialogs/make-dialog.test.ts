@@ -97,7 +97,7 @@ spec('UAC dialog (12.1.2)', (it) => {
   });
 });
 
-spec('NAT detection (facts 2.7)', (it) => {
+spec('NAT detection', (it) => {
   const isNated = (
     contact: string,
     more: Record<string, string> = {},

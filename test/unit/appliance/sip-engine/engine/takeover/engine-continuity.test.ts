@@ -1,5 +1,5 @@
 /**
- * Tests that calls survive the loss of the node or application that handled them (continuity.md, rules 2 and 11 to 14).
+ * Tests that calls survive the loss of the node or application that handled them (continuity rules 2 and 11 to 14).
  */
 import { FakeClock } from '../../../../../../cluster/base/clock.js';
 import { FakeContinuity } from '../../../../../support/fakes/fake-continuity.js';

@@ -1,4 +1,4 @@
-/** Tests where messages are sent and which local addresses they carry (RFC 3261 8, 12, 18; RFC 3581; facts 2.7). */
+/** Tests where messages are sent and which local addresses they carry (RFC 3261 8, 12, 18; RFC 3581). */
 import { assert, spec } from '../../../../../support/spec.js';
 import { answered, calling, connected, clearReceived, ringing, stage } from '../bench-calls.js';
 import {
@@ -152,7 +152,7 @@ spec('dialog route set', (it) => {
 spec('phone behind NAT', (it) => {
   const NATED = '<sip:alice@192.168.1.7:5062>';
 
-  it('sends requests to the source address of its INVITE (facts 2.7)', () => {
+  it('sends requests to the source address of its INVITE', () => {
     const { bench, app, dialogId } = answered(stage(), { contact: NATED });
     app.requestInDialog(dialogId, 'INFO');
     assert.is(destinationOf(lastSent(bench)), 'udp 10.77.1.50:5060');
@@ -377,7 +377,7 @@ spec('phone registered over TCP', (it) => {
   };
   const URI = 'sip:tina@10.77.1.80:5060;transport=tcp';
 
-  it('is called over that connection regardless of its Contact port (facts 2.7)', () => {
+  it('is called over that connection regardless of its Contact port', () => {
     const { bench, app } = registered();
     app.request(`INVITE ${URI}`, {}, SDP);
     assert.is(lastSent(bench).flow.connectionId, 7);
@@ -660,7 +660,7 @@ spec('local identity', (it) => {
     assert.ok(!invite.callId.includes(ADDRESS_A));
   });
 
-  it('replaces localhost only in From, To, Contact and P-Asserted-Identity (facts 2.7)', () => {
+  it('replaces localhost only in From, To, Contact and P-Asserted-Identity', () => {
     const { app, phone } = stage();
     const headers = {
       From: '"Desk" <sip:100@localhost>',
@@ -700,7 +700,7 @@ spec('local identity', (it) => {
 });
 
 spec('headers from applications', (it) => {
-  it('drops headers that the engine controls (facts 2.7)', () => {
+  it('drops headers that the engine controls', () => {
     const { app, phone } = stage();
     const forbidden = {
       Via: 'SIP/2.0/UDP evil.example',

@@ -113,7 +113,7 @@ spec('outgoing call', (it) => {
     assert.is(app.take(), '486 INVITE');
   });
 
-  it('retransmits the INVITE over UDP and generates a 408 after 32 s (facts 2.8)', async () => {
+  it('retransmits the INVITE over UDP and generates a 408 after 32 s', async () => {
     const { bench, app } = calling();
     await bench.advance(TRANSACTION_TIMEOUT_MS);
     assert.equal(bench.times('INVITE'), [0, 500, 1500, 3500, 7500, 15_500, 31_500]);
@@ -150,7 +150,7 @@ spec('outgoing call', (it) => {
     assert.is(phone.take(), 'CANCEL');
   });
 
-  it('reports an unreachable phone as 503 after the echo (facts 2.8)', () => {
+  it('reports an unreachable phone as 503 after the echo', () => {
     const { bench, app } = stage();
     bench.isDown = () => true;
     app.request('INVITE sip:bob@10.77.1.60', FROM, SDP);
@@ -159,7 +159,7 @@ spec('outgoing call', (it) => {
     assert.equal(fields.slice(3, 7), ['0', 'udp', '', '0']);
   });
 
-  it("retries with credentials, using the application's Call-ID, From tag and CSeq (facts 2.6)", () => {
+  it("retries with credentials, using the application's Call-ID, From tag and CSeq", () => {
     const { app, phone, invite, call } = calling();
     call.respond(invite, 407, { headers: { 'Proxy-Authenticate': 'Digest realm="x", nonce="y"' } });
     const headers = {

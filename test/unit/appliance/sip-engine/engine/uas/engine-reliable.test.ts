@@ -124,7 +124,7 @@ spec('sending a reliable provisional response', (it) => {
     assert.is(phone.take(), '200 PRACK, 200 PRACK, 481 PRACK');
   });
 
-  it('reports an error to the application if the peer does not support 100rel (facts 2.6)', () => {
+  it('reports an error to the application if the peer does not support 100rel', () => {
     const { app, phone } = ringing();
     app.answer('INVITE', 183, RELIABLE, SDP);
     assert.is(app.take(), 'NOK Remote endpoint does not support 100rel');
@@ -230,7 +230,7 @@ spec('receiving a reliable provisional response', (it) => {
 });
 
 spec('UPDATE (RFC 3311)', (it) => {
-  it("delivers and answers an early UPDATE under the INVITE's transaction ID (facts 2.6)", () => {
+  it("delivers and answers an early UPDATE under the INVITE's transaction ID", () => {
     const { app, phone, call } = ringingReliably();
     call.request('PRACK', { headers: rack(phone.last('183 INVITE')) });
     app.answer('PRACK', 200);

@@ -139,7 +139,7 @@ spec('incoming call', (it) => {
     assert.is(phone.take(), '481 CANCEL');
   });
 
-  it('delivers a CANCEL before any response without a dialog ID (facts 2.6)', () => {
+  it('delivers a CANCEL before any response without a dialog ID', () => {
     const { app, phone, call } = stage();
     call.invite();
     call.cancel();
@@ -289,7 +289,7 @@ spec('established incoming call', (it) => {
     assert.is(app.take(), '');
   });
 
-  it('delivers INFO in an unknown dialog to an application, as drachtio-server does (facts 0.2)', () => {
+  it('delivers INFO in an unknown dialog to an application, as drachtio-server does', () => {
     const bench = new EngineBench();
     const app = bench.application({ routes: ['info'] });
     const phone = bench.phone('alice', 50);

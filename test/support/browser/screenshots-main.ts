@@ -1,6 +1,6 @@
 /**
- * Takes screenshots of every page of a running demo hospital: `node dist/test/support/browser/make-pictures-main.js`.
- * They are written to artefacts/pictures for manual review. `--docs` also updates the screenshots in the documentation.
+ * Takes screenshots of every page of a running demo hospital: `node dist/test/support/browser/screenshots-main.js`.
+ * They are written to artefacts/screenshots for manual review. `--docs` also updates the screenshots in the documentation.
  *
  * Further arguments restrict the run to the named pages and display variants, for example `wall zh-dark`.
  */
@@ -16,7 +16,7 @@ import { projectRoot } from '../project-files.js';
 import { waitFor } from '../wait.js';
 import { PanelBrowser, readFirstCode } from './panel-browser.js';
 
-const FOLDER = join(projectRoot, 'artefacts/pictures');
+const FOLDER = join(projectRoot, 'artefacts/screenshots');
 const PAGES = [
   'overview',
   'wall',
@@ -55,7 +55,7 @@ async function seatAtPhone(box: Box): Promise<void> {
   const { agents } = await box.requestCallControl('a', 'directory');
   const { id, name, departments, skills, language } = agents[1]!;
   const agent = { id, name, departments, skills, language, account: 'li.na' };
-  await box.requestCallControl('a', 'changeStaff', { change: { kind: 'putAgent', agent }, by: 'pictures' });
+  await box.requestCallControl('a', 'changeStaff', { change: { kind: 'putAgent', agent }, by: 'screenshots' });
 }
 
 /** Returns the items named on the command line, or all items if none is named. */
