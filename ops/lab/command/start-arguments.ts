@@ -20,7 +20,7 @@ const CALLS_PER_MINUTE = 12;
 const USAGE =
   'npm start -- [--box ID] [--layout LAYOUT] [--calls N] [--attach INTERFACE] [--panel-listen ADDRESS[:PORT]]';
 
-export const START_HELP = `Brings a site in a box up in the foreground; Ctrl-C takes it down.
+export const START_HELP = `Starts a lab site (a "box") in the foreground. Ctrl-C stops it.
 
   ${USAGE}
 

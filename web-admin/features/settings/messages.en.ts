@@ -45,7 +45,7 @@ export const en: Record<keyof typeof zh, string> = {
   'settings.emergencies': 'Emergency calls',
   'settings.reserve': 'Reserved agents',
   'settings.reserveHelp': 'Kept free for emergency calls. You can lower this during a surge.',
-  'settings.ringAll': 'Ring all emergency agents after',
+  'settings.ringAll': 'Ring all available agents after',
   'settings.external': 'Ring the external number after',
   'settings.queues': 'Queues',
   'settings.department': 'Department',

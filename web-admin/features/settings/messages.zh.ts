@@ -41,7 +41,7 @@ export const zh = {
   'settings.emergencies': '急救来电',
   'settings.reserve': '预留坐席数',
   'settings.reserveHelp': '为急救来电预留，不分配普通来电；话务高峰时可临时调低',
-  'settings.ringAll': '急救坐席全员振铃前等待',
+  'settings.ringAll': '急救来电全员振铃前等待',
   'settings.external': '转外线前等待',
   'settings.queues': '队列',
   'settings.department': '科室',
