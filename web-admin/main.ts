@@ -1,7 +1,7 @@
 /**
  * Entry point of a node's admin panel.
  *
- *     node dist/web-admin/main.js --site <site document> --node <node document> [--demo-login]
+ *     node dist/web-admin/main.js --site <site config> --node <node config> [--demo-login]
  *
  * Invariant: no call depends on the panel, and it can start, log users in and show this node without the store or any
  * other node.

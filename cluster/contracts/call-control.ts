@@ -58,7 +58,7 @@ const staffChange = object({
   seen: optional(string),
 }) as Schema<StaffChangeRequest>;
 
-/** Validates a document and stores it as a new version. A missing or invalid one is rejected with CONFIG_INVALID. */
+/** Validates a config and stores it as a new version. A missing or invalid one is rejected with CONFIG_INVALID. */
 const propose = method({ config: optional(anyValue), by }).returns<ConfigVersion>();
 const activate = method({ version, by, insteadOf }).returns<ConfigVersion>();
 /** Reactivates the previously active version. */

@@ -9,8 +9,6 @@ const CONCURRENT_HASHES_MAX = 2;
 const DUMMY_HASH =
   '$argon2id$v=19$m=65536,t=3,p=4$cY5UKQF6C7fgjeulf1ruRw$y25ncNRDD+HOf9dpn88cVHWA6AN/wVgXxa7tMoxkS0c';
 
-export const PASSWORD_LENGTH_MIN = 12;
-
 let running = 0;
 const waiting: (() => void)[] = [];
 

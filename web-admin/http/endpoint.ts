@@ -36,9 +36,6 @@ export interface Endpoint {
   readonly produces?: string;
 }
 
-/** Method and path of a route, such as `GET /api/calls/:callId`. */
-export type EndpointKey = `${'GET' | 'POST' | 'PATCH' | 'DELETE'} /${string}`;
-
 export type PartOf<
   E extends Endpoint,
   Part extends 'params' | 'query' | 'body' | 'response',

@@ -1,5 +1,5 @@
 /**
- * Tracks the active version of a configuration document that administrators can change at run time. Each node polls its
+ * Tracks the active version of a configuration that administrators can change at run time. Each node polls its
  * local replica of the store and saves the accepted version in a signed file, from which it starts when the store is
  * unavailable (continuity rule 21). A version that is incompatible with the node's other configuration is rejected, and
  * the previous version stays active.
@@ -15,7 +15,7 @@ import { sealConfig } from '../../../firmware-config/load/sealed-config.js';
 
 export interface ActiveConfigOptions<T extends object> {
   readonly kind: ConfigKind;
-  /** The document from the node's initial setup. It becomes the first version if the store has none. */
+  /** The config from the node's initial setup. It becomes the first version if the store has none. */
   readonly given: T;
   readonly file: Pick<SignedFile, 'read' | 'write'>;
   readonly configVersions: Pick<ConfigVersionsPort, 'findActive' | 'findActiveAtLeader' | 'addFirst'>;
@@ -25,11 +25,11 @@ export interface ActiveConfigOptions<T extends object> {
    */
   readonly read: (json: string) => Promise<T>;
   /**
-   * Called when a version fails validation on its own. Checks whether the newest versions of all documents are
+   * Called when a version fails validation on its own. Checks whether the newest versions of all configs are
    * compatible with each other and, if so, activates them and resolves to true. Never rejects.
    */
   readonly acceptTogether: () => Promise<boolean>;
-  /** Called when a document becomes active on this node. */
+  /** Called when a config becomes active on this node. */
   readonly onAccepted: (config: T) => void;
   readonly clock: Clock;
   readonly log: Log;
@@ -161,7 +161,7 @@ export class ActiveConfig<T extends object> {
     const { clock } = this.#options;
     while (!this.#isStopped) {
       await this.poll();
-      // Poll in step with the other documents so that one store query serves them all.
+      // Poll in step with the other configs so that one store query serves them all.
       await clock.sleep(POLL_INTERVAL_MS - (clock.monotonicMs() % POLL_INTERVAL_MS));
     }
   }

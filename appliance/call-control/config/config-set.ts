@@ -1,5 +1,5 @@
 /**
- * Treats a node's routing, staff and settings documents as a set. Each is polled separately, and a version that is
+ * Treats a node's routing, staff and settings configs as a set. Each is polled separately, and a version that is
  * incompatible with the others is rejected. After several changes, none may be compatible with the versions that a node
  * was set up or restarted with; the newest versions of all three are then accepted together or not at all.
  */
@@ -20,12 +20,12 @@ export interface Followed {
 export interface ConfigSetOptions {
   readonly followed: () => Followed;
   /**
-   * Validates the documents together.
-   * @returns The text of each sealed document.
+   * Validates the configs together.
+   * @returns The text of each sealed config.
    * @throws CONFIG_INVALID if they are invalid.
    */
   readonly check: (configVersions: ChangedConfigs) => Promise<ChangedConfigs<string>>;
-  /** Called once all three documents are active. */
+  /** Called once all three configs are active. */
   readonly onAccepted: () => void;
 }
 
@@ -39,13 +39,13 @@ export class ConfigSet {
     this.#options = options;
   }
 
-  /** True while some documents of the set are active and the others are about to be. */
+  /** True while some configs of the set are active and the others are about to be. */
   get isActivating(): boolean {
     return this.#isActivating;
   }
 
   /**
-   * Activates the newest versions of all documents if they are compatible. Never rejects.
+   * Activates the newest versions of all configs if they are compatible. Never rejects.
    * @returns Whether they were activated.
    */
   async accept(): Promise<boolean> {
@@ -74,7 +74,7 @@ export class ConfigSet {
       await Promise.all(written);
       return true;
     } catch {
-      // The document that triggered this check reports its own error.
+      // The config that triggered this check reports its own error.
       return false;
     }
   }

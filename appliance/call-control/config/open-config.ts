@@ -1,4 +1,4 @@
-/** Connects the run-time configuration documents to the store, the local disk and the validators. */
+/** Connects the run-time configuration to the store, the local disk and the validators. */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { ConfigVersionsPort } from '../../../cluster/store/config/config-versions-port.js';
@@ -204,7 +204,7 @@ class StoredRuntimeConfig implements RuntimeConfig {
   }
 
   /**
-   * At start-up, documents sealed by another release are validated once as a set instead, because each validation takes
+   * At start-up, configs sealed by another release are validated once as a set instead, because each validation takes
    * a second.
    */
   #check(question: ChangeToCheck): Promise<string> {

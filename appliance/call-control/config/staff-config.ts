@@ -27,7 +27,7 @@ export interface StaffConfigOptions extends Pick<
   >;
   /**
    * Runs the full, slow validation.
-   * @returns The text of the sealed document.
+   * @returns The text of the sealed config.
    * @throws CONFIG_INVALID if it is invalid.
    */
   readonly check: (staff: Staff) => Promise<string>;
@@ -112,7 +112,7 @@ export class StaffConfig {
             ? { config: staffOf(given), isSealed: true }
             : openSealed(KIND, JSON.parse(json));
         const before = config as Staff;
-        // A seat that was added to the setup later is in no stored document yet, so the client saw its setup values.
+        // A seat that was added to the setup later is in no stored config yet, so the client saw its setup values.
         checkNoConflict(staffOf(withStaff(given, before)), change);
         const after = changeStaff(before, change);
         // Validate fully: once sealed by this release, anything that an older release allowed would never be checked.

@@ -4,13 +4,13 @@ import type { ChangeToCheck } from '../../../firmware-config/validate/check-chan
 
 export type CheckAnswer = { readonly json: string } | { readonly error: OperatingErrorFields };
 
-/** Far more than any document needs. */
+/** Far more than any config needs. */
 const HEAP_MB_MAX = 128;
 
 /**
- * Validates a document in a worker thread.
+ * Validates a config in a worker thread.
  * @returns The text that `checkConfigChange` produces.
- * @throws CONFIG_INVALID if the document is invalid.
+ * @throws CONFIG_INVALID if the config is invalid.
  */
 export async function checkInWorker(question: ChangeToCheck): Promise<string> {
   const worker = new Worker(new URL('./validate-worker-main.js', import.meta.url), {

@@ -1,5 +1,5 @@
 /**
- * Validates one changed document in a worker thread, because the validation library takes half a second of CPU to load
+ * Validates one changed config in a worker thread, because the validation library takes half a second of CPU to load
  * and the call-handling thread cannot spare it. Posts `{ json }` or `{ error }` and exits.
  */
 import { parentPort, workerData } from 'node:worker_threads';

@@ -1,5 +1,5 @@
 /**
- * Manages the versions of a configuration document in the store, which users propose, activate and roll back, and the
+ * Manages the versions of a configuration in the store, which users propose, activate and roll back, and the
  * version that is active on this node (active-config.ts).
  */
 import type {
@@ -17,13 +17,13 @@ export interface VersionedConfigOptions<T extends object> extends Omit<
 > {
   readonly configVersions: ConfigVersionsPort;
   /**
-   * Validates a document as a user wrote it.
-   * @returns The text of the sealed document.
+   * Validates a config as a user wrote it.
+   * @returns The text of the sealed config.
    * @throws CONFIG_INVALID if it is invalid.
    */
   readonly check: (config: unknown) => Promise<string>;
   /**
-   * Checks that a valid document is compatible with the node's other configuration.
+   * Checks that a valid config is compatible with the node's other configuration.
    * @throws CONFIG_INVALID if it is not.
    */
   readonly checkCompatible: (config: T) => void;
@@ -76,7 +76,7 @@ export class VersionedConfig<T extends object> {
   }
 
   /**
-   * Validates a document and stores it as a new version.
+   * Validates a config and stores it as a new version.
    * @throws CONFIG_INVALID, or any error from the store.
    */
   async propose(config: unknown, by: string): Promise<ConfigVersion> {

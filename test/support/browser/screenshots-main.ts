@@ -55,7 +55,10 @@ async function seatAtPhone(box: Box): Promise<void> {
   const { agents } = await box.requestCallControl('a', 'directory');
   const { id, name, departments, skills, language } = agents[1]!;
   const agent = { id, name, departments, skills, language, account: 'li.na' };
-  await box.requestCallControl('a', 'changeStaff', { change: { kind: 'putAgent', agent }, by: 'screenshots' });
+  await box.requestCallControl('a', 'changeStaff', {
+    change: { kind: 'putAgent', agent },
+    by: 'screenshots',
+  });
 }
 
 /** Returns the items named on the command line, or all items if none is named. */

@@ -12,7 +12,7 @@ import { isAtWork } from './seat.js';
 const CALLBACK_EXPIRY_MS = 86_400_000;
 /**
  * How long an emergency waits when no seat can ring; a reconnecting phone or a starting process may provide one by
- * then. Shorter than the time for which an unreachable phone is skipped (`FOR_NOW_MS`), because repeated failed offers
+ * then. Shorter than the time for which an unreachable phone is skipped (`TRANSIENT_SKIP_MS`), because repeated failed offers
  * would otherwise count as ringing.
  */
 const NO_SEAT_TIMEOUT_MS = 800;

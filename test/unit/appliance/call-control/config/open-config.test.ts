@@ -46,7 +46,7 @@ async function replaceDepartment(configVersions: FakeConfigVersions): Promise<vo
   }
 }
 
-/** Makes the saved documents look as if the previous release had sealed them. */
+/** Makes the saved configs look as if the previous release had sealed them. */
 async function makeOlder(folder: string): Promise<void> {
   for (const kind of KINDS) {
     const file = await SignedFile.open(`${folder}/accepted-${kind}.json`, `${folder}/accepted-key.pem`);

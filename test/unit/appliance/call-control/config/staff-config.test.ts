@@ -139,7 +139,7 @@ spec('staff configuration', (it) => {
     await versioned.open();
     const [first, ...others] = staffOf(given).seats;
     if (first === undefined) throw new TypeError('no seat');
-    // The document as it was stored before the seat was added.
+    // The config as it was stored before the seat was added.
     const before = sealConfig('staff', { ...staffOf(given), seats: others });
     await configVersions.change('staff', () => before, 'li.na');
     const seat = { ...first, skills: ['english'] };
