@@ -75,7 +75,7 @@ function configs() {
       { id: 'donor', number: `+86${CALLERS.donor}*`, priority: 1 },
       { id: 'complainer', number: `+86${CALLERS.complainer}*`, departmentId: 'complaints' },
     ],
-    keys: [],
+    dtmf: [],
   });
   const example = exampleTelephony() as {
     readonly agents: readonly object[];

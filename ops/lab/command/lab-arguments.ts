@@ -114,7 +114,7 @@ const COMMANDS = {
   },
   wan: {
     operands: [],
-    options: { location: 'string', delay: 'string', jitter: 'string', loss: 'string', cut: 'boolean' },
+    options: { place: 'string', delay: 'string', jitter: 'string', loss: 'string', cut: 'boolean' },
     optionsShown: '[--place dr|witness] [--delay MS] [--jitter MS] [--loss PERCENT] [--cut]',
     help: [
       'impairs the link to the DR site (or the witness) in both directions; --delay is one way, so a',

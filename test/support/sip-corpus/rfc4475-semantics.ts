@@ -357,7 +357,7 @@ export const RFC4475_SEMANTICS: readonly CorpusMessage[] = [
     name: 'inv2543',
     section: '3.4.1',
     title: 'INVITE with RFC 2543 Syntax',
-    prescribed: 'accept if compatibility with RFC 2543 is required',
+    prescribed: 'accept, if compatibility with RFC 2543 is required',
     bytes: ofLines(
       'INVITE sip:UserB@example.com SIP/2.0',
       'Via: SIP/2.0/UDP iftgw.example.com',

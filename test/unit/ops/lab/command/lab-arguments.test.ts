@@ -30,6 +30,7 @@ spec('lab command arguments', (it) => {
   it('changes only the given WAN settings and restores the link unless --cut is given', () => {
     const { params } = parseLabArguments(['wan', '--delay', '30', '--loss', '2.5']);
     assert.is(params['location'], 'dr');
+    assert.is(parseLabArguments(['wan', '--place', 'witness', '--cut']).params['location'], 'witness');
     assert.is(
       JSON.stringify(params['change']),
       JSON.stringify({ delayMs: 30, lossPercent: 2.5, cut: false }),
