@@ -27,7 +27,7 @@ import type { ReplicaMessage } from '../replication/partner-messages.js';
  * What is checked.
  *
  * - relay: rtpengine sessions that belong to no call.
- * - copies: local calls that the partner's rtpengine has no replica of, and stale replicas.
+ * - replicas: local calls that the partner's rtpengine has no replica of, and stale replicas.
  * - dialogs: SIP dialogs that belong to no call.
  * - seats: agents who are ready but whose phone is not registered.
  */

@@ -34,7 +34,7 @@ export const en: Record<keyof typeof zh, string> = {
   'flow.failed': 'The chart could not be loaded. The rest of this page is not affected.',
 
   'capacity.title': 'Single-node capacity',
-  'capacity.text': 'One node can carry {noRedundancy} calls. Current load: {now}.',
+  'capacity.text': 'One node can carry {max} calls. Current load: {now}.',
   'capacity.bound.mediaPorts': 'Limited by media ports',
   'capacity.bound.trunkLines': 'Limited by trunk channels',
   'capacity.bound.machine': 'Limited by hardware (media.callsMax in the site config)',

@@ -32,7 +32,7 @@ export const zh = {
   'flow.failed': '趋势图加载失败，其他内容不受影响。',
 
   'capacity.title': '单节点容量',
-  'capacity.text': '单节点可承载 {noRedundancy} 路并发通话，当前 {now} 路。',
+  'capacity.text': '单节点可承载 {max} 路并发通话，当前 {now} 路。',
   'capacity.bound.mediaPorts': '受媒体端口数限制',
   'capacity.bound.trunkLines': '受中继并发数限制',
   'capacity.bound.machine': '受服务器性能限制（站点配置文件中的 media.callsMax）',

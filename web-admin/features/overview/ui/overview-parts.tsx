@@ -173,7 +173,7 @@ export function Capacity({ snapshot }: { readonly snapshot: SiteSnapshot }): Rea
   const percent = Math.min(100, Math.round((nowCalls / Math.max(1, aloneCalls)) * 100));
   return (
     <Card size="small" title={t('capacity.title')}>
-      <p className="capacity-text">{t('capacity.text', { alone: aloneCalls, now: nowCalls })}</p>
+      <p className="capacity-text">{t('capacity.text', { max: aloneCalls, now: nowCalls })}</p>
       <Progress
         percent={percent}
         status={percent > 80 ? 'exception' : 'normal'}
