@@ -91,7 +91,7 @@ spec('B2BUA and proxy applications', (it, before) => {
     legs.b.answer(legs.inviteB, 200, { body: sdp() });
     await legs.b.incoming('ACK');
     legs.b.answer(await legs.b.incoming('BYE'), 200);
-    assert.match((await bench.failure(legs.command)).message, /cannot make an SDP/);
+    assert.match((await bench.failure(legs.command)).message, /cannot create an SDP/);
   });
 
   it('forwards only the listed request and response headers to the other leg', async (t) => {

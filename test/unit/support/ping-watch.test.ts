@@ -33,7 +33,7 @@ spec('ping-watch', (it) => {
 
   it('throws if the address never replies again', () => {
     const report = parsePing(TEXT);
-    assert.throws(() => longestSilenceMs(report, 100_500, 101_000), /no reply/);
-    assert.throws(() => longestSilenceMs(parsePing(''), 0, 1), /no reply/);
+    assert.throws(() => longestSilenceMs(report, 100_500, 101_000), /no ping reply/);
+    assert.throws(() => longestSilenceMs(parsePing(''), 0, 1), /no ping reply/);
   });
 });

@@ -196,7 +196,7 @@ const EMPTINESS: readonly Scenario[] = [
     code: `spec('s', (it) => { it('loose', () => assert.throws(() => { throw new Error('other'); }, 'disk full')); });`,
     exitCode: 1,
     counts: [0, 1, 0],
-    cases: [/"disk full" would only be the message/],
+    cases: [/"disk full" would only be used as the assertion message/],
   },
   {
     title: 'assert.throws with an error class checks the class',
