@@ -128,6 +128,37 @@ const IDENTITY = [
   'CREATE INDEX panel_audit_time ON panel_audit (wall_ms)',
 ];
 
+/** The index of the recording archive, written by the recorders. It holds no keys and no audio. */
+const RECORDING_INDEX = [
+  `CREATE TABLE recording_parts (
+  part_id TEXT NOT NULL PRIMARY KEY,
+  call_id TEXT NOT NULL,
+  node TEXT NOT NULL,
+  retention_class TEXT NOT NULL,
+  started_wall_ms INTEGER NOT NULL,
+  ended_wall_ms INTEGER NOT NULL,
+  duration_ms INTEGER NOT NULL,
+  bytes INTEGER NOT NULL,
+  manifest_sha256 TEXT NOT NULL
+)`,
+  'CREATE INDEX recording_parts_call ON recording_parts (call_id)',
+  'CREATE INDEX recording_parts_started ON recording_parts (started_wall_ms)',
+  // The holder is a node ID or "s3".
+  `CREATE TABLE recording_copies (
+  part_id TEXT NOT NULL,
+  holder TEXT NOT NULL,
+  PRIMARY KEY (part_id, holder)
+) WITHOUT ROWID`,
+  // The vault key to which each part's session key is encrypted.
+  `CREATE TABLE recording_keys (
+  part_id TEXT NOT NULL,
+  vault_id TEXT NOT NULL,
+  fingerprint TEXT NOT NULL,
+  PRIMARY KEY (part_id, vault_id)
+) WITHOUT ROWID`,
+  'CREATE INDEX recording_keys_fingerprint ON recording_keys (fingerprint)',
+];
+
 export const MIGRATIONS: readonly Migration[] = [
   {
     version: 1,
@@ -163,6 +194,7 @@ export const MIGRATIONS: readonly Migration[] = [
     version: 4,
     statements: ['ALTER TABLE config_versions ADD COLUMN rolled_back_wall_ms INTEGER'],
   },
+  { version: 5, statements: RECORDING_INDEX },
 ];
 
 const SCHEMA_VERSION =

@@ -54,6 +54,12 @@ export const DEFAULTS = {
     /** Link to the partner's call control. */
     callLink: 7444,
     panel: 8443,
+    /** mTLS port of the recorder, for other recorders and the panels. */
+    recorder: 7445,
+    /** Loopback UDP port at which the recorder receives RTP copies. */
+    recorderRtp: 7000,
+    /** mTLS port of the key vault. */
+    vault: 7446,
   },
   rtp: { portMin: 30_000, portMax: 39_999 },
   media: {

@@ -78,3 +78,11 @@ export function relayLoopbackOf(nodeId: string): string {
 export function relayDatabaseOf(site: Site, nodeId: string): number {
   return fullNodeIndex(site, nodeId) + 1;
 }
+
+/**
+ * Returns the loopback address at which a recorder receives the RTP copies of a home node's calls. Both partners listen
+ * on it, so the copies continue after a takeover.
+ */
+export function recorderAddressOf(site: Site, homeNodeId: string): string {
+  return `127.0.0.${String(31 + fullNodeIndex(site, homeNodeId))}`;
+}

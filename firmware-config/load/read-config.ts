@@ -75,9 +75,16 @@ export function readSite(path: string): Promise<Site> {
   return readConfig('site', path, async () => (await import('./parse-site.js')).parseSite);
 }
 
-async function readSiteAndNode(paths: Readonly<Record<'site' | 'node', string>>): Promise<Configs> {
+async function readHost(
+  paths: Readonly<Record<'site' | 'node', string>>,
+): Promise<Pick<Configs, 'site' | 'node'>> {
   const site = await readSite(paths.site);
   const node = await readConfig('node', paths.node, async () => (await import('./parse-node.js')).parseNode);
+  return { site, node };
+}
+
+async function readSiteAndNode(paths: Readonly<Record<'site' | 'node', string>>): Promise<Configs> {
+  const { site, node } = await readHost(paths);
   return { site, node, own: getNode(site, node.nodeId) };
 }
 
@@ -88,6 +95,14 @@ async function readSiteAndNode(paths: Readonly<Record<'site' | 'node', string>>)
  */
 export async function readConfigs(args: readonly string[]): Promise<Configs> {
   return readSiteAndNode(parseArguments(args, ['site', 'node']));
+}
+
+/**
+ * Like `readConfigs`, for a host that may be a separate vault host and so is not one of the site's nodes.
+ * @throws The same errors as `readConfigs`.
+ */
+export async function readHostConfigs(args: readonly string[]): Promise<Pick<Configs, 'site' | 'node'>> {
+  return readHost(parseArguments(args, ['site', 'node']));
 }
 
 /**

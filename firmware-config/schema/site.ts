@@ -4,7 +4,7 @@
  */
 import Type, { type Static } from 'typebox';
 import { DEFAULTS } from '../defaults/defaults.js';
-import { address, count, milliseconds, port, strict, version } from './fields.js';
+import { address, count, milliseconds, path, port, strict, version } from './fields.js';
 import { SignInSchema } from './sign-in.js';
 
 export const LocationSchema = Type.Object(
@@ -35,6 +35,29 @@ export const SiteNodeSchema = Type.Object(
   strict,
 );
 
+const VaultSchema = Type.Object(
+  {
+    id: Type.String({
+      pattern: '^[a-z][a-z0-9]{0,7}$',
+      description:
+        "Enter a node's ID, or a new ID of 1 to 8 characters from a-z and 0-9 for a separate host.",
+    }),
+    location: Type.Enum(['site', 'dr'], { description: 'Use "site" or "dr".' }),
+    /** Only for a separate host. */
+    address: Type.Optional(address("the vault host's address")),
+    /** The PKCS#11 module of a hardware token. Default: SoftHSM2, with its token in the vault's data folder. */
+    module: Type.Optional(path()),
+    tokenLabel: Type.Optional(
+      Type.String({
+        minLength: 1,
+        maxLength: 32,
+        description: "Enter the token's label, up to 32 characters.",
+      }),
+    ),
+  },
+  strict,
+);
+
 export const SiteConfigSchema = Type.Object(
   {
     version,
@@ -53,6 +76,13 @@ export const SiteConfigSchema = Type.Object(
       maxItems: 5,
       description: 'List every node of the layout.',
     }),
+    /** A location that is not listed runs its key vault on its first node. */
+    vaults: Type.Optional(
+      Type.Array(VaultSchema, {
+        maxItems: 2,
+        description: 'List at most one vault for each of "site" and "dr".',
+      }),
+    ),
     vrrp: Type.Object(
       {
         advertIntervalMs: milliseconds(20, 100, DEFAULTS.vrrp.advertIntervalMs),
@@ -100,6 +130,9 @@ export const SiteConfigSchema = Type.Object(
         nodeLink: port(DEFAULTS.ports.nodeLink),
         callLink: port(DEFAULTS.ports.callLink),
         panel: port(DEFAULTS.ports.panel),
+        recorder: port(DEFAULTS.ports.recorder),
+        recorderRtp: port(DEFAULTS.ports.recorderRtp),
+        vault: port(DEFAULTS.ports.vault),
       },
       { ...strict, default: {} },
     ),
@@ -162,3 +195,4 @@ export const SiteConfigSchema = Type.Object(
 
 export type SiteConfig = Static<typeof SiteConfigSchema>;
 export type SiteNode = SiteConfig['nodes'][number];
+export type VaultConfig = Static<typeof VaultSchema>;

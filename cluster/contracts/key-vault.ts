@@ -1,0 +1,207 @@
+/**
+ * The contract of the key vault, served over mTLS. Recorders may call only `certificates`.
+ *
+ * A person signs a statement by signing the UTF-8 bytes of its canonical JSON (RFC 8785). With a passkey, the WebAuthn
+ * challenge is the SHA-256 of those bytes.
+ */
+import type { AuditProof, TreeHead } from '../audit/audit-types.js';
+import type { Signature } from '../pki/signature.js';
+import { method } from './contract.js';
+import { anyValue, array, boolean, integer, object, oneOf, optional, text, type Schema } from './params.js';
+import {
+  keyPacket,
+  retentionClass,
+  type KeyPacket,
+  type RetentionClass,
+  type ServiceAlarm,
+} from './recorder.js';
+
+type ValueOf<S> = S extends Schema<infer T> ? T : never;
+
+const grant = object({
+  kind: oneOf('grant'),
+  grantId: text(64),
+  siteId: text(32),
+  /** An account ID. */
+  requesterId: text(64),
+  /** If present, only these calls. If absent, every call in the time range. */
+  callIds: optional(array(text(64))),
+  /** Only segments that overlap this time range are released. */
+  fromWallMs: integer(0),
+  toWallMs: integer(0),
+  actions: array(oneOf('play', 'export')),
+  reason: text(500),
+  caseNumber: text(100),
+  notBeforeWallMs: integer(0),
+  expiresWallMs: integer(0),
+  /** How often each vault accepts the grant in `openAccess`. */
+  usesMax: integer(1),
+  /** Signed by the requester instead of an approver. Limited to playing one call for at most an hour. */
+  isBreakGlass: boolean,
+});
+
+export type Grant = ValueOf<typeof grant>;
+
+/** A person's signature over a statement. Binary values are in base64url. */
+const approval = object({
+  credentialId: text(1024),
+  /** Browser key: ECDSA P-256 with SHA-256, as r || s. Passkey: the signature of the assertion. */
+  signature: text(2048),
+  /** Present for a passkey. */
+  assertion: optional(object({ authenticatorData: text(2048), clientDataJSON: text(4096) })),
+});
+
+export type Approval = ValueOf<typeof approval>;
+
+/** The statement that two pinned people sign to pin another person's credential. */
+const credential = object({
+  kind: oneOf('browserKey', 'passkey'),
+  /** Browser key: the base64url SHA-256 of the public key's SPKI. Passkey: its WebAuthn credential ID. */
+  credentialId: text(1024),
+  accountId: text(64),
+  accountName: text(100),
+  /** In base64url. Browser key: SPKI. Passkey: COSE. */
+  publicKey: text(2048),
+});
+
+export type ApproverCredential = ValueOf<typeof credential>;
+
+export interface ApproverState {
+  readonly credential: ApproverCredential;
+  /** Short enough to compare by eye between the panel and the vault's console. */
+  readonly fingerprint: string;
+  readonly state: 'pending' | 'pinned' | 'revoked';
+  /** Account IDs, or the custodians' names if the credential was pinned at the console. */
+  readonly endorsedBy: readonly string[];
+}
+
+const retentionChange = object({
+  kind: oneOf('retention'),
+  siteId: text(32),
+  /** A change older than the last accepted one is refused. */
+  wallMs: integer(0),
+  years: object({ emergency: integer(2), outpatient: integer(2), inpatient: integer(2) }),
+});
+
+export type RetentionChange = ValueOf<typeof retentionChange>;
+
+/** An encryption subkey. There is one for each retention class and calendar quarter, and more after a rotation. */
+export interface VaultKey {
+  readonly fingerprint: string;
+  readonly retentionClass: RetentionClass;
+  /** A UTC quarter, such as `2026Q4`. */
+  readonly period: string;
+  readonly createdWallMs: number;
+  /** When recorders should stop encrypting to it. */
+  readonly expiresWallMs: number;
+  /** The end of the retention period. The vault refuses to destroy the key earlier. */
+  readonly destroyableWallMs: number;
+  readonly destroyedWallMs: number | null;
+}
+
+export interface VaultStatus {
+  readonly vaultId: string;
+  readonly state: 'unsealed' | 'sealed' | 'uninitialised' | 'tokenMissing' | 'wrongPin';
+  readonly token: { readonly label: string; readonly model: string; readonly isSoftware: boolean } | null;
+  readonly keys: readonly VaultKey[];
+  readonly retentionYears: Readonly<Record<RetentionClass, number>>;
+  readonly approvers: readonly ApproverState[];
+  /** The newest head of each audit log that the vault has seen, with the vault's signature. */
+  readonly auditHeads: readonly { readonly head: TreeHead; readonly signature: Signature }[];
+  /** Break-glass accesses of the last 30 days, from the vault's own journal. */
+  readonly breakGlass: readonly {
+    readonly grantId: string;
+    readonly requesterId: string;
+    readonly callId: string;
+    readonly wallMs: number;
+  }[];
+  readonly alarms: readonly ServiceAlarm[];
+}
+
+export interface VaultCertificates {
+  readonly vaultId: string;
+  /** An armoured OpenPGP certificate for each class. Encrypt to its newest valid subkey. */
+  readonly encryption: Readonly<Record<RetentionClass, string>>;
+  /** The armoured OpenPGP certificate that verifies exports and destruction certificates. */
+  readonly signing: string;
+}
+
+export interface DestructionCertificate {
+  /** JSON that names the vault, the key, the time and the digest of the list of recordings. */
+  readonly statement: string;
+  /** An armoured, detached OpenPGP signature by the vault's signing key. */
+  readonly signature: string;
+}
+
+export const KEY_VAULT_CONTRACT = {
+  status: method({}).returns<VaultStatus>(),
+  /** Also works while the vault is sealed. */
+  certificates: method({}).returns<VaultCertificates>(),
+
+  /** Returns the tree size from which the consistency proof for `openAccess` must start; 0 for a new log. */
+  auditSize: method({ logId: text(64) }).returns<{ readonly size: number }>(),
+  /**
+   * Opens access to one recording for at most 30 minutes. The proof is for an audit entry with action
+   * `recordingAccessed`, actor `grant.requesterId`, subject `callId` and detail `{ grantId, action, vaultId }`. Each
+   * entry is accepted once.
+   * @throws VAULT_REFUSED, VAULT_SEALED
+   */
+  openAccess: method({
+    grant,
+    approval,
+    callId: text(64),
+    action: oneOf('play', 'export'),
+    audit: anyValue as Schema<AuditProof>,
+  }).returns<{ readonly accessId: string; readonly expiresWallMs: number }>(),
+  /**
+   * Returns the key of each segment, in base64. The vault reads the call ID and time inside each segment's
+   * authenticated data, so a caller cannot pass off another recording as the granted one.
+   * @param segments Up to 60 SEIPD packets of one part, in base64.
+   * @throws VAULT_ACCESS_UNKNOWN if the access has expired or the vault has restarted; open it again.
+   * @throws VAULT_REFUSED, VAULT_SEALED
+   */
+  releaseKeys: method({ accessId: text(64), keyPacket, segments: array(text()) }).returns<{
+    readonly keys: readonly string[];
+  }>(),
+  /**
+   * Signs an export with the signing key. The access must have been opened for `export`.
+   * @param digest The SHA-384 of the OpenPGP signature's input, in base64.
+   * @returns r || s, in base64.
+   */
+  signExport: method({ accessId: text(64), digest: text(64) }).returns<{ readonly signature: string }>(),
+
+  /**
+   * Adds a credential as pending, and pins it once two other pinned people have endorsed it. Idempotent. In the lab's
+   * demo mode it is pinned at once.
+   */
+  enrolApprover: method({ credential, endorsements: array(approval) }).returns<ApproverState>(),
+  revokeApprover: method({ credentialId: text(1024) }).returns<{ readonly done: true }>(),
+
+  /** Generates new encryption subkeys now. The vault also does so by itself before each quarter. */
+  rotate: method({}).returns<{ readonly keys: readonly VaultKey[] }>(),
+  /** Shortening any period needs the signatures of two pinned people. */
+  setRetention: method({ change: retentionChange, approvals: array(approval) }).returns<{
+    readonly done: true;
+  }>(),
+  /**
+   * Encrypts a part's session key to another key of this vault, or of the other vault.
+   * @param period Default: the current quarter.
+   */
+  rewrap: method({
+    keyPacket,
+    toVaultId: text(8),
+    retentionClass,
+    period: optional(text(6)),
+  }).returns<KeyPacket>(),
+  /**
+   * Destroys a key whose retention period has ended. Idempotent.
+   * @param recordings The number of recordings that expire with the key, and the SHA-256 of their sorted call IDs.
+   * @throws VAULT_REFUSED before the key's `destroyableWallMs`.
+   */
+  destroyKey: method({
+    fingerprint: text(64),
+    recordings: object({ count: integer(0), sha256: text(64) }),
+  }).returns<DestructionCertificate>(),
+};
+
+export type KeyVaultContract = typeof KEY_VAULT_CONTRACT;

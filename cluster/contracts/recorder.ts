@@ -1,0 +1,137 @@
+/**
+ * The contracts of the recorder. Call control uses the local socket to say which calls to record. The panels read and
+ * maintain the archive over mTLS. No method returns audio in plaintext.
+ *
+ * A recording is identified by its call ID. It consists of parts, each written by one recorder process under one
+ * session key. A part is a sequence of segments of up to 2 s (cluster/openpgp/segment.ts).
+ */
+import type { Signature } from '../pki/signature.js';
+import { method } from './contract.js';
+import { array, integer, object, oneOf, optional, text, type Schema } from './params.js';
+
+export const RETENTION_CLASSES = ['emergency', 'outpatient', 'inpatient'] as const;
+export type RetentionClass = (typeof RETENTION_CLASSES)[number];
+
+export const retentionClass = oneOf(...RETENTION_CLASSES);
+
+/** A problem that a process reports for the panel's alarm list. */
+export interface ServiceAlarm<Code extends string = string> {
+  readonly code: Code;
+  /** Names the cause. Never contains patient data. */
+  readonly detail: string;
+}
+
+const recordedCall = object({
+  callId: text(64),
+  /** The generation of the call, which increases with each takeover. */
+  generation: integer(0),
+  retentionClass,
+  /** While a call is paused, the recorder discards its packets. */
+  state: oneOf('recording', 'paused'),
+  /** The sources of the RTP copies, which carry PCMA or PCMU. They change whenever the tap is attached again. */
+  streams: array(object({ channel: oneOf('caller', 'callee'), address: text(15), port: integer(1) })),
+});
+
+export type RecordedCall = typeof recordedCall extends Schema<infer Call> ? Call : never;
+
+export const RECORDER_CONTRACT = {
+  /**
+   * Sets the state of the listed calls. Idempotent. Call control sends each change at once and all of its calls every
+   * second. A call that is not listed is left alone, because call control may be restarting.
+   * @returns For each listed call that has a stored segment, the age of the newest one.
+   */
+  sync: method({
+    calls: array(recordedCall),
+    /** `released`: the call continues on the partner. */
+    ended: array(object({ callId: text(64), reason: oneOf('ended', 'released') })),
+  }).returns<{ readonly segmentAgesMs: Readonly<Record<string, number>> }>(),
+};
+
+export type RecorderContract = typeof RECORDER_CONTRACT;
+
+/** The session key of a part, encrypted to the token of one vault. */
+export interface KeyPacket {
+  readonly vaultId: string;
+  /** The fingerprint of the encryption subkey, in lower-case hexadecimal. */
+  readonly fingerprint: string;
+  /** A version 6 PKESK packet (RFC 9580 section 5.1.2), in base64. */
+  readonly packet: string;
+}
+
+/** `interrupted`: the recorder was killed or its node failed. `diskFull`: segments could not be written. */
+export type GapReason = 'paused' | 'noAudio' | 'failover' | 'interrupted' | 'diskFull';
+
+export interface SegmentEntry {
+  readonly seq: number;
+  readonly startWallMs: number;
+  readonly durationMs: number;
+  readonly bytes: number;
+  /** Of the SEIPD packet, in hexadecimal. */
+  readonly sha256: string;
+  /** Why audio is missing before this segment, if the recorder knows. */
+  readonly gapBefore?: GapReason;
+}
+
+/** The description of a part. It never changes once the part is closed. */
+export interface PartManifest {
+  readonly partId: string;
+  readonly callId: string;
+  /** The node that recorded the part. */
+  readonly nodeId: string;
+  /** Where parts overlap in time, the higher generation wins. */
+  readonly generation: number;
+  readonly retentionClass: RetentionClass;
+  readonly segments: readonly SegmentEntry[];
+  /** Absent while the part is being recorded. */
+  readonly endReason?: 'ended' | 'released' | 'interrupted';
+}
+
+export interface StoredPart {
+  readonly manifest: PartManifest;
+  /** The signature of the recorder that closed the part. Absent while the part is being recorded. */
+  readonly signature?: Signature;
+  /** Kept outside the manifest, because a legal hold or a raised retention class replaces them. */
+  readonly keyPackets: readonly KeyPacket[];
+}
+
+export interface RecorderStatus {
+  readonly nodeId: string;
+  readonly activeCalls: number;
+  readonly disk: {
+    readonly usedBytes: number;
+    readonly freeBytes: number;
+    /** Bytes recorded on each recent day (`YYYY-MM-DD`), oldest first. */
+    readonly daily: readonly { readonly day: string; readonly bytes: number }[];
+    /** Null if the archive is not growing. */
+    readonly fullWallMs: number | null;
+  };
+  /** What this node still has to copy to each other node, and to `s3`. */
+  readonly backlog: readonly {
+    readonly target: string;
+    readonly parts: number;
+    readonly bytes: number;
+    readonly oldestAgeMs: number;
+  }[];
+  readonly alarms: readonly ServiceAlarm[];
+}
+
+export const keyPacket = object({ vaultId: text(8), fingerprint: text(64), packet: text(2048) });
+
+export const ARCHIVE_CONTRACT = {
+  status: method({}).returns<RecorderStatus>(),
+  /** Returns the parts of a call that this node knows, including those that it has moved to S3. */
+  parts: method({ callId: text(64) }).returns<{ readonly parts: readonly StoredPart[] }>(),
+  /**
+   * Returns up to 60 consecutive segments in base64, verified against the manifest.
+   * @throws RECORDING_NOT_FOUND, RECORDING_CORRUPT
+   */
+  segments: method({ callId: text(64), partId: text(64), fromSeq: integer(0), count: integer(1) }).returns<{
+    readonly segments: readonly string[];
+  }>(),
+  /** Replaces this node's key packet for the same vault, or adds it. Idempotent. */
+  putKeyPacket: method({ callId: text(64), partId: text(64), keyPacket }).returns<{ readonly done: true }>(),
+  /** Deletes this node's copy of an expired recording and its key packets, and the copy in S3. Idempotent. */
+  erase: method({ callId: text(64), reason: optional(text(200)) }).returns<{ readonly parts: number }>(),
+};
+
+export type ArchiveContract = typeof ARCHIVE_CONTRACT;

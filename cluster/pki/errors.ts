@@ -1,0 +1,21 @@
+/** Error catalogue for the cluster's certificates. */
+import { defineErrors } from '../base/errors.js';
+
+export const pkiErrors = defineErrors({
+  PKI_UNREADABLE: {
+    message: 'cannot load the cluster certificate or key {path}: {problem}',
+    action: 'Issue this host\'s certificates with "wardline ca issue" and copy them into its pki folder.',
+    retryable: false,
+  },
+  PKI_FORBIDDEN: {
+    message: '{peer} may not call "{method}"',
+    action:
+      "Check that each service uses its own certificate, and that the host is in this node's site config.",
+    retryable: false,
+  },
+  PKI_PEER_UNREACHABLE: {
+    message: 'cannot reach {peer} at {address}: {problem}',
+    action: 'Check that the service is running, the network is up and both certificates are valid.',
+    retryable: true,
+  },
+});

@@ -1,0 +1,138 @@
+/**
+ * RPC between hosts, over HTTPS with mutual TLS 1.3. A request is `POST /<method>` with the parameters as JSON. The
+ * response is `{ result }`, or `{ error }` with an operational error. Methods are declared in cluster/contracts.
+ */
+import { X509Certificate } from 'node:crypto';
+import type { IncomingMessage } from 'node:http';
+import { Agent, createServer, request, type Server } from 'node:https';
+import type { TLSSocket } from 'node:tls';
+import { baseErrors } from '../base/base-errors.js';
+import { isOperatingError, OperatingError, type OperatingErrorFields } from '../base/errors.js';
+import type { RpcMethods, RpcParams } from '../base/local-rpc.js';
+import type { Log } from '../base/log.js';
+import { createClient, type Client, type Contract } from '../contracts/contract.js';
+import { findServiceName, formatServiceName, type Credentials, type ServiceName } from './credentials.js';
+import { pkiErrors } from './errors.js';
+
+const BODY_BYTES_MAX = 16 * 1024 * 1024;
+const HANDSHAKE_TIMEOUT_MS = 10_000;
+/** Longer than the clients' idle timeout, so that the server never closes a connection that is about to be reused. */
+const SERVER_IDLE_MS = 60_000;
+const CLIENT_IDLE_MS = 30_000;
+
+type Reply = { readonly result: unknown } | { readonly error: OperatingErrorFields };
+
+async function readJson(message: IncomingMessage): Promise<unknown> {
+  const chunks: Buffer[] = [];
+  let bytes = 0;
+  for await (const chunk of message as AsyncIterable<Buffer>) {
+    bytes += chunk.length;
+    if (bytes > BODY_BYTES_MAX) throw new RangeError('the message is too large');
+    chunks.push(chunk);
+  }
+  return JSON.parse(Buffer.concat(chunks).toString());
+}
+
+export interface MtlsServerOptions {
+  readonly credentials: Credentials;
+  /** Returns the methods that an authenticated peer may call, usually built with `implement`. */
+  readonly methodsFor: (peer: ServiceName) => RpcMethods;
+  readonly log: Log;
+}
+
+async function dispatch(message: IncomingMessage, { methodsFor }: MtlsServerOptions): Promise<unknown> {
+  // getPeerX509Certificate() returns the certificate only once per connection in Node 20.
+  const { raw } = (message.socket as TLSSocket).getPeerCertificate();
+  const peer = findServiceName(new X509Certificate(raw));
+  const method = (message.url ?? '').slice(1);
+  const methods = peer === undefined ? {} : methodsFor(peer);
+  const handle = Object.hasOwn(methods, method) ? methods[method] : undefined;
+  if (handle === undefined) {
+    throw pkiErrors.PKI_FORBIDDEN({
+      peer: peer === undefined ? 'the peer' : formatServiceName(peer),
+      method,
+    });
+  }
+  const params = await readJson(message).catch((error: unknown) => {
+    throw baseErrors.RPC_BAD_REQUEST({ problem: (error as Error).message, example: '{}' }, error);
+  });
+  return handle(params as RpcParams);
+}
+
+function toReply(error: unknown, log: Log): Reply {
+  if (isOperatingError(error)) {
+    const { code, message, action, retryable } = error;
+    return { error: { code, message, action, retryable } };
+  }
+  log.error({ err: error }, 'RPC handler failed');
+  const action = "Check the service's log, and report the fault.";
+  return { error: { code: 'INTERNAL', message: 'internal error', action, retryable: false } };
+}
+
+/** Creates a server that is not listening yet. It accepts only clients with a valid certificate from the cluster CA. */
+export function createMtlsServer(options: MtlsServerOptions): Server {
+  const server = createServer(
+    {
+      ...options.credentials,
+      requestCert: true,
+      rejectUnauthorized: true,
+      minVersion: 'TLSv1.3',
+      handshakeTimeout: HANDSHAKE_TIMEOUT_MS,
+    },
+    (message, response) => {
+      void dispatch(message, options)
+        .then(
+          (result): Reply => ({ result }),
+          (error: unknown) => toReply(error, options.log),
+        )
+        .then((reply) => response.setHeader('content-type', 'application/json').end(JSON.stringify(reply)));
+    },
+  );
+  server.keepAliveTimeout = SERVER_IDLE_MS;
+  return server;
+}
+
+export interface MtlsClientOptions {
+  readonly credentials: Credentials;
+  /** The name that the server's certificate must have. */
+  readonly peer: ServiceName;
+  readonly address: string;
+  readonly port: number;
+  /** For each call, including the connection setup. */
+  readonly deadlineMs: number;
+}
+
+/**
+ * Creates a client that reuses its connections. Idle connections do not keep the process alive.
+ * Each call throws the server's `OperatingError`, or PKI_PEER_UNREACHABLE.
+ */
+export function mtlsClient<C extends Contract>(options: MtlsClientOptions): Client<C> {
+  const { credentials, address, port, deadlineMs } = options;
+  const peer = formatServiceName(options.peer);
+  const agent = new Agent({
+    ...credentials,
+    servername: peer,
+    keepAlive: true,
+    timeout: CLIENT_IDLE_MS,
+    noDelay: true,
+  });
+  const post = (method: string, params: RpcParams): Promise<unknown> =>
+    new Promise((resolve, reject) => {
+      const signal = AbortSignal.timeout(deadlineMs);
+      request({ agent, host: address, port, method: 'POST', path: `/${method}`, signal }, (response) => {
+        readJson(response).then(resolve, reject);
+      })
+        .on('error', (error) => {
+          reject(signal.aborted ? new Error(`no answer within ${String(deadlineMs)} ms`) : error);
+        })
+        .end(JSON.stringify(params));
+    });
+  return createClient<C>(async (method, params) => {
+    const reply = (await post(method, params).catch((error: unknown) => {
+      const problem = (error as Error).message;
+      throw pkiErrors.PKI_PEER_UNREACHABLE({ peer, address: `${address}:${String(port)}`, problem }, error);
+    })) as Reply;
+    if ('error' in reply) throw new OperatingError(reply.error);
+    return reply.result;
+  });
+}

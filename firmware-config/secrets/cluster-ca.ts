@@ -1,0 +1,92 @@
+/**
+ * The cluster CA, which issues the certificates for mTLS between hosts (cluster/pki). All keys are ECDSA P-256. The
+ * CA's key is random and is not needed on a running node, so no service can issue certificates.
+ */
+import { generateKeyPairSync, randomBytes, sign, X509Certificate } from 'node:crypto';
+import { certificatePem, commonName, der, NO_EXPIRY, SEQUENCE } from './der.js';
+import type { DerivedCertificate } from './deterministic-certificate.js';
+
+const ECDSA_SHA256 = der(SEQUENCE, Buffer.from('06082a8648ce3d040302', 'hex'));
+const VERSION_3 = Buffer.from('a003020102', 'hex');
+/** Critical basic constraints (CA, path length 0) and critical key usage (certificate and CRL signing). */
+const CA_EXTENSIONS = Buffer.from(
+  '30120603551d130101ff040830060101ff020100300e0603551d0f0101ff040403020106',
+  'hex',
+);
+/** Critical basic constraints (not a CA) and extended key usage (TLS server and client). */
+const SERVICE_EXTENSIONS = Buffer.from(
+  '300c0603551d130101ff04023000301d0603551d250416301406082b0601050507030106082b06010505070302',
+  'hex',
+);
+const SUBJECT_ALT_NAME = Buffer.from('0603551d11', 'hex');
+
+const DAY_MS = 86_400_000;
+const SERVICE_VALIDITY_DAYS = 825;
+
+/** RFC 5280 section 4.1.2.5 requires UTCTime before 2050. */
+function encodeTime(wallMs: number): Buffer {
+  const digits = `${new Date(wallMs).toISOString().slice(0, 19).replace(/\D/g, '')}Z`;
+  return digits < '2050' ? der(0x17, Buffer.from(digits.slice(2))) : der(0x18, Buffer.from(digits));
+}
+
+interface CertificateFields {
+  readonly name: string;
+  readonly validity: Buffer;
+  readonly extensions: Buffer;
+  /** If absent, the certificate is self-signed. */
+  readonly issuer?: DerivedCertificate;
+}
+
+function createCertificate({ name, validity, extensions, issuer }: CertificateFields): DerivedCertificate {
+  const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'prime256v1' });
+  const issuerName =
+    issuer === undefined ? name : new X509Certificate(issuer.certificate).subject.replace('CN=', '');
+  const signed = der(
+    SEQUENCE,
+    VERSION_3,
+    // The first byte keeps the serial number positive and its encoding minimal.
+    der(0x02, Buffer.from([0x40]), randomBytes(15)),
+    ECDSA_SHA256,
+    commonName(issuerName),
+    validity,
+    commonName(name),
+    publicKey.export({ format: 'der', type: 'spki' }),
+    der(0xa3, der(SEQUENCE, extensions)),
+  );
+  const signature = sign('sha256', signed, issuer?.key ?? privateKey);
+  return {
+    certificate: certificatePem(der(SEQUENCE, signed, ECDSA_SHA256, der(0x03, Buffer.from([0]), signature))),
+    key: privateKey.export({ format: 'pem', type: 'pkcs8' }).toString(),
+  };
+}
+
+/** Creates a CA that does not expire, because it must verify audit logs and recordings for decades. */
+export function createClusterCa(siteId: string): DerivedCertificate {
+  return createCertificate({
+    name: `Wardline cluster CA ${siteId}`,
+    validity: NO_EXPIRY,
+    extensions: CA_EXTENSIONS,
+  });
+}
+
+/**
+ * Issues a certificate that is valid from a day before `nowWallMs`, to tolerate clock differences, for 825 days.
+ * @param name `<service>.<host ID>`
+ */
+export function issueCertificate(
+  ca: DerivedCertificate,
+  name: string,
+  nowWallMs: number,
+): DerivedCertificate {
+  const altName = der(SEQUENCE, SUBJECT_ALT_NAME, der(0x04, der(SEQUENCE, der(0x82, Buffer.from(name)))));
+  return createCertificate({
+    name,
+    validity: der(
+      SEQUENCE,
+      encodeTime(nowWallMs - DAY_MS),
+      encodeTime(nowWallMs + SERVICE_VALIDITY_DAYS * DAY_MS),
+    ),
+    extensions: Buffer.concat([SERVICE_EXTENSIONS, altName]),
+    issuer: ca,
+  });
+}
