@@ -26,3 +26,11 @@ export function exampleSite(layout: 'pair+dr' | 'two-two-one' = 'pair+dr'): unkn
     nodes: isPair ? [NODES.a, NODES.b, NODES.d] : [NODES.a, NODES.b, NODES.d, NODES.e, NODES.w],
   });
 }
+
+/** Like `exampleSite`, with the primary site's key vault on the separate host v. */
+export function labSite(layout?: 'pair+dr' | 'two-two-one'): object {
+  return {
+    ...(exampleSite(layout) as object),
+    vaults: [{ id: 'v', location: 'site', address: '10.77.0.40' }],
+  };
+}

@@ -9,11 +9,21 @@ import type { SiteConfig, SiteNode } from '../schema/site.js';
 /** A complete site config, as returned by `parseSite`. */
 export type Site = SiteConfig;
 
-/** @throws CONFIG_INVALID when the site has no such node */
-export function getNode(site: Site, nodeId: string): SiteNode {
-  const node = site.nodes.find((candidate) => candidate.id === nodeId);
+/** A node, or a separate host that runs only a key vault. */
+export type SiteHost = Omit<SiteNode, 'role'> & { readonly role: SiteNode['role'] | 'vault' };
+
+/** Returns the site's nodes, followed by its separate vault hosts. */
+export function hostsOf(site: Site): readonly SiteHost[] {
+  const vaultHosts = (site.vaults ?? []).flatMap(({ id, location, address }) =>
+    address === undefined ? [] : [{ id, location, address, role: 'vault' as const }],
+  );
+  return [...site.nodes, ...vaultHosts];
+}
+
+function getById<Host extends SiteHost>(hosts: readonly Host[], nodeId: string): Host {
+  const node = hosts.find((candidate) => candidate.id === nodeId);
   if (node === undefined) {
-    const known = site.nodes.map((candidate) => candidate.id).join(', ');
+    const known = hosts.map((candidate) => candidate.id).join(', ');
     throw invalidConfig('node', [
       { path: 'nodeId', problem: `the site has no node "${nodeId}"`, fix: `Use one of ${known}.` },
     ]);
@@ -21,9 +31,19 @@ export function getNode(site: Site, nodeId: string): SiteNode {
   return node;
 }
 
+/** @throws CONFIG_INVALID when the site has no such node */
+export function getNode(site: Site, nodeId: string): SiteNode {
+  return getById(site.nodes, nodeId);
+}
+
+/** @throws CONFIG_INVALID when the site has no such node or vault host */
+export function getHost(site: Site, hostId: string): SiteHost {
+  return getById(hostsOf(site), hostId);
+}
+
 /** Returns the other full node at the same location, with which this node shares live state and service addresses. */
 export function findPartner(site: Site, nodeId: string): SiteNode | undefined {
-  const node = getNode(site, nodeId);
+  const node = getHost(site, nodeId);
   return site.nodes.find(
     (other) =>
       other.id !== node.id &&

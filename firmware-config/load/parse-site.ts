@@ -130,6 +130,41 @@ function checkUnique(site: Site): Problem[] {
   return problems;
 }
 
+function checkVaults(site: Site): Problem[] {
+  const { vaults = [] } = site;
+  const usedAddresses = [
+    ...site.locations.map(({ gateway }) => gateway),
+    ...site.nodes.flatMap(({ address, serviceAddress }) => [address, serviceAddress]),
+  ];
+  return vaults.flatMap(({ id, location, address }, index): Problem[] => {
+    const report = (field: string, problem: string, fix: string): Problem[] => [
+      { path: `vaults[${String(index)}].${field}`, problem, fix },
+    ];
+    const earlier = vaults.slice(0, index);
+    if (earlier.some((other) => other.location === location))
+      return report('location', `"${location}" already has a vault`, 'List one vault for each location.');
+    if (earlier.some((other) => other.id === id))
+      return report('id', `"${id}" is listed twice`, 'Use a separate host for each vault.');
+    const node = site.nodes.find((candidate) => candidate.id === id);
+    if (node !== undefined) {
+      if (node.location !== location)
+        return report('id', `node ${id} is not at "${location}"`, `Enter the ID of a node at "${location}".`);
+      return address === undefined
+        ? []
+        : report(
+            'address',
+            `the vault runs on node ${id}`,
+            'Remove it, or use a new ID for a separate host.',
+          );
+    }
+    if (address === undefined)
+      return report('address', 'is missing', "Enter the vault host's address, or use the ID of a node.");
+    if (usedAddresses.includes(address) || earlier.some((other) => other.address === address))
+      return report('address', `${address} is already used`, 'Enter an unused address.');
+    return [];
+  });
+}
+
 function checkLayout(site: Site): Problem[] {
   return Object.entries(LAYOUTS[site.layout]).flatMap(([location, wanted]) => {
     const count = site.nodes.filter((node) => node.location === location).length;
@@ -222,6 +257,7 @@ export function parseSite(input: unknown): Site {
     ...checkLocations(site),
     ...site.nodes.flatMap((node, index) => checkNodeLocation(site, node, `nodes[${String(index)}]`)),
     ...checkUnique(site),
+    ...checkVaults(site),
     ...checkLayout(site),
     ...checkPorts(site),
     ...checkRaft(site),

@@ -8,8 +8,9 @@
  * Prints "ok" and exits with 0, or prints one problem per line with its fix and exits with 1. Invalid arguments exit
  * with 2. With --render, all files are written below DIR even if the host has problems, since the configs are valid by
  * then. The exception is rendering to "/" on a host that is not this node. A full node is rendered from four configs, a
- * witness from two.
+ * witness or vault host from two.
  */
+import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -17,11 +18,12 @@ import { parseArgs } from 'node:util';
 import { RealClock } from '../../cluster/base/clock.js';
 import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
 import { describeProblem } from '../validate/problems.js';
-import { readCallConfigs, readConfigs, type CallConfigPaths } from '../load/read-config.js';
+import { readCallConfigs, readHostConfigs, type CallConfigPaths } from '../load/read-config.js';
 import { renderNode } from '../render/render-node.js';
 import { renderSystem } from '../render/render-system.js';
 import { writeRendered } from '../render/write-rendered.js';
-import type { SiteNode } from '../schema/site.js';
+import { getHost, type SiteHost } from '../derive/site-nodes.js';
+import { pkiFiles } from '../paths/recording-files.js';
 import { checkPanelChangesSurvive } from './changed-in-panel.js';
 import { decideDispatchProblems } from './decide-dispatch-problems.js';
 import { decideNumberProblems } from './decide-number-problems.js';
@@ -61,7 +63,7 @@ function findArguments(args: readonly string[]): CheckArguments | undefined {
 }
 
 /** Whether this host lacks the node's address. Installing there would start a duplicate of the running node. */
-function isOtherMachine({ interfaces }: HostFacts, { address }: SiteNode): boolean {
+function isOtherMachine({ interfaces }: HostFacts, { address }: SiteHost): boolean {
   return ![...interfaces.values()].flat().includes(address);
 }
 
@@ -71,7 +73,8 @@ async function main(): Promise<number> {
     process.stderr.write(USAGE);
     return 2;
   }
-  const { site, node, own } = await readConfigs(['--site', args.site, '--node', args.node]);
+  const { site, node } = await readHostConfigs(['--site', args.site, '--node', args.node]);
+  const own = getHost(site, node.nodeId);
   const calls = args.calls === undefined ? undefined : await readCallConfigs(args.calls, site);
   refuseLeadingZeros('site', site);
   refuseLeadingZeros('telephony', calls?.telephony);
@@ -97,6 +100,11 @@ async function main(): Promise<number> {
   if (facts.isClockSynchronised === undefined)
     process.stderr.write(
       'warning: could not determine whether the clock is synchronised; check it with "chronyc tracking"\n',
+    );
+  const { cert } = pkiFiles(node, own.role === 'vault' ? 'vault' : 'recorder');
+  if (own.role !== 'witness' && !existsSync(cert))
+    process.stderr.write(
+      `warning: ${cert} does not exist, so calls cannot be recorded; create it with "wardline ca issue ${own.id}"\n`,
     );
   // Only a warning: a config that worked before must not stop an upgrade halfway.
   for (const one of calls === undefined ? [] : decidePasswordProblems(calls.telephony))

@@ -2,7 +2,7 @@
 import type { Problem } from '../validate/problems.js';
 import type { NodeConfig } from '../schema/node.js';
 import { planServices } from '../services/plan-services.js';
-import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
+import { findPartner, getHost, type Site } from '../derive/site-nodes.js';
 import { decidePortProblems, decideSshProblems } from './decide-port-problems.js';
 import { decideProgramProblems } from './decide-program-problems.js';
 import { decideNamedFileProblems } from './named-files.js';
@@ -29,7 +29,7 @@ function nodePath(site: Site, nodeId: string): string {
 }
 
 function decideInterfaceProblems(facts: HostFacts, site: Site, node: NodeConfig): Problem[] {
-  const { address } = getNode(site, node.nodeId);
+  const { address } = getHost(site, node.nodeId);
   const addresses = facts.interfaces.get(node.interface);
   if (addresses === undefined) {
     const known = [...facts.interfaces.keys()].filter((name) => name !== 'lo').join(', ') || 'none';
@@ -73,7 +73,7 @@ function decideAddressProblems(facts: HostFacts, site: Site, node: NodeConfig): 
   const partnerMacs = facts.arpAnswers.flatMap(({ address, mac }) =>
     address === partner?.address ? [mac] : [],
   );
-  const homeNodes = [getNode(site, node.nodeId), ...(partner === undefined ? [] : [partner])];
+  const homeNodes = [getHost(site, node.nodeId), ...(partner === undefined ? [] : [partner])];
   return homeNodes.flatMap(({ id, serviceAddress }) =>
     facts.arpAnswers
       .filter(({ address, mac }) => address === serviceAddress && !partnerMacs.includes(mac))
@@ -152,8 +152,8 @@ function decideClockProblems(facts: HostFacts): Problem[] {
 }
 
 function decideCapacityProblems(facts: HostFacts, site: Site, node: NodeConfig): Problem[] {
-  const isWitness = getNode(site, node.nodeId).role === 'witness';
-  const memoryMin = isWitness ? WITNESS_MEMORY_BYTES_MIN : MEMORY_BYTES_MIN;
+  const handlesCalls = getHost(site, node.nodeId).role === 'full';
+  const memoryMin = handlesCalls ? MEMORY_BYTES_MIN : WITNESS_MEMORY_BYTES_MIN;
   const problems: Problem[] = [];
   if (facts.memoryBytes < memoryMin) {
     problems.push({

@@ -1,7 +1,8 @@
 /** Checks for configured ports that another process holds, and checks the SSH port. Pure. */
 import type { Problem } from '../validate/problems.js';
 import type { NodeConfig } from '../schema/node.js';
-import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
+import { findPartner, getHost, type Site } from '../derive/site-nodes.js';
+import { findVault } from '../derive/vaults.js';
 import type { HeldPort, HostFacts } from './host-facts.js';
 
 interface WantedPort {
@@ -18,7 +19,7 @@ const LOOPBACK = '127.0.0.1';
 const OUR_UNIT = /^wardline-/;
 
 function wantedPorts(site: Site, node: NodeConfig): readonly WantedPort[] {
-  const own = getNode(site, node.nodeId);
+  const own = getHost(site, node.nodeId);
   const partner = findPartner(site, node.nodeId);
   const { ports, rtp } = site;
   const wanted = (
@@ -35,6 +36,8 @@ function wantedPorts(site: Site, node: NodeConfig): readonly WantedPort[] {
   const lan = [own.address];
   const store = [wanted('rqliteHttp', lan), wanted('rqliteRaft', lan)];
   if (own.role === 'witness') return store;
+  const vault = findVault(site, own.id) === undefined ? [] : [wanted('vault', lan)];
+  if (own.role === 'vault') return vault;
   const service = [own, partner].flatMap((homeNode) => homeNode?.serviceAddress ?? []);
   const media = { path: 'site.rtp', protocol: 'udp', first: rtp.portMin, last: rtp.portMax } as const;
   return [
@@ -51,6 +54,9 @@ function wantedPorts(site: Site, node: NodeConfig): readonly WantedPort[] {
       ? []
       : [wanted('redisPartner', [LOOPBACK]), wanted('redisLink', lan), wanted('callLink', lan)]),
     wanted('nodeLink', lan),
+    wanted('recorder', lan),
+    wanted('recorderRtp', [], 'udp'),
+    ...vault,
     wanted('panel', [LOOPBACK, ...service, ...lan]),
     { ...media, addresses: service },
   ];

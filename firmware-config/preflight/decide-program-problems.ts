@@ -3,6 +3,7 @@ import type { Problem } from '../validate/problems.js';
 import type { NodeConfig } from '../schema/node.js';
 import { planServices } from '../services/plan-services.js';
 import type { Site } from '../derive/site-nodes.js';
+import { findVault } from '../derive/vaults.js';
 import { HIDDEN } from './hidden-folders.js';
 import type { HostFacts } from './host-facts.js';
 
@@ -13,6 +14,8 @@ const NODE_MINORS: ReadonlyMap<number, number> = new Map([
 ]);
 const INSTALL_NODE = 'Install Node 22.12 or later (or 20.x from 20.19), or correct the path.';
 
+const SOFTHSM_MODULE = '/usr/lib/softhsm/libsofthsm2.so';
+
 /** The Debian package that provides each required program. */
 const PACKAGES: Readonly<Record<string, string>> = {
   '/usr/bin/redis-server': 'redis-server',
@@ -21,6 +24,7 @@ const PACKAGES: Readonly<Record<string, string>> = {
   '/usr/sbin/nft': 'nftables',
   '/usr/bin/openssl': 'openssl',
   '/usr/bin/socat': 'socat',
+  [SOFTHSM_MODULE]: 'softhsm2',
 };
 
 /** Returns the absolute paths of everything that must exist before the node's services can start. */
@@ -38,7 +42,9 @@ export function neededFiles(site: Site, node: NodeConfig): readonly string[] {
     `${wardline}/artefacts/prompts`,
     `${wardline}/artefacts/panel`,
   ];
-  return [...new Set([...started, '/usr/sbin/nft', ...(isNodejs ? ours : [])])];
+  const vault = findVault(site, node.nodeId);
+  const token = vault === undefined ? [] : [vault.module ?? SOFTHSM_MODULE];
+  return [...new Set([...started, '/usr/sbin/nft', ...(isNodejs ? ours : []), ...token])];
 }
 
 function fixForProgram(program: string, { paths }: NodeConfig): Pick<Problem, 'path' | 'fix'> {
@@ -46,6 +52,8 @@ function fixForProgram(program: string, { paths }: NodeConfig): Pick<Problem, 'p
   if (name !== undefined) return { path: 'machine.packages', fix: `Run "apt-get install ${name}".` };
   if (program === paths.rqlited)
     return { path: 'node.paths.rqlited', fix: 'Install rqlited there, or correct the path.' };
+  if (program.endsWith('.so'))
+    return { path: 'site.vaults', fix: "Install the token's PKCS#11 module there, or correct the path." };
   if (program === paths.node) return { path: 'node.paths.node', fix: INSTALL_NODE };
   return {
     path: 'node.paths.wardline',

@@ -9,7 +9,7 @@ import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import type { NodeConfig } from '../schema/node.js';
 import type { Telephony } from '../schema/telephony.js';
-import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
+import { findPartner, getHost, type Site } from '../derive/site-nodes.js';
 import { neededFiles } from './decide-program-problems.js';
 import { namedFiles, type NamedFile, type NamedFileFacts } from './named-files.js';
 import { parseArpAnswers, parseSockets, parseUnit } from './parse-tools.js';
@@ -66,7 +66,7 @@ async function probeArp(interfaceName: string, address: string): Promise<readonl
 }
 
 async function readArp(site: Site, node: NodeConfig): Promise<Pick<HostFacts, 'arpAnswers' | 'arpProblem'>> {
-  const own = getNode(site, node.nodeId);
+  const own = getHost(site, node.nodeId);
   const partner = findPartner(site, node.nodeId);
   const targets = [own.serviceAddress, partner?.serviceAddress, partner?.address];
   try {

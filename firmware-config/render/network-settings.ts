@@ -1,6 +1,6 @@
 /** Kernel settings for a node's network namespace. The lab applies them too. Pure. */
 import type { NodeConfig } from '../schema/node.js';
-import { getNode, type Site } from '../derive/site-nodes.js';
+import { getHost, type Site } from '../derive/site-nodes.js';
 
 export interface KernelSetting {
   /** The name as used by sysctl(8). */
@@ -18,7 +18,7 @@ const NONLOCAL_BIND: KernelSetting = {
 };
 
 export function networkSettings(site: Site, node: NodeConfig): readonly KernelSetting[] {
-  if (getNode(site, node.nodeId).role === 'witness') return [NONLOCAL_BIND];
+  if (getHost(site, node.nodeId).role !== 'full') return [NONLOCAL_BIND];
   const { portMin, portMax } = site.rtp;
   return [
     {

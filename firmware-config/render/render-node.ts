@@ -1,5 +1,5 @@
 /** Renders every file that a node's processes read, for both production and the lab. Pure. */
-import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
+import { findPartner, getHost, type Site } from '../derive/site-nodes.js';
 import { sealConfig } from '../load/sealed-config.js';
 import type { NodeConfig } from '../schema/node.js';
 import type { Routing } from '../schema/routing.js';
@@ -100,7 +100,7 @@ export function renderNode(
     content,
   });
   const configs = [file('site.json', sealConfig('site', site)), file('node.json', sealConfig('node', node))];
-  if (getNode(site, node.nodeId).role === 'witness') return configs;
+  if (getHost(site, node.nodeId).role !== 'full') return configs;
   if (calls === undefined)
     throw new RangeError(`node ${node.nodeId} handles calls but has no telephony config`);
   const forPair =

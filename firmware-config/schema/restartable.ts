@@ -10,6 +10,7 @@ export const RESTARTABLE = [
   'redis-own',
   'redis-partner',
   'rqlited',
+  'recorder',
   'admin',
 ] as const;
 

@@ -1,17 +1,20 @@
 /**
  * Plans the processes that a node runs, in start order. Pure.
  *
- * - Full node with a partner: redis-own, redis-partner, rqlited, rtpengine, sip-engine, calls, keepalived, node, admin.
- * - Full node without a partner: redis-own, rqlited, rtpengine, sip-engine, calls, node, admin.
+ * - Full node: redis-own, rqlited, rtpengine, sip-engine, calls, recorder, node, admin. With a partner it also runs
+ *   redis-partner and keepalived. One node of a location runs the vault, unless that has a separate host.
  * - Witness: rqlited.
+ * - Vault host: vault.
  */
-import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
+import { findPartner, getHost, getNode, type Site } from '../derive/site-nodes.js';
+import { findVault } from '../derive/vaults.js';
 import { rqlitedArguments } from '../render/rqlited-arguments.js';
 import type { NodeConfig } from '../schema/node.js';
 import { liveStateFiles } from '../paths/live-state-files.js';
 import { vrrpFiles, vrrpInstance } from '../paths/vrrp-files.js';
 import { panelFiles } from '../paths/panel-files.js';
 import { restartFolder } from '../paths/restart-commands.js';
+import { grantClusterKey, planRecorder, planVault } from './plan-recording.js';
 import { planCalls, planSipEngine } from './plan-telephony.js';
 import { REALTIME } from './realtime.js';
 import { rejectDuplicateNode } from './reject-duplicate-node.js';
@@ -256,7 +259,11 @@ function planAdmin(site: Site, node: NodeConfig): ServiceSpec {
     // Nightly jobs run in the hospital's time zone.
     environment: { TZ: site.timeZone },
     command: ourCommand(node, 'admin'),
-    prepare: [...installCertificate(node), installFirstCodeKey(node)],
+    prepare: [
+      ...installCertificate(node),
+      installFirstCodeKey(node),
+      grantClusterKey(node, 'admin', ADMIN_USER),
+    ],
     user: ADMIN_USER,
     group: ADMIN_USER,
     needs: ['nodejs', 'interfaces'],
@@ -276,7 +283,9 @@ function planAdmin(site: Site, node: NodeConfig): ServiceSpec {
 
 /** @throws CONFIG_INVALID when the site has no such node */
 export function planServices(site: Site, node: NodeConfig): readonly ServiceSpec[] {
-  if (getNode(site, node.nodeId).role === 'witness') return [planRqlited(site, node)];
+  const { role } = getHost(site, node.nodeId);
+  if (role === 'witness') return [planRqlited(site, node)];
+  if (role === 'vault') return [planVault(node)];
   const hasPartner = findPartner(site, node.nodeId) !== undefined;
   return [
     planRedis(node, 'own', hasPartner),
@@ -285,8 +294,10 @@ export function planServices(site: Site, node: NodeConfig): readonly ServiceSpec
     planRtpengine(node, hasPartner),
     planSipEngine(site, node),
     planCalls(site, node),
+    planRecorder(node),
     ...(hasPartner ? [planKeepalived(site, node)] : []),
     planNodeService(node, hasPartner),
+    ...(findVault(site, node.nodeId) === undefined ? [] : [planVault(node)]),
     planAdmin(site, node),
   ];
 }

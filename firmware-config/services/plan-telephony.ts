@@ -17,7 +17,7 @@ import { makeCertificate } from './own-certificate.js';
 import type { Command, ServiceSpec } from './service-spec.js';
 
 const ENGINE_USER = 'wardline-sip';
-const CALLS_USER = 'wardline-calls';
+export const CALLS_USER = 'wardline-calls';
 
 /** Generates the secret once per boot. It survives an engine restart, so that call control can reconnect. */
 function makeControlSecret(file: string): Command[] {

@@ -13,17 +13,25 @@ export const OUT_OF_MEMORY = {
   sipEngine: -800,
   calls: -750,
   node: -700,
+  recorder: -500,
   store: -300,
   panel: 200,
 };
 
 /**
  * Nice values for processes without a real-time priority (realtime.ts). Processes that answer short requests for
- * waiting calls, or that move addresses, come first; then call handling, the store and finally the panel. Measured at
+ * waiting calls, or that move addresses, come first; then call handling, the recorder and the store, and finally the panel. Measured at
  * 50 calls a second on two cores: rtpengine, which waits for Redis on every call change, responded in 50 to 150 ms at
  * default priority and in 10 to 50 ms with these values.
  */
-export const NICENESS = { relay: -15, liveState: -15, node: -15, calls: -10, store: -5 } as const;
+export const NICENESS = {
+  relay: -15,
+  liveState: -15,
+  node: -15,
+  calls: -10,
+  recorder: -5,
+  store: -5,
+} as const;
 
 /**
  * A crashed service restarts locally after 100 ms, which costs less than moving an address (measured: 180 ms of audio).
@@ -86,7 +94,10 @@ export const NODE_FLAGS = [...YOUNG_GENERATION, ONE_HELPER_THREAD];
  * Returns the command for a Wardline program. Each is bundled into one file (rolldown.config.mjs), which halves its
  * start time.
  */
-export function ourProgram(node: NodeConfig, name: 'admin' | 'calls' | 'node' | 'sip-engine'): Command {
+export function ourProgram(
+  node: NodeConfig,
+  name: 'admin' | 'calls' | 'node' | 'recorder' | 'sip-engine' | 'vault',
+): Command {
   return [node.paths.node, ...NODE_FLAGS, `${node.paths.wardline}/artefacts/programs/${name}.js`];
 }
 

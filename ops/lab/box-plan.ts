@@ -5,10 +5,11 @@
  * can find everything that a killed one left behind. Names inside a namespace need no ID.
  *
  *      hub ─ bridge `lan` ─┬─ a   ┌───────────────┐      dr ─ bridge `lan` ─── d
- *                          ├─ b   │ shuttle (WAN) │──────┘
+ *                          ├─ b, v│ shuttle (WAN) │──────┘
  *                          ├─ phones, trunk, his ─┤      witness ─ bridge `lan` ─── w
  *                          └──────┘               └──────┘
  */
+import { hostsOf } from '../../firmware-config/derive/site-nodes.js';
 import type { SiteConfig } from '../../firmware-config/schema/site.js';
 
 export const BOX_PREFIX = 'wl';
@@ -118,7 +119,7 @@ function planNodes(
   site: SiteConfig,
   locations: ReadonlyMap<string, LocationPlan>,
 ): SpacePlan[] {
-  return site.nodes.flatMap((node) => {
+  return hostsOf(site).flatMap((node) => {
     const location = locations.get(node.location);
     if (location === undefined) return [];
     return [

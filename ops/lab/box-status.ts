@@ -1,5 +1,6 @@
 /** Collects the status of a whole lab site. Failures are reported in the status, never thrown. */
 import { isOperatingError } from '../../cluster/base/errors.js';
+import { hostsOf, type SiteHost } from '../../firmware-config/derive/site-nodes.js';
 import type { SiteConfig, SiteNode } from '../../firmware-config/schema/site.js';
 import type { Box } from './box.js';
 import type { MachineInspection } from './machine/inspection.js';
@@ -21,10 +22,12 @@ export interface BoxStatus {
   /** Panel URLs that are reachable from the host. */
   readonly panel: readonly string[];
   readonly nodes: readonly NodeStatus[];
+  /** Hosts that run only a key vault. */
+  readonly vaultHosts?: readonly NodeStatus[];
   readonly network: NetworkFaultStatus;
 }
 
-async function inspectNode(box: Box, node: SiteNode): Promise<NodeStatus> {
+async function inspectNode(box: Box, node: SiteHost): Promise<NodeStatus> {
   const known = { id: node.id, location: node.location, address: node.address };
   if (!box.isOn(node.id)) return { ...known, power: 'off' };
   try {
@@ -37,8 +40,10 @@ async function inspectNode(box: Box, node: SiteNode): Promise<NodeStatus> {
 
 /** Inspects all nodes in parallel, so that frozen nodes cost only one timeout (1.5 s). */
 export async function inspectBox(box: Box, site: SiteConfig, panel: readonly string[]): Promise<BoxStatus> {
-  const nodes = await Promise.all(site.nodes.map((node) => inspectNode(box, node)));
-  return { box: box.plan.boxId, layout: site.layout, panel, nodes, network: box.networkFaults() };
+  const hosts = await Promise.all(hostsOf(site).map((host) => inspectNode(box, host)));
+  const nodes = hosts.slice(0, site.nodes.length);
+  const vaultHosts = hosts.slice(site.nodes.length);
+  return { box: box.plan.boxId, layout: site.layout, panel, nodes, vaultHosts, network: box.networkFaults() };
 }
 
 /** Scripts outside this repository read these keys, so they keep the lab's own names (`--place`). */

@@ -15,7 +15,11 @@ import { parseNode } from '../../firmware-config/load/parse-node.js';
 import { parseRouting } from '../../firmware-config/load/parse-routing.js';
 import { parseTelephony } from '../../firmware-config/load/parse-telephony.js';
 import type { CallConfigs } from '../../firmware-config/render/render-node.js';
-import { findPartner, type Site } from '../../firmware-config/derive/site-nodes.js';
+import { renderPki } from '../../firmware-config/render/render-pki.js';
+import { findPartner, hostsOf, type Site } from '../../firmware-config/derive/site-nodes.js';
+import { pkiFolder } from '../../firmware-config/paths/recording-files.js';
+import { createClusterCa } from '../../firmware-config/secrets/cluster-ca.js';
+import type { DerivedCertificate } from '../../firmware-config/secrets/deterministic-certificate.js';
 import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
 import type { CallControlContract } from '../../cluster/contracts/call-control.js';
 import type { ArgsOf, MethodName, ResultOf } from '../../cluster/contracts/contract.js';
@@ -83,6 +87,8 @@ export class Box {
   readonly plan: BoxPlan;
   readonly network: BoxNetwork;
   readonly stateFolder: string;
+  /** The cluster CA, which is new for each lab site. Its key is never given to a machine. */
+  readonly ca: DerivedCertificate;
   readonly #options: BoxOptions;
   readonly #machines: ReadonlyMap<string, Machine>;
   /** Duplicate nodes: machines that have a node's configuration but run in another namespace. */
@@ -105,7 +111,8 @@ export class Box {
     });
     this.#faults = new NetworkFaults(this.plan, this.network);
     this.#calls = options.calls ?? demonstrationHospital(options);
-    this.#machines = new Map(options.site.nodes.map(({ id }) => [id, this.#makeMachine(id, id)]));
+    this.ca = createClusterCa(options.site.siteId);
+    this.#machines = new Map(hostsOf(options.site).map(({ id }) => [id, this.#makeMachine(id, id)]));
   }
 
   /**
@@ -393,6 +400,20 @@ export class Box {
   }
 
   /**
+   * Returns the command that runs `command` as root on a node or vault host, with its files, sockets and network.
+   * @throws LAB_NODE_OFF
+   */
+  commandOn(hostId: string, command: readonly string[]): Promise<readonly string[]> {
+    return this.#getOn(hostId).enter(command);
+  }
+
+  /** Returns the command, without arguments, that runs `wardline` on a node or vault host. */
+  wardlineCommand(hostId: string): Promise<readonly string[]> {
+    const { nodeProgram, projectRoot } = this.#options;
+    return this.commandOn(hostId, [nodeProgram, `${projectRoot}/artefacts/programs/wardline.js`]);
+  }
+
+  /**
    * Waits until a node owns the address and its partner has confirmed that, and returns the owner's ID.
    * @throws LAB_NO_OWNER on timeout.
    */
@@ -446,6 +467,7 @@ export class Box {
     const { clock, rqlited, rqlitedMajor, nodeProgram, projectRoot, site, report: print } = this.#options;
     const major = rqlitedMajor === undefined ? {} : { rqlitedMajor };
     const paths = { rqlited, node: nodeProgram, wardline: projectRoot };
+    const node = parseNode({ version: 1, nodeId, paths, ...major, ...this.#options.node });
     return new Machine({
       id: spaceId,
       namespace: getSpace(this.plan, spaceId).namespace,
@@ -454,7 +476,14 @@ export class Box {
       nodeProgram,
       configs: {
         site,
-        node: parseNode({ version: 1, nodeId, paths, ...major, ...this.#options.node }),
+        node,
+        pki: renderPki({
+          site,
+          hostId: nodeId,
+          ca: this.ca,
+          folder: pkiFolder(node),
+          nowWallMs: clock.wallMs(),
+        }),
         calls: this.#calls,
         hasDemoLogin: this.#options.hasDemoLogin ?? false,
       },

@@ -9,7 +9,7 @@ import { RealClock } from '../../cluster/base/clock.js';
 import { isOperatingError, describeErrorChain } from '../../cluster/base/errors.js';
 import { systemRng } from '../../cluster/base/rng.js';
 import { labHelp, parseLabArguments } from './command/lab-arguments.js';
-import { runLabCommand } from './command/lab-client.js';
+import { runLabCommand, runWardline } from './command/lab-client.js';
 import { parseStartArguments, START_HELP } from './command/start-arguments.js';
 import { StopRequest } from './command/stop-request.js';
 import { LiveLines } from './traffic/live-lines.js';
@@ -43,7 +43,7 @@ async function start(argv: readonly string[]): Promise<void> {
   }
   listenForStop();
   // These modules are slow to load. Import them only here, so that commands to a running lab site start quickly.
-  const { exampleSite } = await import('../../firmware-config/defaults/example-site.js');
+  const { labSite } = await import('../../firmware-config/defaults/example-site.js');
   const { parseSite } = await import('../../firmware-config/load/parse-site.js');
   const { findRqlited, readRqlitedMajor } = await import('./find-rqlited.js');
   const { runStart } = await import('./command/run-start.js');
@@ -52,7 +52,7 @@ async function start(argv: readonly string[]): Promise<void> {
   const rqlited = findRqlited(RQLITED, projectRoot);
   await runStart({
     boxId: args.box ?? `x${systemRng().integer(0, 99_999).toString(36)}`,
-    site: parseSite(exampleSite(args.layout)),
+    site: parseSite(labSite(args.layout)),
     args,
     rqlited,
     ...(isNamed ? { rqlitedMajor: await readRqlitedMajor(rqlited, clock) } : {}),
@@ -72,6 +72,7 @@ async function start(argv: readonly string[]): Promise<void> {
 async function main(argv: readonly string[]): Promise<void> {
   const [command, ...args] = argv;
   if (command === 'start') await start(args);
+  else if (command === 'wardline') process.exit(await runWardline(parseLabArguments(argv), clock));
   else if (argv.includes('--help') || command === 'help') process.stdout.write(labHelp());
   else print(await runLabCommand(parseLabArguments(argv), clock));
 }

@@ -171,6 +171,11 @@ function describeNetwork({ network }: BoxStatus): string[] {
   ];
 }
 
+function describeVaultHost({ id, address, power, inspection }: NodeStatus): string {
+  const vault = inspection === undefined ? '' : `, vault ${describeService(inspection.services[0])}`;
+  return `vault host ${id} at ${address}: ${power}${vault}`;
+}
+
 /** Renders the status table as lines of at most WIDTH_MAX columns, without a trailing line break. */
 export function renderStatus(status: BoxStatus): string {
   const leader = status.nodes.map(({ inspection }) => inspection?.raft).find((raft) => raft?.leaderId);
@@ -181,7 +186,9 @@ export function renderStatus(status: BoxStatus): string {
   const lines = [
     ...renderRows(nodeRows(status), status.nodes.length),
     '',
-    ...[raft, ...describeNetwork(status)].map((line) => `${INDENT}${line}`),
+    ...[raft, ...(status.vaultHosts ?? []).map(describeVaultHost), ...describeNetwork(status)].map(
+      (line) => `${INDENT}${line}`,
+    ),
   ];
   return lines.map((line) => shorten(line, WIDTH_MAX)).join('\n');
 }

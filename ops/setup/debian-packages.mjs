@@ -32,7 +32,15 @@ const ALWAYS = [
   'sox',
 ];
 /** A call generator, a third-party softphone, a browser, a Chinese font and an LDAP server. */
-const FOR_TESTS = ['sip-tester', 'baresip-core', 'chromium', 'fonts-wqy-microhei', 'slapd'];
+const FOR_TESTS = [
+  'sip-tester',
+  'baresip-core',
+  'chromium',
+  'fonts-wqy-microhei',
+  'slapd',
+  'gnupg',
+  'strace',
+];
 
 /** @typedef {import('./runner.mjs').Run} Run */
 

@@ -17,6 +17,8 @@ export interface LabRequest {
   readonly params: RpcParams;
   readonly box?: string;
   readonly isJson: boolean;
+  /** For `wardline`: the arguments that are passed on. */
+  readonly passedOn?: readonly string[];
   readonly deadlineMs: number;
 }
 
@@ -135,6 +137,12 @@ const COMMANDS = {
     help: ["fills the node's data disk completely"],
   },
   'free-disk': { operands: ['NODE'], options: {}, optionsShown: '', help: ['frees the data disk again'] },
+  wardline: {
+    operands: ['HOST'],
+    options: {},
+    optionsShown: 'ARGUMENT...',
+    help: ['runs the wardline command on a node or the vault host, for example: wardline v vault status'],
+  },
   stop: { operands: [], options: {}, optionsShown: '', help: ['takes the box down, as Ctrl-C does'] },
 } as const satisfies Readonly<Record<string, CommandShape>>;
 
@@ -177,6 +185,13 @@ function namePositionals(name: CommandName, positionals: readonly string[], usag
   return Object.fromEntries(words.map((word, index) => [word.toLowerCase(), positionals[index]]));
 }
 
+/** Splits `HOST ARGUMENT...` into the lab's own arguments, which are the host and `--box ID`, and all others. */
+function splitPassedOn(argv: readonly string[]): { own: readonly string[]; passedOn: readonly string[] } {
+  const others = [...argv];
+  const box = others.includes('--box') ? others.splice(others.indexOf('--box'), 2) : [];
+  return { own: [...others.slice(0, 1), ...box], passedOn: others.slice(1) };
+}
+
 /**
  * Parses the command line of `npm run lab`.
  * @throws LAB_BAD_ARGUMENT
@@ -189,13 +204,19 @@ export function parseLabArguments(argv: readonly string[]): LabRequest {
   }
   const shape: CommandShape = COMMANDS[name];
   const usage = `npm run lab -- ${usageOf(name)} [--box ID]`;
-  const { positionals, values } = parseCommandLine(rest, { ...shape.options, box: 'string' }, usage);
+  const split = name === 'wardline' ? splitPassedOn(rest) : undefined;
+  const { positionals, values } = parseCommandLine(
+    split?.own ?? rest,
+    { ...shape.options, box: 'string' },
+    usage,
+  );
   const params = { ...namePositionals(name, positionals, usage), ...shape.parse?.(values) };
   const box = boxOption(values);
   return {
     command: name,
     params,
     ...(box === undefined ? {} : { box }),
+    ...(split === undefined ? {} : { passedOn: split.passedOn }),
     isJson: values['json'] === true,
     deadlineMs: shape.deadlineMs?.(params) ?? DEADLINE_MS,
   };

@@ -1,4 +1,5 @@
 /** Finds the lab site that a command is meant for and sends the command to its owner process. */
+import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import type { Clock } from '../../../cluster/base/clock.js';
 import { callRpc } from '../../../cluster/base/local-rpc.js';
@@ -62,6 +63,17 @@ async function waitUntilGone(box: string, deadlineMs: number, clock: Clock): Pro
 function renderAnswer({ message, undo }: CommandAnswer, box: string | undefined): string {
   const named = box === undefined ? '' : ` --box ${box}`;
   return undo === undefined ? message : `${message}\nundo: npm run lab -- ${undo}${named}`;
+}
+
+/**
+ * Runs `wardline` on a host of a running lab site, connected to this process's terminal.
+ * @returns Its exit code.
+ */
+export async function runWardline(request: LabRequest, clock: Clock): Promise<number> {
+  const { command: method, params, deadlineMs, passedOn = [] } = request;
+  const path = commandSocketOf(chooseBox(request.box, await findBoxes(clock)));
+  const [program = '', ...args] = (await callRpc({ path, method, params, deadlineMs, clock })) as string[];
+  return spawnSync(program, [...args, ...passedOn], { stdio: 'inherit' }).status ?? 1;
 }
 
 /**

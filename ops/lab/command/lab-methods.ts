@@ -72,6 +72,7 @@ export class LabMethods {
       heal: reported(() => this.#heal()),
       'fill-disk': reported((params) => this.#fillDisk(textOf(params, 'node'))),
       'free-disk': reported((params) => this.#freeDisk(textOf(params, 'node'))),
+      wardline: (params) => this.#box.wardlineCommand(textOf(params, 'host')),
       stop: () => {
         // Delay the stop until the reply is sent, because shutdown closes this socket early.
         this.#options.clock.schedule(STOP_DELAY_MS, this.#options.stop);

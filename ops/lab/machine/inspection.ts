@@ -9,7 +9,7 @@ import type { NodeServiceContract } from '../../../cluster/contracts/node-servic
 import type { OwnershipStatus } from '../../../cluster/ownership/ownership.js';
 import { parseVrrpLine } from '../../../cluster/ownership/vrrp-notify.js';
 import type { RaftStatus } from '../../../cluster/store/rqlite-client.js';
-import { findPartner, getNode } from '../../../firmware-config/derive/site-nodes.js';
+import { findPartner, getHost } from '../../../firmware-config/derive/site-nodes.js';
 import { makeLiveStatePassword } from '../../../firmware-config/secrets/telephony-secrets.js';
 import { vrrpFiles, vrrpInstance } from '../../../firmware-config/paths/vrrp-files.js';
 import { findAddresses } from './inspect.js';
@@ -39,7 +39,7 @@ export interface MachineInspection {
 }
 
 export interface InspectionOptions {
-  readonly configs: MachineConfigs;
+  readonly configs: Pick<MachineConfigs, 'site' | 'node' | 'calls'>;
   readonly services: () => readonly ServiceStatus[];
   readonly clock: Clock;
 }
@@ -82,7 +82,7 @@ async function inspectServiceAddresses(options: InspectionOptions): Promise<Insp
 async function inspectRaft({ configs, clock }: InspectionOptions): Promise<RaftStatus> {
   // Imported on first use, because the rqlite package would slow down every boot.
   const { RqliteClient } = await import('../../../cluster/store/rqlite-client.js');
-  const { address } = getNode(configs.site, configs.node.nodeId);
+  const { address } = getHost(configs.site, configs.node.nodeId);
   const port = configs.site.ports.rqliteHttp;
   return new RqliteClient({ host: address, port, clock }).raftStatus(PART_DEADLINE_MS);
 }
@@ -111,16 +111,16 @@ export async function inspectMachine(options: InspectionOptions): Promise<Machin
   const { configs, clock } = options;
   const { site, node, calls } = configs;
   const hasPartner = findPartner(site, node.nodeId) !== undefined;
-  const isFull = getNode(site, node.nodeId).role === 'full';
+  const { role } = getHost(site, node.nodeId);
   const password = makeLiveStatePassword(calls.telephony);
   const redis = (port: number): Promise<RedisReplication> =>
     queryReplication({ port, password, deadlineMs: PART_DEADLINE_MS, clock });
   const [services, addresses, ...parts] = await Promise.all([
     Promise.all(options.services().map(inspectService)),
     findAddresses(node.interface, clock),
-    part('raft', inspectRaft(options)),
+    role === 'vault' ? {} : part('raft', inspectRaft(options)),
     part('disk', inspectDisk(node.paths.data)),
-    isFull ? part('redisOwn', redis(site.ports.redisOwn)) : {},
+    role === 'full' ? part('redisOwn', redis(site.ports.redisOwn)) : {},
     hasPartner ? part('redisPartner', redis(site.ports.redisPartner)) : {},
     hasPartner ? part('serviceAddresses', inspectServiceAddresses(options)) : {},
   ]);

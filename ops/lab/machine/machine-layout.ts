@@ -2,7 +2,7 @@
  * Defines the layout of a machine's state folder on the host, and its boot script. Apart from the read-only root, the
  * state folder is all that a machine shares with the host.
  */
-import type { CallConfigs } from '../../../firmware-config/render/render-node.js';
+import type { CallConfigs, RenderedFile } from '../../../firmware-config/render/render-node.js';
 import type { NodeConfig } from '../../../firmware-config/schema/node.js';
 import type { Site } from '../../../firmware-config/derive/site-nodes.js';
 
@@ -11,7 +11,9 @@ export interface MachineConfigs {
   readonly site: Site;
   readonly node: NodeConfig;
   readonly calls: CallConfigs;
-  /** Whether the supervisor starts the panel with demo accounts. */
+  /** The machine's cluster certificates and keys. */
+  readonly pki: readonly RenderedFile[];
+  /** Whether the supervisor starts the panel and the vault in demo mode. */
   readonly hasDemoLogin?: boolean;
 }
 

@@ -12,6 +12,7 @@ import type { CallControlContract } from '../../../cluster/contracts/call-contro
 import { createClient } from '../../../cluster/contracts/contract.js';
 import type { NodeServiceContract } from '../../../cluster/contracts/node-service.js';
 import type { SipEngineContract } from '../../../cluster/contracts/sip-engine.js';
+import { opsErrors } from '../../errors.js';
 import { diesWithParent, inNamespace, run } from '../shell.js';
 import { BOOT_SCRIPT, machineLayout, type MachineConfigs, type MachineLayout } from './machine-layout.js';
 import { sendSignal } from './send-signal.js';
@@ -169,6 +170,13 @@ export class Machine {
     const pids = await processesIn(await readlink(`/proc/${String(init)}/ns/pid`));
     for (const pid of pids) sendSignal(pid, signal);
     return pids.length;
+  }
+
+  /** Returns the command that runs `command` in the machine's mount and network namespaces. */
+  async enter(command: readonly string[]): Promise<readonly string[]> {
+    const init = this.#process === undefined ? undefined : await this.#findInit(this.#process);
+    if (init === undefined) throw opsErrors.LAB_NODE_OFF({ node: this.#options.id });
+    return ['nsenter', '--target', String(init), '--mount', '--net', '--', ...command];
   }
 
   /** Returns the host PID of the machine's init process, which is the child of unshare. */

@@ -1,7 +1,7 @@
 /** Creates a private lab site for a test, benchmark or soak test, and provides common queries against it. */
 import { RealClock } from '../../../cluster/base/clock.js';
 import { systemRng } from '../../../cluster/base/rng.js';
-import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
+import { exampleSite, labSite } from '../../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../../firmware-config/load/parse-site.js';
 import type { CallConfigs } from '../../../firmware-config/render/render-node.js';
 import { makeLiveStatePassword } from '../../../firmware-config/secrets/telephony-secrets.js';
@@ -38,6 +38,8 @@ export interface TestBoxOptions {
   readonly mediaTimeoutSeconds?: number;
   /** A program to run instead of rqlited. */
   readonly rqlited?: string;
+  /** Enables the demo accounts, whose approval keys the vaults pin at once. */
+  readonly hasDemoLogin?: boolean;
   /** Overrides for the site configuration, such as relaxed timers. */
   readonly site?: object;
 }
@@ -47,12 +49,13 @@ export function makeTestBox(options: TestBoxOptions = {}): TestBox {
   const { isAllDay = false, calls, node = {}, mediaTimeoutSeconds, rqlited } = options;
   const warnings: string[] = [];
   const media = mediaTimeoutSeconds === undefined ? {} : { timeoutSeconds: mediaTimeoutSeconds };
-  const site = parseSite({ ...(exampleSite() as object), media, ...options.site });
+  const site = parseSite({ ...labSite(), media, ...options.site });
   const box = new Box({
     boxId: `t${String(systemRng().integer(0, 999_999))}`,
     site,
     calls: calls ?? parseExampleCalls(site, isAllDay),
     node,
+    hasDemoLogin: options.hasDemoLogin ?? false,
     clock,
     rqlited: rqlited ?? findRqlited(undefined, projectRoot),
     nodeProgram: process.execPath,

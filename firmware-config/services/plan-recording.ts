@@ -1,0 +1,64 @@
+/** Plans the recorder and the key vault. Each has its own user, and its folder is closed to all others. Pure. */
+import { pkiFiles, recorderFiles, vaultFiles, type PkiService } from '../paths/recording-files.js';
+import type { NodeConfig } from '../schema/node.js';
+import { CALLS_USER } from './plan-telephony.js';
+import { COMMON, NICENESS, ourCommand, OUT_OF_MEMORY, WATCHDOG_SECONDS } from './service-defaults.js';
+import type { Command, ServiceSpec } from './service-spec.js';
+
+const RECORDER_USER = 'wardline-recorder';
+const VAULT_USER = 'wardline-vault';
+
+/** Lets a service read its cluster key. A missing key must not block the start, because the service reports it. */
+export function grantClusterKey(node: NodeConfig, service: PkiService, user: string): Command {
+  const script = '[ ! -e "$1" ] || { chown "root:$2" "$1" && chmod 640 "$1"; }';
+  return ['sh', '-c', script, 'sh', pkiFiles(node, service).key, user];
+}
+
+export function planRecorder(node: NodeConfig): ServiceSpec {
+  const { folder, runFolder } = recorderFiles(node);
+  return {
+    ...COMMON,
+    name: 'recorder',
+    description: 'call recorder',
+    command: ourCommand(node, 'recorder'),
+    prepare: [grantClusterKey(node, 'recorder', RECORDER_USER)],
+    user: RECORDER_USER,
+    group: RECORDER_USER,
+    needs: ['nodejs'],
+    niceness: NICENESS.recorder,
+    outOfMemoryScore: OUT_OF_MEMORY.recorder,
+    readiness: 'notify',
+    watchdogSeconds: WATCHDOG_SECONDS,
+    openFilesMax: 65_535,
+    directories: [
+      // The socket inherits the directory's group, so that call control can use it.
+      { path: runFolder, mode: 0o2750, owner: RECORDER_USER, group: CALLS_USER },
+      { path: folder, mode: 0o700, owner: RECORDER_USER, group: RECORDER_USER },
+    ],
+    writablePaths: [runFolder, folder],
+  };
+}
+
+export function planVault(node: NodeConfig): ServiceSpec {
+  const { folder, runFolder } = vaultFiles(node);
+  return {
+    ...COMMON,
+    name: 'vault',
+    description: 'key vault for recordings',
+    command: ourCommand(node, 'vault'),
+    prepare: [grantClusterKey(node, 'vault', VAULT_USER)],
+    user: VAULT_USER,
+    group: VAULT_USER,
+    needs: ['nodejs'],
+    readiness: 'notify',
+    // A hardware token can block the process for several seconds while it generates keys.
+    watchdogSeconds: 6 * WATCHDOG_SECONDS,
+    directories: [runFolder, folder].map((path) => ({
+      path,
+      mode: 0o700,
+      owner: VAULT_USER,
+      group: VAULT_USER,
+    })),
+    writablePaths: [runFolder, folder],
+  };
+}
