@@ -21,6 +21,29 @@ export interface ServiceAlarm<Code extends string = string> {
   readonly detail: string;
 }
 
+/**
+ * The alarms of the archive. A recorder reports each code at most once.
+ * - `recordingDiskLow`: less than a tenth of the disk is left for recordings, or it will be full within 30 days.
+ * - `recordingDiskFull`: segments cannot be written, and are buffered in memory.
+ * - `recordingAudioLost`: that buffer overflowed within the last 24 hours.
+ * - `recordingPeerUnreachable`: the recorder of the partner or the DR site has not answered for a minute.
+ * - `recordingReplicationBehind`: another node has not copied a part that is 15 minutes old.
+ * - `recordingCorrupt`: a recording is damaged, and no other node has supplied an intact copy yet.
+ * - `recordingRepaired`: a damaged recording was repaired within the last 24 hours; the disk may be failing.
+ * - `recordingS3Failing`: the S3 server cannot be used. Recordings stay on the local disk.
+ * - `recordingIndexBehind`: recordings have not been searchable for 5 minutes, because the store is not writable.
+ */
+export type ArchiveAlarmCode =
+  | 'recordingDiskLow'
+  | 'recordingDiskFull'
+  | 'recordingAudioLost'
+  | 'recordingPeerUnreachable'
+  | 'recordingReplicationBehind'
+  | 'recordingCorrupt'
+  | 'recordingRepaired'
+  | 'recordingS3Failing'
+  | 'recordingIndexBehind';
+
 const recordedCall = object({
   callId: text(64),
   /** The generation of the call, which increases with each takeover. */
@@ -81,7 +104,10 @@ export interface PartManifest {
   /** Where parts overlap in time, the higher generation wins. */
   readonly generation: number;
   readonly retentionClass: RetentionClass;
+  /** `seq` skips the segments that were lost to a full disk. Empty if all of them were. */
   readonly segments: readonly SegmentEntry[];
+  /** The audio after the last segment that was lost to a full disk. */
+  readonly lostTail?: { readonly startWallMs: number; readonly durationMs: number };
   /** Absent while the part is being recorded. */
   readonly endReason?: 'ended' | 'released' | 'interrupted';
 }
@@ -122,15 +148,23 @@ export const ARCHIVE_CONTRACT = {
   /** Returns the parts of a call that this node knows, including those that it has moved to S3. */
   parts: method({ callId: text(64) }).returns<{ readonly parts: readonly StoredPart[] }>(),
   /**
-   * Returns up to 60 consecutive segments in base64, verified against the manifest.
-   * @throws RECORDING_NOT_FOUND, RECORDING_CORRUPT
+   * Returns up to 60 consecutive segments of the manifest in base64, from the first whose `seq` is at least `fromSeq`.
+   * They are verified against the manifest.
+   * @throws RECORDING_NOT_FOUND, RECORDING_CORRUPT, RECORDING_S3_FAILED
    */
   segments: method({ callId: text(64), partId: text(64), fromSeq: integer(0), count: integer(1) }).returns<{
     readonly segments: readonly string[];
   }>(),
-  /** Replaces this node's key packet for the same vault, or adds it. Idempotent. */
+  /**
+   * Replaces this node's key packet for the same vault, or adds it. Idempotent. The change is also replicated.
+   * @throws RECORDING_NOT_FOUND if this node has no closed copy of the part yet.
+   */
   putKeyPacket: method({ callId: text(64), partId: text(64), keyPacket }).returns<{ readonly done: true }>(),
-  /** Deletes this node's copy of an expired recording and its key packets, and the copy in S3. Idempotent. */
+  /**
+   * Deletes this node's copy of an expired recording and its key packets, and the copy in S3. Idempotent. The erasure is
+   * also replicated.
+   * @throws RECORDING_S3_FAILED after the local copy was deleted. The recorder keeps trying to delete the object.
+   */
   erase: method({ callId: text(64), reason: optional(text(200)) }).returns<{ readonly parts: number }>(),
 };
 
