@@ -18,6 +18,10 @@ import {
 
 type ValueOf<S> = S extends Schema<infer T> ? T : never;
 
+/** The longest time from a grant's `notBeforeWallMs` to its `expiresWallMs`. */
+export const GRANT_LIFETIME_MS_MAX = 30 * 24 * 3_600_000;
+export const BREAK_GLASS_LIFETIME_MS_MAX = 3_600_000;
+
 const grant = object({
   kind: oneOf('grant'),
   grantId: text(64),
@@ -85,7 +89,10 @@ const retentionChange = object({
 
 export type RetentionChange = ValueOf<typeof retentionChange>;
 
-/** An encryption subkey. There is one for each retention class and calendar quarter, and more after a rotation. */
+/**
+ * An encryption subkey. There is one for each retention class and calendar quarter, and more after a rotation. A
+ * quarter's key comes into use 14 days before the quarter, so find a part's key by its fingerprint, not by its date.
+ */
 export interface VaultKey {
   readonly fingerprint: string;
   readonly retentionClass: RetentionClass;
@@ -98,6 +105,24 @@ export interface VaultKey {
   readonly destroyableWallMs: number;
   readonly destroyedWallMs: number | null;
 }
+
+export type VaultAlarmCode =
+  /** The key ceremony has not been held. */
+  | 'vaultUninitialised'
+  | 'vaultSealed'
+  | 'vaultWrongPin'
+  | 'vaultTokenMissing'
+  /** The token lacks an encryption key that was never destroyed. */
+  | 'vaultKeyMissing'
+  /** Automatic rotation is overdue. The detail says whether 30, 7 or 1 days remain. */
+  | 'vaultKeyExpiring'
+  | 'vaultKeyExpired'
+  /** The journal cannot be written or is damaged, so the vault releases no key. */
+  | 'vaultJournalFailed'
+  /** The vault's cluster certificate expires within 30 days, or has expired. */
+  | 'vaultCertificateExpiring'
+  /** A node presented an audit log that does not extend the one that the vault saw before. */
+  | 'vaultAuditMismatch';
 
 export interface VaultStatus {
   readonly vaultId: string;
@@ -115,27 +140,34 @@ export interface VaultStatus {
     readonly callId: string;
     readonly wallMs: number;
   }[];
-  readonly alarms: readonly ServiceAlarm[];
+  readonly alarms: readonly ServiceAlarm<VaultAlarmCode>[];
 }
 
 export interface VaultCertificates {
   readonly vaultId: string;
   /** An armoured OpenPGP certificate for each class. Encrypt to its newest valid subkey. */
   readonly encryption: Readonly<Record<RetentionClass, string>>;
-  /** The armoured OpenPGP certificate that verifies exports and destruction certificates. */
+  /** The armoured OpenPGP certificate that verifies exports. */
   readonly signing: string;
+  /** The armoured OpenPGP certificate that verifies destruction certificates. Its key signs nothing for a caller. */
+  readonly destruction: string;
+  /** The subkeys in `encryption`. */
+  readonly keys: readonly VaultKey[];
 }
 
 export interface DestructionCertificate {
   /** JSON that names the vault, the key, the time and the digest of the list of recordings. */
   readonly statement: string;
-  /** An armoured, detached OpenPGP signature by the vault's signing key. */
+  /** An armoured, detached OpenPGP signature by the key in `VaultCertificates.destruction`. */
   readonly signature: string;
 }
 
 export const KEY_VAULT_CONTRACT = {
   status: method({}).returns<VaultStatus>(),
-  /** Also works while the vault is sealed. */
+  /**
+   * Also works while the vault is sealed.
+   * @throws VAULT_SEALED before the key ceremony.
+   */
   certificates: method({}).returns<VaultCertificates>(),
 
   /** Returns the tree size from which the consistency proof for `openAccess` must start; 0 for a new log. */
@@ -143,7 +175,8 @@ export const KEY_VAULT_CONTRACT = {
   /**
    * Opens access to one recording for at most 30 minutes. The proof is for an audit entry with action
    * `recordingAccessed`, actor `grant.requesterId`, subject `callId` and detail `{ grantId, action, vaultId }`. Each
-   * entry is accepted once.
+   * entry is accepted once, within 10 minutes. Only the peer that opened an access can use it.
+   * @throws VAULT_AUDIT_STALE if another access has advanced `auditSize` meanwhile; prove again and retry.
    * @throws VAULT_REFUSED, VAULT_SEALED
    */
   openAccess: method({
@@ -185,7 +218,9 @@ export const KEY_VAULT_CONTRACT = {
   }>(),
   /**
    * Encrypts a part's session key to another key of this vault, or of the other vault.
-   * @param period Default: the current quarter.
+   * @param period The vault uses the first key of this or a later quarter. Default: the newest key.
+   * @throws VAULT_REFUSED if every such key could be destroyed earlier than the part's present key, or if the
+   *   custodians have not pinned the other vault.
    */
   rewrap: method({
     keyPacket,
