@@ -44,6 +44,25 @@ export type ArchiveAlarmCode =
   | 'recordingS3Failing'
   | 'recordingIndexBehind';
 
+/**
+ * The alarms of the capture side. A recorder reports each code at most once.
+ * - `recordingNoKey`: no vault's certificate is known, so calls are not being recorded.
+ * - `recordingVaultMissing`: one vault's certificate is unknown, so that vault cannot decrypt new recordings.
+ * - `recordingKeyExpired`: a vault's newest encryption subkey has expired. Recording continues with it.
+ * - `recordingCertificateExpiring`: the recorder's cluster certificate expires within 30 days.
+ * - `recordingCertificateInvalid`: it is missing or has expired. Recording continues, but nothing is copied or played.
+ * - `recordingMirrorDown`: the partner has not accepted the in-memory mirror for 30 s, so a crash would lose more audio.
+ */
+export type CaptureAlarmCode =
+  | 'recordingNoKey'
+  | 'recordingVaultMissing'
+  | 'recordingKeyExpired'
+  | 'recordingCertificateExpiring'
+  | 'recordingCertificateInvalid'
+  | 'recordingMirrorDown';
+
+export type RecorderAlarmCode = ArchiveAlarmCode | CaptureAlarmCode;
+
 const recordedCall = object({
   callId: text(64),
   /** The generation of the call, which increases with each takeover. */
@@ -103,6 +122,8 @@ export interface PartManifest {
   readonly nodeId: string;
   /** Where parts overlap in time, the higher generation wins. */
   readonly generation: number;
+  /** True if the partner sealed this audio from its in-memory mirror. It yields to other parts of its generation. */
+  readonly isMirrored?: boolean;
   readonly retentionClass: RetentionClass;
   /** `seq` skips the segments that were lost to a full disk. Empty if all of them were. */
   readonly segments: readonly SegmentEntry[];
@@ -138,7 +159,7 @@ export interface RecorderStatus {
     readonly bytes: number;
     readonly oldestAgeMs: number;
   }[];
-  readonly alarms: readonly ServiceAlarm[];
+  readonly alarms: readonly ServiceAlarm<RecorderAlarmCode>[];
 }
 
 export const keyPacket = object({ vaultId: text(8), fingerprint: text(64), packet: text(2048) });

@@ -8,7 +8,10 @@
 import type { KeyPacket, PartManifest, SegmentEntry } from '../../../cluster/contracts/recorder.js';
 
 /** Both IDs come from `createIdSource`. */
-export interface NewPart extends Pick<PartManifest, 'partId' | 'callId' | 'generation' | 'retentionClass'> {
+export interface NewPart extends Pick<
+  PartManifest,
+  'partId' | 'callId' | 'generation' | 'isMirrored' | 'retentionClass'
+> {
   readonly keyPackets: readonly KeyPacket[];
 }
 

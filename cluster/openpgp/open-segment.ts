@@ -1,0 +1,167 @@
+/**
+ * Reads a recording segment with node:crypto alone. A segment is one version 2 SEIPD packet (RFC 9580 section 5.13.2)
+ * with AES-256-GCM, which contains one literal data packet. segment.ts writes them.
+ */
+import { createDecipheriv, hkdfSync } from 'node:crypto';
+import { defineErrors } from '../base/errors.js';
+
+/** Audio is 8 kHz A-law, so a sample is one byte. */
+export const SAMPLES_PER_MS = 8;
+export const ALAW_SILENCE = 0xd5;
+
+/** Stored as the literal packet's filename, so it is encrypted and authenticated with the audio. */
+export interface SegmentHeader {
+  readonly callId: string;
+  readonly partId: string;
+  readonly seq: number;
+  readonly startWallMs: number;
+  /** Per channel. */
+  readonly samples: number;
+  readonly codec: 'PCMA';
+}
+
+export interface OpenedSegment {
+  readonly header: SegmentHeader;
+  /** All of the caller's samples, then all of the callee's. */
+  readonly audio: Buffer;
+}
+
+const segmentErrors = defineErrors({
+  SEGMENT_UNREADABLE: {
+    message: 'cannot open the recording segment: {problem}',
+    action: 'The segment is damaged or belongs to another key. Use the copy on another node.',
+    retryable: false,
+  },
+});
+
+const SEIPD_TAG = 0xd2;
+const LITERAL_TAG = 0xcb;
+/** Version 2, AES-256, GCM. */
+const CIPHER_OCTETS = Buffer.from([2, 9, 3]);
+const SALT_START = 4;
+const SALT_END = 36;
+const KEY_BYTES = 32;
+const SEGMENT_KEY_BYTES = 36;
+const AUTH_TAG_BYTES = 16;
+const LITERAL_DATE_BYTES = 4;
+const HEADER_PATTERN = /^v1;c=([^;]+);p=([^;]+);s=(\d{1,9});t=(\d{1,15});n=(\d{1,9});k=PCMA$/;
+
+export function formatSegmentHeader(header: SegmentHeader): string {
+  const { callId, partId, seq, startWallMs, samples, codec } = header;
+  return `v1;c=${callId};p=${partId};s=${String(seq)};t=${String(startWallMs)};n=${String(samples)};k=${codec}`;
+}
+
+export function parseSegmentHeader(text: string): SegmentHeader {
+  const [, callId, partId, seq, startWallMs, samples] = HEADER_PATTERN.exec(text) ?? [];
+  if (callId === undefined || partId === undefined) throw new RangeError('the header is malformed');
+  return {
+    callId,
+    partId,
+    seq: Number(seq),
+    startWallMs: Number(startWallMs),
+    samples: Number(samples),
+    codec: 'PCMA',
+  };
+}
+
+/** Decodes a body length (RFC 9580 section 4.2.1). `start` is the offset of the bytes that it counts. */
+function readLength(packet: Buffer, offset: number): { start: number; length: number; isPartial: boolean } {
+  const first = packet.readUInt8(offset);
+  if (first < 192) return { start: offset + 1, length: first, isPartial: false };
+  if (first < 224)
+    return { start: offset + 2, length: packet.readUInt16BE(offset) - 0xc000 + 192, isPartial: false };
+  if (first < 255) return { start: offset + 1, length: 2 ** (first & 31), isPartial: true };
+  return { start: offset + 5, length: packet.readUInt32BE(offset + 1), isPartial: false };
+}
+
+/** Returns the body of a buffer that holds exactly one packet. */
+function readBody(packet: Buffer, tag: number): Buffer {
+  if (packet[0] !== tag) throw new RangeError('the packet type is wrong');
+  const pieces: Buffer[] = [];
+  for (let offset = 1; pieces.length < 256;) {
+    const { start, length, isPartial } = readLength(packet, offset);
+    offset = start + length;
+    pieces.push(packet.subarray(start, offset));
+    if (isPartial) continue;
+    if (offset === packet.length) return Buffer.concat(pieces);
+    break;
+  }
+  throw new RangeError('the packet length is wrong');
+}
+
+/** `info` is both the HKDF info and the associated data of each chunk. */
+function readSeipd(segment: Uint8Array): { info: Buffer; salt: Buffer; chunks: Buffer } {
+  const body = readBody(Buffer.from(segment.buffer, segment.byteOffset, segment.length), SEIPD_TAG);
+  if (body.length < SALT_END + AUTH_TAG_BYTES || !body.subarray(0, 3).equals(CIPHER_OCTETS))
+    throw new RangeError('the packet is not version 2 SEIPD with AES-256-GCM');
+  return {
+    info: Buffer.concat([Buffer.of(SEIPD_TAG), body.subarray(0, SALT_START)]),
+    salt: body.subarray(SALT_START, SALT_END),
+    chunks: body.subarray(SALT_END),
+  };
+}
+
+function uint64(value: number): Buffer {
+  const bytes = Buffer.alloc(8);
+  bytes.writeBigUInt64BE(BigInt(value));
+  return bytes;
+}
+
+function decryptChunk(segmentKey: Uint8Array, index: number, associated: Buffer, chunk: Buffer): Buffer {
+  const nonce = Buffer.concat([segmentKey.subarray(KEY_BYTES), uint64(index)]);
+  const decipher = createDecipheriv('aes-256-gcm', segmentKey.subarray(0, KEY_BYTES), nonce, {
+    authTagLength: AUTH_TAG_BYTES,
+  });
+  decipher.setAAD(associated).setAuthTag(chunk.subarray(-AUTH_TAG_BYTES));
+  const plaintext = decipher.update(chunk.subarray(0, -AUTH_TAG_BYTES));
+  decipher.final();
+  return plaintext;
+}
+
+function decrypt(segmentKey: Uint8Array, segment: Uint8Array): Buffer {
+  const { info, chunks } = readSeipd(segment);
+  const data = chunks.subarray(0, -AUTH_TAG_BYTES);
+  const chunkBytes = 2 ** (info.readUInt8(4) + 6) + AUTH_TAG_BYTES;
+  const pieces: Buffer[] = [];
+  for (let offset = 0; offset < data.length; offset += chunkBytes)
+    pieces.push(decryptChunk(segmentKey, pieces.length, info, data.subarray(offset, offset + chunkBytes)));
+  const plaintext = Buffer.concat(pieces);
+  const associated = Buffer.concat([info, uint64(plaintext.length)]);
+  decryptChunk(segmentKey, pieces.length, associated, chunks.subarray(-AUTH_TAG_BYTES));
+  return plaintext;
+}
+
+function orUnreadable<T>(read: () => T): T {
+  try {
+    return read();
+  } catch (error) {
+    throw segmentErrors.SEGMENT_UNREADABLE({ problem: (error as Error).message }, error);
+  }
+}
+
+/**
+ * Derives the 36 bytes (AES key and nonce prefix) that open one segment. They reveal neither the session key nor the
+ * key of any other segment.
+ * @throws SEGMENT_UNREADABLE
+ */
+export function deriveSegmentKey(sessionKey: Uint8Array, segment: Uint8Array): Buffer {
+  return orUnreadable(() => {
+    const { info, salt } = readSeipd(segment);
+    return Buffer.from(hkdfSync('sha256', sessionKey, salt, info, SEGMENT_KEY_BYTES));
+  });
+}
+
+/**
+ * Decrypts and authenticates a segment. The caller must check that the header names the expected call, part and seq.
+ * @throws SEGMENT_UNREADABLE for any malformed or altered input, or a wrong key.
+ */
+export function openSegment(segmentKey: Uint8Array, segment: Uint8Array): OpenedSegment {
+  return orUnreadable(() => {
+    const literal = readBody(decrypt(segmentKey, segment), LITERAL_TAG);
+    const filenameEnd = 2 + literal.readUInt8(1);
+    const header = parseSegmentHeader(literal.toString('utf8', 2, filenameEnd));
+    const audio = literal.subarray(filenameEnd + LITERAL_DATE_BYTES);
+    if (audio.length !== 2 * header.samples) throw new RangeError('the audio does not match the header');
+    return { header, audio };
+  });
+}
