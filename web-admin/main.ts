@@ -14,6 +14,9 @@ import { openLog, type Log } from '../cluster/base/log.js';
 import { systemRng, type Rng } from '../cluster/base/rng.js';
 import { openServiceNotify } from '../cluster/base/service-notify.js';
 import { DEMO_LOGIN_FLAG } from '../cluster/contracts/demo-login.js';
+import { createClient, type Client, type Contract } from '../cluster/contracts/contract.js';
+import { readCredentials, type Credentials } from '../cluster/pki/credentials.js';
+import { mtlsClient } from '../cluster/pki/mtls-rpc.js';
 import { isIsolated } from '../cluster/site-role/site-role-monitor.js';
 import { BatchingWriter } from '../cluster/store/batching-writer.js';
 import { FailoverStore } from '../cluster/store/failover-store.js';
@@ -28,11 +31,13 @@ import { RqliteConfigVersions } from '../cluster/store/config/rqlite-config-vers
 import { RqliteClient } from '../cluster/store/rqlite-client.js';
 import { RqliteIdentity } from '../cluster/store/identity/rqlite-identity.js';
 import { RqliteRecordUpkeep } from '../cluster/store/cdr/rqlite-cdr-upkeep.js';
+import { vaultsOf } from '../firmware-config/derive/vaults.js';
+import { pkiFiles } from '../firmware-config/paths/recording-files.js';
 import { panelFiles } from '../firmware-config/paths/panel-files.js';
 import { readConfigs, type Configs } from '../firmware-config/load/read-config.js';
 import { siteRoleFile } from '../firmware-config/paths/site-role-file.js';
 import { callRecordsTask } from '../ops/schedule/cdr-task.js';
-import { startSchedule } from '../ops/schedule/schedule.js';
+import { startSchedule, type Task } from '../ops/schedule/schedule.js';
 import { testCallsTask, type TestCallsTaskOptions } from '../ops/schedule/test-calls-task.js';
 import { findTaskRunner } from '../ops/schedule/choose-runner.js';
 import { answersHealthz } from './http/answers-healthz.js';
@@ -49,6 +54,15 @@ import { argon2Passwords } from './auth/passwords.js';
 import { SessionTokens } from './auth/session-tokens.js';
 import { HttpsPeers } from './site-state/https-peers.js';
 import { LiveMonitor } from './site-state/live-monitor.js';
+import { ClusterCertificate } from './site-state/cluster-certificate.js';
+import {
+  watchArchives,
+  watchVaults,
+  type Archives,
+  type ServiceHost,
+  type Vaults,
+} from './site-state/service-group.js';
+import { watchedServices } from './site-state/service-alarms.js';
 import { openLocalCommands } from './site-state/local-commands.js';
 import { MachineMonitor } from './site-state/host-facts.js';
 import { openPanelKeys, PublicKeys, retryUntilDone } from './auth/panel-keys.js';
@@ -62,6 +76,7 @@ const EVERY_ADDRESS = '0.0.0.0';
 const STOP_TIMEOUT_MS = 2000;
 const STORE_TIMEOUT_MS = 3000;
 const RECORDS_TIMEOUT_MS = 5000;
+const SERVICE_TIMEOUT_MS = 10_000;
 const GATHER_MS = 200;
 
 interface Parts extends Configs {
@@ -208,6 +223,41 @@ function openMachine({ site, node, own, clock }: Parts): MachineMonitor {
   });
 }
 
+/** Creates the mTLS clients for the recorders and the vaults, nearest first. */
+function openServices(
+  { site, own, clock }: Parts,
+  certificate: ClusterCertificate<Credentials>,
+): { readonly vaults: Vaults; readonly archives: Archives } {
+  type Host = Readonly<Record<'id' | 'location' | 'address', string>>;
+  const distance = ({ id, location }: Host): number =>
+    Number(id !== own.id) + Number(location !== own.location);
+  const connect = <C extends Contract>(
+    service: 'recorder' | 'vault',
+    hosts: readonly Host[],
+  ): ServiceHost<C>[] =>
+    hosts
+      .toSorted((a, b) => distance(a) - distance(b))
+      .map(({ id, location, address }) => {
+        const target = { peer: { service, hostId: id }, address, port: site.ports[service] };
+        let current: { readonly credentials: Credentials; readonly client: Client<Contract> } | undefined;
+        const ask = createClient<C>(async (method, params) => {
+          const credentials = await certificate.get();
+          if (current?.credentials !== credentials)
+            current = {
+              credentials,
+              client: mtlsClient({ ...target, credentials, deadlineMs: SERVICE_TIMEOUT_MS }),
+            };
+          return current.client(method, params);
+        });
+        return { id, location, ask };
+      });
+  const fullNodes = site.nodes.filter(({ role }) => role === 'full');
+  return {
+    vaults: watchVaults(connect('vault', vaultsOf(site)), clock),
+    archives: watchArchives(connect('recorder', fullNodes), clock),
+  };
+}
+
 async function findPages(folder: string): Promise<Pick<PanelOptions, 'pages'>> {
   const template = await readFile(`${folder}/index.html`, 'utf8').catch(() => undefined);
   return template === undefined ? {} : { pages: { folder, template } };
@@ -256,6 +306,8 @@ async function main(): Promise<void> {
   const peers = new HttpsPeers({ site, cache, tokens });
   const prompts = openPrompts(parts, store, peers);
   const machine = openMachine(parts);
+  const certificate = new ClusterCertificate(() => readCredentials(pkiFiles(node, 'admin')), own.id, clock);
+  const { vaults, archives } = openServices(parts, certificate);
   const live = new LiveMonitor({
     site,
     node: own.id,
@@ -265,30 +317,49 @@ async function main(): Promise<void> {
     cache,
     prompts,
     machine,
+    // Without a certificate every service would look unreachable.
+    services: () => (certificate.isUsable ? watchedServices(archives, vaults) : []),
     clock,
     log,
   });
+  live.addAlarms(() => certificate.alarms());
   const records = new RqliteCdrs({ store, deadlineMs: RECORDS_TIMEOUT_MS });
-  const server = buildServer(
-    { status, identity, live, commands, peers, records, prompts, clock, log },
-    await panelOptions(parts, tls),
-  );
-  live.start();
-  await prompts.start();
   // Only the primary site runs these tasks. A partitioned DR site sees no other node, and the carrier would deliver its
   // test calls to the primary site as real emergencies.
   const isOurs = (): boolean =>
     own.location === 'site' && findTaskRunner(live.siteSnapshot().addresses) === own.id;
   const ask: TestCallsTaskOptions['ask'] = (method, ...args) => commands.ask('calls', method, ...args);
   const upkeep = new RqliteRecordUpkeep({ store, node: own.id, deadlineMs: RECORDS_TIMEOUT_MS });
-  const tasks = startSchedule(
-    [
-      testCallsTask({ ask, isOurs, wallMs: () => clock.wallMs(), log }),
-      callRecordsTask({ records: upkeep, keepYears: site.records.keepYears, isOurs, clock }),
-    ],
-    clock,
-    log.child({ part: 'schedule' }),
+  const scheduled: Task[] = [
+    testCallsTask({ ask, isOurs, wallMs: () => clock.wallMs(), log }),
+    callRecordsTask({ records: upkeep, keepYears: site.records.keepYears, isOurs, clock }),
+  ];
+  const server = buildServer(
+    {
+      status,
+      identity,
+      live,
+      commands,
+      peers,
+      records,
+      prompts,
+      store,
+      vaults,
+      archives,
+      schedule: (task) => scheduled.push(task),
+      isTaskRunner: isOurs,
+      clock,
+      log,
+    },
+    await panelOptions(parts, tls),
   );
+  live.start();
+  vaults.start();
+  archives.start();
+  await prompts.start();
+  // The features add their tasks while the server loads.
+  await server.ready();
+  const tasks = startSchedule(scheduled, clock, log.child({ part: 'schedule' }));
   if (identity.isFirst)
     // The code is for the installer. It becomes invalid once the first account exists.
     process.stdout.write(
@@ -311,6 +382,8 @@ async function main(): Promise<void> {
     tasks.stop();
     stop.abort();
     live.stop();
+    vaults.stop();
+    archives.stop();
     prompts.stop();
     machine.stop();
     cache.stop();

@@ -17,42 +17,22 @@ import {
   type FastifyReply,
   type FastifyRequest,
 } from 'fastify';
-import type { Clock } from '../cluster/base/clock.js';
-import type { Log } from '../cluster/base/log.js';
-import type { CdrReadPort } from '../cluster/store/cdr/cdr-read-port.js';
 import { guardRoutes, SECURITY_SCHEMES } from './http/access.js';
 import { VIEWERS_AND_API_CLIENTS } from './http/endpoint.js';
 import type { SettingsView } from './features/settings/api.js';
 import { sendError, sendNotFound } from './http/error-responses.js';
 import { panelErrors } from './errors.js';
-import type { Identity } from './auth/identity.js';
-import type { CommandsPort } from './site-state/commands-port.js';
-import type { LiveMonitor, PeersPort } from './site-state/live-monitor.js';
 import { renderPage } from './http/status-page.js';
 import { describePanel, type PanelNode, type PanelStatus } from './site-state/panel-status.js';
-import type { PromptsPort } from './features/prompts/prompt-port.js';
 import { addAccountRoutes } from './features/accounts/routes.js';
 import { addApprovalRoutes } from './features/accounts/approval-routes.js';
 import { addCallRoutes } from './features/calls/routes.js';
 import { addConfigRoutes } from './features/config-versions/routes.js';
 import { addAgentRoutes } from './features/agents/routes.js';
 import { addPromptRoutes } from './features/prompts/routes.js';
-import { RouteRegistry } from './http/route-registry.js';
+import { RouteRegistry, type PanelDependencies } from './http/route-registry.js';
 import { addSessionRoutes } from './features/login/routes.js';
 import { addSiteRoutes } from './features/nodes/routes.js';
-import type { StatusSourcePort } from './site-state/status-source.js';
-
-export interface PanelDependencies {
-  readonly status: StatusSourcePort;
-  readonly identity: Identity;
-  readonly live: LiveMonitor;
-  readonly commands: CommandsPort;
-  readonly peers: PeersPort;
-  readonly records: CdrReadPort;
-  readonly prompts: PromptsPort;
-  readonly clock: Clock;
-  readonly log: Log;
-}
 
 export interface PanelOptions {
   readonly node: PanelNode;

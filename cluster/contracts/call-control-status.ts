@@ -3,6 +3,7 @@
  * release: it ignores unknown fields, and fields that older releases lack are optional.
  */
 import type { LiveRecordsStatus } from '../live-state/live-records-port.js';
+import type { ServiceAlarm } from './recorder.js';
 
 export interface ControlParty {
   readonly kind: 'trunk' | 'seat';
@@ -160,6 +161,8 @@ export interface ControlStatus {
     };
   };
   readonly liveState?: LiveRecordsStatus;
+  /** The panel shows each with the texts `alarm.calls.<code>` and `alarm.calls.<code>.next`. */
+  readonly alarms?: readonly ServiceAlarm[];
 }
 
 export interface ControlSnapshot {

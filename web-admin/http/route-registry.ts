@@ -3,6 +3,9 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import Type from 'typebox';
 import type { Clock } from '../../cluster/base/clock.js';
 import type { CdrReadPort } from '../../cluster/store/cdr/cdr-read-port.js';
+import type { Log } from '../../cluster/base/log.js';
+import type { StorePort } from '../../cluster/store/store-port.js';
+import type { Task } from '../../ops/schedule/schedule.js';
 import { securityOf } from './access.js';
 import {
   CONTRACT,
@@ -19,18 +22,35 @@ import type { Identity, Session } from '../auth/identity.js';
 import type { CommandsPort } from '../site-state/commands-port.js';
 import type { LiveMonitor, PeersPort } from '../site-state/live-monitor.js';
 import type { PanelStatus } from '../site-state/panel-status.js';
+import type { Archives, Vaults } from '../site-state/service-group.js';
+import type { StatusSourcePort } from '../site-state/status-source.js';
 import type { PromptsPort } from '../features/prompts/prompt-port.js';
 
-/** The dependencies of route handlers. */
-export interface RouteParts {
+/** What main.ts provides to the features. */
+export interface PanelDependencies {
+  readonly status: StatusSourcePort;
   readonly identity: Identity;
   readonly live: LiveMonitor;
   readonly commands: CommandsPort;
   readonly peers: PeersPort;
   readonly records: CdrReadPort;
   readonly prompts: PromptsPort;
-  readonly settings: SettingsView;
+  /** For a feature's own tables (cluster/store/migrations.ts). */
+  readonly store: StorePort;
+  readonly vaults: Vaults;
+  /** The recorders of all nodes. */
+  readonly archives: Archives;
+  /** Adds a scheduled task. Call it while the routes are being added. */
+  readonly schedule: (task: Task) => void;
+  /** True on the one node that currently runs the site's singleton tasks. */
+  readonly isTaskRunner: () => boolean;
   readonly clock: Clock;
+  readonly log: Log;
+}
+
+/** The dependencies of route handlers. */
+export interface RouteParts extends PanelDependencies {
+  readonly settings: SettingsView;
   readonly readStatus: (request: FastifyRequest) => Promise<PanelStatus>;
 }
 

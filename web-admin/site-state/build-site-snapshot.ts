@@ -17,7 +17,15 @@ import type { Directory } from './directory.js';
 import { handlersOf, isAtSeat } from './model/own-seat.js';
 import { decideAlarms, findNodeWithoutPanel } from './decide-alarms.js';
 import type { NodeSnapshot } from './node-snapshot.js';
+import {
+  describeService,
+  featureAlarms,
+  reportedAlarms,
+  serviceAlarms,
+  type WatchedService,
+} from './service-alarms.js';
 import type {
+  Alarm,
   SiteSnapshot,
   SnapshotAddress,
   SnapshotCall,
@@ -40,6 +48,8 @@ export interface SeenNode {
   readonly seenWallMs: number;
   /** False once the node has stopped responding to polls. */
   readonly isAnswering: boolean;
+  /** When the node started to respond, or resumed. */
+  readonly answeringSinceWallMs?: number;
 }
 
 export interface SnapshotInput {
@@ -55,6 +65,8 @@ export interface SnapshotInput {
   readonly approvals: readonly ApprovalRecord[];
   /** The seats of the previous snapshot. */
   readonly seatsBefore: readonly SnapshotSeat[];
+  /** The recorders and vaults, as this panel sees them. They are only displayed; no failover decision uses them. */
+  readonly services?: readonly WatchedService[];
   readonly nowWallMs: number;
 }
 
@@ -85,7 +97,10 @@ function daemonsOf({ report, control }: NodeSnapshot): readonly DaemonStatus[] {
   ];
 }
 
-function nodeOf(site: SiteConfig['nodes'][number], all: SnapshotInput['seen']): SnapshotNode {
+function nodeOf(
+  site: SiteConfig['nodes'][number],
+  { seen: all, services = [] }: SnapshotInput,
+): SnapshotNode {
   const { id, location, role, address, serviceAddress = null } = site;
   const seen = all.get(id);
   const known = seen?.isAnswering === true ? seen.snapshot : undefined;
@@ -102,7 +117,10 @@ function nodeOf(site: SiteConfig['nodes'][number], all: SnapshotInput['seen']): 
     state: role === 'witness' ? stateOfVoter(id, all) : (report?.state ?? 'silent'),
     seenWallMs: seen?.seenWallMs ?? null,
     summary: fresh?.summary ?? '',
-    daemons: known === undefined ? [] : daemonsOf(known),
+    daemons:
+      known === undefined
+        ? []
+        : [...daemonsOf(known), ...services.filter((one) => one.id === id).map(describeService)],
     serviceAddresses: fresh?.serviceAddresses ?? [],
     isControlReachable: status !== undefined,
     isMediaReachable: status?.isMediaReachable ?? false,
@@ -372,9 +390,37 @@ function capacityOf({ site, trunkLines }: SnapshotInput, nodes: readonly Snapsho
   return { ...narrowest, nowCalls: pair.reduce((sum, { calls }) => sum + calls, 0) };
 }
 
+/**
+ * Returns since when a service's host is known to be up, or undefined if it is already reported as offline. A separate
+ * vault host counts as up while any node of its location is.
+ */
+function findHostUpSince(
+  { id, location }: WatchedService,
+  nodes: readonly SnapshotNode[],
+  seen: SnapshotInput['seen'],
+): number | undefined {
+  const own = nodes.filter(({ nodeId }) => nodeId === id);
+  const since = (own.length > 0 ? own : nodes.filter((node) => node.location === location))
+    .filter((node) => node.state !== 'silent' || node === findNodeWithoutPanel(nodes))
+    .map(({ nodeId }) => seen.get(nodeId)?.answeringSinceWallMs ?? 0);
+  return since.length === 0 ? undefined : Math.min(...since);
+}
+
+function reportedAlarmsOf(input: SnapshotInput, nodes: readonly SnapshotNode[]): readonly Alarm[] {
+  const { seen, services = [], nowWallMs } = input;
+  const snapshots = [...seen.values()].flatMap(({ snapshot, isAnswering }) => (isAnswering ? snapshot : []));
+  return [
+    ...snapshots.flatMap(({ nodeId, control }) =>
+      reportedAlarms('calls', nodeId, control?.status.alarms ?? []),
+    ),
+    ...services.flatMap((one) => serviceAlarms(one, findHostUpSince(one, nodes, seen), nowWallMs)),
+    ...featureAlarms(snapshots.flatMap(({ alarms = [] }) => alarms)),
+  ];
+}
+
 export function describeSite(input: SnapshotInput): SiteSnapshot {
   const { site, seen, nowWallMs, emergencyDepartmentIds } = input;
-  const nodes = site.nodes.map((node) => nodeOf(node, seen));
+  const nodes = site.nodes.map((node) => nodeOf(node, input));
   const controls = [...seen].flatMap(([id, { snapshot, isAnswering }]) =>
     isAnswering && snapshot.control !== null ? [[id, snapshot.control] as const] : [],
   );
@@ -436,6 +482,7 @@ export function describeSite(input: SnapshotInput): SiteSnapshot {
       calls,
       seats,
       emergencyDepartmentIds,
+      reported: reportedAlarmsOf(input, nodes),
       nowWallMs,
     }),
     capacity: capacityOf(input, nodes),

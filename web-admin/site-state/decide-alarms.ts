@@ -10,7 +10,7 @@ import type {
   SnapshotTrunk,
 } from './site-snapshot.js';
 
-export type AlarmCode =
+type AlarmCode =
   | 'emergencyWaiting'
   | 'emergencyUnreached'
   | 'emergencyUnstaffed'
@@ -62,6 +62,8 @@ export interface AlarmInput {
   readonly seats: readonly SnapshotSeat[];
   /** Departments to which emergency numbers are routed. */
   readonly emergencyDepartmentIds: readonly string[];
+  /** Alarms of other processes and of panel features (service-alarms.ts). */
+  readonly reported: readonly Alarm[];
   readonly nowWallMs: number;
 }
 
@@ -223,8 +225,8 @@ function hostAlarms({ nodeId, disk, certificates }: SnapshotNode, nowWallMs: num
   ];
 }
 
-/** The processes without which a node cannot handle calls. */
-const CALL_PATH = ['calls', 'sip-engine', 'rtpengine'];
+/** The processes that have alarms of their own. */
+const REPORTED_SEPARATELY = ['calls', 'sip-engine', 'rtpengine', 'recorder', 'vault'];
 
 /**
  * Returns alarms for call-path processes, as reported by call control or the node service, whichever notices first. If
@@ -242,7 +244,7 @@ function callPathAlarms({ nodeId, daemons, ...node }: SnapshotNode): readonly Al
 
 function daemonAlarms({ nodeId, daemons }: SnapshotNode): readonly Alarm[] {
   return daemons
-    .filter(({ name, state }) => state === 'down' && !CALL_PATH.includes(name))
+    .filter(({ name, state }) => state === 'down' && !REPORTED_SEPARATELY.includes(name))
     .map(({ name, sinceWallMs }) =>
       alarm('daemonDown', 'warning', { node: nodeId, daemon: name }, sinceWallMs),
     );
@@ -431,6 +433,7 @@ export function decideAlarms(input: AlarmInput): readonly Alarm[] {
     ...registrationAlarms(trunks, nowWallMs),
     ...trunkCapacityAlarms(trunks, nowWallMs),
     ...testCallAlarms(tests),
+    ...input.reported,
   ];
   return [
     ...all.filter((one) => one.severity === 'critical'),

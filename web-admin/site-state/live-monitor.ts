@@ -23,6 +23,7 @@ import {
 import type { MachineMonitor } from './host-facts.js';
 import type { CommandsPort, PeerCommandsPort } from './commands-port.js';
 import type { NodeSnapshot } from './node-snapshot.js';
+import type { FeatureAlarm, WatchedService } from './service-alarms.js';
 import type { SiteSnapshot } from './site-snapshot.js';
 
 /** Client for the panels of the other nodes. */
@@ -42,6 +43,8 @@ export interface LiveMonitorOptions {
   readonly cache: IdentityCache;
   readonly prompts: Pick<PromptsPort, 'awaited'>;
   readonly machine: Pick<MachineMonitor, 'facts'>;
+  /** Returns the last known state of the recorders and vaults. */
+  readonly services: () => readonly WatchedService[];
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -69,6 +72,7 @@ export class LiveMonitor {
   readonly #misses = new Map<string, number>();
   readonly #listeners = new Set<(snapshot: SiteSnapshot) => void>();
   readonly #timers = new Map<string, Timer>();
+  readonly #alarmSources: (() => readonly FeatureAlarm[])[] = [];
   #directory = NO_DIRECTORY;
   #directoryAtMs = -Infinity;
   #isStopped = false;
@@ -91,6 +95,14 @@ export class LiveMonitor {
   stop(): void {
     this.#isStopped = true;
     for (const timer of this.#timers.values()) timer.cancel();
+  }
+
+  /**
+   * Adds a feature's alarms to the alarm list of every panel.
+   * @param source Returns the active alarms. It is called several times a second, so it must only read memory.
+   */
+  addAlarms(source: () => readonly FeatureAlarm[]): void {
+    this.#alarmSources.push(source);
   }
 
   get directory(): Directory {
@@ -120,6 +132,7 @@ export class LiveMonitor {
       trunkLines: trunks.length === 0 ? undefined : lines,
       approvals: cache.approvals,
       seatsBefore: this.#seats,
+      services: this.#options.services(),
     });
     this.#seats = snapshot.seats;
     return snapshot;
@@ -162,6 +175,7 @@ export class LiveMonitor {
       revocations,
       promptsAwaited: prompts.awaited,
       machine: machine.facts,
+      alarms: this.#alarmSources.flatMap((source) => source()),
     };
   }
 
@@ -216,7 +230,9 @@ export class LiveMonitor {
     const { clock, cache } = this.#options;
     try {
       const snapshot = await ask();
-      this.#seen.set(id, { snapshot, seenWallMs: clock.wallMs(), isAnswering: true });
+      const [before, seenWallMs] = [this.#seen.get(id), clock.wallMs()];
+      const { answeringSinceWallMs = seenWallMs } = before?.isAnswering === true ? before : {};
+      this.#seen.set(id, { snapshot, seenWallMs, isAnswering: true, answeringSinceWallMs });
       this.#misses.set(id, 0);
       if (id !== this.#options.node) cache.merge(snapshot);
     } catch (error) {

@@ -3,6 +3,7 @@ import type { ControlSnapshot } from '../../cluster/contracts/call-control-statu
 import type { ApprovalRecord, Revocation } from '../../cluster/store/identity/identity-port.js';
 import type { NodeStatus } from './status-source.js';
 import type { MachineStatus } from './host-facts.js';
+import type { FeatureAlarm } from './service-alarms.js';
 
 export interface NodeSnapshot {
   readonly nodeId: string;
@@ -17,4 +18,6 @@ export interface NodeSnapshot {
   readonly promptsAwaited?: readonly string[];
   /** Absent in older releases. */
   readonly machine?: MachineStatus;
+  /** Alarms raised by the features of the node's panel. Absent in older releases. */
+  readonly alarms?: readonly FeatureAlarm[];
 }

@@ -4,7 +4,6 @@
  */
 import Type, { type Static } from 'typebox';
 import { frozen, nullable, type Frozen } from '../http/endpoint.js';
-import type { AlarmCode } from './decide-alarms.js';
 
 const id = (description: string) => Type.String({ description });
 const text = (description: string) => Type.String({ description });
@@ -225,7 +224,7 @@ const QueueView = Type.Object({
 
 const AlarmView = Type.Object({
   alarmId: id('Stable for as long as the same condition persists.'),
-  code: Type.Unsafe<AlarmCode>(Type.String()),
+  code: Type.String(),
   severity: Type.Enum(['critical', 'warning']),
   params: Type.Record(Type.String(), Type.String()),
   sinceWallMs: Type.Optional(wallMs('When the alarm was raised; absent if unknown')),

@@ -48,6 +48,8 @@ interface Page {
   readonly roles?: readonly string[];
   /** The page shows live site state. */
   readonly isLive?: true;
+  /** Lists the page in the menu group "Recording and audit". */
+  readonly isCompliance?: true;
 }
 
 const CALL_ROLES = ['operations', 'dutyManager', 'supervisor', 'complianceOfficer', 'agent'];
@@ -251,7 +253,7 @@ function Navigation({ pages, route, isDark }: NavigationProps): ReactNode {
     overview: snapshot?.alarms.length ?? 0,
     approvals: outcomes + waiting.length,
   };
-  const items = pages.map(({ route: key, title, icon }) => ({
+  const itemOf = ({ route: key, title, icon }: Page) => ({
     key,
     icon,
     label: (
@@ -259,7 +261,14 @@ function Navigation({ pages, route, isDark }: NavigationProps): ReactNode {
         {t(title)} <Badge count={counts[key] ?? 0} size="small" />
       </a>
     ),
-  }));
+  });
+  const grouped = pages.filter(({ isCompliance }) => isCompliance === true).map(itemOf);
+  const items = [
+    ...pages.filter(({ isCompliance }) => isCompliance !== true).map(itemOf),
+    ...(grouped.length === 0
+      ? []
+      : [{ type: 'group' as const, key: 'compliance', label: t('nav.compliance'), children: grouped }]),
+  ];
   return (
     <nav aria-label={t('nav.label')}>
       <Menu mode="inline" theme={isDark ? 'dark' : 'light'} selectedKeys={[route]} items={items} />

@@ -10,6 +10,7 @@ export const en: Record<keyof typeof zh, string> = {
   'common.save': 'Save',
 
   'nav.label': 'Main navigation',
+  'nav.compliance': 'Recording and audit',
   'nav.overview': 'Overview',
   'nav.calls': 'Calls',
   'nav.seat': 'My seat',

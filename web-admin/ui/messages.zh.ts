@@ -5,6 +5,7 @@ export const zh = {
   'common.save': '保存',
 
   'nav.label': '主导航',
+  'nav.compliance': '录音与审计',
   'nav.overview': '总览',
   'nav.calls': '通话',
   'nav.seat': '我的坐席',

@@ -22,6 +22,19 @@ import type { PromptsPort } from '../../../web-admin/features/prompts/prompt-por
 import { PublicKeys } from '../../../web-admin/auth/panel-keys.js';
 import { buildServer, type PanelOptions } from '../../../web-admin/server.js';
 import type { NodeStatus, StatusSourcePort } from '../../../web-admin/site-state/status-source.js';
+import type { KeyVaultContract } from '../../../cluster/contracts/key-vault.js';
+import type { ArchiveContract } from '../../../cluster/contracts/recorder.js';
+import type { StorePort } from '../../../cluster/store/store-port.js';
+import type { Task } from '../../../ops/schedule/schedule.js';
+import { watchedServices } from '../../../web-admin/site-state/service-alarms.js';
+import {
+  watchArchives,
+  watchVaults,
+  type Archives,
+  type ServiceHost,
+  type Vaults,
+} from '../../../web-admin/site-state/service-group.js';
+import { FakeStore } from '../fakes/fake-store.js';
 import { FakeIdentityStore } from './fake-identity-store.js';
 
 export const NODE = { id: 'a', location: 'site', address: '10.77.0.1', serviceAddress: '10.77.0.11' };
@@ -66,6 +79,10 @@ export interface OpenedPanel {
   readonly live: LiveMonitor;
   readonly store: FakeIdentityStore;
   readonly clock: FakeClock;
+  readonly vaults: Vaults;
+  readonly archives: Archives;
+  /** The tasks that the features have scheduled. Tests run them by hand. */
+  readonly tasks: readonly Task[];
   readonly logged: string[];
   readonly commands: RecordedCommand[];
   /**
@@ -87,6 +104,12 @@ export interface PanelSetup {
   readonly status?: StatusSourcePort;
   readonly nodeId?: string;
   readonly store?: FakeIdentityStore;
+  /** For the features' own tables. By default, writes succeed and queries return no rows. */
+  readonly database?: StorePort;
+  /** Their status is read once, and again on `refresh`. */
+  readonly vaults?: readonly ServiceHost<KeyVaultContract>[];
+  readonly archives?: readonly ServiceHost<ArchiveContract>[];
+  readonly clock?: FakeClock;
   readonly prompts?: PromptsPort;
   readonly passkeys?: PasskeysPort;
   readonly peer?: (nodeId: string) => Promise<NodeSnapshot>;
@@ -256,7 +279,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   const { status = { read: () => Promise.resolve(FRESH) }, nodeId = NODE.id } = setup;
   const logged: string[] = [];
   const log = openLog({ name: 'admin', destination: { write: (line) => logged.push(line) } });
-  const clock = new FakeClock({ wallMs: WALL_MS });
+  const clock = setup.clock ?? new FakeClock({ wallMs: WALL_MS });
   const store = setup.store ?? new FakeIdentityStore();
   const identity = makeIdentity(setup, clock, store, log);
   const { cache } = identity.options;
@@ -268,6 +291,10 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   const [commands, peers] = [makeCommands(asked, answers), makePeers(asked, answers, setup)];
   const prompts = setup.prompts ?? NO_PROMPTS;
   const machine = { facts: { disk: null, certificates: [] } };
+  const vaults = watchVaults(setup.vaults ?? [], clock);
+  const archives = watchArchives(setup.archives ?? [], clock);
+  await Promise.all([vaults.refresh(), archives.refresh()]);
+  const tasks: Task[] = [];
   const live = new LiveMonitor({
     site,
     node: nodeId,
@@ -277,6 +304,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
     cache,
     prompts,
     machine,
+    services: () => watchedServices(archives, vaults),
     clock,
     log,
   });
@@ -292,6 +320,11 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
       log,
       records: makeRecords(records, filters),
       prompts,
+      store: setup.database ?? new FakeStore(),
+      vaults,
+      archives,
+      schedule: (task) => tasks.push(task),
+      isTaskRunner: () => true,
     },
     {
       ...optionsOf(site, nodeId),
@@ -305,6 +338,9 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
     live,
     store,
     clock,
+    vaults,
+    archives,
+    tasks,
     logged,
     commands: asked,
     answers,

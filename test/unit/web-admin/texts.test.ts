@@ -40,7 +40,7 @@ spec('UI text', (it) => {
       wordsOf('appliance/call-control/calls/model/call-types.ts', 'export interface CallStep {'),
     );
     hasTexts('end', wordsOf('appliance/call-control/calls/model/call-types.ts', 'export type EndReason ='));
-    hasTexts('alarm', wordsOf('web-admin/site-state/decide-alarms.ts', 'export type AlarmCode ='));
+    hasTexts('alarm', wordsOf('web-admin/site-state/decide-alarms.ts', 'type AlarmCode ='));
   });
 
   it('exists for every error that the panel can return', () => {

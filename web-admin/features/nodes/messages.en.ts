@@ -44,6 +44,8 @@ export const en: Record<keyof typeof zh, string> = {
   'daemonRole.rtpengine': 'Media relay',
   'daemonRole.calls': 'Call control',
   'daemonRole.sip-engine': 'SIP signalling',
+  'daemonRole.recorder': 'Call recorder',
+  'daemonRole.vault': 'Key vault',
   'daemonRole.admin': 'Admin panel',
   'daemonRole.node': 'Node monitor',
   'daemonRole.keepalived': 'VIP failover',

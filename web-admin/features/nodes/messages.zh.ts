@@ -42,6 +42,8 @@ export const zh = {
   'daemonRole.rtpengine': '媒体转发',
   'daemonRole.calls': '呼叫控制',
   'daemonRole.sip-engine': 'SIP 信令',
+  'daemonRole.recorder': '通话录音',
+  'daemonRole.vault': '密钥库',
   'daemonRole.admin': '管理后台',
   'daemonRole.node': '节点监控',
   'daemonRole.keepalived': '虚拟IP切换',

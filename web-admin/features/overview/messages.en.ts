@@ -121,6 +121,21 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.witnessOffline': 'Witness {node} is offline',
   'alarm.witnessOffline.next':
     'Calls are not affected. Restore the witness or its link soon: if another node fails, changes cannot be saved.',
+  'alarm.recorder.unreachable':
+    'The recorder on node {node} is not responding: its calls may not be recorded',
+  'alarm.recorder.unreachable.next':
+    'Calls continue. Check the wardline-recorder service on that node, its log and its cluster certificate.',
+  'alarm.vault.unreachable': 'Key vault {node} is not responding: it cannot serve playback',
+  'alarm.vault.unreachable.next':
+    'Recording continues. Check the vault host, its wardline-vault service and its cluster certificate.',
+  'alarm.clusterCertificateMissing':
+    'The panel on node {node} has no cluster certificate: it cannot reach the recorders and key vaults',
+  'alarm.clusterCertificateMissing.next':
+    'Issue the node’s certificates with “wardline ca issue” and copy them into its pki folder.',
+  'alarm.clusterCertificateExpiring':
+    'The cluster certificate of the panel on node {node} expires in {days} days',
+  'alarm.clusterCertificateExpiring.next':
+    'Issue new certificates with “wardline ca issue”, copy them into the node’s pki folder, and restart its services.',
   'alarm.daemonDown': '{daemon} on node {node} is down',
   'alarm.daemonDown.next': 'It restarts automatically. See Nodes for details.',
   'alarm.trunkDown': 'Trunk {trunk} is unreachable (nodes: {nodes})',

@@ -22,6 +22,8 @@ interface AlarmText {
   readonly title: string;
   /** The operator's next action. */
   readonly next: string;
+  /** The cause, in the words of the reporting process. */
+  readonly detail: string | undefined;
   /** How long the alarm has been active; empty if unknown. */
   readonly since: string;
 }
@@ -41,9 +43,13 @@ function useAlarmText(): (alarm: Alarm) => AlarmText {
     );
     const since =
       sinceWallMs === undefined ? '' : t('alarm.since', { time: durationText(nowMs - sinceWallMs) });
-    return hasCodeText('alarm', code)
-      ? { title: t(`alarm.${code}`, shown), next: t(`alarm.${code}.next`, shown), since }
-      : { title: t('alarm.unknown', { code }), next: t('alarm.unknown.next'), since };
+    const known = hasCodeText('alarm', code) ? code : 'unknown';
+    return {
+      title: codeText(t, 'alarm', known, { code, ...shown }),
+      next: codeText(t, 'alarm', `${known}.next`, shown),
+      detail: params['detail'],
+      since,
+    };
   };
 }
 
@@ -63,7 +69,7 @@ export function Alarms({ snapshot }: { readonly snapshot: SiteSnapshot }): React
     <section aria-label={t('overview.alarms')} aria-live="polite" className="alarms">
       {decideLight(snapshot).severity === 'good' ? <p className="calm">{t('overview.calm')}</p> : null}
       {snapshot.alarms.map((alarm) => {
-        const { title, next, since } = textOf(alarm);
+        const { title, next, detail, since } = textOf(alarm);
         return (
           <Alert
             key={alarm.alarmId}
@@ -74,7 +80,12 @@ export function Alarms({ snapshot }: { readonly snapshot: SiteSnapshot }): React
                 <span>{title}</span> <Since text={since} />
               </>
             }
-            description={next}
+            description={
+              <>
+                {next}
+                {detail === undefined ? null : <div className="hint">{detail}</div>}
+              </>
+            }
           />
         );
       })}
