@@ -96,6 +96,7 @@ export const en: Record<keyof typeof zh, string> = {
     'Active calls continue and queued callers keep their position. This node connects no new calls for about 2 seconds; emergency calls go through the partner.',
   'restart.effect.sip-engine':
     'Active calls continue. Phones on this node cannot dial or hang up for about 2 seconds.',
+  'restart.effect.recorder': 'Active calls continue. Their recordings get a gap of a few seconds.',
   'restart.effect.rtpengine': 'Calls on this node lose audio for about 1 second, then continue.',
   'restart.effect.redis-own':
     'Active calls continue. For a few seconds, until replication resumes, the partner cannot take over this node’s calls.',
