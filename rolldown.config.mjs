@@ -17,6 +17,7 @@ const PROGRAMS = {
   vault: 'appliance/key-vault/main',
   node: 'cluster/main',
   admin: 'web-admin/main',
+  wardline: 'ops/cli/main',
 };
 
 /** These packages serialise whole messages for `debug` on every call, even when debugging is off. */

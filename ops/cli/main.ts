@@ -1,0 +1,17 @@
+#!/usr/bin/env node
+/**
+ * The `wardline` command. Each command group is one file in this folder, and one line here. A command reports a failure
+ * by throwing an operational error or by setting `process.exitCode`.
+ */
+import { Command } from 'commander';
+import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
+
+const program = new Command('wardline').description('Administers a Wardline site.').showHelpAfterError();
+
+try {
+  await program.parseAsync();
+} catch (error) {
+  const summary = isOperatingError(error) ? `${error.message}\n${error.action}` : describeErrorChain(error);
+  process.stderr.write(`wardline: ${summary}\n`);
+  process.exitCode = 1;
+}
