@@ -1,7 +1,7 @@
 /** Checks the installed npm packages against package-lock.json, installs them, and explains npm failures. */
 import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import process from 'node:process';
 import { listNames, SetupProblem } from './problem.mjs';
 
@@ -121,6 +121,16 @@ export function explainNpmFailure(output, missing, logPath) {
 }
 
 /**
+ * pkcs11js is compiled during installation. node-gyp would download Node's headers, although they are usually installed
+ * next to Node itself.
+ * @returns {Record<string, string>} additions to npm's environment
+ */
+function localHeaders() {
+  const prefix = dirname(dirname(process.execPath));
+  return fs.existsSync(join(prefix, 'include/node/node.h')) ? { npm_config_nodedir: prefix } : {};
+}
+
+/**
  * @param {object} options
  * @param {Run} options.run
  * @param {string} options.folder
@@ -133,7 +143,7 @@ export async function installNpmPackages({ run, folder, missing, logPath }) {
   fs.rmSync(join(folder, STAMP), { force: true });
   // Set the log level explicitly, because an enclosing "npm test --silent" would also hide this npm's errors.
   const args = ['ci', '--prefer-offline', '--include=dev', '--no-audit', '--no-fund', '--loglevel=warn'];
-  const { code, output } = await run('npm', args, { logPath });
+  const { code, output } = await run('npm', args, { logPath, env: localHeaders() });
   if (code !== 0) throw new SetupProblem(explainNpmFailure(output, missing, logPath));
   fs.writeFileSync(
     join(folder, STAMP),

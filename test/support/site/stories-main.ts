@@ -2,6 +2,7 @@
  * Starts one lab site and runs the stories in the compiled files named on the command line. After each story it checks that no
  * service crashed or logged a defect, and resets the site.
  */
+import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
 import { CallLab } from '../box/call-lab.js';
@@ -44,9 +45,11 @@ async function clearCalls({ lab, phones }: StorySite): Promise<void> {
 
 async function takeNewLogErrors(): Promise<string[]> {
   const errors: string[] = [];
-  for (const node of Object.keys(NODE_ADDRESSES)) {
+  for (const node of [...Object.keys(NODE_ADDRESSES), 'v']) {
     for (const file of OWN_LOGS) {
       const path = `${box.stateFolder}/${node}/log/${file}`;
+      // Not every host runs every service.
+      if (!existsSync(path)) continue;
       const text = await readFile(path, 'utf8');
       const unchecked = text.slice(checkedLengths.get(path) ?? 0);
       errors.push(...findLogErrors(unchecked).map((error) => `${node}/${file}: ${error}`));

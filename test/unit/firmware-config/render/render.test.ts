@@ -96,10 +96,21 @@ spec('rendered configuration', (it) => {
       'rtpengine',
       'sip-engine',
       'calls',
+      'recorder',
       'keepalived',
     ];
-    assert.equal(names('a'), [...engines, 'node', 'admin']);
-    assert.equal(names('d'), ['redis-own', 'rqlited', 'rtpengine', 'sip-engine', 'calls', 'node', 'admin']);
+    assert.equal(names('a'), [...engines, 'node', 'vault', 'admin']);
+    assert.equal(names('d'), [
+      'redis-own',
+      'rqlited',
+      'rtpengine',
+      'sip-engine',
+      'calls',
+      'recorder',
+      'node',
+      'vault',
+      'admin',
+    ]);
     assert.throws(() => renderKeepalivedConf(site, node('d')), /no partner/);
     assert.throws(() => renderRedisPartnerConf(site, node('d'), PASSWORD), /no partner/);
   });

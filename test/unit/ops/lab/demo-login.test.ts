@@ -20,12 +20,12 @@ const routing = parseRouting(exampleRouting);
 const telephony = parseTelephony(exampleTelephony(), { routing, site });
 
 spec('demo login in the lab', (it) => {
-  it('passes the flag to the panel only', () => {
+  it('passes the flag to the vault and the panel only', () => {
     const services = enableDemoLogin(planServices(site, parseNode(NODE)));
     const flagged = services.filter(({ command }) => command.includes(DEMO_LOGIN_FLAG));
     assert.equal(
       flagged.map(({ name }) => name),
-      ['admin'],
+      ['vault', 'admin'],
     );
   });
 
