@@ -2,6 +2,16 @@
 import { defineErrors } from '../cluster/base/errors.js';
 
 export const opsErrors = defineErrors({
+  CA_EXISTS: {
+    message: '{folder} already contains a cluster CA',
+    action: 'Use it with "wardline ca issue". A new CA could not verify existing recordings and audit logs.',
+    retryable: false,
+  },
+  CA_UNREADABLE: {
+    message: 'cannot read {path}',
+    action: 'Name the CA\'s folder with --ca. On a new site, run "wardline ca init" first.',
+    retryable: false,
+  },
   LAB_BAD_ARGUMENT: {
     message: '{argument}: {problem}',
     action: '{fix}',

@@ -5,8 +5,10 @@
  */
 import { Command } from 'commander';
 import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
+import { addCaCommands } from './ca.js';
 
 const program = new Command('wardline').description('Administers a Wardline site.').showHelpAfterError();
+addCaCommands(program);
 
 try {
   await program.parseAsync();

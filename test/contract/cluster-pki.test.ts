@@ -1,4 +1,4 @@
-import { execFileSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { connect, type AddressInfo } from 'node:net';
@@ -6,10 +6,14 @@ import { tmpdir } from 'node:os';
 import { openLog } from '../../cluster/base/log.js';
 import { implement, method } from '../../cluster/contracts/contract.js';
 import { text } from '../../cluster/contracts/params.js';
-import type { Credentials } from '../../cluster/pki/credentials.js';
+import { readCredentials, type Credentials } from '../../cluster/pki/credentials.js';
 import { createMtlsServer, mtlsClient } from '../../cluster/pki/mtls-rpc.js';
 import { findSigner, signValue } from '../../cluster/pki/signature.js';
+import { labSite } from '../../firmware-config/defaults/example-site.js';
+import { parseSite } from '../../firmware-config/load/parse-site.js';
+import { sealConfig } from '../../firmware-config/load/sealed-config.js';
 import { createTestCa } from '../support/pki/test-credentials.js';
+import { projectRoot } from '../support/project-files.js';
 import { assert, spec, type TestContext } from '../support/spec.js';
 
 const issue = createTestCa();
@@ -96,5 +100,30 @@ spec('RPC over mTLS', (it) => {
     assert.is(await greet(port, foreign), 'PKI_PEER_UNREACHABLE');
     assert.is(await greet(port, issue('admin.a', THREE_YEARS_AGO_MS)), 'PKI_PEER_UNREACHABLE');
     assert.is(await greet(port, issue('admin.a'), 'd'), 'PKI_PEER_UNREACHABLE');
+  });
+});
+
+spec('wardline ca', (it) => {
+  it('creates the CA once and issues certificates that a service can load', async (t) => {
+    const cwd = await mkdtemp(`${tmpdir()}/wardline-pki-`);
+    t.defer(() => rm(cwd, { recursive: true }));
+    await writeFile(`${cwd}/site.json`, sealConfig('site', parseSite(labSite())));
+    const ca = (...args: string[]): string =>
+      spawnSync(process.execPath, [`${projectRoot}/artefacts/programs/wardline.js`, 'ca', ...args], {
+        cwd,
+      }).stderr.toString();
+    assert.is(ca('init'), '');
+    assert.match(ca('init'), 'already contains a cluster CA');
+    assert.match(ca('issue', 'x'), 'Use one of a, b, d, v');
+    assert.is(ca('issue', 'v'), '');
+    const credentials = await readCredentials({
+      ca: `${cwd}/pki-v/ca.pem`,
+      cert: `${cwd}/pki-v/vault.pem`,
+      key: `${cwd}/pki-v/vault-key.pem`,
+    });
+    assert.equal(findSigner(credentials.ca, 'test', {}, signValue(credentials, 'test', {})), {
+      service: 'vault',
+      hostId: 'v',
+    });
   });
 });

@@ -33,6 +33,8 @@ const EXPOSURE_MAX: Readonly<Record<string, number>> = {
   admin: 15,
   'sip-engine': 15,
   calls: 15,
+  recorder: 15,
+  vault: 15,
   rtpengine: 20,
   revival: 15,
   restart: 15,
