@@ -1,4 +1,5 @@
 /** Signs an exported recording with the vault's key and encrypts it to a recipient's OpenPGP key. */
+import { createHash } from 'node:crypto';
 import { createMessage, encrypt, readKey, readSignature, type Key } from 'openpgp';
 import { exportErrors } from './export-errors.js';
 import { packet, PACKET_TAG, prepareSignature, SIGNATURE_TYPE } from './token-signature.js';
@@ -29,7 +30,8 @@ export async function checkRecipientKey(recipientKey: string, nowWallMs: number)
 }
 
 export interface ExportInput {
-  readonly data: Uint8Array;
+  /** Called twice, to sign and then to encrypt, so that the content is never in memory as a whole. */
+  readonly read: () => AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
   readonly filename: string;
   /** An armoured public key. */
   readonly recipientKey: string;
@@ -40,31 +42,54 @@ export interface ExportInput {
   readonly nowWallMs: number;
 }
 
+async function* readAgain(read: ExportInput['read'], sha384: Buffer): AsyncGenerator<Uint8Array> {
+  const hash = createHash('sha384');
+  for await (const chunk of read()) {
+    hash.update(chunk);
+    yield chunk;
+  }
+  if (!hash.digest().equals(sha384)) throw new Error('the export changed after it was signed');
+}
+
+function streamOf(chunks: AsyncIterator<Uint8Array>): ReadableStream<Uint8Array> {
+  return new ReadableStream({
+    pull: async (controller) => {
+      const next = await chunks.next();
+      if (next.done === true) controller.close();
+      else controller.enqueue(next.value);
+    },
+  });
+}
+
 /**
- * Returns a binary OpenPGP message. It uses SEIPD version 2 if the recipient's key declares support for it, and
+ * Streams a binary OpenPGP message. It uses SEIPD version 2 if the recipient's key declares support for it, and
  * otherwise version 1, which gpg needs.
- * @throws The errors of `checkRecipientKey` and of `signDigest`.
+ * @throws The errors of `checkRecipientKey`, `read` and `signDigest`; an Error if the two readings differ.
  */
-export async function encryptExport(input: ExportInput): Promise<Uint8Array> {
-  const { data, filename, nowWallMs } = input;
+export async function* encryptExport(input: ExportInput): AsyncGenerator<Uint8Array> {
+  const { read, filename, nowWallMs } = input;
   const date = new Date(nowWallMs);
   const recipient = await readRecipientKey(input.recipientKey, date);
   const certificate = await readKey({ armoredKey: input.signingCertificate });
   const signingKey = await certificate.getSigningKey(undefined, date);
+  const hash = createHash('sha384');
+  for await (const chunk of read()) hash.update(chunk);
+  const signedContent = hash.copy().digest();
   const { digest, finish } = prepareSignature({
     type: SIGNATURE_TYPE.binary,
     issuer: signingKey.getFingerprint(),
     createdWallMs: nowWallMs,
     subpackets: [],
-    data: [data],
+    hash,
+    data: [],
   });
   const binarySignature = packet(PACKET_TAG.signature, finish(await input.signDigest(digest)));
   const encrypted: unknown = await encrypt({
-    message: await createMessage({ binary: data, filename, date }),
+    message: await createMessage({ binary: streamOf(readAgain(read, signedContent)), filename, date }),
     encryptionKeys: recipient,
     signature: await readSignature({ binarySignature }),
     format: 'binary',
     date,
   });
-  return encrypted as Uint8Array;
+  yield* encrypted as AsyncIterable<Uint8Array>;
 }

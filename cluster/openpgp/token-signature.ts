@@ -2,7 +2,7 @@
  * Version 4 OpenPGP signatures (RFC 9580 section 5.2.3) by an ECDSA P-384 key that is in a token. openpgp.js cannot use
  * an external signer, so these packets are written here.
  */
-import { createHash } from 'node:crypto';
+import { createHash, type Hash } from 'node:crypto';
 
 export const ECDSA = 19;
 export const SHA384 = 9;
@@ -64,6 +64,8 @@ export interface SignatureInput {
   readonly issuer: string;
   readonly createdWallMs: number;
   readonly subpackets: readonly Buffer[];
+  /** A SHA-384 hash of streamed data that precedes `data`. */
+  readonly hash?: Hash;
   /** The signed data, in the form that RFC 9580 section 5.2.4 gives for the type. */
   readonly data: readonly Uint8Array[];
 }
@@ -88,7 +90,7 @@ export function prepareSignature(input: SignatureInput): PreparedSignature {
     uint(subpackets.length, 2),
     subpackets,
   ]);
-  const hash = createHash('sha384');
+  const hash = input.hash ?? createHash('sha384');
   for (const part of [...input.data, hashed, Buffer.of(4, 0xff), uint(hashed.length, 4)]) hash.update(part);
   const digest = hash.digest();
   const noUnhashedSubpackets = uint(0, 2);
