@@ -1,0 +1,177 @@
+/** Records one call on this node. */
+import type { Clock } from '../../../cluster/base/clock.js';
+import type { Log } from '../../../cluster/base/log.js';
+import type { RecordedCall } from '../../../cluster/contracts/recorder.js';
+import { AudioBuffer, endMsOf, type Channel, type Chunk } from './audio-buffer.js';
+import type { EndReason, OpenPart, PartSealer } from './part-sealer.js';
+import type { RtpAudio } from './rtp-packet.js';
+import { StreamPlacer, type Anchor } from './stream-placer.js';
+
+/** How long a segment waits for reordered packets while both parties are sending. */
+const REORDER_MS = 100;
+/** How long it waits for a party that is not sending. Longer than the lateness that StreamPlacer accepts. */
+const SILENT_PARTY_MS = 800;
+
+type Stream = RecordedCall['streams'][number];
+
+/** Everything that another recorder needs to continue a call. */
+export interface CallSnapshot extends RecordedCall {
+  readonly streams: readonly (Stream & { readonly anchor?: Anchor })[];
+  readonly pauses: number;
+  /** The current time on the call's timeline. */
+  readonly nowMs: number;
+}
+
+export interface CallUpdate {
+  readonly call: CallSnapshot;
+  /** The audio since the previous update. */
+  readonly chunks: readonly Chunk[];
+}
+
+export interface CaptureContext {
+  readonly sealer: PartSealer;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+export function sourceOf({ address, port }: { readonly address: string; readonly port: number }): string {
+  return `${address}:${String(port)}`;
+}
+
+export class CallCapture {
+  readonly callId: string;
+  /** On the monotonic clock, like `listedAtMs` and `releasedAtMs`. */
+  packetAtMs: number;
+  listedAtMs: number;
+  releasedAtMs: number | undefined;
+  readonly #context: CaptureContext;
+  /** The timeline follows the monotonic clock, so a step of the wall clock does not disturb a running call. */
+  readonly #offsetMs: number;
+  readonly #streams = new Map<string, { readonly stream: Stream; readonly placer: StreamPlacer }>();
+  readonly #buffer: AudioBuffer;
+  readonly #latestMs: Record<Channel, number> = { caller: 0, callee: 0 };
+  #call: RecordedCall;
+  #pauses: number;
+  #part: OpenPart;
+  #storedAtMs: number | undefined;
+  #unmirrored: Chunk[] = [];
+
+  constructor(context: CaptureContext, start: CallSnapshot) {
+    this.#context = context;
+    this.callId = start.callId;
+    this.packetAtMs = this.listedAtMs = context.clock.monotonicMs();
+    this.#offsetMs = start.nowMs - this.packetAtMs;
+    this.#call = start;
+    this.#pauses = start.pauses;
+    this.#buffer = new AudioBuffer(start.state === 'paused' ? start.pauses - 1 : start.pauses);
+    this.#part = this.#openPart();
+    for (const { anchor, ...stream } of start.streams) this.#addStream(stream, anchor);
+  }
+
+  get generation(): number {
+    return this.#call.generation;
+  }
+
+  get sources(): readonly string[] {
+    return [...this.#streams.keys()];
+  }
+
+  /** When the newest segment reached the disk, on the monotonic clock. */
+  get storedAtMs(): number | undefined {
+    return this.#part.storedAtMs() ?? this.#storedAtMs;
+  }
+
+  /** Applies call control's view of the call. */
+  update(call: RecordedCall): void {
+    this.listedAtMs = this.#context.clock.monotonicMs();
+    this.releasedAtMs = undefined;
+    const listed = call.streams.map(sourceOf);
+    for (const source of this.sources) if (!listed.includes(source)) this.removeSource(source);
+    for (const stream of call.streams) {
+      const known = this.#streams.get(sourceOf(stream));
+      const placer = known?.stream.channel === stream.channel ? known.placer : this.#addStream(stream);
+      placer.confirm(this.#nowMs());
+    }
+    const previous = this.#call;
+    if (call.state === 'paused' && previous.state !== 'paused') {
+      for (const { placer } of this.#streams.values()) this.#release(placer, true);
+      this.#pauses += 1;
+    }
+    this.#call = { ...call, generation: Math.max(call.generation, previous.generation) };
+    if (call.generation > previous.generation || call.retentionClass !== previous.retentionClass) {
+      this.#storedAtMs = this.storedAtMs;
+      this.#closePart('released');
+      this.#part = this.#openPart();
+    }
+  }
+
+  removeSource(source: string): void {
+    const placer = this.#streams.get(source)?.placer;
+    if (placer !== undefined) this.#release(placer, true);
+    this.#streams.delete(source);
+  }
+
+  receive(source: string, packet: RtpAudio): void {
+    this.packetAtMs = this.#context.clock.monotonicMs();
+    if (this.#call.state === 'recording')
+      this.#streams.get(source)?.placer.receive(packet, this.packetAtMs + this.#offsetMs);
+  }
+
+  /** Seals the segments that are complete. */
+  tick(): void {
+    const { caller, callee } = this.#latestMs;
+    let untilMs = Math.max(Math.min(caller, callee) - REORDER_MS, this.#nowMs() - SILENT_PARTY_MS);
+    for (const { placer } of this.#streams.values()) {
+      this.#release(placer, false);
+      untilMs = Math.min(untilMs, placer.heldSinceMs - SILENT_PARTY_MS);
+    }
+    this.#part.add(this.#buffer.cut(untilMs));
+  }
+
+  close(reason: EndReason): void {
+    for (const source of this.sources) this.removeSource(source);
+    this.#closePart(reason);
+  }
+
+  takeUpdate(): CallUpdate {
+    const streams = [...this.#streams.values()].map(({ stream, placer: { anchor } }) =>
+      anchor === undefined ? stream : { ...stream, anchor },
+    );
+    const chunks = this.#unmirrored;
+    this.#unmirrored = [];
+    return { call: { ...this.#call, streams, pauses: this.#pauses, nowMs: this.#nowMs() }, chunks };
+  }
+
+  #nowMs(): number {
+    return this.#context.clock.monotonicMs() + this.#offsetMs;
+  }
+
+  #addStream(stream: Stream, anchor?: Anchor): StreamPlacer {
+    const { channel } = stream;
+    const placer = new StreamPlacer((position, samples) => {
+      const chunk = { channel, pauses: this.#pauses, position, samples };
+      this.#latestMs[channel] = Math.max(this.#latestMs[channel], endMsOf(chunk));
+      this.#buffer.add(chunk);
+      this.#unmirrored.push(chunk);
+    }, anchor);
+    this.#streams.set(sourceOf(stream), { stream, placer });
+    return placer;
+  }
+
+  #release(placer: StreamPlacer, isFinal: boolean): void {
+    const packets = placer.release(this.#nowMs(), isFinal);
+    if (packets === 0) return;
+    const fields = { callId: this.callId, packets };
+    this.#context.log.warn(fields, 'discarded packets whose source call control did not confirm');
+  }
+
+  #openPart(): OpenPart {
+    const { callId, generation, retentionClass } = this.#call;
+    return this.#context.sealer.open({ callId, generation, retentionClass });
+  }
+
+  #closePart(reason: EndReason): void {
+    this.#part.add(this.#buffer.cut(Infinity));
+    this.#part.close(reason);
+  }
+}

@@ -1,0 +1,158 @@
+/** Keeps the vaults' certificates, and session keys that are already encrypted to them. */
+import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
+import type { Clock } from '../../../cluster/base/clock.js';
+import { describeErrorChain } from '../../../cluster/base/errors.js';
+import type { Log } from '../../../cluster/base/log.js';
+import type { VaultCertificates } from '../../../cluster/contracts/key-vault.js';
+import {
+  RETENTION_CLASSES,
+  type CaptureAlarmCode,
+  type RetentionClass,
+  type ServiceAlarm,
+} from '../../../cluster/contracts/recorder.js';
+import {
+  createSessionKey,
+  readRecipient,
+  type Recipient,
+  type SessionKey,
+} from '../../../cluster/openpgp/segment.js';
+
+const REFRESH_MS = 30_000;
+const RETRY_MS = 1000;
+/** A vault may start later than the recorder. */
+const MISSING_ALARM_MS = 20_000;
+const READY_KEYS_PER_CLASS = 4;
+/** A key costs about 15 ms of CPU. The RTP sockets are read in the pause after each. */
+const KEY_PAUSE_MS = 10;
+
+type Certificates = VaultCertificates['encryption'];
+
+export interface KeySupplyOptions {
+  readonly vaultIds: readonly string[];
+  readonly fetchCertificates: (vaultId: string) => Promise<Certificates>;
+  /** Where the certificates are cached, so that recording starts even if no vault answers. */
+  readonly folder: string;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+export class KeySupply {
+  readonly #options: KeySupplyOptions;
+  readonly #startedAtMs: number;
+  readonly #recipients = new Map<string, ReadonlyMap<RetentionClass, Recipient>>();
+  readonly #cached = new Map<string, string>();
+  /** Why the last fetch from each vault failed. */
+  readonly #problems = new Map<string, string>();
+  readonly #ready = new Map<RetentionClass, Promise<SessionKey>[]>();
+  #queue: Promise<unknown> = Promise.resolve();
+
+  constructor(options: KeySupplyOptions) {
+    this.#options = options;
+    this.#startedAtMs = options.clock.monotonicMs();
+  }
+
+  /** Loads the cache, and then follows the vaults for the life of the process. */
+  async start(): Promise<void> {
+    const { vaultIds, log } = this.#options;
+    for (const vaultId of vaultIds) {
+      try {
+        const text = await readFile(this.#fileOf(vaultId), 'utf8');
+        await this.#adopt(vaultId, JSON.parse(text) as Certificates);
+        this.#cached.set(vaultId, text);
+      } catch (error) {
+        if ((error as NodeJS.ErrnoException).code !== 'ENOENT')
+          log.warn({ err: error, vaultId }, 'cannot use the cached certificates of a vault');
+      }
+    }
+    for (const vaultId of vaultIds) void this.#follow(vaultId);
+  }
+
+  /** Returns an unused session key that is encrypted to every known vault. Waits while none is known. */
+  async take(retentionClass: RetentionClass): Promise<SessionKey> {
+    while (this.#recipients.size === 0) await this.#options.clock.sleep(RETRY_MS);
+    const key = this.#ready.get(retentionClass)?.shift() ?? this.#create(retentionClass);
+    this.#refill(retentionClass);
+    return key;
+  }
+
+  get alarms(): readonly ServiceAlarm<CaptureAlarmCode>[] {
+    const { vaultIds, clock } = this.#options;
+    const alarms: ServiceAlarm<CaptureAlarmCode>[] = [];
+    const missing = vaultIds.filter((vaultId) => !this.#recipients.has(vaultId));
+    if (missing.length > 0 && clock.monotonicMs() - this.#startedAtMs >= MISSING_ALARM_MS) {
+      alarms.push({
+        code: this.#recipients.size === 0 ? 'recordingNoKey' : 'recordingVaultMissing',
+        detail: missing.map((id) => `vault ${id}: ${this.#problems.get(id) ?? 'no answer'}`).join('; '),
+      });
+    }
+    const expired = [...this.#recipients].flatMap(([vaultId, recipients]) => {
+      const wallMs = Math.min(...[...recipients.values()].map(({ expiresWallMs }) => expiresWallMs));
+      return wallMs > clock.wallMs()
+        ? []
+        : [`vault ${vaultId}: expired at ${new Date(wallMs).toISOString()}`];
+    });
+    if (expired.length > 0) alarms.push({ code: 'recordingKeyExpired', detail: expired.join('; ') });
+    return alarms;
+  }
+
+  #fileOf(vaultId: string): string {
+    return `${this.#options.folder}/${vaultId}.json`;
+  }
+
+  async #follow(vaultId: string): Promise<never> {
+    const { fetchCertificates, clock, log } = this.#options;
+    for (;;) {
+      try {
+        const certificates = await fetchCertificates(vaultId);
+        await this.#adopt(vaultId, certificates);
+        await this.#cache(vaultId, JSON.stringify(certificates));
+        this.#problems.delete(vaultId);
+      } catch (error) {
+        const problem = describeErrorChain(error);
+        if (!this.#problems.has(vaultId))
+          log.info({ vaultId, problem }, 'cannot refresh the certificates of a vault; retrying');
+        this.#problems.set(vaultId, problem);
+      }
+      await clock.sleep(this.#recipients.has(vaultId) ? REFRESH_MS : RETRY_MS);
+    }
+  }
+
+  async #cache(vaultId: string, text: string): Promise<void> {
+    if (this.#cached.get(vaultId) === text) return;
+    const file = this.#fileOf(vaultId);
+    await mkdir(this.#options.folder, { recursive: true });
+    await writeFile(`${file}.new`, text, { flush: true });
+    await rename(`${file}.new`, file);
+    this.#cached.set(vaultId, text);
+  }
+
+  /** @throws If any certificate is unusable. The previous ones then stay in use. */
+  async #adopt(vaultId: string, certificates: Certificates): Promise<void> {
+    const recipients = new Map<RetentionClass, Recipient>();
+    for (const name of RETENTION_CLASSES)
+      recipients.set(name, await readRecipient(vaultId, certificates[name], this.#options.clock.wallMs()));
+    const previous = this.#recipients.get(vaultId);
+    this.#recipients.set(vaultId, recipients);
+    for (const [name, { subkey }] of recipients) {
+      if (subkey.getFingerprint() === previous?.get(name)?.subkey.getFingerprint()) continue;
+      this.#ready.delete(name);
+    }
+  }
+
+  #refill(retentionClass: RetentionClass): void {
+    const ready = this.#ready.get(retentionClass) ?? [];
+    while (ready.length < READY_KEYS_PER_CLASS) ready.push(this.#create(retentionClass));
+    this.#ready.set(retentionClass, ready);
+  }
+
+  #create(retentionClass: RetentionClass): Promise<SessionKey> {
+    const key = this.#queue.then(() =>
+      createSessionKey(
+        [...this.#recipients.values()].flatMap((byClass) => byClass.get(retentionClass) ?? []),
+      ),
+    );
+    const pause = (): Promise<void> => this.#options.clock.sleep(KEY_PAUSE_MS);
+    this.#queue = key.then(pause, pause);
+    return key;
+  }
+}

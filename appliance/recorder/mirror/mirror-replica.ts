@@ -1,0 +1,128 @@
+/** Holds the partner's most recent audio in memory, and seals it if the partner's recorder fails. */
+import type { ParamsOf } from '../../../cluster/contracts/contract.js';
+import type { PartManifest } from '../../../cluster/contracts/recorder.js';
+import { stitchParts } from '../../../cluster/recording/timeline.js';
+import { AudioBuffer } from '../capture/audio-buffer.js';
+import { sourceOf, type CallSnapshot, type CaptureContext } from '../capture/call-capture.js';
+import type { PartnerCalls } from '../capture/capture.js';
+import type { MirrorContract } from './mirror-contract.js';
+
+/** Audio normally reaches this node's archive within 4 s: 2.2 s until it is sealed, and 1.5 s to replicate it. */
+const KEEP_AUDIO_MS = 8000;
+const DISCARD_INTERVAL_MS = 1000;
+/** The partner counts as failed after this silence. A false alarm only stores a few seconds twice. */
+const FAILED_MS = 2500;
+/** Longer than any takeover. */
+const KEEP_CALL_MS = 60_000;
+/** Lets the clock offset follow a drift between the two nodes. */
+const OFFSET_DECAY_MS = 0.1;
+
+interface MirroredCall {
+  call: CallSnapshot;
+  /** The call's timeline minus this node's monotonic clock. The nodes' wall clocks need not agree. */
+  offsetMs: number;
+  updatedAtMs: number;
+  /** Undefined once it has been sealed. */
+  tail: AudioBuffer | undefined;
+}
+
+export interface MirrorReplicaOptions extends CaptureContext {
+  /** Returns the parts of a call that are in this node's archive. */
+  readonly readParts: (callId: string) => Promise<readonly PartManifest[]>;
+}
+
+export class MirrorReplica implements PartnerCalls {
+  readonly #options: MirrorReplicaOptions;
+  readonly #calls = new Map<string, MirroredCall>();
+  #processId: string | undefined;
+  #receivedAtMs = 0;
+  #discardedAtMs = 0;
+  /** Built on demand, because it is needed only for packets from an unknown source. */
+  #callIds: Map<string, string> | undefined;
+
+  constructor(options: MirrorReplicaOptions) {
+    this.#options = options;
+  }
+
+  receive({ processId, updates }: ParamsOf<MirrorContract['mirror']>): void {
+    if (processId !== this.#processId) {
+      void this.sealTails();
+      this.#calls.clear();
+    }
+    const nowMs = this.#options.clock.monotonicMs();
+    this.#processId = processId;
+    this.#receivedAtMs = nowMs;
+    this.#callIds = undefined;
+    for (const { call, chunks } of updates) {
+      const known = this.#calls.get(call.callId);
+      // The message with the least delay gives the greatest, and best, offset.
+      const offsetMs = Math.max(call.nowMs - nowMs, (known?.offsetMs ?? -Infinity) - OFFSET_DECAY_MS);
+      const tail = known?.tail ?? new AudioBuffer(chunks[0]?.pauses ?? call.pauses);
+      for (const chunk of chunks) tail.add({ ...chunk, samples: Buffer.from(chunk.samples, 'base64') });
+      this.#calls.set(call.callId, { call, offsetMs, updatedAtMs: nowMs, tail });
+    }
+    if (nowMs - this.#discardedAtMs >= DISCARD_INTERVAL_MS) this.#discardOldAudio(nowMs);
+  }
+
+  tick(): void {
+    const silenceMs = this.#options.clock.monotonicMs() - this.#receivedAtMs;
+    if (silenceMs > FAILED_MS) void this.sealTails();
+    if (silenceMs > KEEP_CALL_MS) this.#calls.clear();
+  }
+
+  /** Stores whatever this node's archive lacks of the mirrored audio. */
+  async sealTails(): Promise<void> {
+    const sealing: Promise<void>[] = [];
+    for (const mirrored of this.#calls.values()) {
+      if (mirrored.tail?.isEmpty === false) sealing.push(this.#seal(mirrored.call, mirrored.tail));
+      mirrored.tail = undefined;
+    }
+    if (sealing.length > 0)
+      this.#options.log.warn(
+        { calls: sealing.length },
+        "the partner's mirror has stopped; sealing its audio",
+      );
+    await Promise.all(sealing);
+  }
+
+  findCall(callId: string): CallSnapshot | undefined {
+    const mirrored = this.#calls.get(callId);
+    return mirrored && { ...mirrored.call, nowMs: this.#options.clock.monotonicMs() + mirrored.offsetMs };
+  }
+
+  findCallId(source: string): string | undefined {
+    this.#callIds ??= new Map(
+      [...this.#calls].flatMap(([callId, { call }]) =>
+        call.streams.map((stream) => [sourceOf(stream), callId]),
+      ),
+    );
+    return this.#callIds.get(source);
+  }
+
+  forget(callId: string): void {
+    const mirrored = this.#calls.get(callId);
+    if (mirrored !== undefined) mirrored.call = { ...mirrored.call, streams: [] };
+    this.#callIds = undefined;
+  }
+
+  #discardOldAudio(nowMs: number): void {
+    this.#discardedAtMs = nowMs;
+    for (const [callId, { tail, offsetMs, updatedAtMs }] of this.#calls) {
+      if (nowMs - updatedAtMs > KEEP_AUDIO_MS) this.#calls.delete(callId);
+      else tail?.discardBefore(Math.floor(nowMs + offsetMs - KEEP_AUDIO_MS));
+    }
+  }
+
+  async #seal({ callId, generation, retentionClass }: CallSnapshot, tail: AudioBuffer): Promise<void> {
+    const { readParts, sealer, log } = this.#options;
+    try {
+      const parts = await readParts(callId);
+      tail.discardBefore(stitchParts(parts.filter((part) => part.generation === generation)).endWallMs);
+    } catch (error) {
+      log.warn({ err: error, callId }, 'cannot read the stored parts of a call; sealing all mirrored audio');
+    }
+    const part = sealer.open({ callId, generation, retentionClass, isMirrored: true });
+    part.add(tail.cut(Infinity));
+    part.close('interrupted');
+  }
+}

@@ -1,0 +1,80 @@
+/** Sends the newest audio and the state of every call to the partner's recorder. */
+import type { Clock } from '../../../cluster/base/clock.js';
+import { describeErrorChain } from '../../../cluster/base/errors.js';
+import type { Client } from '../../../cluster/contracts/contract.js';
+import type { CaptureAlarmCode, ServiceAlarm } from '../../../cluster/contracts/recorder.js';
+import type { Chunk } from '../capture/audio-buffer.js';
+import type { CallUpdate } from '../capture/call-capture.js';
+import type { MirrorContract } from './mirror-contract.js';
+
+const INTERVAL_MS = 100;
+/** Without calls, a heartbeat tells the partner that this recorder is alive. It is also the retry interval. */
+const HEARTBEAT_MS = 500;
+const ALARM_MS = 30_000;
+
+export interface MirrorSenderOptions {
+  /** Undefined without a partner or a cluster certificate. The updates are then discarded. */
+  readonly partner: Client<MirrorContract> | undefined;
+  readonly takeUpdates: () => readonly CallUpdate[];
+  readonly processId: string;
+  readonly clock: Clock;
+}
+
+/** Joins consecutive packets, which makes the message much cheaper to encode and to keep. */
+function encodeChunks(chunks: readonly Chunk[]): (Omit<Chunk, 'samples'> & { samples: string })[] {
+  const runs: { readonly first: Chunk; readonly pieces: Uint8Array[]; end: number }[] = [];
+  for (const chunk of chunks) {
+    const { channel, pauses, position, samples } = chunk;
+    let run = runs.findLast(({ first }) => first.channel === channel);
+    if (run?.end !== position || run.first.pauses !== pauses) {
+      run = { first: chunk, pieces: [], end: position };
+      runs.push(run);
+    }
+    run.pieces.push(samples);
+    run.end += samples.length;
+  }
+  return runs.map(({ first, pieces }) => ({ ...first, samples: Buffer.concat(pieces).toString('base64') }));
+}
+
+export class MirrorSender {
+  readonly #options: MirrorSenderOptions;
+  #sentAtMs = -Infinity;
+  #failure: { readonly sinceMs: number; readonly detail: string } | undefined;
+
+  constructor(options: MirrorSenderOptions) {
+    this.#options = options;
+  }
+
+  get alarms(): readonly ServiceAlarm<CaptureAlarmCode>[] {
+    const failure = this.#failure;
+    if (failure === undefined || this.#options.clock.monotonicMs() - failure.sinceMs < ALARM_MS) return [];
+    return [{ code: 'recordingMirrorDown', detail: failure.detail }];
+  }
+
+  async run(): Promise<never> {
+    const { clock } = this.#options;
+    for (;;) {
+      const startMs = clock.monotonicMs();
+      await this.#send(startMs);
+      await clock.sleep(startMs + INTERVAL_MS - clock.monotonicMs());
+    }
+  }
+
+  /** A failed update is not repeated: its audio is stored anyway unless this recorder fails within seconds too. */
+  async #send(nowMs: number): Promise<void> {
+    const { partner, takeUpdates, processId } = this.#options;
+    const updates = takeUpdates();
+    const isUrgent = updates.length > 0 && this.#failure === undefined;
+    if (partner === undefined || (!isUrgent && nowMs - this.#sentAtMs < HEARTBEAT_MS)) return;
+    this.#sentAtMs = nowMs;
+    try {
+      await partner('mirror', {
+        processId,
+        updates: updates.map(({ call, chunks }) => ({ call, chunks: encodeChunks(chunks) })),
+      });
+      this.#failure = undefined;
+    } catch (error) {
+      this.#failure = { sinceMs: this.#failure?.sinceMs ?? nowMs, detail: describeErrorChain(error) };
+    }
+  }
+}

@@ -1,0 +1,358 @@
+import { findRtpAudio } from '../../../../appliance/recorder/capture/rtp-packet.js';
+import {
+  MIRROR_CONTRACT,
+  type MirrorContract,
+} from '../../../../appliance/recorder/mirror/mirror-contract.js';
+import { MirrorSender } from '../../../../appliance/recorder/mirror/mirror-sender.js';
+import { FakeClock } from '../../../../cluster/base/clock.js';
+import { findTone, toneFrame } from '../../../../cluster/base/tone.js';
+import { createClient, implement } from '../../../../cluster/contracts/contract.js';
+import type { RecordedCall } from '../../../../cluster/contracts/recorder.js';
+import { rtpDatagram } from '../../../support/recording/rtp-datagram.js';
+import {
+  listen,
+  simulateRecorder,
+  type MemoryPart,
+  type SimulatedRecorder,
+} from '../../../support/recording/simulated-recorder.js';
+import { assert, spec } from '../../../support/spec.js';
+
+const ADDRESS = '127.0.0.21';
+const STEP_MS = 20;
+
+function callOf(fields: Partial<RecordedCall> = {}): RecordedCall {
+  return {
+    callId: 'call',
+    generation: 1,
+    retentionClass: 'outpatient',
+    state: 'recording',
+    streams: [
+      { channel: 'caller', address: ADDRESS, port: 1 },
+      { channel: 'callee', address: ADDRESS, port: 2 },
+    ],
+    ...fields,
+  };
+}
+
+/** Sends samples that all have the value `value`, from the port with the party's number. */
+interface Party {
+  value: number;
+  ssrc: number;
+  timestamp: number;
+  samplesPerStep: number;
+  /** `lost` packets advance the timestamp, but `stopped` ones do not. `delayed` ones wait in `queue`. */
+  mode: 'sending' | 'lost' | 'stopped' | 'delayed';
+  readonly queue: Buffer[];
+}
+
+function partyOf(value: number): Party {
+  return { value, ssrc: value, timestamp: 2 ** 32 - 8000, samplesPerStep: 160, mode: 'sending', queue: [] };
+}
+
+/** Two recorders, one call with two parties, and call control. */
+class Pair {
+  readonly clock = new FakeClock();
+  readonly parts: MemoryPart[] = [];
+  readonly caller = partyOf(1);
+  readonly callee = partyOf(2);
+  readonly running = new Set<SimulatedRecorder>();
+  readonly b = this.start('b', () => this.a);
+  a: SimulatedRecorder = this.start('a', () => this.b);
+  /** The recorder that receives the RTP copies. */
+  media: SimulatedRecorder | undefined = this.a;
+  /** What call control repeats every second. */
+  #listing: { recorder: SimulatedRecorder; call: RecordedCall } | undefined;
+
+  start(name: string, partnerOf: () => SimulatedRecorder): SimulatedRecorder {
+    const recorder = simulateRecorder(name, this.clock, this.parts);
+    const methods = implement(
+      MIRROR_CONTRACT,
+      {
+        mirror: (params) => {
+          partnerOf().replica.receive(params);
+          return { done: true as const };
+        },
+      },
+      ({ field }) => new Error(field),
+    );
+    const partner = createClient<MirrorContract>((_name, params) =>
+      Promise.resolve(this.running.has(recorder) && methods['mirror']?.(params)),
+    );
+    const takeUpdates = () => recorder.capture.takeUpdates();
+    void new MirrorSender({ partner, takeUpdates, processId: name, clock: this.clock }).run();
+    this.running.add(recorder);
+    return recorder;
+  }
+
+  list(fields: Partial<RecordedCall> = {}, recorder = this.a): void {
+    this.#listing = { recorder, call: callOf(fields) };
+    recorder.capture.sync({ calls: [this.#listing.call], ended: [] });
+  }
+
+  stopListing(): void {
+    this.#listing = undefined;
+  }
+
+  kill(recorder: SimulatedRecorder): void {
+    this.running.delete(recorder);
+    this.media = undefined;
+    this.stopListing();
+  }
+
+  async run(durationMs: number): Promise<void> {
+    for (let elapsedMs = 0; elapsedMs < durationMs; elapsedMs += STEP_MS) {
+      await this.clock.advance(STEP_MS);
+      this.#send(this.caller, 1);
+      this.#send(this.callee, 2);
+      const nowMs = this.clock.monotonicMs();
+      if (nowMs % 1000 === 0)
+        this.#listing?.recorder.capture.sync({ calls: [this.#listing.call], ended: [] });
+      if (nowMs % 100 !== 0) continue;
+      for (const { capture, replica } of this.running) {
+        capture.tick();
+        replica.tick();
+      }
+    }
+  }
+
+  async end(recorder = this.a, callId = 'call'): Promise<ReturnType<typeof listen>> {
+    this.stopListing();
+    recorder.capture.sync({ calls: [], ended: [{ callId, reason: 'ended' }] });
+    for (const { sealer } of this.running) await sealer.settle();
+    return listen(this.parts, callId);
+  }
+
+  #send(party: Party, port: number): void {
+    if (party.mode === 'stopped') return;
+    if (party.mode !== 'lost')
+      party.queue.push(rtpDatagram(party, Buffer.alloc(party.samplesPerStep, party.value)));
+    party.timestamp += party.samplesPerStep;
+    if (party.mode !== 'sending') return;
+    for (const datagram of party.queue.splice(0))
+      this.media?.capture.receive(datagram, { address: ADDRESS, port });
+  }
+}
+
+async function startCall(durationMs: number): Promise<Pair> {
+  const pair = new Pair();
+  pair.list();
+  await pair.run(durationMs);
+  return pair;
+}
+
+spec('RTP packets for the recorder', (it) => {
+  const header = { ssrc: 1, timestamp: 2 };
+
+  it('converts PCMU to A-law', () => {
+    const packet = findRtpAudio(rtpDatagram({ ...header, payloadType: 0 }, toneFrame(700, 'PCMU')));
+    assert.is(findTone(packet?.samples ?? Buffer.of(), 'PCMA'), 700);
+  });
+
+  it('skips CSRCs, the header extension and padding', () => {
+    const datagram = rtpDatagram(header, Buffer.of(9, 9, 9, 9, 0xbe, 0xde, 0, 1, 9, 9, 9, 9, 5, 6, 0, 2));
+    datagram[0] = 0xb1;
+    assert.equal([...(findRtpAudio(datagram)?.samples ?? [])], [5, 6]);
+  });
+
+  it('ignores DTMF, comfort noise and RTCP, and survives every first octet at every length', () => {
+    for (const payloadType of [101, 13, 200])
+      assert.is(findRtpAudio(rtpDatagram({ ...header, payloadType }, Buffer.alloc(20))), undefined);
+    for (let first = 0; first < 256; first += 1) {
+      const datagram = rtpDatagram(header, Buffer.alloc(70, 0xff)).fill(first, 0, 1);
+      for (let length = 0; length < datagram.length; length += 1) findRtpAudio(datagram.subarray(0, length));
+    }
+  });
+});
+
+spec('recording capture', (it) => {
+  it('cuts both parties into 2 s segments across a timestamp wrap and a wall-clock step', async () => {
+    const pair = await startCall(3000);
+    pair.clock.jumpWall(-3_600_000);
+    await pair.run(2000);
+    assert.equal(pair.a.capture.sync({ calls: [callOf()], ended: [] }).segmentAgesMs, { call: 880 });
+    assert.equal(await pair.end(), { caller: [[1, 5000]], callee: [[2, 5000]], gaps: [] });
+    assert.equal(
+      pair.parts.map(({ segments, endReason }) => [segments.map(({ durationMs }) => durationMs), endReason]),
+      [[[2000, 2000, 1000], 'ended']],
+    );
+  });
+
+  it('restores the order of packets, and fills the loss of one party with silence', async () => {
+    const pair = await startCall(1000);
+    pair.caller.mode = 'delayed';
+    pair.callee.mode = 'lost';
+    await pair.run(40);
+    pair.caller.value = 3;
+    await pair.run(60);
+    pair.caller.queue.reverse();
+    pair.caller.mode = 'sending';
+    await pair.run(2900);
+    pair.callee.mode = 'sending';
+    await pair.run(500);
+    assert.equal(await pair.end(), {
+      caller: [
+        [1, 1040],
+        [3, 3460],
+      ],
+      callee: [
+        [2, 1000],
+        [null, 3000],
+        [2, 500],
+      ],
+      gaps: [],
+    });
+  });
+
+  it('loses nothing when the packets arrive in a burst after a stall', async () => {
+    const pair = await startCall(1500);
+    pair.caller.mode = pair.callee.mode = 'delayed';
+    await pair.run(3000);
+    pair.caller.mode = pair.callee.mode = 'sending';
+    await pair.run(500);
+    assert.equal(await pair.end(), { caller: [[1, 5000]], callee: [[2, 5000]], gaps: [] });
+  });
+
+  it('follows a new SSRC, a timestamp jump and timestamps that stood still', async () => {
+    const pair = await startCall(1100);
+    pair.caller.ssrc = 77;
+    pair.callee.timestamp += 123_456_789;
+    await pair.run(1900);
+    pair.caller.mode = pair.callee.mode = 'stopped';
+    await pair.run(3000);
+    pair.caller.mode = pair.callee.mode = 'sending';
+    await pair.run(2000);
+    assert.equal(await pair.end(), { caller: [[1, 5000]], callee: [[2, 5000]], gaps: [['noAudio', 3000]] });
+  });
+
+  it("keeps a sender with a fast clock near the call's timeline", async () => {
+    const pair = await startCall(1000);
+    pair.caller.samplesPerStep = 168;
+    await pair.run(2000);
+    pair.caller.samplesPerStep = 160;
+    await pair.run(70_000);
+    assert.equal((await pair.end()).callee, [
+      [2, 73_000],
+      [null, 40],
+    ]);
+  });
+
+  it('discards the audio of a pause, however short', async () => {
+    const pair = await startCall(1000);
+    for (const pauseMs of [3000, 60]) {
+      pair.list({ state: 'paused' });
+      pair.caller.value = 9;
+      await pair.run(pauseMs);
+      pair.caller.value = 1;
+      pair.list();
+      await pair.run(1000);
+    }
+    const { caller, gaps } = await pair.end();
+    assert.equal(caller, [[1, 3000]]);
+    assert.equal(gaps, [
+      ['paused', 3000],
+      ['paused', 60],
+    ]);
+  });
+
+  it('keeps a later call on the same source ports out of a call whose end was not reported', async () => {
+    const pair = await startCall(1000);
+    pair.stopListing();
+    Object.assign(pair.caller, { value: 7, timestamp: 5_000_000 });
+    Object.assign(pair.callee, { value: 8, ssrc: 8 });
+    await pair.run(3000);
+    pair.list({ callId: 'later' });
+    await pair.run(16_000);
+    assert.equal(listen(pair.parts, 'call'), { caller: [[1, 1000]], callee: [[2, 1000]], gaps: [] });
+    assert.is(pair.a.capture.activeCalls, 1, 'the first call was closed');
+    assert.equal((await pair.end(pair.a, 'later')).caller, [[7, 16_000]]);
+  });
+
+  it('records on while call control is down, and starts a new part for a new retention class', async () => {
+    const pair = await startCall(1000);
+    pair.stopListing();
+    await pair.run(20_000);
+    pair.list({ retentionClass: 'inpatient' });
+    await pair.run(1000);
+    assert.equal(await pair.end(), { caller: [[1, 22_000]], callee: [[2, 22_000]], gaps: [] });
+    assert.equal(
+      pair.parts.map(({ retentionClass }) => retentionClass),
+      ['outpatient', 'inpatient'],
+    );
+  });
+});
+
+spec('recording mirror', (it) => {
+  it('seals the tail of a failed node and records on without call control', async () => {
+    const pair = await startCall(13_500);
+    pair.kill(pair.a);
+    // The nodes' wall clocks disagree.
+    pair.clock.jumpWall(60_000);
+    await pair.run(200);
+    pair.media = pair.b;
+    await pair.run(3000);
+    pair.list({ generation: 2 }, pair.b);
+    await pair.run(1000);
+    assert.equal(await pair.end(pair.b), {
+      caller: [[1, 17_480]],
+      callee: [[2, 17_480]],
+      gaps: [['failover', 220]],
+    });
+    const tails = pair.parts.filter(({ isMirrored }) => isMirrored);
+    assert.equal(
+      tails.map(({ segments }) => segments.map(({ durationMs }) => durationMs)),
+      [[1480]],
+    );
+    assert.is(pair.parts.length, 3);
+  });
+
+  it('keeps a paused call paused after a takeover', async () => {
+    const pair = await startCall(1000);
+    pair.list({ state: 'paused' });
+    await pair.run(200);
+    pair.kill(pair.a);
+    pair.media = pair.b;
+    await pair.run(3000);
+    pair.list({ generation: 2 }, pair.b);
+    await pair.run(1000);
+    assert.equal(await pair.end(pair.b), {
+      caller: [[1, 2000]],
+      callee: [[2, 2000]],
+      gaps: [['paused', 3200]],
+    });
+  });
+
+  it('seals the tail of a recorder that restarts at once', async () => {
+    const pair = await startCall(3500);
+    pair.kill(pair.a);
+    await pair.run(600);
+    pair.media = pair.a = pair.start('restarted', () => pair.b);
+    pair.list();
+    await pair.run(1000);
+    const { caller, gaps } = await pair.end();
+    assert.equal([caller, gaps], [[[1, 4480]], [['interrupted', 620]]]);
+  });
+
+  it('neither loses nor repeats audio in a planned move and back', async () => {
+    const pair = await startCall(3000);
+    for (const [from, to, generation] of [
+      [pair.a, pair.b, 2],
+      [pair.b, pair.a, 3],
+    ] as const) {
+      from.capture.sync({ calls: [], ended: [{ callId: 'call', reason: 'released' }] });
+      pair.stopListing();
+      await pair.run(200);
+      pair.media = to;
+      await pair.run(200);
+      pair.list({ generation }, to);
+      await pair.run(12_000);
+      assert.is(from.capture.activeCalls, 0);
+    }
+    assert.equal(await pair.end(), { caller: [[1, 27_800]], callee: [[2, 27_800]], gaps: [] });
+    await pair.run(5000);
+    const storedMs = pair.parts
+      .flatMap(({ segments }) => segments)
+      .reduce((sum, one) => sum + one.durationMs, 0);
+    assert.is(storedMs, 27_800);
+    assert.is(pair.a.capture.activeCalls + pair.b.capture.activeCalls, 0);
+  });
+});
