@@ -58,6 +58,7 @@ const PACKAGE_ROOMS = [
   { package: 'rqlite-js', names: 'rqlite-js', room: '^cluster/store/' },
   { package: 'redis', names: 'redis|@redis/[^/]+|ioredis', room: '^cluster/live-state/' },
   { package: 'openpgp', names: 'openpgp', room: '^appliance/(recorder|key-vault)/' },
+  { package: 'aws4fetch', names: 'aws4fetch', room: '^appliance/recorder/archive/s3-bucket[.]ts$' },
   { package: 'node-cron', names: 'node-cron', room: '^ops/schedule(/|[.]ts$)' },
   { package: 'systemd-notify', names: 'systemd-notify', room: '^cluster/base/service-notify[.]ts$' },
   { package: 'prom-client', names: 'prom-client', room: '^appliance/sip-engine/observability/' },

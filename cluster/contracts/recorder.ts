@@ -145,9 +145,11 @@ export interface RecorderStatus {
   readonly nodeId: string;
   readonly activeCalls: number;
   readonly disk: {
+    /** By recordings on this node's disk. */
     readonly usedBytes: number;
+    /** Excludes the reserve that recordings leave for the store and the journals. */
     readonly freeBytes: number;
-    /** Bytes recorded on each recent day (`YYYY-MM-DD`), oldest first. */
+    /** Bytes added on each recent day (`YYYY-MM-DD`), oldest first. */
     readonly daily: readonly { readonly day: string; readonly bytes: number }[];
     /** Null if the archive is not growing. */
     readonly fullWallMs: number | null;
@@ -163,6 +165,22 @@ export interface RecorderStatus {
 }
 
 export const keyPacket = object({ vaultId: text(8), fingerprint: text(64), packet: text(2048) });
+
+const s3Settings = object({
+  /** Such as `https://s3.hospital.example:9000`. The bucket is addressed by path. */
+  endpoint: text(300),
+  region: text(64),
+  bucket: text(63),
+  accessKeyId: text(128),
+  /** If absent, the stored secret of the same access key is used. */
+  secretAccessKey: optional(text(256)),
+  /** The CA of the server's certificate as PEM, if it is not a public one. */
+  caCertificate: optional(text(16_384)),
+  /** A recording moves to S3 at this age. */
+  ageDays: integer(1),
+});
+
+export type S3Settings = typeof s3Settings extends Schema<infer Settings> ? Settings : never;
 
 export const ARCHIVE_CONTRACT = {
   status: method({}).returns<RecorderStatus>(),
@@ -187,6 +205,23 @@ export const ARCHIVE_CONTRACT = {
    * @throws RECORDING_S3_FAILED after the local copy was deleted. The recorder keeps trying to delete the object.
    */
   erase: method({ callId: text(64), reason: optional(text(200)) }).returns<{ readonly parts: number }>(),
+
+  /** The settings are null until S3 is configured. */
+  s3Settings: method({}).returns<{
+    readonly settings: Omit<S3Settings, 'secretAccessKey'> | null;
+    readonly updatedWallMs: number;
+  }>(),
+  /**
+   * Writes, reads and deletes a small object, and checks that the bucket has the recordings that this node has moved.
+   * Without settings, checks that this node has moved none.
+   * @throws RECORDING_BAD_PARAM, RECORDING_S3_FAILED, RECORDING_S3_IN_USE
+   */
+  testS3: method({ settings: optional(s3Settings) }).returns<{ readonly done: true }>(),
+  /**
+   * Tests the settings as `testS3` does and stores them, or removes them if none are given. The other recorders adopt
+   * the newest settings.
+   */
+  setS3: method({ settings: optional(s3Settings) }).returns<{ readonly done: true }>(),
 };
 
 export type ArchiveContract = typeof ARCHIVE_CONTRACT;

@@ -1,0 +1,113 @@
+/** Watches the free space of the archive's disk, and predicts when it will run out. */
+import { statfs } from 'node:fs/promises';
+import type { RecorderStatus } from '../../../cluster/contracts/recorder.js';
+import type { ChangeLog } from './change-log.js';
+import { archiveErrors } from './errors.js';
+
+export const DAY_MS = 86_400_000;
+const CHART_DAYS = 30;
+const FORECAST_DAYS = 7;
+const RESERVE_SHARE = 0.05;
+const RESERVE_BYTES_MIN = 128 * 2 ** 20;
+const RESERVE_BYTES_MAX = 20 * 2 ** 30;
+
+export interface DiskSize {
+  readonly totalBytes: number;
+  readonly availableBytes: number;
+}
+
+export async function measureDisk(folder: string): Promise<DiskSize> {
+  const { bsize, blocks, bavail } = await statfs(folder);
+  return { totalBytes: blocks * bsize, availableBytes: bavail * bsize };
+}
+
+/** Segments leave a reserve untouched, because the store and the CDR journal may share the disk. */
+export class DiskSpace {
+  readonly #measure: () => Promise<DiskSize>;
+  #size: DiskSize = { totalBytes: 0, availableBytes: 0 };
+
+  constructor(measure: () => Promise<DiskSize>) {
+    this.#measure = measure;
+  }
+
+  get totalBytes(): number {
+    return this.#size.totalBytes;
+  }
+
+  /** What segments may still use. */
+  get freeBytes(): number {
+    const { totalBytes, availableBytes } = this.#size;
+    const reserveBytes = Math.min(Math.max(totalBytes * RESERVE_SHARE, RESERVE_BYTES_MIN), RESERVE_BYTES_MAX);
+    return Math.max(0, Math.floor(availableBytes - reserveBytes));
+  }
+
+  async refresh(): Promise<void> {
+    this.#size = await this.#measure();
+  }
+
+  /** @throws RECORDING_DISK_FULL */
+  requireRoom(): void {
+    if (this.freeBytes === 0) throw archiveErrors.RECORDING_DISK_FULL();
+  }
+}
+
+type Daily = RecorderStatus['disk']['daily'];
+
+/** Reads the bytes added on each recent day from the change log. */
+export class DailyUsage {
+  readonly #changes: ChangeLog;
+  readonly #timeZone: string;
+  #format: Intl.DateTimeFormat | undefined;
+  /** The running total at the start of each day, which never changes once the day has begun. */
+  readonly #bytesBefore = new Map<string, number>();
+
+  constructor(changes: ChangeLog, timeZone: string) {
+    this.#changes = changes;
+    this.#timeZone = timeZone;
+  }
+
+  /** Returns the last 30 days up to today, without those before the first recording. */
+  async read(nowWallMs: number): Promise<Daily> {
+    const todayMs = Date.parse(this.#dayOf(nowWallMs));
+    const daily: Daily[number][] = [];
+    let bytesAfter = this.#changes.totals.bytes;
+    for (let ago = 0; ago < CHART_DAYS && bytesAfter > 0; ago += 1) {
+      const day = new Date(todayMs - ago * DAY_MS).toISOString().slice(0, 10);
+      const bytesBefore = this.#bytesBefore.get(day) ?? (await this.#readBytesBefore(day));
+      this.#bytesBefore.set(day, bytesBefore);
+      daily.unshift({ day, bytes: Math.max(0, bytesAfter - bytesBefore) });
+      bytesAfter = bytesBefore;
+    }
+    return daily;
+  }
+
+  async #readBytesBefore(day: string): Promise<number> {
+    const position = await this.#changes.positionOf((wallMs) => this.#dayOf(wallMs) >= day);
+    return (await this.#changes.totalsBefore(position)).bytes;
+  }
+
+  /** The Swedish format is YYYY-MM-DD. */
+  #dayOf(wallMs: number): string {
+    this.#format ??= new Intl.DateTimeFormat('sv', { timeZone: this.#timeZone });
+    return this.#format.format(wallMs);
+  }
+}
+
+/**
+ * Predicts when the disk will be full, from the median of the last seven whole days. The median ignores the day on
+ * which a node caught up with the others. Pure.
+ * @param s3AgeDays The age at which recordings leave the disk, if they do.
+ */
+export function predictFullWallMs(
+  disk: Omit<RecorderStatus['disk'], 'fullWallMs'>,
+  s3AgeDays: number | undefined,
+  nowWallMs: number,
+): number | null {
+  const { daily, usedBytes, freeBytes } = disk;
+  const days = daily.length > 1 ? daily.slice(-FORECAST_DAYS - 1, -1) : daily;
+  const sorted = days.map(({ bytes }) => bytes).toSorted((one, other) => one - other);
+  const dailyBytes = sorted[Math.floor(sorted.length / 2)] ?? 0;
+  if (dailyBytes === 0 || dailyBytes * (s3AgeDays ?? Infinity) < usedBytes + freeBytes) return null;
+  // A Date cannot hold an arbitrarily distant time.
+  return Math.round(nowWallMs + Math.min(freeBytes / dailyBytes, 36_500) * DAY_MS);
+}

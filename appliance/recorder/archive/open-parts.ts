@@ -1,0 +1,161 @@
+/**
+ * The parts that are still growing: those that this node records, and its copies of those that other nodes record. Each
+ * has a journal `open/<part ID>.jsonl`, with the header and key packets on the first line and one line per segment.
+ * These journals are all that start-up has to read.
+ */
+import { readdir, readFile, rm } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import type { Log } from '../../../cluster/base/log.js';
+import type { PartHeader } from '../../../cluster/contracts/recorder-replication.js';
+import type { PartManifest, SegmentEntry } from '../../../cluster/contracts/recorder.js';
+import type { Credentials } from '../../../cluster/pki/credentials.js';
+import { signManifest } from '../../../cluster/recording/manifest.js';
+import { findPart, rangeOf, type CallStore } from './call-store.js';
+import { ensureFolder, findJson, ifMissing, syncPath, writeAt } from './files.js';
+import { bytesOf, mergeKeyPackets, mergePart } from './merge-parts.js';
+
+export interface OpenPart {
+  readonly header: PartHeader;
+  /** Only segments that have been written. */
+  readonly segments: SegmentEntry[];
+  /** True for a part that this node was recording before it restarted. */
+  readonly isAbandoned: boolean;
+  journalBytes: number;
+}
+
+export type Ending = Pick<PartManifest, 'endReason' | 'lostTail'>;
+
+export function manifestOf({ header, segments }: OpenPart): PartManifest {
+  const { partId, callId, nodeId, generation, retentionClass } = header;
+  return { partId, callId, nodeId, generation, retentionClass, segments: [...segments] };
+}
+
+function linesOf(values: readonly object[]): Buffer {
+  return Buffer.from(values.map((value) => `${JSON.stringify(value)}\n`).join(''));
+}
+
+export interface OpenPartsOptions {
+  readonly folder: string;
+  readonly nodeId: string;
+  readonly calls: CallStore;
+  readonly credentials: Credentials;
+  readonly log: Log;
+}
+
+export class OpenParts {
+  readonly #options: OpenPartsOptions;
+  readonly #parts = new Map<string, OpenPart>();
+
+  private constructor(options: OpenPartsOptions) {
+    this.#options = options;
+  }
+
+  /** Recovers each journal up to its last whole segment. */
+  static async open(options: OpenPartsOptions): Promise<OpenParts> {
+    const parts = new OpenParts(options);
+    await ensureFolder(options.folder);
+    const names = await readdir(options.folder);
+    const recover = (name: string): Promise<void> =>
+      parts.#recover(`${options.folder}/${name}`).catch((error: unknown) => {
+        options.log.error({ err: error, journal: name }, 'cannot recover an open part; keeping its journal');
+      });
+    await Promise.all(names.map(recover));
+    return parts;
+  }
+
+  all(): readonly OpenPart[] {
+    return [...this.#parts.values()];
+  }
+
+  find(partId: string): OpenPart | undefined {
+    return this.#parts.get(partId);
+  }
+
+  /**
+   * Starts a journal. For this node's own parts, the key packets are durable when it returns.
+   * @param segments Segments that are already stored.
+   */
+  async create(header: PartHeader, segments: readonly SegmentEntry[] = []): Promise<OpenPart> {
+    const segmentsPath = this.#options.calls.segmentsPath(header);
+    const lines = linesOf([header, ...segments]);
+    const isOwn = this.#isOwn(header);
+    await ensureFolder(dirname(segmentsPath));
+    await writeAt(this.#journalPath(header), 0, lines, isOwn);
+    if (isOwn) await syncPath(this.#options.folder);
+    const part = { header, segments: [...segments], isAbandoned: false, journalBytes: lines.length };
+    this.#parts.set(header.partId, part);
+    return part;
+  }
+
+  /** Safe to retry. Calls for one part must not overlap. A copy is not synced until it is closed. */
+  async append(
+    part: OpenPart,
+    segments: readonly { entry: SegmentEntry; data: Uint8Array }[],
+  ): Promise<void> {
+    const path = this.#options.calls.segmentsPath(part.header);
+    const isOwn = this.#isOwn(part.header);
+    const entries = segments.map(({ entry }) => entry);
+    const lines = linesOf(entries);
+    await writeAt(path, bytesOf(part.segments), Buffer.concat(segments.map(({ data }) => data)), isOwn);
+    if (isOwn && part.segments.length === 0) await syncPath(dirname(path));
+    await writeAt(this.#journalPath(part.header), part.journalBytes, lines, isOwn);
+    part.journalBytes += lines.length;
+    part.segments.push(...entries);
+  }
+
+  /** Signs the part and adds it to its call record, unless that has a better version. Safe to retry. */
+  async close(part: OpenPart, ending: Ending): Promise<void> {
+    const { calls, credentials, nodeId } = this.#options;
+    const { header } = part;
+    const manifest = { ...manifestOf(part), ...ending };
+    const isEmpty = manifest.segments.length === 0 && manifest.lostTail === undefined;
+    await syncPath(calls.segmentsPath(header)).catch(ifMissing);
+    const record = await calls.update(header.callId, (known) => {
+      if (isEmpty || known.erased !== undefined) return known;
+      const parts = mergePart(known.parts, {
+        manifest,
+        signature: signManifest(credentials, manifest),
+        closedBy: nodeId,
+        keyPackets: mergeKeyPackets(header.keyPackets.map((packet) => ({ ...packet, wallMs: 0 }))),
+        isInS3: false,
+      });
+      return { parts };
+    });
+    if (record.erased !== undefined || findPart(record, header.partId)?.isInS3 === true) {
+      await calls.removeSegments(header);
+    }
+    await rm(this.#journalPath(header), { force: true });
+    this.#parts.delete(header.partId);
+  }
+
+  #isOwn({ nodeId }: PartHeader): boolean {
+    return nodeId === this.#options.nodeId;
+  }
+
+  #journalPath({ partId }: PartHeader): string {
+    return `${this.#options.folder}/${partId}.jsonl`;
+  }
+
+  async #recover(path: string): Promise<void> {
+    const lines = (await readFile(path, 'utf8')).split('\n').slice(0, -1).map(findJson);
+    const torn = lines.indexOf(undefined);
+    const [header, ...segments] = lines.slice(0, torn < 0 ? undefined : torn) as [
+      PartHeader?,
+      ...SegmentEntry[],
+    ];
+    if (header === undefined) {
+      // Without a whole first line, no segment was written. With more lines, the disk has damaged the key packets.
+      if (lines.length > 1) throw new Error('the header of the journal is damaged');
+      await rm(path);
+      return;
+    }
+    const part: OpenPart = { header, segments, isAbandoned: this.#isOwn(header), journalBytes: 0 };
+    while (segments.length > 0) {
+      const last = rangeOf(manifestOf(part), segments.length - 1, 1);
+      if ((await this.#options.calls.findLocalSegments(last)) !== undefined) break;
+      segments.pop();
+    }
+    part.journalBytes = linesOf([header, ...segments]).length;
+    this.#parts.set(header.partId, part);
+  }
+}

@@ -1,0 +1,198 @@
+/**
+ * Replication between recorders. Each node pulls from every other: closed parts by following its change log, and open
+ * parts once a second. A copy enters the puller's own change log, so it travels on even if its recorder is gone.
+ */
+import type { Clock } from '../../../cluster/base/clock.js';
+import { isOperatingError } from '../../../cluster/base/errors.js';
+import type { Handlers, ResultOf } from '../../../cluster/contracts/contract.js';
+import type { ReplicationContract } from '../../../cluster/contracts/recorder-replication.js';
+import { matchesEntry } from '../../../cluster/recording/manifest.js';
+import { findPart, rangeOf, type CallStore } from './call-store.js';
+import type { ChangeLog } from './change-log.js';
+import type { CallCopier, Peer } from './copy-call.js';
+import type { DiskSpace } from './disk-space.js';
+import { archiveErrors } from './errors.js';
+import { manifestOf, type OpenPart, type OpenParts } from './open-parts.js';
+import type { PartReader } from './part-reader.js';
+import type { Progress } from './progress.js';
+import type { S3Config } from './s3-config.js';
+import type { Tasks } from './tasks.js';
+
+type OpenPartsReply = ResultOf<ReplicationContract['openParts']>;
+type ListedPart = OpenPartsReply['parts'][number];
+
+const CHANGES_MAX = 20;
+const OPEN_BYTES_MAX = 2 ** 20;
+const OPEN_SEGMENTS_MAX = 8;
+/** Closing early does no harm: the copy is opened again if the recorder turns out to be alive. */
+const ORPHAN_AFTER_MS = 3000;
+
+/** The name under which a peer's position in this node's change log is kept. */
+export function confirmedBy(nodeId: string): string {
+  return `to:${nodeId}`;
+}
+
+export interface ReplicationOptions {
+  readonly nodeId: string;
+  readonly calls: CallStore;
+  readonly changes: ChangeLog;
+  readonly progress: Progress;
+  readonly openParts: OpenParts;
+  readonly reader: PartReader;
+  readonly copier: CallCopier;
+  readonly disk: DiskSpace;
+  readonly s3Config: S3Config;
+  readonly tasks: Tasks;
+  readonly clock: Clock;
+}
+
+async function listOpenParts(
+  { nodeId, openParts, calls }: ReplicationOptions,
+  counts: ReadonlyMap<string, number>,
+): Promise<OpenPartsReply> {
+  const parts: ListedPart[] = [];
+  let bytes = 0;
+  let hasMore = false;
+  for (const part of openParts.all().filter(({ header }) => header.nodeId === nodeId)) {
+    const { header } = part;
+    const { partId } = header;
+    const count = counts.get(partId);
+    if (count === undefined) {
+      parts.push({ partId, header, segments: [] });
+      continue;
+    }
+    const range = rangeOf(manifestOf(part), count, bytes < OPEN_BYTES_MAX ? OPEN_SEGMENTS_MAX : 0);
+    const data = range.bytes === 0 ? [] : await calls.findLocalSegments(range);
+    const segments = range.entries.flatMap((entry, index) => {
+      const base64 = data?.[index]?.toString('base64');
+      return base64 === undefined ? [] : [{ entry, base64 }];
+    });
+    bytes += range.bytes;
+    hasMore ||= data !== undefined && count + segments.length < part.segments.length;
+    parts.push({ partId, segments });
+  }
+  return { parts, hasMore };
+}
+
+/** Returns the handlers that serve one peer. */
+export function replicationHandlers(
+  options: ReplicationOptions,
+  peerId: string,
+): Handlers<ReplicationContract> {
+  const { changes, progress, calls, reader, s3Config } = options;
+  return {
+    changes: async ({ logId, position }) => {
+      progress.setCursor(confirmedBy(peerId), { logId, position });
+      const { callIds, nextPosition } = await changes.readCalls(
+        progress.position(confirmedBy(peerId)),
+        CHANGES_MAX,
+      );
+      return { logId: changes.id, callIds, nextPosition, s3: s3Config.current };
+    },
+    record: ({ callId }) => calls.read(callId),
+    segments: async (request) => ({
+      segments: (await reader.segments(request)).map((segment) => segment.toString('base64')),
+    }),
+    openParts: ({ have }) =>
+      listOpenParts(options, new Map(have.map(({ partId, count }) => [partId, count]))),
+  };
+}
+
+/** Pulls from one peer. Each method is one step of a loop, and returns whether there is more to do at once. */
+export class Puller {
+  readonly #options: ReplicationOptions;
+  readonly #peer: Peer;
+  /** Waits after each request for as long as it took, so that catching up uses at most half of any link. */
+  readonly #pacedPeer: Peer;
+  #answeredAtMs: number;
+
+  constructor(options: ReplicationOptions, peer: Peer) {
+    const { clock, tasks } = options;
+    this.#options = options;
+    this.#peer = peer;
+    this.#answeredAtMs = clock.monotonicMs();
+    this.#pacedPeer = {
+      nodeId: peer.nodeId,
+      request: async (name, ...args) => {
+        const startMs = clock.monotonicMs();
+        const result = await peer.request(name, ...args);
+        await tasks.sleep(clock.monotonicMs() - startMs);
+        return result;
+      },
+    };
+  }
+
+  async pullChanges(): Promise<boolean> {
+    const { progress, s3Config, copier } = this.#options;
+    const reader = `from:${this.#peer.nodeId}`;
+    const { logId, callIds, nextPosition, s3 } = await this.#peer.request('changes', progress.cursor(reader));
+    await s3Config.adopt(s3);
+    for (const callId of callIds) {
+      await copier.copy(this.#pacedPeer, callId).catch((error: unknown) => {
+        if (!isOperatingError(error, 'RECORDING_CORRUPT')) throw error;
+        // One damaged call must not hold up the others. The repair asks every node for it.
+        progress.damagedCallIds.add(callId);
+      });
+    }
+    progress.setCursor(reader, { logId, position: nextPosition });
+    return callIds.length > 0;
+  }
+
+  async pullOpenParts(): Promise<boolean> {
+    const { openParts, clock } = this.#options;
+    const copies = openParts.all().filter(({ header }) => header.nodeId === this.#peer.nodeId);
+    const have = copies.map(({ header, segments }) => ({ partId: header.partId, count: segments.length }));
+    const { parts, hasMore } = await this.#peer
+      .request('openParts', { have })
+      .catch(async (error: unknown) => {
+        if (clock.monotonicMs() - this.#answeredAtMs >= ORPHAN_AFTER_MS) {
+          await Promise.all(copies.map((copy) => openParts.close(copy, { endReason: 'interrupted' })));
+        }
+        throw error;
+      });
+    this.#answeredAtMs = clock.monotonicMs();
+    const listed = new Set(parts.map(({ partId }) => partId));
+    const results = await Promise.allSettled([
+      ...parts.map((part) => this.#extendCopy(part)),
+      ...copies.filter(({ header }) => !listed.has(header.partId)).map((copy) => this.#finishCopy(copy)),
+    ]);
+    for (const result of results) if (result.status === 'rejected') throw result.reason;
+    return hasMore || parts.some(({ header }) => header !== undefined);
+  }
+
+  async #extendCopy({ partId, header, segments }: ListedPart): Promise<void> {
+    const { openParts, calls, disk } = this.#options;
+    const copy = openParts.find(partId);
+    if (header !== undefined) {
+      if (copy !== undefined || header.nodeId !== this.#peer.nodeId || header.partId !== partId) {
+        throw archiveErrors.RECORDING_BAD_PARAM({
+          field: 'header',
+          expected: 'a new part of the sending node',
+        });
+      }
+      disk.requireRoom();
+      // After a network outage, continue from the version that was closed in the meantime.
+      await openParts.create(header, findPart(await calls.read(header.callId), partId)?.manifest.segments);
+    }
+    if (copy?.header.nodeId !== this.#peer.nodeId || segments.length === 0) return;
+    disk.requireRoom();
+    const decoded = segments.map(({ entry, base64 }) => ({ entry, data: Buffer.from(base64, 'base64') }));
+    if (!decoded.every(({ entry, data }) => matchesEntry(entry, data))) {
+      throw archiveErrors.RECORDING_CORRUPT({
+        callId: copy.header.callId,
+        problem: 'a segment changed in transit',
+      });
+    }
+    await openParts.append(copy, decoded);
+  }
+
+  /**
+   * Fetches the recorder's own closed version ahead of any backlog. If that is not to be had, the copy is closed as it
+   * is, and the change log brings the rest.
+   */
+  async #finishCopy(copy: OpenPart): Promise<void> {
+    const { copier, openParts } = this.#options;
+    await copier.copy(this.#peer, copy.header.callId).catch(() => undefined);
+    await openParts.close(copy, { endReason: 'interrupted' });
+  }
+}

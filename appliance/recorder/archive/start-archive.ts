@@ -1,0 +1,190 @@
+/** Wires the archive together and starts its background loops. See docs/developer/recording.md. */
+import type { Clock } from '../../../cluster/base/clock.js';
+import type { RpcMethods } from '../../../cluster/base/local-rpc.js';
+import type { Log } from '../../../cluster/base/log.js';
+import { implement } from '../../../cluster/contracts/contract.js';
+import type { InvalidParam } from '../../../cluster/contracts/params.js';
+import { REPLICATION_CONTRACT } from '../../../cluster/contracts/recorder-replication.js';
+import { ARCHIVE_CONTRACT, type RecorderStatus } from '../../../cluster/contracts/recorder.js';
+import type { Credentials, ServiceName } from '../../../cluster/pki/credentials.js';
+import type { StorePort } from '../../../cluster/store/store-port.js';
+import type { ArchivePort } from './archive-port.js';
+import { readArchiveStatus, type StatusSources } from './archive-status.js';
+import { CallStore } from './call-store.js';
+import { ChangeLog } from './change-log.js';
+import { CallCopier, type Peer } from './copy-call.js';
+import { DailyUsage, DiskSpace, type DiskSize } from './disk-space.js';
+import { archiveErrors } from './errors.js';
+import { ensureFolder } from './files.js';
+import { OpenParts } from './open-parts.js';
+import { panelHandlers } from './panel-handlers.js';
+import { PartReader } from './part-reader.js';
+import { PartWriters } from './part-writers.js';
+import { Progress } from './progress.js';
+import { indexCalls } from './recording-index.js';
+import { Repair } from './repair.js';
+import { Puller, replicationHandlers } from './replication.js';
+import { S3Config } from './s3-config.js';
+import { S3Tier } from './s3-tier.js';
+import { Tasks } from './tasks.js';
+
+const POLL_MS = 1000;
+const SAVE_MS = 5000;
+const RETRY_MS = 30_000;
+const S3_PROBE_MS = 60_000;
+const BATCH_CALLS = 100;
+
+export interface ArchiveOptions {
+  readonly folder: string;
+  readonly nodeId: string;
+  /** The other full nodes, nearest first. */
+  readonly peers: readonly Peer[];
+  readonly store: StorePort;
+  readonly credentials: Credentials;
+  readonly timeZone: string;
+  readonly measureDisk: () => Promise<DiskSize>;
+  /** What the capture side adds to the `status` method. */
+  readonly captureStatus: () => Pick<RecorderStatus, 'activeCalls' | 'alarms'>;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+export interface Archive {
+  readonly port: ArchivePort;
+  /** Returns ARCHIVE_CONTRACT for a panel, REPLICATION_CONTRACT for another recorder of the site, or no methods. */
+  methodsFor(peer: ServiceName): RpcMethods;
+  /** Writes what is buffered, closes the parts that are still open as `interrupted`, and ends the loops. */
+  stop(): Promise<void>;
+}
+
+function invalidParam({ field, expected }: InvalidParam): Error {
+  return archiveErrors.RECORDING_BAD_PARAM({ field, expected });
+}
+
+/** Adapts work that is always followed by a pause to `Tasks.repeat`. */
+function thenPause(work: () => Promise<unknown>): () => Promise<boolean> {
+  return () => work().then(() => false);
+}
+
+/** Waits for the local disk, but never for the store, a peer or S3. */
+export async function startArchive(options: ArchiveOptions): Promise<Archive> {
+  const { folder, nodeId, peers, store, credentials, clock, log } = options;
+  await ensureFolder(folder);
+  const tasks = new Tasks(clock, log);
+  const disk = new DiskSpace(options.measureDisk);
+  await disk.refresh();
+  const changes = await ChangeLog.open(`${folder}/changes.log`);
+  const progress = await Progress.open(`${folder}/progress.json`, changes);
+  const s3Config = await S3Config.open(`${folder}/s3.json`, clock);
+  const calls = new CallStore({ folder, changes, progress, clock, log });
+  const openParts = await OpenParts.open({ folder: `${folder}/open`, nodeId, calls, credentials, log });
+  const writers = new PartWriters({ nodeId, openParts, disk, clock, log });
+  const s3 = new S3Tier({ nodeId, s3Config, calls, changes, progress, clock });
+  const reader = new PartReader({ calls, openParts, s3 });
+  const copier = new CallCopier({ calls, disk, ca: credentials.ca });
+  const repair = new Repair({ calls, changes, progress, reader, copier, peers, tasks, clock, log });
+  const replication = {
+    nodeId,
+    calls,
+    changes,
+    progress,
+    openParts,
+    reader,
+    copier,
+    disk,
+    s3Config,
+    tasks,
+    clock,
+  };
+  const index = (callIds: readonly string[]): Promise<void> => indexCalls({ store, calls, nodeId }, callIds);
+
+  // No other loop closes the parts that this node recorded before a crash, or those of a node that has left the site.
+  const closeAbandoned = async (): Promise<void> => {
+    const nodeIds = [nodeId, ...peers.map((peer) => peer.nodeId)];
+    const parts = openParts.all().filter((part) => part.isAbandoned || !nodeIds.includes(part.header.nodeId));
+    await Promise.all(parts.map((part) => openParts.close(part, { endReason: 'interrupted' })));
+  };
+  const startPuller = (peer: Peer) => {
+    const puller = new Puller(replication, peer);
+    tasks.repeat(`copy open parts from ${peer.nodeId}`, POLL_MS, () => puller.pullOpenParts());
+    return [
+      peer.nodeId,
+      tasks.repeat(`copy from ${peer.nodeId}`, POLL_MS, () => puller.pullChanges()),
+    ] as const;
+  };
+  tasks.repeat('close interrupted parts', RETRY_MS, thenPause(closeAbandoned));
+  tasks.repeat(
+    'measure the disk',
+    POLL_MS,
+    thenPause(() => disk.refresh()),
+  );
+  tasks.repeat(
+    'retry writes',
+    POLL_MS,
+    thenPause(() => writers.retry()),
+  );
+  tasks.repeat(
+    'save progress',
+    SAVE_MS,
+    thenPause(() => progress.save()),
+  );
+  tasks.repeat(
+    'repair',
+    RETRY_MS,
+    thenPause(() => repair.repairAll()),
+  );
+  tasks.repeat('scrub', RETRY_MS, () => repair.scrubNext().then(() => true));
+  const sources: StatusSources = {
+    changes,
+    progress,
+    disk,
+    usage: new DailyUsage(changes, options.timeZone),
+    writers,
+    repair,
+    s3Config,
+    failures: {
+      index: tasks.repeat('index', POLL_MS, () => progress.consume('index', BATCH_CALLS, index)),
+      s3: [
+        tasks.repeat('move to S3', RETRY_MS, () => s3.moveNext()),
+        tasks.repeat('erase in S3', RETRY_MS, () =>
+          progress.consume('s3Erase', BATCH_CALLS, (callIds) => s3.removeErased(callIds)),
+        ),
+        tasks.repeat(
+          'probe S3',
+          S3_PROBE_MS,
+          thenPause(() => s3.probe()),
+        ),
+      ],
+      peers: new Map(peers.map(startPuller)),
+    },
+    clock,
+  };
+  const status = async (): Promise<RecorderStatus> => {
+    const { activeCalls, alarms } = options.captureStatus();
+    const archive = await readArchiveStatus(sources);
+    return { ...archive, nodeId, activeCalls, alarms: [...alarms, ...archive.alarms] };
+  };
+
+  const handlers = panelHandlers({ calls, reader, repair, s3, s3Config, index, status, clock, log });
+  const panelMethods = implement(ARCHIVE_CONTRACT, handlers, invalidParam);
+  const peerMethods = new Map(
+    peers.map((peer) => [
+      peer.nodeId,
+      implement(REPLICATION_CONTRACT, replicationHandlers(replication, peer.nodeId), invalidParam),
+    ]),
+  );
+  return {
+    port: writers,
+    methodsFor: ({ service, hostId }) => {
+      if (service === 'admin' && (hostId === nodeId || peerMethods.has(hostId))) return panelMethods;
+      return (service === 'recorder' ? peerMethods.get(hostId) : undefined) ?? {};
+    },
+    stop: async () => {
+      await writers.stop();
+      await tasks.stop();
+      await progress.save().catch((error: unknown) => {
+        log.warn({ err: error }, 'cannot save the progress of the archive; some work will be repeated');
+      });
+    },
+  };
+}
