@@ -34,13 +34,16 @@ export function openArchive(options: OpenArchiveOptions): Promise<Archive> {
     .toSorted((one, other) => Number(isNear(other)) - Number(isNear(one)));
   const peerOf = (other: SiteNode): Peer => ({
     nodeId: other.id,
-    request: mtlsClient<ReplicationContract>({
-      credentials,
-      peer: { service: 'recorder', hostId: other.id },
-      address: other.address,
-      port: site.ports.recorder,
-      deadlineMs: isNear(other) ? LAN_DEADLINE_MS : WAN_DEADLINE_MS,
-    }),
+    request:
+      credentials === undefined
+        ? () => Promise.reject(new Error('this recorder has no cluster certificate'))
+        : mtlsClient<ReplicationContract>({
+            credentials,
+            peer: { service: 'recorder', hostId: other.id },
+            address: other.address,
+            port: site.ports.recorder,
+            deadlineMs: isNear(other) ? LAN_DEADLINE_MS : WAN_DEADLINE_MS,
+          }),
   });
   const storeOf = ({ address }: SiteNode): RqliteClient =>
     new RqliteClient({ host: address, port: site.ports.rqliteHttp, clock });

@@ -26,8 +26,9 @@ export interface OpenPart {
 export type Ending = Pick<PartManifest, 'endReason' | 'lostTail'>;
 
 export function manifestOf({ header, segments }: OpenPart): PartManifest {
-  const { partId, callId, nodeId, generation, retentionClass } = header;
-  return { partId, callId, nodeId, generation, retentionClass, segments: [...segments] };
+  const { partId, callId, nodeId, generation, retentionClass, isMirrored } = header;
+  const manifest = { partId, callId, nodeId, generation, retentionClass, segments: [...segments] };
+  return isMirrored === undefined ? manifest : { ...manifest, isMirrored };
 }
 
 function linesOf(values: readonly object[]): Buffer {
@@ -38,7 +39,7 @@ export interface OpenPartsOptions {
   readonly folder: string;
   readonly nodeId: string;
   readonly calls: CallStore;
-  readonly credentials: Credentials;
+  readonly credentials: Credentials | undefined;
   readonly log: Log;
 }
 
@@ -106,6 +107,8 @@ export class OpenParts {
   /** Signs the part and adds it to its call record, unless that has a better version. Safe to retry. */
   async close(part: OpenPart, ending: Ending): Promise<void> {
     const { calls, credentials, nodeId } = this.#options;
+    // Without a certificate the part stays open on disk, and is signed after the next start.
+    if (credentials === undefined) return;
     const { header } = part;
     const manifest = { ...manifestOf(part), ...ending };
     const isEmpty = manifest.segments.length === 0 && manifest.lostTail === undefined;

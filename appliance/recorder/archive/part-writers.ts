@@ -61,8 +61,8 @@ export class PartWriters implements ArchivePort {
     return isRecent ? (this.#loss?.audioMs ?? 0) : 0;
   }
 
-  openPart({ partId, callId, generation, retentionClass, keyPackets }: NewPart): PartWriter {
-    const header = { partId, callId, nodeId: this.#options.nodeId, generation, retentionClass, keyPackets };
+  openPart(part: NewPart): PartWriter {
+    const header = { ...part, nodeId: this.#options.nodeId };
     segmentsName(header);
     const writer: Writer = { header, queue: [] };
     this.#writers.add(writer);

@@ -5,7 +5,11 @@ import type { Log } from '../../../cluster/base/log.js';
 import { implement } from '../../../cluster/contracts/contract.js';
 import type { InvalidParam } from '../../../cluster/contracts/params.js';
 import { REPLICATION_CONTRACT } from '../../../cluster/contracts/recorder-replication.js';
-import { ARCHIVE_CONTRACT, type RecorderStatus } from '../../../cluster/contracts/recorder.js';
+import {
+  ARCHIVE_CONTRACT,
+  type PartManifest,
+  type RecorderStatus,
+} from '../../../cluster/contracts/recorder.js';
 import type { Credentials, ServiceName } from '../../../cluster/pki/credentials.js';
 import type { StorePort } from '../../../cluster/store/store-port.js';
 import type { ArchivePort } from './archive-port.js';
@@ -40,7 +44,8 @@ export interface ArchiveOptions {
   /** The other full nodes, nearest first. */
   readonly peers: readonly Peer[];
   readonly store: StorePort;
-  readonly credentials: Credentials;
+  /** Undefined if the cluster certificate cannot be read. Parts are then stored, but not signed or copied. */
+  readonly credentials: Credentials | undefined;
   readonly timeZone: string;
   readonly measureDisk: () => Promise<DiskSize>;
   /** What the capture side adds to the `status` method. */
@@ -51,13 +56,15 @@ export interface ArchiveOptions {
 
 export interface Archive {
   readonly port: ArchivePort;
+  /** Returns the parts of a call that are on this node, open or closed. */
+  readonly readManifests: (callId: string) => Promise<readonly PartManifest[]>;
   /** Returns ARCHIVE_CONTRACT for a panel, REPLICATION_CONTRACT for another recorder of the site, or no methods. */
   methodsFor(peer: ServiceName): RpcMethods;
   /** Writes what is buffered, closes the parts that are still open as `interrupted`, and ends the loops. */
   stop(): Promise<void>;
 }
 
-function invalidParam({ field, expected }: InvalidParam): Error {
+export function invalidParam({ field, expected }: InvalidParam): Error {
   return archiveErrors.RECORDING_BAD_PARAM({ field, expected });
 }
 
@@ -81,7 +88,7 @@ export async function startArchive(options: ArchiveOptions): Promise<Archive> {
   const writers = new PartWriters({ nodeId, openParts, disk, clock, log });
   const s3 = new S3Tier({ nodeId, s3Config, calls, changes, progress, clock });
   const reader = new PartReader({ calls, openParts, s3 });
-  const copier = new CallCopier({ calls, disk, ca: credentials.ca });
+  const copier = new CallCopier({ calls, disk, ca: credentials?.ca ?? '' });
   const repair = new Repair({ calls, changes, progress, reader, copier, peers, tasks, clock, log });
   const replication = {
     nodeId,
@@ -175,6 +182,7 @@ export async function startArchive(options: ArchiveOptions): Promise<Archive> {
   );
   return {
     port: writers,
+    readManifests: async (callId) => (await reader.parts(callId)).map(({ manifest }) => manifest),
     methodsFor: ({ service, hostId }) => {
       if (service === 'admin' && (hostId === nodeId || peerMethods.has(hostId))) return panelMethods;
       return (service === 'recorder' ? peerMethods.get(hostId) : undefined) ?? {};

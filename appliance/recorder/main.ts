@@ -1,0 +1,223 @@
+/**
+ * The recorder: encrypts copies of the calls' audio to the vaults' public keys and stores them
+ * (docs/developer/recording.md).
+ *
+ *     node dist/appliance/recorder/main.js --site <site config> --node <node config>
+ *
+ * Invariant: plaintext audio leaves this process only for the memory of the partner's recorder.
+ */
+import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
+import { RealClock, type Clock } from '../../cluster/base/clock.js';
+import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
+import { createIdSource } from '../../cluster/base/ids.js';
+import { serveRpc } from '../../cluster/base/local-rpc.js';
+import { openLog, type Log } from '../../cluster/base/log.js';
+import { systemRng } from '../../cluster/base/rng.js';
+import { openServiceNotify } from '../../cluster/base/service-notify.js';
+import { implement } from '../../cluster/contracts/contract.js';
+import type { KeyVaultContract } from '../../cluster/contracts/key-vault.js';
+import { RECORDER_CONTRACT, type RecorderStatus } from '../../cluster/contracts/recorder.js';
+import { sealSegment } from '../../cluster/openpgp/segment.js';
+import { expiresWallMsOf, readCredentials, type Credentials } from '../../cluster/pki/credentials.js';
+import { createMtlsServer, mtlsClient } from '../../cluster/pki/mtls-rpc.js';
+import { findPartner, recorderAddressOf } from '../../firmware-config/derive/site-nodes.js';
+import { vaultsOf } from '../../firmware-config/derive/vaults.js';
+import { readConfigs, type Configs } from '../../firmware-config/load/read-config.js';
+import { pkiFiles, recorderFiles } from '../../firmware-config/paths/recording-files.js';
+import { openArchive } from './archive/open-archive.js';
+import { invalidParam, type Archive } from './archive/start-archive.js';
+import { Capture } from './capture/capture.js';
+import { KeySupply } from './capture/key-supply.js';
+import { PartSealer } from './capture/part-sealer.js';
+import { decideCertificateAlarms } from './certificate-alarms.js';
+import { MIRROR_CONTRACT, type MirrorContract } from './mirror/mirror-contract.js';
+import { MirrorReplica } from './mirror/mirror-replica.js';
+import { MirrorSender } from './mirror/mirror-sender.js';
+
+const TICK_MS = 100;
+const MIRROR_DEADLINE_MS = 2000;
+const VAULT_DEADLINE_MS = 5000;
+const LISTEN_RETRY_MS = 2000;
+/** Segments wait for a key indefinitely if no vault's certificate is known. */
+const SEAL_ON_STOP_MS = 3000;
+/** About a second of 100 calls, which bridges a stall of this process. */
+const RECEIVE_BUFFER_BYTES = 4 * 2 ** 20;
+
+interface RecorderContext extends Configs {
+  readonly clock: Clock;
+  readonly log: Log;
+  /** Undefined if the cluster certificate cannot be read. */
+  readonly credentials: Credentials | undefined;
+}
+
+function createKeySupply({ site, node, credentials, clock, log }: RecorderContext): KeySupply {
+  const vaults = new Map(
+    vaultsOf(site).map(({ id, address }) => [
+      id,
+      credentials &&
+        mtlsClient<KeyVaultContract>({
+          credentials,
+          peer: { service: 'vault', hostId: id },
+          address,
+          port: site.ports.vault,
+          deadlineMs: VAULT_DEADLINE_MS,
+        }),
+    ]),
+  );
+  return new KeySupply({
+    vaultIds: [...vaults.keys()],
+    fetchCertificates: async (vaultId) => {
+      const vault = vaults.get(vaultId);
+      if (vault === undefined) throw new Error('the recorder has no cluster certificate');
+      return (await vault('certificates')).encryption;
+    },
+    folder: `${recorderFiles(node).folder}/certificates`,
+    clock,
+    log,
+  });
+}
+
+function createMirrorSender(context: RecorderContext, capture: Capture, processId: string): MirrorSender {
+  const { site, own, credentials, clock } = context;
+  const partner = findPartner(site, own.id);
+  return new MirrorSender({
+    partner:
+      partner &&
+      credentials &&
+      mtlsClient<MirrorContract>({
+        credentials,
+        peer: { service: 'recorder', hostId: partner.id },
+        address: partner.address,
+        port: site.ports.recorder,
+        deadlineMs: MIRROR_DEADLINE_MS,
+      }),
+    takeUpdates: () => capture.takeUpdates(),
+    processId,
+    clock,
+  });
+}
+
+/** Listens for the partner's calls too, because their copies arrive here after a takeover. */
+async function receiveRtp({ site, own, log }: RecorderContext, capture: Capture): Promise<() => void> {
+  const homeNodeIds = [own.id, findPartner(site, own.id)?.id ?? []].flat();
+  const sockets = await Promise.all(
+    homeNodeIds.map(async (homeNodeId) => {
+      const socket = createSocket({ type: 'udp4', recvBufferSize: RECEIVE_BUFFER_BYTES });
+      socket.on('message', (datagram, sender) => {
+        capture.receive(datagram, sender);
+      });
+      await once(socket.bind(site.ports.recorderRtp, recorderAddressOf(site, homeNodeId)), 'listening');
+      return socket.on('error', (error) => {
+        log.warn({ err: error }, 'cannot read an RTP copy');
+      });
+    }),
+  );
+  return () => {
+    for (const socket of sockets) socket.close();
+  };
+}
+
+/** Recording does not depend on this server, so a failure to listen is only retried. */
+function servePeers(context: RecorderContext, archive: Archive, replica: MirrorReplica): void {
+  const { site, own, credentials, clock, log } = context;
+  if (credentials === undefined) return;
+  const partnerId = findPartner(site, own.id)?.id;
+  const mirror = implement(
+    MIRROR_CONTRACT,
+    {
+      mirror: (params) => {
+        replica.receive(params);
+        return { done: true as const };
+      },
+    },
+    invalidParam,
+  );
+  const server = createMtlsServer({
+    credentials,
+    methodsFor: (peer) => ({
+      ...archive.methodsFor(peer),
+      ...(peer.service === 'recorder' && peer.hostId === partnerId ? mirror : {}),
+    }),
+    log,
+  });
+  const listen = (): void => {
+    if (!server.listening) server.listen(site.ports.recorder, own.address);
+  };
+  server.on('error', (error) => {
+    log.error({ err: error }, 'cannot serve the panels and the other recorders; retrying');
+    clock.schedule(LISTEN_RETRY_MS, listen);
+  });
+  listen();
+}
+
+async function main(): Promise<void> {
+  const configs = await readConfigs(process.argv.slice(2));
+  const { site, node, own } = configs;
+  const clock = new RealClock();
+  const log = openLog({ name: 'recorder', node: own.id, level: node.logLevel });
+  const nextId = createIdSource({ node: own.id, clock, rng: systemRng() });
+  const { credentials, certificate } = await readCredentials(pkiFiles(node, 'recorder')).then(
+    (read) => ({ credentials: read, certificate: { expiresWallMs: expiresWallMsOf(read) } }),
+    (error: unknown) => ({ credentials: undefined, certificate: { problem: describeErrorChain(error) } }),
+  );
+  const context = { ...configs, credentials, clock, log };
+
+  const keys = createKeySupply(context);
+  const captureStatus = (): Pick<RecorderStatus, 'activeCalls' | 'alarms'> => ({
+    activeCalls: capture.activeCalls,
+    alarms: [...decideCertificateAlarms(certificate, clock.wallMs()), ...keys.alarms, ...sender.alarms],
+  });
+  const archive = await openArchive({ site, node, credentials, captureStatus, clock, log });
+  const sealer = new PartSealer({
+    archive: archive.port,
+    takeKey: (retentionClass) => keys.take(retentionClass),
+    seal: sealSegment,
+    nextId,
+    log,
+  });
+  const replica = new MirrorReplica({ sealer, readParts: archive.readManifests, clock, log });
+  const capture = new Capture({ sealer, clock, log }, replica);
+  const sender = createMirrorSender(context, capture, nextId());
+
+  const closeRtp = await receiveRtp(context, capture);
+  const methods = implement(RECORDER_CONTRACT, { sync: (params) => capture.sync(params) }, invalidParam);
+  const admin = await serveRpc(recorderFiles(node).socket, methods, 0o660);
+  servePeers(context, archive, replica);
+  void sender.run();
+  const tick = (): void => {
+    capture.tick();
+    replica.tick();
+    clock.schedule(TICK_MS, tick);
+  };
+  tick();
+  await keys.start();
+
+  const { NOTIFY_SOCKET, WATCHDOG_USEC } = process.env;
+  const notify = openServiceNotify({ socketPath: NOTIFY_SOCKET, watchdogUsec: WATCHDOG_USEC, clock, log });
+  notify.ready('recorder is ready');
+  // Log them too, because no panel can ask a recorder whose certificate is invalid.
+  const { alarms } = captureStatus();
+  log[alarms.length > 0 ? 'warn' : 'info']({ alarms }, 'recorder is ready');
+  // A hung disk is not a reason to restart, because that would lose the buffered audio.
+  notify.startWatchdog(() => Promise.resolve(true));
+
+  const stop = async (): Promise<void> => {
+    notify.stop();
+    await admin.close();
+    closeRtp();
+    capture.closeAll();
+    await replica.sealTails();
+    await Promise.race([sealer.settle(), clock.sleep(SEAL_ON_STOP_MS)]);
+    await archive.stop();
+  };
+  process.once('SIGTERM', () => void stop().then(() => process.exit(0), fail));
+}
+
+function fail(error: unknown): never {
+  const action = isOperatingError(error) ? `\n${error.action}` : '';
+  process.stderr.write(`${describeErrorChain(error)}${action}\n`);
+  process.exit(1);
+}
+
+main().catch(fail);
