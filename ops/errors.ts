@@ -2,6 +2,11 @@
 import { defineErrors } from '../cluster/base/errors.js';
 
 export const opsErrors = defineErrors({
+  VAULT_PIN_INPUT: {
+    message: 'cannot read the PIN: {problem}',
+    action: 'Type the PIN at the prompt, or pass it as one line on standard input.',
+    retryable: false,
+  },
   CA_EXISTS: {
     message: '{folder} already contains a cluster CA',
     action: 'Use it with "wardline ca issue". A new CA could not verify existing recordings and audit logs.',

@@ -6,9 +6,11 @@
 import { Command } from 'commander';
 import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
 import { addCaCommands } from './ca.js';
+import { addVaultCommands } from './vault.js';
 
 const program = new Command('wardline').description('Administers a Wardline site.').showHelpAfterError();
 addCaCommands(program);
+addVaultCommands(program);
 
 try {
   await program.parseAsync();

@@ -1,0 +1,79 @@
+/** The rules that a grant must meet. Pure. */
+import type { AuditProof } from '../../../cluster/audit/audit-types.js';
+import {
+  BREAK_GLASS_LIFETIME_MS_MAX,
+  GRANT_LIFETIME_MS_MAX,
+  type Grant,
+} from '../../../cluster/contracts/key-vault.js';
+
+/** A grant is dated by the panel's clock. */
+const CLOCK_SKEW_MS_MAX = 60_000;
+const ENTRY_AGE_MS_MAX = 10 * 60_000;
+
+export interface GrantUse {
+  readonly grant: Grant;
+  /** The account whose pinned credential has signed the grant. */
+  readonly signerId: string;
+  readonly callId: string;
+  readonly action: Grant['actions'][number];
+  readonly earlierUses: number;
+  readonly siteId: string;
+  readonly vaultId: string;
+  readonly nowWallMs: number;
+}
+
+type Rule = readonly [isMet: boolean, problem: string];
+
+function findBroken(rules: readonly Rule[]): string | undefined {
+  return rules.find(([isMet]) => !isMet)?.[1];
+}
+
+function signerRules({ grant, signerId }: GrantUse): readonly Rule[] {
+  const lifetimeMs = grant.expiresWallMs - grant.notBeforeWallMs;
+  if (!grant.isBreakGlass) {
+    return [
+      [signerId !== grant.requesterId, 'the requester cannot approve their own grant'],
+      [lifetimeMs <= GRANT_LIFETIME_MS_MAX, 'the grant is valid for more than 30 days'],
+    ];
+  }
+  return [
+    [signerId === grant.requesterId, 'a break-glass grant must be signed by its requester'],
+    [grant.callIds?.length === 1, 'a break-glass grant must name exactly one call'],
+    [grant.actions.every((action) => action === 'play'), 'a break-glass grant allows only playback'],
+    [lifetimeMs <= BREAK_GLASS_LIFETIME_MS_MAX, 'the break-glass grant is valid for more than an hour'],
+  ];
+}
+
+/** Returns why the grant does not allow this use. */
+export function findGrantProblem(use: GrantUse): string | undefined {
+  const { grant, nowWallMs } = use;
+  return findBroken([
+    ...signerRules(use),
+    [grant.siteId === use.siteId, 'the grant is for another site'],
+    [nowWallMs + CLOCK_SKEW_MS_MAX >= grant.notBeforeWallMs, 'the grant is not valid yet'],
+    [nowWallMs < grant.expiresWallMs, 'the grant has expired'],
+    [grant.actions.includes(use.action), `the grant does not allow the action "${use.action}"`],
+    [grant.callIds?.includes(use.callId) ?? true, 'the grant does not cover this call'],
+    [use.earlierUses < grant.usesMax, 'the grant has been used up'],
+  ]);
+}
+
+/** Returns why the audit entry does not record this use. */
+export function findEntryProblem(use: GrantUse, entry: AuditProof['entry']): string | undefined {
+  const { grant } = use;
+  const isMatch =
+    entry.action === 'recordingAccessed' &&
+    entry.outcome === 'done' &&
+    entry.actor === grant.requesterId &&
+    entry.subject === use.callId &&
+    entry.detail['grantId'] === grant.grantId &&
+    entry.detail['action'] === use.action &&
+    entry.detail['vaultId'] === use.vaultId;
+  return findBroken([
+    [isMatch, 'the audit entry does not describe this access'],
+    [
+      Math.abs(use.nowWallMs - entry.wallMs) <= ENTRY_AGE_MS_MAX,
+      "the audit entry's time differs from the vault's clock by more than 10 minutes",
+    ],
+  ]);
+}

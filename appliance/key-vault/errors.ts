@@ -1,0 +1,60 @@
+/** Error catalogue for the key vault. */
+import { defineErrors, type OperatingError } from '../../cluster/base/errors.js';
+
+export const vaultErrors = defineErrors({
+  VAULT_REFUSED: {
+    message: 'the key vault refused the request: {reason}',
+    action: 'Correct the request, or obtain a new approval. "wardline vault journal" lists every refusal.',
+    retryable: false,
+  },
+  VAULT_BAD_REQUEST: {
+    message: 'invalid parameter "{field}": expected {expected}',
+    action: 'Correct the parameter and try again.',
+    retryable: false,
+  },
+  VAULT_SEALED: {
+    message: 'the key vault cannot use its keys: {reason}',
+    action: 'Run "wardline vault status" on the vault host, and do what its alarms say.',
+    retryable: true,
+  },
+  VAULT_ACCESS_UNKNOWN: {
+    message: 'the access has expired, or the key vault has restarted',
+    action: 'Open the recording again.',
+    retryable: false,
+  },
+  VAULT_AUDIT_STALE: {
+    message: 'the consistency proof starts at size {fromSize}, but the vault has seen size {size}',
+    action: 'Try again: another access was opened at the same time.',
+    retryable: true,
+  },
+  VAULT_RATE_LIMITED: {
+    message: 'the key vault has refused too many requests from {peer}',
+    action: 'Wait a minute. Check "wardline vault journal" for the refusals, which may be an attack.',
+    retryable: true,
+  },
+  VAULT_WRONG_PIN: {
+    message: 'the token rejected the PIN: {problem}',
+    action:
+      'Check the PIN before you run "wardline vault unseal": a hardware token locks after a few attempts.',
+    retryable: false,
+  },
+  VAULT_TOKEN_FAILED: {
+    message: 'cannot use the token: {problem}',
+    action: 'Connect or restore the token, and check "module" and "tokenLabel" in the site config.',
+    retryable: true,
+  },
+  VAULT_JOURNAL_FAILED: {
+    message: "cannot use the vault's journal: {problem}",
+    action: 'Free disk space on the vault host. If the journal is damaged, restore it and restart the vault.',
+    retryable: true,
+  },
+  VAULT_NOT_CONFIGURED: {
+    message: 'the site config places no key vault on host {hostId}',
+    action: 'Add the host to "vaults" in the site config, or stop the vault service on this host.',
+    retryable: false,
+  },
+});
+
+export function refusal(reason: string): OperatingError {
+  return vaultErrors.VAULT_REFUSED({ reason });
+}

@@ -1,0 +1,80 @@
+/** The events of the vault's journal. The vault has no other state on disk. No event contains a secret. */
+import type { TreeHead } from '../../../cluster/audit/audit-types.js';
+import type {
+  ApproverCredential,
+  DestructionCertificate,
+  RetentionChange,
+} from '../../../cluster/contracts/key-vault.js';
+
+type Custodians = readonly string[];
+
+export interface AccessOpened {
+  readonly type: 'accessOpened';
+  readonly accessId: string;
+  readonly peer: string;
+  readonly grantId: string;
+  /** Stands for the grant, whose reason may contain patient data. */
+  readonly grantSha256: string;
+  readonly requesterId: string;
+  readonly approverId: string;
+  readonly isBreakGlass: boolean;
+  readonly callId: string;
+  readonly action: string;
+  readonly entryId: string;
+  readonly entryIndex: number;
+  readonly head: TreeHead;
+  /** The other nodes that had co-signed the head. */
+  readonly cosignedBy: readonly string[];
+}
+
+export type VaultEvent =
+  | { readonly type: 'ceremonyStarted' | 'initialised' | 'tokenAbandoned'; readonly custodians: Custodians }
+  | { readonly type: 'sealed' | 'unsealed' | 'pinRejected' | 'journalRecovered' }
+  | {
+      readonly type: 'keyAdded';
+      readonly label: string;
+      readonly fingerprint: string;
+      /** The key's part of its certificate, in base64. */
+      readonly packets: string;
+    }
+  | { readonly type: 'rotationRequested'; readonly peer: string }
+  | { readonly type: 'destructionStarted'; readonly peer: string; readonly fingerprint: string }
+  | {
+      readonly type: 'keyDestroyed';
+      readonly fingerprint: string;
+      readonly certificate: DestructionCertificate;
+    }
+  | {
+      readonly type: 'retentionChanged';
+      readonly change: RetentionChange;
+      readonly approvedBy: readonly string[];
+    }
+  | { readonly type: 'peerPinned'; readonly fingerprint: string; readonly custodians: Custodians }
+  | {
+      readonly type: 'rewrapped';
+      readonly peer: string;
+      readonly from: string;
+      readonly toVaultId: string;
+      readonly to: string;
+    }
+  | { readonly type: 'approverEnrolled'; readonly credential: ApproverCredential }
+  | { readonly type: 'approverEndorsed'; readonly credentialId: string; readonly byCredentialId: string }
+  | { readonly type: 'approverPinned'; readonly credentialId: string; readonly by: readonly string[] }
+  | { readonly type: 'approverRevoked'; readonly credentialId: string; readonly peer: string }
+  | AccessOpened
+  | {
+      readonly type: 'keyUnwrapped';
+      readonly accessId: string;
+      readonly fingerprint: string;
+      readonly packetSha256: string;
+    }
+  | { readonly type: 'exportSigned'; readonly accessId: string; readonly digest: string }
+  | { readonly type: 'auditMismatch'; readonly head: TreeHead }
+  | {
+      readonly type: 'refused';
+      readonly peer: string;
+      readonly method: string;
+      readonly reason: string;
+      /** The IDs that the request named. */
+      readonly subject: Readonly<Record<string, string>>;
+    };

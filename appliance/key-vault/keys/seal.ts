@@ -1,0 +1,207 @@
+/** Decides whether the vault is logged in to its token, and holds the key ceremony. */
+import { randomBytes } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { describeErrorChain, isOperatingError } from '../../../cluster/base/errors.js';
+import type { VaultStatus } from '../../../cluster/contracts/key-vault.js';
+import { refusal, vaultErrors } from '../errors.js';
+import type { Journal } from '../journal/journal.js';
+import { prepareSoftHsm, writePrivateFile } from '../token/soft-hsm.js';
+import type { Token } from '../token/token.js';
+import type { Keyring } from './keyring.js';
+import { testRoundTrip } from './self-test.js';
+
+export interface SealOptions {
+  readonly token: Token;
+  readonly keyring: Keyring;
+  readonly journal: Journal;
+  /** Set if the token is the default SoftHSM2, which the ceremony creates in this folder. */
+  readonly softHsmFolder: string | undefined;
+  /** If this file exists, the vault unseals itself with the PIN in it. */
+  readonly pinFile: string;
+  /** For the lab: holds the ceremony at the first start, with a random PIN. */
+  readonly isAutoInit: boolean;
+}
+
+type State = VaultStatus['state'];
+
+const WRONG_TOKEN = "it does not hold this vault's keys";
+const EXPLANATIONS: Readonly<Record<State, string>> = {
+  unsealed: 'the vault is unsealed',
+  uninitialised: 'the key ceremony has not been held; run "wardline vault init"',
+  sealed: 'the vault is sealed; run "wardline vault unseal"',
+  wrongPin: 'the token rejected the PIN, and the vault will not try again; run "wardline vault unseal"',
+  tokenMissing: 'the token is not available',
+};
+
+export class Seal {
+  readonly #options: SealOptions;
+  #isInitialised = false;
+  #isLoggedIn = false;
+  #isInCeremony = false;
+  /** Prevents automatic logins, even after a restart: a hardware token locks after a few wrong PINs. */
+  #block: 'sealed' | 'wrongPin' | undefined;
+  #tokenProblem: string | undefined;
+  #tokenInfo: VaultStatus['token'] = null;
+
+  constructor(options: SealOptions) {
+    this.#options = options;
+    options.journal.subscribe(({ type }) => {
+      if (type === 'initialised' || type === 'tokenAbandoned') this.#isInitialised = type === 'initialised';
+      else if (type === 'sealed') this.#block = 'sealed';
+      else if (type === 'pinRejected') this.#block = 'wrongPin';
+      else if (type === 'unsealed') this.#block = undefined;
+    });
+  }
+
+  get state(): State {
+    if (!this.#isInitialised) return 'uninitialised';
+    if (this.#isLoggedIn) return 'unsealed';
+    return this.#tokenProblem === undefined ? (this.#block ?? 'sealed') : 'tokenMissing';
+  }
+
+  /** Describes the state and its cause. */
+  get explanation(): string {
+    return `${EXPLANATIONS[this.state]}${this.#tokenProblem === undefined ? '' : ` (${this.#tokenProblem})`}`;
+  }
+
+  get tokenInfo(): VaultStatus['token'] {
+    return this.#tokenInfo;
+  }
+
+  /** @throws VAULT_SEALED */
+  requireInitialised(): void {
+    if (!this.#isInitialised) throw vaultErrors.VAULT_SEALED({ reason: this.explanation });
+  }
+
+  /** @throws VAULT_SEALED */
+  requireUnsealed(): void {
+    if (this.state !== 'unsealed') throw vaultErrors.VAULT_SEALED({ reason: this.explanation });
+  }
+
+  /** Notices a token that has gone or come back, unseals if it may, and rotates the keys when that is due. */
+  async refresh(): Promise<void> {
+    const { keyring, isAutoInit, pinFile } = this.#options;
+    if (this.#isInCeremony) return;
+    if (!this.#isInitialised) {
+      if (!isAutoInit || this.#block !== undefined) return;
+      if (!existsSync(pinFile)) writePrivateFile(pinFile, randomBytes(24).toString('base64url'));
+      await this.holdCeremony(['automatic'], this.#readPin(), false);
+      return;
+    }
+    this.#tryToken(() => {
+      if (this.#isLoggedIn) this.#requireOwnToken();
+      else this.#connect();
+    });
+    if (!this.#isLoggedIn && this.#block === undefined && existsSync(pinFile)) this.unseal(this.#readPin());
+    if (this.#isLoggedIn) keyring.generateDue();
+  }
+
+  /** @throws VAULT_WRONG_PIN, VAULT_TOKEN_FAILED, VAULT_JOURNAL_FAILED */
+  unseal(pin: string): void {
+    this.requireInitialised();
+    if (this.#isLoggedIn) return;
+    this.#tryToken(() => {
+      this.#login(pin);
+      this.#finishUnseal();
+    });
+  }
+
+  seal(): void {
+    this.requireInitialised();
+    this.close();
+    this.#block = 'sealed';
+    this.#options.journal.append({ type: 'sealed' });
+  }
+
+  /** Logs out without recording it, for when the process ends. */
+  close(): void {
+    this.#isLoggedIn = false;
+    this.#options.token.disconnect();
+  }
+
+  /** Safe to repeat after a failure: keys that are already in the token are kept. */
+  async holdCeremony(
+    custodians: readonly string[],
+    pin: string,
+    isReplacingLostToken: boolean,
+  ): Promise<void> {
+    const { token, keyring, journal, softHsmFolder } = this.#options;
+    if (this.#isInCeremony) throw refusal('a key ceremony is in progress');
+    if (this.state === 'unsealed' || (this.#isInitialised && !isReplacingLostToken))
+      throw refusal('the vault already has its keys; a lost token is replaced with --replace-lost-token');
+    journal.append({ type: 'ceremonyStarted', custodians });
+    this.#isInCeremony = true;
+    try {
+      this.#tryToken(() => {
+        this.close();
+        if (softHsmFolder !== undefined && (isReplacingLostToken || keyring.keys.length === 0)) {
+          prepareSoftHsm(softHsmFolder);
+          token.createIfMissing(pin);
+        }
+        this.#login(pin);
+        if (isReplacingLostToken) this.#abandonToken(custodians);
+        this.#finishUnseal();
+        keyring.generateDue();
+      });
+      await testRoundTrip(keyring);
+      journal.append({ type: 'initialised', custodians });
+    } finally {
+      this.#isInCeremony = false;
+    }
+  }
+
+  #abandonToken(custodians: readonly string[]): void {
+    const { keyring, journal } = this.#options;
+    if (!keyring.isOwnToken()) journal.append({ type: 'tokenAbandoned', custodians });
+    else if (this.#isInitialised) throw refusal('the token is not lost; run "wardline vault unseal"');
+  }
+
+  #readPin(): string {
+    return readFileSync(this.#options.pinFile, 'utf8').replace(/\r?\n$/, '');
+  }
+
+  #connect(): void {
+    this.close();
+    this.#tokenInfo = null;
+    this.#tokenInfo = this.#options.token.describe();
+  }
+
+  #login(pin: string): void {
+    const { token, journal } = this.#options;
+    // A rejected PIN that could not be recorded would be tried again after a restart.
+    journal.ensureWritable();
+    this.#connect();
+    try {
+      token.login(pin);
+    } catch (error) {
+      if (isOperatingError(error, 'VAULT_WRONG_PIN')) {
+        this.#block = 'wrongPin';
+        journal.append({ type: 'pinRejected' });
+      }
+      throw error;
+    }
+  }
+
+  #requireOwnToken(): void {
+    if (!this.#options.keyring.isOwnToken()) throw vaultErrors.VAULT_TOKEN_FAILED({ problem: WRONG_TOKEN });
+  }
+
+  #finishUnseal(): void {
+    this.#requireOwnToken();
+    this.#options.keyring.reconcile();
+    this.#options.journal.append({ type: 'unsealed' });
+    this.#isLoggedIn = true;
+  }
+
+  /** Logs out if a step fails, and remembers whether the token was the cause. */
+  #tryToken(step: () => void): void {
+    this.#tokenProblem = undefined;
+    try {
+      step();
+    } catch (error) {
+      this.close();
+      if (isOperatingError(error, 'VAULT_TOKEN_FAILED')) this.#tokenProblem = describeErrorChain(error);
+      throw error;
+    }
+  }
+}

@@ -1,0 +1,113 @@
+/**
+ * The key vault: the only process that opens the token (docs/administrator/key-vault.md, docs/adr/0051).
+ *
+ *     node dist/appliance/key-vault/main.js --site <site config> --node <node config> [--auto-init] [--demo-login]
+ *
+ * `--auto-init` and `--demo-login` are for the lab: they replace the key ceremony and the pinning of approvers.
+ */
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { RealClock } from '../../cluster/base/clock.js';
+import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
+import { serveRpc } from '../../cluster/base/local-rpc.js';
+import { openLog } from '../../cluster/base/log.js';
+import { openServiceNotify } from '../../cluster/base/service-notify.js';
+import { socketClient } from '../../cluster/contracts/contract.js';
+import type { KeyVaultContract } from '../../cluster/contracts/key-vault.js';
+import type { VaultConsoleContract } from '../../cluster/contracts/vault-console.js';
+import { readCredentials, type Credentials } from '../../cluster/pki/credentials.js';
+import { createMtlsServer, mtlsClient } from '../../cluster/pki/mtls-rpc.js';
+import type { Site } from '../../firmware-config/derive/site-nodes.js';
+import { findVault, vaultsOf } from '../../firmware-config/derive/vaults.js';
+import { readHostConfigs } from '../../firmware-config/load/read-config.js';
+import { pkiFiles, vaultFiles } from '../../firmware-config/paths/recording-files.js';
+import { vaultErrors } from './errors.js';
+import type { PeerVault } from './keys/rewrap.js';
+import { SOFT_HSM_MODULE, softHsmConfigFile } from './token/soft-hsm.js';
+import { createVault } from './vault.js';
+
+const LAB_FLAGS = ['--auto-init', '--demo-login'];
+const DEFAULT_TOKEN_LABEL = 'wardline';
+const MAINTENANCE_INTERVAL_MS = 10_000;
+const PEER_DEADLINE_MS = 5000;
+const LIVENESS_TIMEOUT_MS = 5000;
+
+function findPeerVault(site: Site, ownId: string, credentials: Credentials): PeerVault | undefined {
+  const other = vaultsOf(site).find(({ id }) => id !== ownId);
+  if (other === undefined) return undefined;
+  const client = mtlsClient<KeyVaultContract>({
+    credentials,
+    peer: { service: 'vault', hostId: other.id },
+    address: other.address,
+    port: site.ports.vault,
+    deadlineMs: PEER_DEADLINE_MS,
+  });
+  return { id: other.id, fetchCertificates: () => client('certificates') };
+}
+
+/** Prefers the systemd credential `vault-pin` to a file in the vault's folder. */
+function choosePinFile(folder: string): string {
+  const { CREDENTIALS_DIRECTORY } = process.env;
+  const credential = `${CREDENTIALS_DIRECTORY ?? ''}/vault-pin`;
+  return CREDENTIALS_DIRECTORY !== undefined && existsSync(credential) ? credential : `${folder}/pin`;
+}
+
+async function main(): Promise<void> {
+  const args = process.argv.slice(2);
+  const { site, node } = await readHostConfigs(args.filter((arg) => !LAB_FLAGS.includes(arg)));
+  const config = findVault(site, node.nodeId);
+  if (config === undefined) throw vaultErrors.VAULT_NOT_CONFIGURED({ hostId: node.nodeId });
+  const clock = new RealClock();
+  const log = openLog({ name: 'vault', node: config.id });
+  const credentials = await readCredentials(pkiFiles(node, 'vault'));
+  const { folder, socket } = vaultFiles(node);
+  process.umask(0o077);
+
+  const vault = createVault({
+    siteId: site.siteId,
+    vaultId: config.id,
+    nodeIds: site.nodes.map(({ id }) => id),
+    peerVault: findPeerVault(site, config.id, credentials),
+    folder,
+    token: {
+      module: config.module ?? SOFT_HSM_MODULE,
+      label: config.tokenLabel ?? DEFAULT_TOKEN_LABEL,
+      configure: () => {
+        if (config.module === undefined) process.env['SOFTHSM2_CONF'] = softHsmConfigFile(folder);
+      },
+    },
+    isOwnSoftHsm: config.module === undefined,
+    pinFile: choosePinFile(folder),
+    isAutoInit: args.includes('--auto-init'),
+    isDemoLogin: args.includes('--demo-login'),
+    credentials,
+    clock,
+    log,
+  });
+  await vault.start();
+  const server = createMtlsServer({ credentials, methodsFor: vault.methodsFor, log });
+  await once(server.listen(site.ports.vault, config.address), 'listening');
+  const operatorConsole = await serveRpc(socket, vault.consoleMethods);
+
+  const { NOTIFY_SOCKET, WATCHDOG_USEC } = process.env;
+  const notify = openServiceNotify({ socketPath: NOTIFY_SOCKET, watchdogUsec: WATCHDOG_USEC, clock, log });
+  notify.ready('key vault is ready');
+  const self = socketClient<VaultConsoleContract>({ path: socket, deadlineMs: LIVENESS_TIMEOUT_MS, clock });
+  notify.startWatchdog(async () => (await self('ping')).done);
+
+  process.once('SIGTERM', () => {
+    notify.stop();
+    vault.close();
+    void operatorConsole.close().then(() => process.exit(0));
+  });
+  for (;;) {
+    await clock.sleep(MAINTENANCE_INTERVAL_MS);
+    await vault.maintain();
+  }
+}
+
+main().catch((error: unknown) => {
+  const action = isOperatingError(error) ? `\n${error.action}` : '';
+  process.stderr.write(`${describeErrorChain(error)}${action}\n`);
+  process.exit(1);
+});

@@ -1,0 +1,309 @@
+/** Assembles the key vault, and implements its two contracts. */
+import type { Clock } from '../../cluster/base/clock.js';
+import { describeErrorChain } from '../../cluster/base/errors.js';
+import type { RpcMethods } from '../../cluster/base/local-rpc.js';
+import type { Log } from '../../cluster/base/log.js';
+import { implement, type Handlers } from '../../cluster/contracts/contract.js';
+import {
+  KEY_VAULT_CONTRACT,
+  type KeyVaultContract,
+  type VaultCertificates,
+  type VaultStatus,
+} from '../../cluster/contracts/key-vault.js';
+import type { InvalidParam } from '../../cluster/contracts/params.js';
+import { RETENTION_CLASSES } from '../../cluster/contracts/recorder.js';
+import { VAULT_CONSOLE_CONTRACT, type VaultConsoleContract } from '../../cluster/contracts/vault-console.js';
+import {
+  expiresWallMsOf,
+  formatServiceName,
+  type Credentials,
+  type ServiceName,
+} from '../../cluster/pki/credentials.js';
+import { Accesses } from './access/accesses.js';
+import { Approvers } from './access/approvers.js';
+import { AuditWitness } from './access/audit-witness.js';
+import { Refusals } from './access/refusals.js';
+import { decideAlarms } from './alarms.js';
+import { refusal, vaultErrors } from './errors.js';
+import { Journal } from './journal/journal.js';
+import { CERTIFICATE_NAMES, duePeriod } from './keys/key-plan.js';
+import { Keyring } from './keys/keyring.js';
+import { Retention } from './keys/retention.js';
+import { readVaultFingerprint, Rewrapper, type PeerVault } from './keys/rewrap.js';
+import { Seal } from './keys/seal.js';
+import { Token, type TokenOptions } from './token/token.js';
+
+/** A token has room for a limited number of keys, so a panel cannot rotate without end. */
+const ROTATIONS_PER_PERIOD_MAX = 10;
+const PIN_LENGTH_MIN = 8;
+const CONSOLE = 'console';
+const DONE = { done: true } as const;
+/** These methods change nothing, and must answer even when the peer is rate-limited. */
+const UNGUARDED = new Set(['status', 'certificates', 'auditSize']);
+
+export interface VaultOptions {
+  readonly siteId: string;
+  readonly vaultId: string;
+  /** The nodes whose panels and recorders may call. */
+  readonly nodeIds: readonly string[];
+  readonly peerVault: PeerVault | undefined;
+  readonly folder: string;
+  readonly token: TokenOptions;
+  /** True for the default SoftHSM2, whose token the vault creates itself. */
+  readonly isOwnSoftHsm: boolean;
+  readonly pinFile: string;
+  readonly isAutoInit: boolean;
+  readonly isDemoLogin: boolean;
+  readonly credentials: Credentials;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+export interface Vault {
+  /** Reads the journal, and runs the first `maintain`. Never rejects: a failure becomes an alarm. */
+  readonly start: () => Promise<void>;
+  /** Checks the token and the journal, rotates keys and forgets what has expired. Never rejects. */
+  readonly maintain: () => Promise<void>;
+  readonly methodsFor: (peer: ServiceName) => RpcMethods;
+  readonly consoleMethods: RpcMethods;
+  readonly close: () => void;
+}
+
+function createParts(options: VaultOptions) {
+  const { siteId, vaultId, nodeIds, peerVault, folder, pinFile, isAutoInit, credentials, clock, log } =
+    options;
+  const journal = new Journal(`${folder}/journal.jsonl`, clock, log);
+  const token = new Token(options.token);
+  const keyring = new Keyring({ siteId, vaultId, token, journal, clock });
+  const softHsmFolder = options.isOwnSoftHsm ? folder : undefined;
+  const seal = new Seal({ token, keyring, journal, softHsmFolder, pinFile, isAutoInit });
+  const approvers = new Approvers(journal, options.isDemoLogin);
+  const retention = new Retention({ siteId, vaultId, keyring, approvers, journal, clock });
+  const witness = new AuditWitness({ nodeIds, credentials, journal, clock });
+  const accesses = new Accesses({ siteId, vaultId, keyring, approvers, witness, journal, clock });
+  const certificates = (): VaultCertificates => {
+    seal.requireInitialised();
+    const missing = new Set(keyring.missing.map(({ fingerprint }) => fingerprint));
+    return {
+      vaultId,
+      encryption: {
+        emergency: keyring.certificate('emergency'),
+        outpatient: keyring.certificate('outpatient'),
+        inpatient: keyring.certificate('inpatient'),
+      },
+      signing: keyring.certificate('export'),
+      destruction: keyring.certificate('destruction'),
+      keys: retention
+        .listKeys()
+        .filter((key) => key.destroyedWallMs === null && !missing.has(key.fingerprint)),
+    };
+  };
+  const rewrapper = new Rewrapper({
+    vaultId,
+    ownCertificates: certificates,
+    peerVault,
+    isPeerTrusted: isAutoInit,
+    keyring,
+    retention,
+    journal,
+  });
+  return {
+    ...options,
+    journal,
+    keyring,
+    seal,
+    approvers,
+    retention,
+    witness,
+    accesses,
+    certificates,
+    rewrapper,
+  };
+}
+
+type Parts = ReturnType<typeof createParts>;
+
+function describe(parts: Parts): VaultStatus {
+  const { vaultId, seal, keyring, retention, approvers, witness, accesses, journal, credentials, clock } =
+    parts;
+  const keys = retention.listKeys();
+  return {
+    vaultId,
+    state: seal.state,
+    token: seal.tokenInfo,
+    keys,
+    retentionYears: retention.years,
+    approvers: approvers.list(),
+    auditHeads: witness.heads,
+    breakGlass: accesses.breakGlass,
+    alarms: decideAlarms({
+      nowWallMs: clock.wallMs(),
+      state: seal.state,
+      explanation: seal.explanation,
+      keys,
+      missingKeys: keyring.missing.map(({ fingerprint }) => fingerprint),
+      journalProblem: journal.problem,
+      certificateExpiresWallMs: expiresWallMsOf(credentials),
+      mismatchedLogIds: witness.mismatchedLogIds,
+    }),
+  };
+}
+
+function rotate(
+  { seal, keyring, retention, journal, clock }: Parts,
+  peer: string,
+): Pick<VaultStatus, 'keys'> {
+  seal.requireUnsealed();
+  const current = retention.listKeys().filter(({ period }) => period === duePeriod(clock.wallMs()));
+  if (peer !== CONSOLE && current.length > ROTATIONS_PER_PERIOD_MAX * RETENTION_CLASSES.length)
+    throw refusal('the keys have been rotated too often this quarter; use "wardline vault rotate"');
+  journal.append({ type: 'rotationRequested', peer });
+  keyring.rotate();
+  return { keys: retention.listKeys() };
+}
+
+function panelHandlers(parts: Parts, peer: string): Handlers<KeyVaultContract> {
+  const { seal, approvers, retention, witness, accesses, rewrapper } = parts;
+  const whenUnsealed =
+    <Params, Result>(handle: (params: Params) => Result) =>
+    (params: Params): Result => {
+      seal.requireUnsealed();
+      return handle(params);
+    };
+  return {
+    status: () => describe(parts),
+    certificates: parts.certificates,
+    auditSize: ({ logId }) => ({ size: witness.sizeOf(logId) }),
+    openAccess: whenUnsealed((request) => accesses.open(peer, request)),
+    releaseKeys: whenUnsealed((request) => ({ keys: accesses.releaseKeys(peer, request) })),
+    signExport: whenUnsealed((request) => ({ signature: accesses.signExport(peer, request) })),
+    enrolApprover: ({ credential, endorsements }) => approvers.enrol(credential, endorsements),
+    revokeApprover: ({ credentialId }) => {
+      approvers.revoke(peer, credentialId);
+      return DONE;
+    },
+    rotate: () => rotate(parts, peer),
+    setRetention: ({ change, approvals }) => {
+      retention.change(change, approvals);
+      return DONE;
+    },
+    rewrap: whenUnsealed((request) => rewrapper.rewrap(peer, request)),
+    destroyKey: whenUnsealed(({ fingerprint, recordings }) =>
+      retention.destroyKey(peer, fingerprint, recordings),
+    ),
+  };
+}
+
+function invalidParam({ field, expected }: InvalidParam): Error {
+  return vaultErrors.VAULT_BAD_REQUEST({ field, expected });
+}
+
+function parseCustodians(names: readonly string[]): readonly string[] {
+  const custodians = names.map((name) => name.trim()).filter((name) => name !== '');
+  if (new Set(custodians.map((name) => name.toLowerCase())).size < 2)
+    throw invalidParam({ field: 'custodians', expected: 'the names of two different people' });
+  return custodians;
+}
+
+function consoleHandlers(parts: Parts): Handlers<VaultConsoleContract> {
+  const { siteId, vaultId, seal, keyring, approvers, retention, rewrapper, journal, certificates, clock } =
+    parts;
+  return {
+    ping: () => DONE,
+    status: async () => ({
+      ...describe(parts),
+      vaultFingerprint: seal.state === 'uninitialised' ? null : await readVaultFingerprint(certificates()),
+      peerFingerprint: rewrapper.peerFingerprint,
+      journal: journal.head,
+    }),
+    certificates,
+    init: async ({ custodians: names, pin, isReplacingLostToken }) => {
+      const custodians = parseCustodians(names);
+      if (parts.isOwnSoftHsm && pin.length < PIN_LENGTH_MIN)
+        throw invalidParam({ field: 'pin', expected: `at least ${String(PIN_LENGTH_MIN)} characters` });
+      await seal.holdCeremony(custodians, pin, isReplacingLostToken);
+      return {
+        siteId,
+        vaultId,
+        wallMs: clock.wallMs(),
+        custodians,
+        token: seal.tokenInfo,
+        vaultFingerprint: await readVaultFingerprint(certificates()),
+        certificates: CERTIFICATE_NAMES.map((name) => ({
+          name,
+          fingerprint: keyring.getKey(name, 'primary').fingerprint,
+        })),
+        keys: retention.listKeys(),
+      };
+    },
+    seal: () => {
+      seal.seal();
+      return DONE;
+    },
+    unseal: ({ pin }) => {
+      seal.unseal(pin);
+      keyring.generateDue();
+      return DONE;
+    },
+    rotate: () => rotate(parts, CONSOLE),
+    pinApprover: ({ fingerprint, custodians }) =>
+      approvers.pinAtConsole(fingerprint, parseCustodians(custodians)),
+    revokeApprover: ({ fingerprint }) => {
+      approvers.revoke(CONSOLE, approvers.getByFingerprint(fingerprint).credential.credentialId);
+      return approvers.getByFingerprint(fingerprint);
+    },
+    pinPeer: async ({ fingerprint, custodians }) => {
+      await rewrapper.pinPeer(fingerprint, parseCustodians(custodians));
+      return DONE;
+    },
+    journal: ({ last }) => journal.verify(last),
+  };
+}
+
+export function createVault(options: VaultOptions): Vault {
+  const parts = createParts(options);
+  const { nodeIds, peerVault, journal, seal, accesses, clock, log } = parts;
+  const refusals = new Refusals(journal, clock);
+  let lastProblem: string | undefined;
+
+  const maintain = async (): Promise<void> => {
+    accesses.sweep();
+    try {
+      journal.ensureWritable();
+      await seal.refresh();
+      lastProblem = undefined;
+    } catch (error) {
+      if (describeErrorChain(error) !== lastProblem) log.error({ err: error }, 'vault maintenance failed');
+      lastProblem = describeErrorChain(error);
+    }
+  };
+
+  const methodsFor = (name: ServiceName): RpcMethods => {
+    const { service, hostId } = name;
+    const peer = formatServiceName(name);
+    const isNode = nodeIds.includes(hostId);
+    if ((service === 'recorder' && isNode) || (service === 'vault' && hostId === peerVault?.id))
+      return { certificates: parts.certificates };
+    if (service !== 'admin' || !isNode) return {};
+    const methods = Object.entries(implement(KEY_VAULT_CONTRACT, panelHandlers(parts, peer), invalidParam));
+    return Object.fromEntries(
+      methods.map(([method, handle]) => [
+        method,
+        UNGUARDED.has(method) ? handle : refusals.guard(peer, method, handle),
+      ]),
+    );
+  };
+
+  return {
+    start: async () => {
+      await journal.load();
+      await maintain();
+    },
+    maintain,
+    methodsFor,
+    consoleMethods: implement(VAULT_CONSOLE_CONTRACT, consoleHandlers(parts), invalidParam),
+    close: () => {
+      seal.close();
+    },
+  };
+}

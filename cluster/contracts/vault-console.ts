@@ -1,0 +1,71 @@
+/** The contract of the key vault's local socket, which only root can use. It serves the `wardline vault` commands. */
+import { method } from './contract.js';
+import type { ApproverState, VaultCertificates, VaultKey, VaultStatus } from './key-vault.js';
+import { array, boolean, integer, text } from './params.js';
+
+export interface CeremonyRecord {
+  readonly siteId: string;
+  readonly vaultId: string;
+  readonly wallMs: number;
+  readonly custodians: readonly string[];
+  readonly token: VaultStatus['token'];
+  /** Identifies the three encryption certificates. The other vault's custodians pin it. */
+  readonly vaultFingerprint: string;
+  /** The fingerprint of each certificate's primary key. */
+  readonly certificates: readonly { readonly name: string; readonly fingerprint: string }[];
+  readonly keys: readonly VaultKey[];
+}
+
+export interface JournalHead {
+  /** The number of entries. */
+  readonly seq: number;
+  readonly hash: string;
+}
+
+export interface JournalReport {
+  /** The last entry up to which the hash chain is intact. */
+  readonly head: JournalHead;
+  /** Null if the whole journal is intact. */
+  readonly problem: string | null;
+  readonly entries: readonly {
+    readonly seq: number;
+    readonly wallMs: number;
+    readonly event: { readonly type: string };
+  }[];
+}
+
+export interface ConsoleStatus extends VaultStatus {
+  readonly vaultFingerprint: string | null;
+  /** The fingerprint of the other vault, once it is pinned. */
+  readonly peerFingerprint: string | null;
+  readonly journal: JournalHead;
+}
+
+/** The names of two different people. */
+const custodians = array(text(100));
+const pin = text(255);
+
+export const VAULT_CONSOLE_CONTRACT = {
+  /** For the watchdog. */
+  ping: method({}).returns<{ readonly done: true }>(),
+  status: method({}).returns<ConsoleStatus>(),
+  certificates: method({}).returns<VaultCertificates>(),
+  /**
+   * The key ceremony. Creates the token if it is SoftHSM2's, generates the keys and tests them.
+   * @param isReplacingLostToken Gives up the keys of a token that the vault can no longer find.
+   */
+  init: method({ custodians, pin, isReplacingLostToken: boolean }).returns<CeremonyRecord>(),
+  /** The vault stays sealed across restarts, until `unseal`. */
+  seal: method({}).returns<{ readonly done: true }>(),
+  /** Makes exactly one login attempt. */
+  unseal: method({ pin }).returns<{ readonly done: true }>(),
+  rotate: method({}).returns<{ readonly keys: readonly VaultKey[] }>(),
+  pinApprover: method({ fingerprint: text(64), custodians }).returns<ApproverState>(),
+  revokeApprover: method({ fingerprint: text(64) }).returns<ApproverState>(),
+  /** Allows `rewrap` to the vault that has this fingerprint. */
+  pinPeer: method({ fingerprint: text(64), custodians }).returns<{ readonly done: true }>(),
+  /** Verifies the whole journal on the disk, and returns its last entries. */
+  journal: method({ last: integer(0) }).returns<JournalReport>(),
+};
+
+export type VaultConsoleContract = typeof VAULT_CONSOLE_CONTRACT;

@@ -1,0 +1,183 @@
+/** `wardline vault`: the key ceremony and the console of the key vault on this host. */
+import { createInterface } from 'node:readline';
+import { Writable } from 'node:stream';
+import { Option, type Command } from 'commander';
+import { RealClock } from '../../cluster/base/clock.js';
+import { socketClient, type Client } from '../../cluster/contracts/contract.js';
+import type { VaultConsoleContract } from '../../cluster/contracts/vault-console.js';
+import { DEFAULTS } from '../../firmware-config/defaults/defaults.js';
+import { opsErrors } from '../errors.js';
+import { formatApprovers, formatCeremony, formatJournal, formatKeys, formatStatus } from './vault-text.js';
+
+/** A hardware token may take minutes for the keys of a ceremony. */
+const DEADLINE_MS = 300_000;
+const CERTIFICATE_NAMES = ['export', 'destruction', 'emergency', 'outpatient', 'inpatient'] as const;
+
+interface Options {
+  readonly socket: string;
+  readonly json?: true;
+  readonly custodian: readonly string[];
+  readonly replaceLostToken?: true;
+  readonly last: string;
+}
+
+type Vault = Client<VaultConsoleContract>;
+
+/** Reads a line from standard input, without echo on a terminal. A PIN in an argument would be visible to every user. */
+async function readPin(isConfirmed: boolean): Promise<string> {
+  const { stdin, stderr } = process;
+  const output = new Writable({
+    write: (_chunk, _encoding, done) => {
+      done();
+    },
+  });
+  const reader = createInterface({ input: stdin, output, terminal: stdin.isTTY, historySize: 0 });
+  const lines = reader[Symbol.asyncIterator]();
+  const ask = async (prompt: string): Promise<string> => {
+    if (stdin.isTTY) stderr.write(prompt);
+    const line = await lines.next();
+    if (stdin.isTTY) stderr.write('\n');
+    if (line.done === true || line.value === '')
+      throw opsErrors.VAULT_PIN_INPUT({ problem: 'no PIN was entered' });
+    return line.value;
+  };
+  try {
+    const pin = await ask('Token PIN: ');
+    if (isConfirmed && stdin.isTTY && (await ask('Repeat the PIN: ')) !== pin)
+      throw opsErrors.VAULT_PIN_INPUT({ problem: 'the two PINs differ' });
+    return pin;
+  } finally {
+    reader.close();
+  }
+}
+
+function custodianOption(): Option {
+  return new Option('--custodian <name>', 'a key custodian who is present; give it twice')
+    .argParser((name, earlier: readonly string[] | undefined) => [...(earlier ?? []), name])
+    .makeOptionMandatory();
+}
+
+/** Adds a command that calls the vault, and prints the result as text or as JSON. */
+function addCommand<Result>(
+  group: Command,
+  usage: string,
+  description: string,
+  run: (vault: Vault, options: Options, argument: string) => Promise<Result>,
+  format: (result: Result) => string,
+): Command {
+  const command = group
+    .command(usage)
+    .description(description)
+    .option('--json', 'print the result as JSON')
+    .option('--socket <file>', "the vault's console socket", `${DEFAULTS.paths.run}/vault/console.sock`);
+  return command.action(async () => {
+    const options = command.opts<Options>();
+    const vault = socketClient<VaultConsoleContract>({
+      path: options.socket,
+      deadlineMs: DEADLINE_MS,
+      clock: new RealClock(),
+    });
+    const result = await run(vault, options, command.args[0] ?? '');
+    process.stdout.write(`${options.json === true ? JSON.stringify(result, null, 2) : format(result)}\n`);
+  });
+}
+
+function addKeyCommands(group: Command): void {
+  addCommand(
+    group,
+    'init',
+    'hold the key ceremony: generate and test the keys, and print the record (reads the PIN from standard input)',
+    async (vault, { custodian, replaceLostToken }) =>
+      vault('init', {
+        custodians: custodian,
+        pin: await readPin(true),
+        isReplacingLostToken: replaceLostToken === true,
+      }),
+    formatCeremony,
+  )
+    .addOption(custodianOption())
+    .option('--replace-lost-token', 'give up the keys of a lost token, and generate new ones');
+  addCommand(
+    group,
+    'seal',
+    'log out of the token until "unseal", even across restarts',
+    (vault) => vault('seal'),
+    () => 'The vault is sealed. Playback through this vault has stopped; recording continues.',
+  );
+  addCommand(
+    group,
+    'unseal',
+    'log in to the token, with one attempt (reads the PIN from standard input)',
+    async (vault) => vault('unseal', { pin: await readPin(false) }),
+    () => 'The vault is unsealed.',
+  );
+  addCommand(
+    group,
+    'rotate',
+    'generate new encryption keys now',
+    (vault) => vault('rotate'),
+    ({ keys }) => formatKeys(keys),
+  );
+  addCommand(
+    group,
+    'certificate <name>',
+    `print an OpenPGP certificate: ${CERTIFICATE_NAMES.join(', ')}`,
+    async (vault, _options, name) => {
+      const { encryption, signing, destruction } = await vault('certificates');
+      const all = { ...encryption, export: signing, destruction };
+      const known = CERTIFICATE_NAMES.find((candidate) => candidate === name);
+      if (known === undefined) return group.error(`error: choose one of ${CERTIFICATE_NAMES.join(', ')}`);
+      return { certificate: all[known] };
+    },
+    ({ certificate }) => certificate.trimEnd(),
+  );
+  addCommand(
+    group,
+    'pin-peer <fingerprint>',
+    "allow recordings to be re-encrypted to the other site's vault, given the fingerprint in its ceremony record",
+    (vault, { custodian }, fingerprint) => vault('pinPeer', { fingerprint, custodians: custodian }),
+    () => 'The other vault is pinned.',
+  ).addOption(custodianOption());
+}
+
+function addApproverCommands(group: Command): void {
+  addCommand(
+    group,
+    'list',
+    'list the credentials',
+    async (vault) => (await vault('status')).approvers,
+    formatApprovers,
+  );
+  addCommand(
+    group,
+    'pin <fingerprint>',
+    'accept a pending credential, given the fingerprint that its owner sees in the panel',
+    (vault, { custodian }, fingerprint) => vault('pinApprover', { fingerprint, custodians: custodian }),
+    (approver) => formatApprovers([approver]),
+  ).addOption(custodianOption());
+  addCommand(
+    group,
+    'revoke <fingerprint>',
+    'revoke a credential for good',
+    (vault, _options, fingerprint) => vault('revokeApprover', { fingerprint }),
+    (approver) => formatApprovers([approver]),
+  );
+}
+
+export function addVaultCommands(program: Command): void {
+  const group = program.command('vault').description('the key vault on this host; run as root');
+  addCommand(group, 'status', 'show the state, keys and alarms', (vault) => vault('status'), formatStatus);
+  addKeyCommands(group);
+  addApproverCommands(group.command('approvers').description('the credentials that may approve access'));
+  addCommand(
+    group,
+    'journal',
+    "verify the journal's hash chain and show its last entries; exits with 1 if it is damaged",
+    async (vault, { last }) => {
+      const report = await vault('journal', { last: Number(last) });
+      if (report.problem !== null) process.exitCode = 1;
+      return report;
+    },
+    formatJournal,
+  ).option('--last <count>', 'how many entries to show', '20');
+}
