@@ -50,7 +50,8 @@ export function decideAlarms(input: AlarmInput): VaultStatus['alarms'] {
     alarms.push({ code: 'vaultJournalFailed', detail: input.journalProblem });
   if (missingKeys.length > 0)
     alarms.push({ code: 'vaultKeyMissing', detail: `the token lacks the keys ${missingKeys.join(', ')}` });
-  const keyExpiryWallMs = findKeyExpiryWallMs(input.keys) ?? Infinity;
+  const keyExpiryWallMs =
+    findKeyExpiryWallMs(input.keys.filter((key) => key.createdWallMs <= nowWallMs)) ?? Infinity;
   const keyExpiry = keyExpiryWallMs === Infinity ? undefined : findExpiryText(keyExpiryWallMs, nowWallMs);
   if (keyExpiry !== undefined) {
     const code = nowWallMs >= keyExpiryWallMs ? 'vaultKeyExpired' : 'vaultKeyExpiring';

@@ -13,7 +13,7 @@ import {
   type SigningKey,
 } from '../../../cluster/openpgp/certificate.js';
 import { findSessionKey } from '../../../cluster/openpgp/key-packet.js';
-import { vaultErrors } from '../errors.js';
+import { refusal, vaultErrors } from '../errors.js';
 import type { VaultEvent } from '../journal/events.js';
 import type { Journal } from '../journal/journal.js';
 import type { KeyUsage, Token } from '../token/token.js';
@@ -170,10 +170,17 @@ export class Keyring {
   #generate(certificate: CertificateName, role: string): void {
     const { token, journal, clock } = this.#options;
     journal.ensureWritable();
-    // Recorders choose the newest subkey, so no two may have the same creation time.
+    const nowWallMs = clock.wallMs();
+    if (nowWallMs < (this.#findKey(certificate, 'primary')?.createdWallMs ?? 0))
+      throw refusal("the vault host's clock is earlier than the key ceremony");
+    // Recorders choose the newest subkey, so no two may have the same creation time. A key from the future, which a wrong
+    // clock has caused, must not date all later keys.
+    const earlier = this.#keys.filter(
+      (key) => key.certificate === certificate && key.createdWallMs <= nowWallMs,
+    );
     const createdWallMs = Math.max(
-      Math.floor((clock.wallMs() - BACKDATE_MS) / 1000) * 1000,
-      ...this.#keys.filter((key) => key.certificate === certificate).map((key) => key.createdWallMs + 1000),
+      Math.floor((nowWallMs - BACKDATE_MS) / 1000) * 1000,
+      ...earlier.map((key) => key.createdWallMs + 1000),
     );
     const name = { certificate, role, createdWallMs };
     token.generate(formatLabel(name), usageOf(name));

@@ -7,6 +7,7 @@ import type { VaultEvent } from '../../../appliance/key-vault/journal/events.js'
 import { SOFT_HSM_MODULE, softHsmConfigFile } from '../../../appliance/key-vault/token/soft-hsm.js';
 import { createVault, type Vault, type VaultOptions } from '../../../appliance/key-vault/vault.js';
 import { RealClock } from '../../../cluster/base/clock.js';
+import { serveRpc } from '../../../cluster/base/local-rpc.js';
 import { openLog } from '../../../cluster/base/log.js';
 import { createClient, type Client } from '../../../cluster/contracts/contract.js';
 import type { KeyVaultContract } from '../../../cluster/contracts/key-vault.js';
@@ -32,6 +33,8 @@ export interface TestVault {
   readonly panel: Client<KeyVaultContract>;
   readonly clientAs: (name: string) => Client<KeyVaultContract>;
   readonly console: Client<VaultConsoleContract>;
+  /** Serves the console on a Unix socket in the vault's folder, and returns its path. */
+  readonly serveConsole: () => Promise<string>;
   readonly maintain: () => Promise<void>;
   /** Discards everything that is not on the disk. */
   readonly restart: (changes?: Partial<VaultOptions>) => Promise<void>;
@@ -88,6 +91,11 @@ export async function startTestVault(
     panel: clientAs('admin.a'),
     clientAs,
     console: createClient(async (name, params) => await vault.consoleMethods[name]!(params)),
+    serveConsole: async () => {
+      const socket = await serveRpc(`${folder}/console.sock`, vault.consoleMethods);
+      t.defer(() => socket.close());
+      return `${folder}/console.sock`;
+    },
     maintain: () => vault.maintain(),
     restart: async (changes) => {
       vault.close();

@@ -1,0 +1,186 @@
+import { createHash, generateKeyPairSync, sign, type KeyObject } from 'node:crypto';
+import { isoCBOR } from '@simplewebauthn/server/helpers';
+import { canonicalize } from 'json-canonicalize';
+import { isValidApproval } from '../../../../appliance/key-vault/access/verify-approval.js';
+import type { ApproverCredential, RetentionChange } from '../../../../cluster/contracts/key-vault.js';
+import { assert, assertRejects, spec } from '../../../support/spec.js';
+import { createApprover, type TestApprover } from '../../../support/vault/test-approver.js';
+import type { TestVault } from '../../../support/vault/test-vault.js';
+import { assertRefused, START_WALL_MS, VaultScene } from '../../../support/vault/vault-scene.js';
+
+const sha256 = (data: string | Buffer): Buffer => createHash('sha256').update(data).digest();
+
+function coseKeyOf(publicKey: KeyObject): string {
+  const jwk = publicKey.export({ format: 'jwk' });
+  const bytes = (name: 'x' | 'y' | 'n' | 'e'): Uint8Array =>
+    Uint8Array.from(Buffer.from(jwk[name]!, 'base64url'));
+  const map = new Map<number, number | Uint8Array>();
+  if (jwk.kty === 'EC') map.set(1, 2).set(3, -7).set(-1, 1).set(-2, bytes('x')).set(-3, bytes('y'));
+  else if (jwk.kty === 'OKP') map.set(1, 1).set(3, -8).set(-1, 6).set(-2, bytes('x'));
+  else map.set(1, 3).set(3, -257).set(-1, bytes('n')).set(-2, bytes('e'));
+  return Buffer.from(isoCBOR.encode(map)).toString('base64url');
+}
+
+function createPasskey(
+  { publicKey, privateKey }: { publicKey: KeyObject; privateKey: KeyObject },
+  { flags = 0x05, ...clientData }: { flags?: number; type?: string; origin?: string } = {},
+): TestApprover {
+  const credentialId = 'passkey-1';
+  return {
+    credential: {
+      kind: 'passkey',
+      credentialId,
+      accountId: 'paula',
+      accountName: 'paula',
+      publicKey: coseKeyOf(publicKey),
+    },
+    sign: (statement) => {
+      const challenge = sha256(canonicalize(statement)).toString('base64url');
+      const json = JSON.stringify({
+        type: 'webauthn.get',
+        challenge,
+        origin: 'https://panel.example:8443',
+        ...clientData,
+      });
+      const authenticatorData = Buffer.concat([sha256('panel.example'), Buffer.of(flags, 0, 0, 0, 0)]);
+      const algorithm = privateKey.asymmetricKeyType === 'ed25519' ? null : 'sha256';
+      return {
+        credentialId,
+        signature: sign(algorithm, Buffer.concat([authenticatorData, sha256(json)]), privateKey).toString(
+          'base64url',
+        ),
+        assertion: {
+          authenticatorData: authenticatorData.toString('base64url'),
+          clientDataJSON: Buffer.from(json).toString('base64url'),
+        },
+      };
+    },
+  };
+}
+
+spec('passkey approvals', (it) => {
+  const statement = { kind: 'grant' };
+  const p256 = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+  const isValid = ({ credential, sign: signStatement }: TestApprover, signed: object = statement): boolean =>
+    isValidApproval(credential, statement, signStatement(signed));
+
+  it('accepts ES256, EdDSA and RS256', () => {
+    for (const pair of [
+      p256,
+      generateKeyPairSync('ed25519'),
+      generateKeyPairSync('rsa', { modulusLength: 2048 }),
+    ])
+      assert.ok(isValid(createPasskey(pair)), pair.publicKey.asymmetricKeyType);
+  });
+
+  it('rejects another statement, key, ceremony or origin, and an unverified user', () => {
+    assert.not(isValid(createPasskey(p256), { kind: 'other' }));
+    assert.not(
+      isValid(
+        createPasskey({ ...generateKeyPairSync('ec', { namedCurve: 'P-256' }), publicKey: p256.publicKey }),
+      ),
+    );
+    assert.not(isValid(createPasskey(p256, { type: 'webauthn.create' })));
+    assert.not(isValid(createPasskey(p256, { origin: 'https://evil.panel.example' })));
+    assert.not(isValid(createPasskey(p256, { origin: 'not a URL' })));
+    assert.not(isValid(createPasskey(p256, { flags: 0x01 })));
+  });
+});
+
+spec("the key vault's approvers", { deadlineMs: 30_000 }, (it, before) => {
+  const scene = new VaultScene();
+  const { alice, bob } = scene;
+  const custodians = ['Li Wei', 'Zhang Min'];
+  let vault: TestVault;
+  const enrol = (credential: ApproverCredential, ...endorsers: TestApprover[]) =>
+    vault.panel('enrolApprover', {
+      credential,
+      endorsements: endorsers.map((endorser) => endorser.sign(credential)),
+    });
+
+  before(async (t) => {
+    vault = await scene.startVault(t);
+    await vault.restart({ isDemoLogin: false });
+  });
+
+  it('accepts a demo enrolment only after two custodians have pinned it', async () => {
+    await assertRefused(vault, scene.open(vault), /not pinned/);
+    const { approvers } = await vault.panel('status');
+    const oneCustodian = { fingerprint: approvers[0]!.fingerprint, custodians: ['Li Wei', ' li wei'] };
+    await assertRejects(vault.console('pinApprover', oneCustodian), /two different people/);
+    for (const { fingerprint } of approvers)
+      await vault.console('pinApprover', { fingerprint: fingerprint.toLowerCase(), custodians });
+    await scene.open(vault);
+  });
+
+  it('pins a passkey once two other pinned people have endorsed it', async () => {
+    const paula = createPasskey(generateKeyPairSync('ec', { namedCurve: 'P-256' }));
+    const stranger = createApprover('stranger');
+    await enrol(stranger.credential);
+    assert.is((await enrol(paula.credential, alice, alice, stranger)).state, 'pending');
+    await vault.restart({ isDemoLogin: false });
+    const { state, endorsedBy } = await enrol(paula.credential, bob);
+    assert.equal([state, endorsedBy], ['pinned', ['alice', 'bob']]);
+    await scene.open(vault, { signer: paula });
+  });
+
+  it('counts people and not keys, and forgets the endorsement of a revoked key', async () => {
+    const second = createApprover('alice');
+    await assertRefused(vault, enrol(second.credential, alice, bob), /their own credential/);
+    await vault.console('pinApprover', {
+      fingerprint: (await enrol(second.credential)).fingerprint,
+      custodians,
+    });
+    await assertRefused(vault, scene.open(vault, { signer: second }), /their own grant/);
+    assert.is((await enrol(createApprover('dave').credential, alice, second)).state, 'pending');
+    const { credential } = createApprover('erin');
+    await enrol(credential, second);
+    await vault.panel('revokeApprover', { credentialId: second.credential.credentialId });
+    assert.is((await enrol(credential, bob)).state, 'pending');
+    assert.is((await enrol(second.credential, bob)).state, 'revoked');
+  });
+
+  it('never rebinds a credential ID or a key', async () => {
+    await assertRefused(vault, enrol({ ...bob.credential, accountId: 'mallory' }), /already belongs/);
+    const pair = generateKeyPairSync('ed25519');
+    const { credential } = createPasskey(pair);
+    await assertRefused(vault, enrol(credential), /already belongs/);
+    await enrol({ ...credential, credentialId: 'passkey-2' });
+    await assertRefused(
+      vault,
+      enrol({ ...credential, credentialId: 'passkey-3', accountId: 'x' }),
+      /another ID/,
+    );
+    await assertRefused(
+      vault,
+      enrol({ ...createApprover('x').credential, credentialId: 'chosen' }),
+      /publicKey/,
+    );
+  });
+
+  it("limits an account's pending credentials", async () => {
+    for (let count = 0; count < 10; count += 1) await enrol(createApprover('eager').credential);
+    await assertRefused(vault, enrol(createApprover('eager').credential), /too many/);
+  });
+
+  it('shortens a retention period only with two signatures, and refuses a replayed change', async () => {
+    const changeTo = (outpatient: number, offsetMs: number): RetentionChange => ({
+      kind: 'retention',
+      siteId: 'test',
+      wallMs: START_WALL_MS + offsetMs,
+      years: { emergency: 2, outpatient, inpatient: 30 },
+    });
+    const set = (change: RetentionChange, ...signers: TestApprover[]) =>
+      vault.panel('setRetention', { change, approvals: signers.map((signer) => signer.sign(change)) });
+    await assertRefused(vault, set(changeTo(10, 0), alice, alice), /two pinned people/);
+    await set(changeTo(10, 0), alice, bob);
+    await set(changeTo(10, 0));
+    await set(changeTo(20, 1));
+    await vault.restart({ isDemoLogin: false });
+    await assertRefused(vault, set(changeTo(10, 0), alice, bob), /newer change/);
+    await assertRefused(vault, set(changeTo(25, 3_600_000)), /in the future/);
+    const { keys } = await vault.panel('status');
+    const { destroyableWallMs } = keys.find(({ retentionClass }) => retentionClass === 'outpatient')!;
+    assert.is(destroyableWallMs, Date.parse('2040-04-22T00:00:00Z'));
+  });
+});

@@ -1,0 +1,44 @@
+import { execFile } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import type { ApproverState } from '../../../../cluster/contracts/key-vault.js';
+import { projectRoot } from '../../../support/project-files.js';
+import { assert, spec } from '../../../support/spec.js';
+import { alarmCodesOf, assertFails, VaultScene } from '../../../support/vault/vault-scene.js';
+
+const CUSTODIANS = ['--custodian', 'Li Wei', '--custodian', 'Zhang Min'];
+const PIN = 'correct horse battery';
+
+spec('wardline vault', { deadlineMs: 60_000 }, (it) => {
+  it('holds the key ceremony, pins the first approver and verifies the journal', async (t) => {
+    const scene = new VaultScene();
+    const vault = await scene.startVault(t, { isAutoInit: false, isDemoLogin: false });
+    const socket = await vault.serveConsole();
+    const run = (args: readonly string[], input = ''): Promise<{ isOk: boolean; output: string }> =>
+      new Promise((resolve) => {
+        const words = [`${projectRoot}/dist/ops/cli/main.js`, 'vault', ...args, '--socket', socket];
+        execFile(process.execPath, words, (error, stdout, stderr) => {
+          resolve({ isOk: error === null, output: stdout + stderr });
+        }).stdin!.end(input);
+      });
+    assert.equal(await alarmCodesOf(vault), ['vaultUninitialised']);
+    await assertFails(vault.panel('certificates'), 'VAULT_SEALED');
+
+    const { output: record } = await run(['init', ...CUSTODIANS], `${PIN}\n`);
+    const { vaultFingerprint, approvers } = await vault.console('status');
+    assert.match(record, vaultFingerprint!);
+    assert.match(record, /not an HSM[^]*Signature of Li Wei[^]*Signature of Zhang Min/);
+
+    const pinned = await run(['approvers', 'pin', approvers[1]!.fingerprint, ...CUSTODIANS, '--json']);
+    assert.equal((JSON.parse(pinned.output) as ApproverState).endorsedBy, ['Li Wei', 'Zhang Min']);
+    const part = await scene.record([vault]);
+    await scene.assertPlays(vault, part, part.keyPackets[0]!);
+
+    const path = `${vault.folder}/journal.jsonl`;
+    const journal = readFileSync(path, 'utf8');
+    assert.not(journal.includes(PIN));
+    writeFileSync(path, journal.replace(/[^\n]*\n$/, ''));
+    const { isOk, output } = await run(['journal']);
+    assert.not(isOk);
+    assert.match(output, /DAMAGED: entry \d+ was removed/);
+  });
+});
