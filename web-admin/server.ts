@@ -27,6 +27,8 @@ import { describePanel, type PanelNode, type PanelStatus } from './site-state/pa
 import { addAccountRoutes } from './features/accounts/routes.js';
 import { addApprovalRoutes } from './features/accounts/approval-routes.js';
 import { addCallRoutes } from './features/calls/routes.js';
+import { addKeyRoutes } from './features/keys/routes.js';
+import { addRetentionRoutes } from './features/retention/routes.js';
 import { addConfigRoutes } from './features/config-versions/routes.js';
 import { addAgentRoutes } from './features/agents/routes.js';
 import { addPromptRoutes } from './features/prompts/routes.js';
@@ -230,6 +232,8 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addAccountRoutes(routes, parts);
     addApprovalRoutes(routes, parts);
     addCallRoutes(routes, parts);
+    addKeyRoutes(routes, parts);
+    addRetentionRoutes(routes, parts);
     addSiteRoutes(routes, parts);
     addConfigRoutes(routes, parts);
     addPromptRoutes(routes, parts);

@@ -9,7 +9,7 @@ import { SteadyClock } from '../../cluster/base/steady-clock.js';
 
 export interface Task {
   readonly name: string;
-  /** Five-field cron expression, in the time zone of the process (the hospital's). */
+  /** Cron expression, optionally with seconds, in the time zone of the process (the hospital's). */
   readonly expression: string;
   /** Whether this node is currently responsible for the task. */
   isOurs(): boolean;

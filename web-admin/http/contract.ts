@@ -3,6 +3,8 @@ import { ACCOUNTS_API } from '../features/accounts/api.js';
 import { CALLS_API } from '../features/calls/api.js';
 import type { PartOf } from './endpoint.js';
 import { STAFF_API } from '../features/agents/api.js';
+import { KEYS_API } from '../features/keys/api.js';
+import { RETENTION_API } from '../features/retention/api.js';
 import { PROMPTS_API } from '../features/prompts/api.js';
 import { ROUTING_API } from '../features/routing/api.js';
 import { SESSION_API } from '../features/login/api.js';
@@ -14,6 +16,8 @@ export const CONTRACT = {
   ...ACCOUNTS_API,
   ...SITE_API,
   ...CALLS_API,
+  ...KEYS_API,
+  ...RETENTION_API,
   ...ROUTING_API,
   ...SETTINGS_API,
   ...PROMPTS_API,

@@ -25,7 +25,16 @@ export interface WatchedService extends ServiceState<{ readonly alarms: readonly
 const UNREACHABLE_GRACE_MS = 30_000;
 
 /** Reported problems that lose audio or evidence. All others are warnings. */
-const CRITICAL: ReadonlySet<string> = new Set(['recorder.diskFull']);
+const CRITICAL: ReadonlySet<string> = new Set([
+  'recorder.recordingDiskFull',
+  'recorder.recordingAudioLost',
+  'recorder.recordingCorrupt',
+  'recorder.recordingNoKey',
+  'recorder.recordingCertificateInvalid',
+  'vault.vaultKeyMissing',
+  'vault.vaultJournalFailed',
+  'vault.vaultAuditMismatch',
+]);
 
 export function watchedServices(archives: Archives, vaults: Vaults): readonly WatchedService[] {
   return [

@@ -41,3 +41,7 @@ export function timeText(wallMs: number, zone: string, withDate = false): string
     ...(withDate ? { dateStyle: 'short' } : {}),
   }).format(wallMs);
 }
+
+export function dateText(wallMs: number, zone: string): string {
+  return new Intl.DateTimeFormat('sv-SE', { timeZone: zone, dateStyle: 'short' }).format(wallMs);
+}

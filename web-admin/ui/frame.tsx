@@ -7,6 +7,8 @@ import {
   ClusterOutlined,
   CustomerServiceOutlined,
   DashboardOutlined,
+  HourglassOutlined,
+  KeyOutlined,
   LogoutOutlined,
   MoonOutlined,
   PhoneOutlined,
@@ -35,6 +37,8 @@ import { StaleOverlay } from './stale-overlay.tsx';
 import type { TextKey } from './messages.ts';
 import { useTitle } from './use-title.ts';
 import type { GateProps } from './gate.tsx';
+import { KEY_READER_ROLES } from '../features/keys/model/key-roles.ts';
+import { RETENTION_READER_ROLES } from '../features/retention/model/retention-rules.ts';
 import { useLogOut } from '../features/login/ui/use-log-out.ts';
 import { OverviewPage } from '../features/overview/ui/overview-page.tsx';
 import { WallPage } from '../features/overview/ui/wall-page.tsx';
@@ -125,6 +129,22 @@ const PAGES: readonly Page[] = [
     icon: <AuditOutlined />,
     component: lazyPage(() => import('../features/accounts/ui/approvals-page.tsx')),
     roles: APPROVAL_READERS,
+  },
+  {
+    route: 'retention',
+    title: 'nav.retention',
+    icon: <HourglassOutlined />,
+    component: lazyPage(() => import('../features/retention/ui/retention-page.tsx')),
+    roles: RETENTION_READER_ROLES,
+    isCompliance: true,
+  },
+  {
+    route: 'keys',
+    title: 'nav.keys',
+    icon: <KeyOutlined />,
+    component: lazyPage(() => import('../features/keys/ui/keys-page.tsx')),
+    roles: KEY_READER_ROLES,
+    isCompliance: true,
   },
   {
     route: 'accounts',

@@ -12,6 +12,8 @@ import { en as callsEn } from '../features/calls/messages.en.js';
 import { zh as callsZh } from '../features/calls/messages.zh.js';
 import { en as configVersionsEn } from '../features/config-versions/messages.en.js';
 import { zh as configVersionsZh } from '../features/config-versions/messages.zh.js';
+import { en as keysEn } from '../features/keys/messages.en.js';
+import { zh as keysZh } from '../features/keys/messages.zh.js';
 import { en as loginEn } from '../features/login/messages.en.js';
 import { zh as loginZh } from '../features/login/messages.zh.js';
 import { en as nodesEn } from '../features/nodes/messages.en.js';
@@ -20,6 +22,8 @@ import { en as overviewEn } from '../features/overview/messages.en.js';
 import { zh as overviewZh } from '../features/overview/messages.zh.js';
 import { en as promptsEn } from '../features/prompts/messages.en.js';
 import { zh as promptsZh } from '../features/prompts/messages.zh.js';
+import { en as retentionEn } from '../features/retention/messages.en.js';
+import { zh as retentionZh } from '../features/retention/messages.zh.js';
 import { en as routingEn } from '../features/routing/messages.en.js';
 import { zh as routingZh } from '../features/routing/messages.zh.js';
 import { en as settingsEn } from '../features/settings/messages.en.js';
@@ -35,10 +39,12 @@ export const zh = {
   ...agentsZh,
   ...callsZh,
   ...configVersionsZh,
+  ...keysZh,
   ...loginZh,
   ...nodesZh,
   ...overviewZh,
   ...promptsZh,
+  ...retentionZh,
   ...routingZh,
   ...settingsZh,
   ...trunksZh,
@@ -52,10 +58,12 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...agentsEn,
   ...callsEn,
   ...configVersionsEn,
+  ...keysEn,
   ...loginEn,
   ...nodesEn,
   ...overviewEn,
   ...promptsEn,
+  ...retentionEn,
   ...routingEn,
   ...settingsEn,
   ...trunksEn,

@@ -3,6 +3,7 @@
  * the pages. Requests, notifications, decisions, expiry and auditing are shared by all actions. Pure.
  */
 import type { Role } from '../../../firmware-config/schema/roles.js';
+import { RETENTION_APPROVER_ROLES } from '../../features/retention/model/retention-rules.js';
 import { OPERATOR_ROLES } from './roles.js';
 
 /** The operations available to an approved action. */
@@ -10,6 +11,10 @@ export interface ApprovalContext {
   readonly isNode: (nodeId: string) => boolean;
   /** Sends a command to a node's node service. Rejects if the command fails. */
   readonly commandNode: (nodeId: string, method: 'confirm') => Promise<unknown>;
+  readonly holds: {
+    isActive(holdId: string): Promise<boolean>;
+    release(holdId: string, approverId: string): Promise<void>;
+  };
 }
 
 export interface ApprovalAction {
@@ -17,16 +22,16 @@ export interface ApprovalAction {
   /** Roles that may approve. The requester never may, regardless of role. */
   readonly approvers: readonly Role[];
   /** The kind of object that `subject` identifies. If absent, `subject` is free text. */
-  readonly about?: 'node';
+  readonly about?: 'node' | 'hold';
   /** The description stored in the record. The pages show a translated text instead. */
   readonly summary: (subject: string) => string;
   /** Validates the subject before the request is accepted. */
-  readonly isKnown?: (subject: string, context: ApprovalContext) => boolean;
+  readonly isKnown?: (subject: string, context: ApprovalContext) => boolean | Promise<boolean>;
   /**
    * Executes the approved action. If it rejects, the request can be approved again. If absent, staff perform the action
    * by hand and the approval is their authorisation.
    */
-  readonly execute?: (subject: string, context: ApprovalContext) => Promise<unknown>;
+  readonly execute?: (subject: string, context: ApprovalContext, approverId: string) => Promise<unknown>;
 }
 
 const DECIDERS = [
@@ -49,6 +54,14 @@ export const APPROVAL_ACTIONS = {
     summary: (node) => `end the isolation of node ${node}: the DR site is not active`,
     isKnown: (node, { isNode }) => isNode(node),
     execute: (node, { commandNode }) => commandNode(node, 'confirm'),
+  },
+  releaseHold: {
+    requesters: ['complianceOfficer'],
+    approvers: RETENTION_APPROVER_ROLES,
+    about: 'hold',
+    summary: (holdId) => `release legal hold ${holdId}`,
+    isKnown: (holdId, { holds }) => holds.isActive(holdId),
+    execute: (holdId, { holds }, approverId) => holds.release(holdId, approverId),
   },
 } as const satisfies Readonly<Record<string, ApprovalAction>>;
 

@@ -20,6 +20,7 @@ import {
 import { mergeApprovals } from '../../auth/identity-cache.js';
 import type { Identity, Session } from '../../auth/identity.js';
 import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
+import { Holds } from '../retention/holds.js';
 
 const HOUR_MS = 3_600_000;
 
@@ -73,8 +74,10 @@ function auditDetailOf({ options }: Identity, record: ApprovalRecord): Readonly<
   };
 }
 
-function contextOf({ commands, peers, settings, live }: RouteParts): ApprovalContext {
+function contextOf(parts: RouteParts): ApprovalContext {
+  const { commands, peers, settings, live } = parts;
   return {
+    holds: new Holds(parts),
     isNode: (id) => live.siteSnapshot().nodes.some(({ nodeId }) => nodeId === id),
     commandNode: (id, method) =>
       id === settings.node ? commands.ask('node', method) : peers.command(id, 'node', method, {}),
@@ -85,16 +88,18 @@ function contextOf({ commands, peers, settings, live }: RouteParts): ApprovalCon
  * Validates a request and builds its record.
  * @throws PANEL_NOT_ALLOWED, PANEL_NOT_FOUND
  */
-function planRequest(
+async function planRequest(
   { kind, subject, reason, hours }: Body<'POST /api/approvals'>,
   { account }: Session,
   context: ApprovalContext,
-): Omit<ApprovalRecord, 'approvalId' | 'requestedWallMs' | 'expiresWallMs'> & { readonly hours: number } {
+): Promise<
+  Omit<ApprovalRecord, 'approvalId' | 'requestedWallMs' | 'expiresWallMs'> & { readonly hours: number }
+> {
   const action: ApprovalAction = APPROVAL_ACTIONS[kind];
   if (!mayRequest(kind, account.roles))
     throw panelErrors.PANEL_NOT_ALLOWED({ roles: action.requesters.join(', ') });
   const { about, summary, isKnown } = action;
-  if (isKnown?.(subject, context) === false)
+  if ((await isKnown?.(subject, context)) === false)
     throw panelErrors.PANEL_NOT_FOUND({ what: about ?? 'subject', id: subject });
   return {
     revision: 1,
@@ -147,7 +152,7 @@ export function addApprovalRoutes(cache: RouteRegistry, parts: RouteParts): void
     const { approvalId } = record;
     executing.add(approvalId);
     try {
-      await getAction(record).execute?.(subjectOf(record), context);
+      await getAction(record).execute?.(subjectOf(record), context, by);
     } catch (error) {
       auditDecision(record, by, 'approve', 'failed');
       throw error;
@@ -155,9 +160,9 @@ export function addApprovalRoutes(cache: RouteRegistry, parts: RouteParts): void
       executing.delete(approvalId);
     }
   };
-  cache.add('POST /api/approvals', ({ body, session }) => {
+  cache.add('POST /api/approvals', async ({ body, session }) => {
     const requestedWallMs = Math.floor(clock.wallMs());
-    const { hours, ...planned } = planRequest(body, session, context);
+    const { hours, ...planned } = await planRequest(body, session, context);
     const expiresWallMs = requestedWallMs + hours * HOUR_MS;
     const record: ApprovalRecord = { ...planned, approvalId: nextId(), requestedWallMs, expiresWallMs };
     keep(record);

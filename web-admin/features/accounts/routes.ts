@@ -7,6 +7,7 @@ import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
 import { describeChange } from '../../auth/account-changes.js';
 import { hashApiKey, generateApiKey } from '../../auth/api-keys.js';
 import { isApiClient, isWallBoard } from '../../auth/model/roles.js';
+import { ApprovalKeys } from '../keys/approval-keys.js';
 import { viewAccount } from '../login/routes.js';
 
 function refuseCombination(roles: readonly string[]): void {
@@ -99,7 +100,9 @@ function addKeys(cache: RouteRegistry, identity: Identity): void {
   });
 }
 
-export function addAccountRoutes(cache: RouteRegistry, { identity }: RouteParts): void {
+export function addAccountRoutes(cache: RouteRegistry, parts: RouteParts): void {
+  const { identity } = parts;
+  const approvalKeys = new ApprovalKeys(parts);
   const { cache: accounts, store } = identity.options;
   cache.add('GET /api/accounts', () => accounts.accounts.map(viewAccount));
   cache.add('POST /api/accounts', async ({ body, session }) => {
@@ -147,6 +150,7 @@ export function addAccountRoutes(cache: RouteRegistry, { identity }: RouteParts)
     if (password !== undefined || resetSecondFactor || endsSessions(before, done))
       identity.revokeAll(done, by);
     identity.audit(by, 'accountChanged', done.name, 'done', describeChange(before, done));
+    if (done.isDisabled || resetSecondFactor) await approvalKeys.revokeLostKeys(done, by);
     return viewAccount(done);
   });
   cache.add('POST /api/accounts/:accountId/revoke', ({ params, session }) => {

@@ -15,6 +15,13 @@ const FIXES: Readonly<Record<string, string>> = {
     '请按 docs/administrator/installation.md 的说明更正。',
   'Enter the revision that you last read.': '请填写最近一次读取到的修订号。',
   'Enter the revision that you last read, or leave it empty.': '请填写最近一次读取到的修订号，或留空。',
+  'Sign with an approval key.': '请使用审批密钥签署。',
+  'Enter the ID of an approval key.': '请填写审批密钥的编号。',
+  'Enter the ID of a key vault.': '请填写密钥库的编号。',
+  'Enter a P-256 public key (SPKI, base64url), or the ID of one of your passkeys.':
+    '请填写 P-256 公钥（SPKI，base64url），或本人通行密钥的编号。',
+  'Enter a number of years from 2 to 100.': '请填写 2 至 100 之间的年数。',
+  'Enter the fingerprint of a destroyed key.': '请填写已销毁密钥的指纹。',
   'Enter a version number.': '请填写版本号。',
   'Enter a number from 1 to 500.': '请填写 1 至 500 之间的整数。',
   'Enter a Unix time in milliseconds.': '请填写 Unix 时间戳（毫秒）。',

@@ -6,10 +6,21 @@ import type { DemoRole } from '../../../auth/model/roles.ts';
 import { callApi } from '../../../ui/api.ts';
 import { useSubmission } from '../../../ui/form-frame.tsx';
 import { useTexts } from '../../../ui/i18n.tsx';
+import { KEY_HOLDER_ROLES } from '../../keys/model/key-roles.ts';
+import { enrolBrowserKey } from '../../keys/ui/browser-key.ts';
 
 interface DemoLoginProps {
   readonly roles: readonly DemoRole[];
   readonly setSession: (session: SessionView) => void;
+}
+
+/** Also enrols this browser's approval key, which the lab's vaults pin as soon as they are running. */
+async function logInToDemo(role: DemoRole): Promise<SessionView> {
+  const session = await callApi('POST /api/session/demo', { body: { role } });
+  if (session.account !== undefined && KEY_HOLDER_ROLES.some((holder) => holder === role))
+    // The login must work without a quorum. A page that needs the key offers to enrol it.
+    await enrolBrowserKey(session.account.accountId, window.location.host).catch(() => undefined);
+  return session;
 }
 
 export function DemoLogin({ roles, setSession }: DemoLoginProps): ReactNode {
@@ -19,7 +30,7 @@ export function DemoLogin({ roles, setSession }: DemoLoginProps): ReactNode {
   const logIn = (role: DemoRole): void => {
     if (isBusy) return;
     setChosen(role);
-    send(() => callApi('POST /api/session/demo', { body: { role } }), setSession);
+    send(() => logInToDemo(role), setSession);
   };
   return (
     <>

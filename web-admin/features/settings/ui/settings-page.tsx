@@ -4,6 +4,8 @@ import type { ReactNode } from 'react';
 import { OPERATOR_ROLES } from '../../../auth/model/roles.ts';
 import { useTexts } from '../../../ui/i18n.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
+import { KEY_HOLDER_ROLES } from '../../keys/model/key-roles.ts';
+import { OwnApprovalKeys } from '../../keys/ui/own-approval-keys.tsx';
 import { HospitalSettings } from './hospital-settings.tsx';
 import { OwnAccount } from './own-account.tsx';
 
@@ -42,9 +44,12 @@ export default function SettingsPage(): ReactNode {
   const t = useTexts();
   const { account } = useSite();
   const own = (
-    <div className="nodes">
-      <OwnAccount />
-    </div>
+    <>
+      {hasRole(account, ...KEY_HOLDER_ROLES) ? <OwnApprovalKeys /> : null}
+      <div className="nodes">
+        <OwnAccount />
+      </div>
+    </>
   );
   const hospital = { key: 'hospital', label: t('settings.callers'), children: <HospitalSettings /> };
   return (

@@ -1,0 +1,92 @@
+/** English UI text for retention, legal holds and destruction certificates. */
+import type { zh } from './messages.zh.js';
+
+export const en: Record<keyof typeof zh, string> = {
+  'nav.retention': 'Retention',
+  'retentionClass.emergency': 'Emergency',
+  'retentionClass.outpatient': 'Outpatient',
+  'retentionClass.inpatient': 'Inpatient',
+  'retention.periods': 'Retention periods',
+  'retention.years': 'years',
+  'retention.class': 'Class',
+  'retention.quarter': 'Quarter',
+  'retention.callId': 'Call ID',
+  'retention.reason': 'Reason',
+  'retention.noVault': 'No key vault is responding, so the retention periods are unknown. See Keys.',
+  'retention.change': 'Change periods',
+  'retention.changeHelp':
+    'Periods also apply to existing recordings. A longer period takes effect at once; a shorter one needs two signatures.',
+  'retention.pending': '{name} proposes a shorter period: {count} of 2 signatures',
+  'retention.yearsChange': '{name}: {from} → {to} years',
+  'retention.signedBy': 'Signed by {names}',
+  'retention.shorterWarning':
+    'Once the change is signed, recordings older than the new period are destroyed the next night.',
+  'retention.sign': 'Sign',
+  'retention.discard': 'Discard',
+  'retention.keptUntil': 'Class: {name}. Kept until at least {date}.',
+  'retention.keptAndHeld':
+    'Class: {name}. Kept until at least {date}, and for as long as a legal hold applies.',
+  'retention.expired': 'This recording has expired. Its destruction began on {date}.',
+  'retention.raise': 'Raise class',
+  'retention.raiseHelp': 'The recording is then kept for the longer period. This cannot be undone.',
+  'retention.upcoming': 'Next to expire',
+  'retention.upcomingHelp':
+    'The recordings of a class and quarter are destroyed together with their key, except those on hold or with a raised class.',
+  'retention.destruction': 'Destruction',
+  'retention.parts': 'Recording parts',
+  'retention.calls': 'Recordings',
+  'retention.certificates': 'Destruction certificates',
+  'retention.noCertificates': 'No key has been destroyed yet.',
+  'retention.download': 'Download',
+  'retention.verifyHelp': 'To verify a certificate, download its four files into an empty folder and run:',
+  'retention.lateErasures': 'Erased after a hold was released',
+  'certificateFile.statement.json': 'Statement',
+  'certificateFile.statement.json.asc': 'Signature',
+  'certificateFile.calls.txt': 'Call IDs',
+  'certificateFile.vault.asc': 'Public key of the vault',
+
+  'hold.title': 'Legal holds',
+  'hold.none': 'No legal holds.',
+  'hold.place': 'Place hold',
+  'hold.help': 'Recordings on hold are never destroyed. Releasing a hold needs a second person’s approval.',
+  'hold.scope': 'Scope',
+  'hold.days': 'All calls in a date range',
+  'hold.oneCall': 'One call',
+  'hold.dates': 'Dates',
+  'hold.caseNumber': 'Case number',
+  'hold.placedBy': 'Placed by',
+  'hold.active': 'Active',
+  'hold.released': 'Released {time}',
+  'hold.release': 'Request release',
+  'hold.releaseHelp':
+    'Another compliance officer or the security administrator must approve. Recordings that have expired are erased the next night.',
+  'hold.releaseSent': 'Release requested',
+  'hold.releasePending': 'Release awaiting approval',
+  'approvalAction.releaseHold': 'Release legal hold {subject}',
+
+  'audit.holdPlaced': 'Legal hold placed',
+  'audit.holdReleased': 'Legal hold released',
+  'audit.retentionClassRaised': 'Retention class raised',
+  'audit.retentionProposed': 'Shorter retention period proposed',
+  'audit.retentionSigned': 'Retention change signed',
+  'audit.retentionWithdrawn': 'Retention change discarded',
+  'audit.retentionChanged': 'Retention periods changed',
+  'audit.retentionBlocked': 'Expiry suspended',
+  'audit.recordingRewrapped': 'Recording moved to a longer-lived key',
+  'audit.recordingErased': 'Expired recording erased',
+  'audit.keyDestroyed': 'Expired key destroyed',
+
+  'error.RETENTION_EXPIRED':
+    'This recording has expired, and has been or is being destroyed. Nothing was changed.',
+  'error.RETENTION_RANGE_EXPIRING': '{message}. {action}',
+  'error.RETENTION_NOT_LONGER': 'Choose a class with a longer period. A class cannot be lowered.',
+
+  'alarm.retentionBlocked': 'The destruction of expired recordings is suspended',
+  'alarm.retentionBlocked.next': 'Remove the cause below. The job tries again every hour.',
+  'alarm.retentionOverdue': 'Expired recordings are waiting to be destroyed',
+  'alarm.retentionOverdue.next':
+    'The job runs at 03:40. See Retention for what is due, and place any legal holds before then.',
+  'alarm.retentionPeriodsDiffer': 'Key vault {node} has not accepted the current retention periods',
+  'alarm.retentionPeriodsDiffer.next':
+    'Nothing expires until it does. Check on the Keys page that both signers’ keys are active in that vault.',
+};
