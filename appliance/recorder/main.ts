@@ -173,6 +173,7 @@ async function main(): Promise<void> {
     archive: archive.port,
     takeKey: (retentionClass) => keys.take(retentionClass),
     seal: sealSegment,
+    nextTurn: () => clock.sleep(0),
     nextId,
     log,
   });
@@ -184,10 +185,10 @@ async function main(): Promise<void> {
   const methods = implement(RECORDER_CONTRACT, { sync: (params) => capture.sync(params) }, invalidParam);
   const admin = await serveRpc(recorderFiles(node).socket, methods, 0o660);
   servePeers(context, archive, replica);
-  void sender.run();
   const tick = (): void => {
     capture.tick();
     replica.tick();
+    sender.tick();
     clock.schedule(TICK_MS, tick);
   };
   tick();

@@ -38,7 +38,7 @@ export async function readRecipient(
   armoredKey: string,
   nowWallMs: number,
 ): Promise<Recipient> {
-  const certificate = await readKey({ armoredKey });
+  const certificate = (await readKey({ armoredKey })).toPublic();
   const subkey = (await certificate
     .getEncryptionKey(undefined, new Date(nowWallMs))
     .catch(() => certificate.getEncryptionKey(undefined, ANY_DATE))) as Subkey;
@@ -83,6 +83,10 @@ export async function sealSegment(
   if (audio.length !== 2 * parseSegmentHeader(filename).samples)
     throw new RangeError('the audio does not match the header');
   const message = await createMessage({ binary: audio, filename, date: new Date(header.startWallMs) });
-  const sealed = await encrypt({ message, sessionKey: { ...CIPHER, data: sessionKey }, format: 'binary' });
+  const sealed = (await encrypt({
+    message,
+    sessionKey: { ...CIPHER, data: sessionKey },
+    format: 'binary',
+  })) as Uint8Array;
   return Buffer.from(sealed.buffer, sealed.byteOffset, sealed.length);
 }

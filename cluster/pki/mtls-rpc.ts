@@ -40,10 +40,17 @@ export interface MtlsServerOptions {
   readonly log: Log;
 }
 
+/** Parsing a certificate costs more than a small request, and TLS 1.3 cannot change it within a connection. */
+const PEERS = new WeakMap<object, ServiceName | undefined>();
+
+function findPeer({ socket }: IncomingMessage): ServiceName | undefined {
+  if (!PEERS.has(socket))
+    PEERS.set(socket, findServiceName(new X509Certificate((socket as TLSSocket).getPeerCertificate().raw)));
+  return PEERS.get(socket);
+}
+
 async function dispatch(message: IncomingMessage, { methodsFor }: MtlsServerOptions): Promise<unknown> {
-  // getPeerX509Certificate() returns the certificate only once per connection in Node 20.
-  const { raw } = (message.socket as TLSSocket).getPeerCertificate();
-  const peer = findServiceName(new X509Certificate(raw));
+  const peer = findPeer(message);
   const method = (message.url ?? '').slice(1);
   const methods = peer === undefined ? {} : methodsFor(peer);
   const handle = Object.hasOwn(methods, method) ? methods[method] : undefined;

@@ -8,6 +8,9 @@ import type { Command, ServiceSpec } from './service-spec.js';
 const RECORDER_USER = 'wardline-recorder';
 const VAULT_USER = 'wardline-vault';
 
+/** The recorder's heap is small and turns over fast. By default V8 marks all of it every second at 100 calls. */
+const FEWER_MAJOR_COLLECTIONS = '--heap-growing-percent=200';
+
 /** Lets a service read its cluster key. A missing key must not block the start, because the service reports it. */
 export function grantClusterKey(node: NodeConfig, service: PkiService, user: string): Command {
   const script = '[ ! -e "$1" ] || { chown "root:$2" "$1" && chmod 640 "$1"; }';
@@ -16,11 +19,12 @@ export function grantClusterKey(node: NodeConfig, service: PkiService, user: str
 
 export function planRecorder(node: NodeConfig): ServiceSpec {
   const { folder, runFolder } = recorderFiles(node);
+  const [program, ...words] = ourCommand(node, 'recorder');
   return {
     ...COMMON,
     name: 'recorder',
     description: 'call recorder',
-    command: ourCommand(node, 'recorder'),
+    command: [program, FEWER_MAJOR_COLLECTIONS, ...words],
     prepare: [grantClusterKey(node, 'recorder', RECORDER_USER)],
     user: RECORDER_USER,
     group: RECORDER_USER,

@@ -83,11 +83,11 @@ class LoneRecorder {
     const { socket } = recorderFiles(this.#node);
     const sender = [
       process.execPath,
-      `${SUPPORT}/send-marker-main.js`,
+      `${SUPPORT}/feed-recorder-main.js`,
       socket,
-      this.callId,
       MARKER,
       String(packets),
+      this.callId,
     ];
     await promisify(execFile)('nsenter', ['--net', '--target', String(program.child.pid), ...sender]);
     program.child.kill('SIGTERM');

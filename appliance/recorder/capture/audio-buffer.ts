@@ -13,7 +13,7 @@ export interface Chunk {
   /** How often the call had been paused when the audio arrived. */
   readonly pauses: number;
   readonly position: number;
-  readonly samples: Uint8Array;
+  readonly samples: Buffer;
 }
 
 export interface PlainSegment {

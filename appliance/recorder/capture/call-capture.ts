@@ -50,6 +50,11 @@ export class CallCapture {
   readonly #streams = new Map<string, { readonly stream: Stream; readonly placer: StreamPlacer }>();
   readonly #buffer: AudioBuffer;
   readonly #latestMs: Record<Channel, number> = { caller: 0, callee: 0 };
+  /** Consecutive packets are joined, because fewer objects cost much less garbage collection. */
+  readonly #runs: Record<Channel, { readonly packets: Uint8Array[]; end: number }> = {
+    caller: { packets: [], end: 0 },
+    callee: { packets: [], end: 0 },
+  };
   #call: RecordedCall;
   #pauses: number;
   #part: OpenPart;
@@ -95,6 +100,7 @@ export class CallCapture {
     const previous = this.#call;
     if (call.state === 'paused' && previous.state !== 'paused') {
       for (const { placer } of this.#streams.values()) this.#release(placer, true);
+      this.#flushBoth();
       this.#pauses += 1;
     }
     this.#call = { ...call, generation: Math.max(call.generation, previous.generation) };
@@ -119,13 +125,15 @@ export class CallCapture {
 
   /** Seals the segments that are complete. */
   tick(): void {
-    const { caller, callee } = this.#latestMs;
-    let untilMs = Math.max(Math.min(caller, callee) - REORDER_MS, this.#nowMs() - SILENT_PARTY_MS);
+    let heldSinceMs = Infinity;
     for (const { placer } of this.#streams.values()) {
       this.#release(placer, false);
-      untilMs = Math.min(untilMs, placer.heldSinceMs - SILENT_PARTY_MS);
+      heldSinceMs = Math.min(heldSinceMs, placer.heldSinceMs);
     }
-    this.#part.add(this.#buffer.cut(untilMs));
+    this.#flushBoth();
+    const { caller, callee } = this.#latestMs;
+    const untilMs = Math.max(Math.min(caller, callee) - REORDER_MS, this.#nowMs() - SILENT_PARTY_MS);
+    this.#part.add(this.#buffer.cut(Math.min(untilMs, heldSinceMs - SILENT_PARTY_MS)));
   }
 
   close(reason: EndReason): void {
@@ -134,6 +142,7 @@ export class CallCapture {
   }
 
   takeUpdate(): CallUpdate {
+    this.#flushBoth();
     const streams = [...this.#streams.values()].map(({ stream, placer: { anchor } }) =>
       anchor === undefined ? stream : { ...stream, anchor },
     );
@@ -149,13 +158,28 @@ export class CallCapture {
   #addStream(stream: Stream, anchor?: Anchor): StreamPlacer {
     const { channel } = stream;
     const placer = new StreamPlacer((position, samples) => {
-      const chunk = { channel, pauses: this.#pauses, position, samples };
-      this.#latestMs[channel] = Math.max(this.#latestMs[channel], endMsOf(chunk));
-      this.#buffer.add(chunk);
-      this.#unmirrored.push(chunk);
+      if (position !== this.#runs[channel].end) this.#flush(channel);
+      const run = this.#runs[channel];
+      run.packets.push(samples);
+      run.end = position + samples.length;
     }, anchor);
     this.#streams.set(sourceOf(stream), { stream, placer });
     return placer;
+  }
+
+  #flush(channel: Channel): void {
+    const { packets, end } = this.#runs[channel];
+    if (packets.length === 0) return;
+    const samples = Buffer.concat(packets.splice(0));
+    const chunk = { channel, pauses: this.#pauses, position: end - samples.length, samples };
+    this.#latestMs[channel] = Math.max(this.#latestMs[channel], endMsOf(chunk));
+    this.#buffer.add(chunk);
+    this.#unmirrored.push(chunk);
+  }
+
+  #flushBoth(): void {
+    this.#flush('caller');
+    this.#flush('callee');
   }
 
   #release(placer: StreamPlacer, isFinal: boolean): void {
@@ -171,6 +195,7 @@ export class CallCapture {
   }
 
   #closePart(reason: EndReason): void {
+    this.#flushBoth();
     this.#part.add(this.#buffer.cut(Infinity));
     this.#part.close(reason);
   }

@@ -1,5 +1,4 @@
 /** Encrypts segments and hands them to the archive. This is the only path from audio to the disk. */
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { Log } from '../../../cluster/base/log.js';
 import type { PartManifest, RetentionClass } from '../../../cluster/contracts/recorder.js';
 import { SAMPLES_PER_MS } from '../../../cluster/openpgp/open-segment.js';
@@ -25,6 +24,8 @@ export interface PartSealerOptions {
   readonly archive: ArchivePort;
   readonly takeKey: (retentionClass: RetentionClass) => Promise<SessionKey>;
   readonly seal: typeof sealSegment;
+  /** Resolves in a later turn of the event loop. */
+  readonly nextTurn: () => Promise<void>;
   readonly nextId: () => string;
   readonly log: Log;
 }
@@ -85,11 +86,11 @@ export class PartSealer {
   }
 
   async #seal(part: PartState, { audio, ...entry }: PlainSegment): Promise<void> {
-    const { archive, takeKey, seal } = this.#options;
+    const { archive, takeKey, seal, nextTurn } = this.#options;
     const { identity, partId, seq } = part;
     part.key ??= await takeKey(identity.retentionClass);
     // One segment per turn of the event loop, so that the RTP sockets are read in between.
-    await (this.#turn = this.#turn.then(() => nextTurn()));
+    await (this.#turn = this.#turn.then(nextTurn));
     const header = {
       callId: identity.callId,
       partId,

@@ -30,10 +30,7 @@ export function findRtpAudio(datagram: Buffer): RtpAudio | undefined {
   const paddingBytes = (flags & 0x20) === 0 ? 0 : datagram.readUInt8(datagram.length - 1);
   const length = datagram.length - paddingBytes - start;
   if (length <= 0 || length > SAMPLES_MAX) return undefined;
-  // A copy in Node's buffer pool is much cheaper to keep than the datagram's own allocation.
-  const samples = Buffer.allocUnsafe(length);
-  datagram.copy(samples, 0, start, start + length);
-  if (payloadType === PCMU)
-    for (let index = 0; index < length; index += 1) samples[index] = MULAW_TO_ALAW[samples[index] ?? 0] ?? 0;
+  const payload = new Uint8Array(datagram.buffer, datagram.byteOffset + start, length);
+  const samples = payloadType === PCMA ? payload : payload.map((byte) => MULAW_TO_ALAW[byte] ?? 0);
   return { ssrc: datagram.readUInt32BE(8), timestamp: datagram.readUInt32BE(4), samples };
 }

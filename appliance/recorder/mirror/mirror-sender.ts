@@ -7,7 +7,6 @@ import type { Chunk } from '../capture/audio-buffer.js';
 import type { CallUpdate } from '../capture/call-capture.js';
 import type { MirrorContract } from './mirror-contract.js';
 
-const INTERVAL_MS = 100;
 /** Without calls, a heartbeat tells the partner that this recorder is alive. It is also the retry interval. */
 const HEARTBEAT_MS = 500;
 const ALARM_MS = 30_000;
@@ -20,24 +19,13 @@ export interface MirrorSenderOptions {
   readonly clock: Clock;
 }
 
-/** Joins consecutive packets, which makes the message much cheaper to encode and to keep. */
-function encodeChunks(chunks: readonly Chunk[]): (Omit<Chunk, 'samples'> & { samples: string })[] {
-  const runs: { readonly first: Chunk; readonly pieces: Uint8Array[]; end: number }[] = [];
-  for (const chunk of chunks) {
-    const { channel, pauses, position, samples } = chunk;
-    let run = runs.findLast(({ first }) => first.channel === channel);
-    if (run?.end !== position || run.first.pauses !== pauses) {
-      run = { first: chunk, pieces: [], end: position };
-      runs.push(run);
-    }
-    run.pieces.push(samples);
-    run.end += samples.length;
-  }
-  return runs.map(({ first, pieces }) => ({ ...first, samples: Buffer.concat(pieces).toString('base64') }));
+function encodeChunk(chunk: Chunk): Omit<Chunk, 'samples'> & { readonly samples: string } {
+  return { ...chunk, samples: chunk.samples.toString('base64') };
 }
 
 export class MirrorSender {
   readonly #options: MirrorSenderOptions;
+  #isSending = false;
   #sentAtMs = -Infinity;
   #failure: { readonly sinceMs: number; readonly detail: string } | undefined;
 
@@ -51,13 +39,11 @@ export class MirrorSender {
     return [{ code: 'recordingMirrorDown', detail: failure.detail }];
   }
 
-  async run(): Promise<never> {
-    const { clock } = this.#options;
-    for (;;) {
-      const startMs = clock.monotonicMs();
-      await this.#send(startMs);
-      await clock.sleep(startMs + INTERVAL_MS - clock.monotonicMs());
-    }
+  /** Call it every 100 ms. While a message is in flight, the audio waits for the next one. */
+  tick(): void {
+    if (this.#isSending) return;
+    this.#isSending = true;
+    void this.#send(this.#options.clock.monotonicMs()).finally(() => (this.#isSending = false));
   }
 
   /** A failed update is not repeated: its audio is stored anyway unless this recorder fails within seconds too. */
@@ -70,7 +56,7 @@ export class MirrorSender {
     try {
       await partner('mirror', {
         processId,
-        updates: updates.map(({ call, chunks }) => ({ call, chunks: encodeChunks(chunks) })),
+        updates: updates.map(({ call, chunks }) => ({ call, chunks: chunks.map(encodeChunk) })),
       });
       this.#failure = undefined;
     } catch (error) {

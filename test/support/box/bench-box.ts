@@ -6,7 +6,14 @@ import { UaFarm } from '../../../ops/softphone/ua-farm.js';
 import type { OpenUaCommand } from '../../../ops/softphone/ua-commands.js';
 import { waitFor } from '../wait.js';
 import { largeSeats, PASSWORD, PIN, type LargeSeat } from './large-hospital.js';
-import { clock, isEverythingInSync, makeTestBox, SERVICE_ADDRESSES, SITE_NODES } from './test-box.js';
+import {
+  clock,
+  isEverythingInSync,
+  makeTestBox,
+  SERVICE_ADDRESSES,
+  SITE_NODES,
+  type TestBoxOptions,
+} from './test-box.js';
 
 const PHONE_ADDRESSES = 16;
 
@@ -57,8 +64,9 @@ export async function openCarriers(trunk: UaFarm): Promise<void> {
 export async function withBenchBox(
   calls: CallConfigs,
   use: (box: Box, phones: UaFarm, trunk: UaFarm) => Promise<void>,
+  options: TestBoxOptions = {},
 ): Promise<void> {
-  const { box } = makeTestBox({ calls });
+  const { box } = makeTestBox({ ...options, calls });
   const farms: UaFarm[] = [];
   const farm = async (id: string): Promise<UaFarm> => {
     const started = await UaFarm.start(getSpace(box.plan, id).namespace, clock);

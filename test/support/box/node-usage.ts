@@ -1,4 +1,4 @@
-/** Reads the CPU time used so far by the processes of a lab node. */
+/** Reads the CPU time and memory of the processes of a lab node. */
 import { readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 
 /** One clock tick: USER_HZ is 100 on every Linux that Node runs on (proc(5)). */
@@ -19,22 +19,33 @@ function tryRead<T>(read: () => T): T | undefined {
   }
 }
 
-/** Returns CPU milliseconds by program: `sip-engine`, `calls`, `rtpengine`, `redis` and `other`. */
-export function readNodeUsage(namespace: string): Readonly<Record<string, number>> {
+function listProcesses(namespace: string): readonly { readonly pid: string; readonly name: string }[] {
   const inode = statSync(`/run/netns/${namespace}`).ino;
+  return readdirSync('/proc')
+    .filter((pid) => /^\d+$/.test(pid))
+    .filter((pid) => tryRead(() => readlinkSync(`/proc/${pid}/ns/net`)) === `net:[${String(inode)}]`)
+    .map((pid) => ({ pid, name: nameOf(tryRead(() => readFileSync(`/proc/${pid}/cmdline`, 'utf8')) ?? '') }));
+}
+
+/** Returns CPU milliseconds by program: `sip-engine`, `calls`, `recorder`, `rtpengine`, `redis` and `other`. */
+export function readNodeUsage(namespace: string): Readonly<Record<string, number>> {
   const usage: Record<string, number> = {};
-  for (const pid of readdirSync('/proc').filter((name) => /^\d+$/.test(name))) {
-    if (tryRead(() => readlinkSync(`/proc/${pid}/ns/net`)) !== `net:[${String(inode)}]`) continue;
-    const args = tryRead(() => readFileSync(`/proc/${pid}/cmdline`, 'utf8')) ?? '';
-    const name = nameOf(args);
+  for (const { pid, name } of listProcesses(namespace))
     usage[name] = (usage[name] ?? 0) + (tryRead(() => cpuMsOf(pid)) ?? 0);
-  }
   return usage;
+}
+
+export function readRecorderRssMiB(namespace: string): number {
+  const sizesKiB = listProcesses(namespace)
+    .filter(({ name }) => name === 'recorder')
+    .map(({ pid }) => Number(/^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]));
+  return Math.max(...sizesKiB) / 1024;
 }
 
 function nameOf(words: string): string {
   if (words.includes('programs/sip-engine.js')) return 'sip-engine';
   if (words.includes('programs/calls.js')) return 'calls';
+  if (words.includes('programs/recorder.js')) return 'recorder';
   if (words.includes('rtpengine')) return 'rtpengine';
   return words.includes('redis') ? 'redis' : 'other';
 }

@@ -50,6 +50,7 @@ export function simulateRecorder(nodeId: string, clock: Clock, parts: MemoryPart
     archive,
     takeKey: () => Promise.resolve({ sessionKey: Buffer.alloc(32), keyPackets: [] }),
     seal: (_key, _header, audio) => Promise.resolve(Buffer.from(audio)),
+    nextTurn: () => Promise.resolve(),
     nextId: () => `${nodeId}${String((count += 1))}`,
     log,
   });

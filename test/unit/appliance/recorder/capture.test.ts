@@ -55,7 +55,7 @@ class Pair {
   readonly parts: MemoryPart[] = [];
   readonly caller = partyOf(1);
   readonly callee = partyOf(2);
-  readonly running = new Set<SimulatedRecorder>();
+  readonly running = new Map<SimulatedRecorder, MirrorSender>();
   readonly b = this.start('b', () => this.a);
   a: SimulatedRecorder = this.start('a', () => this.b);
   /** The recorder that receives the RTP copies. */
@@ -76,11 +76,13 @@ class Pair {
       ({ field }) => new Error(field),
     );
     const partner = createClient<MirrorContract>((_name, params) =>
-      Promise.resolve(this.running.has(recorder) && methods['mirror']?.(params)),
+      Promise.resolve(methods['mirror']?.(params)),
     );
     const takeUpdates = () => recorder.capture.takeUpdates();
-    void new MirrorSender({ partner, takeUpdates, processId: name, clock: this.clock }).run();
-    this.running.add(recorder);
+    this.running.set(
+      recorder,
+      new MirrorSender({ partner, takeUpdates, processId: name, clock: this.clock }),
+    );
     return recorder;
   }
 
@@ -108,9 +110,10 @@ class Pair {
       if (nowMs % 1000 === 0)
         this.#listing?.recorder.capture.sync({ calls: [this.#listing.call], ended: [] });
       if (nowMs % 100 !== 0) continue;
-      for (const { capture, replica } of this.running) {
+      for (const [{ capture, replica }, sender] of this.running) {
         capture.tick();
         replica.tick();
+        sender.tick();
       }
     }
   }
@@ -118,7 +121,7 @@ class Pair {
   async end(recorder = this.a, callId = 'call'): Promise<ReturnType<typeof listen>> {
     this.stopListing();
     recorder.capture.sync({ calls: [], ended: [{ callId, reason: 'ended' }] });
-    for (const { sealer } of this.running) await sealer.settle();
+    for (const { sealer } of this.running.keys()) await sealer.settle();
     return listen(this.parts, callId);
   }
 
@@ -293,14 +296,14 @@ spec('recording mirror', (it) => {
     pair.list({ generation: 2 }, pair.b);
     await pair.run(1000);
     assert.equal(await pair.end(pair.b), {
-      caller: [[1, 17_480]],
-      callee: [[2, 17_480]],
-      gaps: [['failover', 220]],
+      caller: [[1, 17_500]],
+      callee: [[2, 17_500]],
+      gaps: [['failover', 200]],
     });
     const tails = pair.parts.filter(({ isMirrored }) => isMirrored);
     assert.equal(
       tails.map(({ segments }) => segments.map(({ durationMs }) => durationMs)),
-      [[1480]],
+      [[1500]],
     );
     assert.is(pair.parts.length, 3);
   });
@@ -329,7 +332,7 @@ spec('recording mirror', (it) => {
     pair.list();
     await pair.run(1000);
     const { caller, gaps } = await pair.end();
-    assert.equal([caller, gaps], [[[1, 4480]], [['interrupted', 620]]]);
+    assert.equal([caller, gaps], [[[1, 4500]], [['interrupted', 600]]]);
   });
 
   it('neither loses nor repeats audio in a planned move and back', async () => {

@@ -43,11 +43,11 @@ spec('recording segments', (it) => {
       const packet = Buffer.from(keyPacket.packet, 'base64');
       assert.equal([packet[0], packet[2]], [0xc1, 6]);
       assert.is(packet.toString('hex', 5, 25), keyPacket.fingerprint);
-      const { data } = await decrypt({
+      const { data } = (await decrypt({
         message: await readMessage({ binaryMessage: Buffer.concat([packet, segment]) }),
         sessionKeys: { data: await vault.unwrap(keyPacket), algorithm: 'aes256' },
         format: 'binary',
-      });
+      })) as { data: Uint8Array };
       assert.ok(audio.equals(data));
     }
   });

@@ -1,0 +1,50 @@
+/**
+ * Plays call control and rtpengine for calls of node a, which costs far less CPU than real calls. Both parties send a
+ * repeated marker every 20 ms. The calls are left open.
+ *
+ *     node feed-recorder-main.js <recorder socket> <marker> <packets> <call ID>...
+ */
+import { createSocket } from 'node:dgram';
+import { once } from 'node:events';
+import { RealClock } from '../../../cluster/base/clock.js';
+import { socketClient } from '../../../cluster/contracts/contract.js';
+import type { RecordedCall, RecorderContract } from '../../../cluster/contracts/recorder.js';
+import { rtpDatagram } from './rtp-datagram.js';
+
+const ADDRESS = '127.0.0.29';
+const PACKET_MS = 20;
+const PACKETS_PER_SYNC = 50;
+const [path = '', marker = '', packets = '', ...callIds] = process.argv.slice(2);
+const clock = new RealClock();
+const recorder = socketClient<RecorderContract>({ path, deadlineMs: 20_000, clock });
+
+const sockets = callIds.flatMap(() => [createSocket('udp4'), createSocket('udp4')]);
+for (const socket of sockets) {
+  await once(socket.bind(0, ADDRESS), 'listening');
+  await new Promise<void>((resolve) => {
+    socket.connect(7000, '127.0.0.31', resolve);
+  });
+}
+const calls = callIds.map((callId, index): RecordedCall => ({
+  callId,
+  generation: 1,
+  retentionClass: 'outpatient',
+  state: 'recording',
+  streams: sockets.slice(2 * index, 2 * index + 2).map((socket, party) => ({
+    channel: party === 0 ? 'caller' : 'callee',
+    address: ADDRESS,
+    port: socket.address().port,
+  })),
+}));
+
+await recorder('sync', { calls, ended: [] });
+const startMs = clock.monotonicMs();
+for (let index = 1; index <= Number(packets); index += 1) {
+  const datagram = rtpDatagram({ ssrc: 1, timestamp: index * 160 }, Buffer.alloc(160, marker));
+  for (const socket of sockets) socket.send(datagram);
+  if (index % PACKETS_PER_SYNC === 0) void recorder('sync', { calls, ended: [] });
+  await clock.sleep(startMs + index * PACKET_MS - clock.monotonicMs());
+}
+await clock.sleep(200);
+await recorder('sync', { calls, ended: [] });
+for (const socket of sockets) socket.close();
