@@ -1,8 +1,7 @@
 /** An HTTP client for a node's panel API, which connects over the lab site's network. */
-import { readFile, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import type { Box } from '../../../ops/lab/box.js';
 import { WAV_RATE } from '../../../ops/prompts/wav.js';
-import type { DemoRole } from '../../../web-admin/auth/model/roles.js';
 import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/auth/totp.js';
 import { clock, SERVICE_ADDRESSES, type SiteNodeId } from '../box/test-box.js';
 import { PASSWORD, readFirstCode } from '../browser/panel-browser.js';
@@ -14,12 +13,9 @@ const TONE_AMPLITUDE = 8000;
 export class PanelClient {
   readonly #box: Box;
   readonly #url: string;
-  readonly #curl: readonly string[];
 
-  private constructor(box: Box, node: SiteNodeId, account = 'first') {
-    const cookies = `${box.stateFolder}/panel-cookies-${account}`;
+  private constructor(box: Box, node: SiteNodeId) {
     this.#box = box;
-    this.#curl = ['curl', '-sk', '-m', '9', '--fail-with-body', '-b', cookies, '-c', cookies];
     this.#url = `https://${SERVICE_ADDRESSES[node]}:8443/api`;
   }
 
@@ -31,23 +27,6 @@ export class PanelClient {
     const { key } = JSON.parse(await panel.post('session/totp/enrol', {})) as { readonly key: string };
     await panel.post('session/totp', { code: totpCode(decodeBase32(key), totpStepOf(clock.wallMs())) });
     return panel;
-  }
-
-  /** Logs in to a demo account. The lab site needs the demo login. */
-  static async openDemo(box: Box, node: SiteNodeId, role: DemoRole): Promise<PanelClient> {
-    const panel = new PanelClient(box, node, role);
-    await panel.post('session/demo', { role });
-    return panel;
-  }
-
-  /** Gets a byte range of a resource. `tookMs` excludes the connection setup, because a browser reuses connections. */
-  async getRange(path: string, start: number, bytes: number): Promise<{ body: Buffer; tookMs: number }> {
-    const file = `${this.#box.stateFolder}/panel-download`;
-    const range = `${String(start)}-${String(start + bytes - 1)}`;
-    const options = ['-r', range, '-o', file, '-w', '%{time_appconnect} %{time_total}'];
-    const times = await this.#box.runIn('his', [...this.#curl, ...options, `${this.#url}/${path}`]);
-    const [connectedSeconds = NaN, totalSeconds = NaN] = times.split(' ').map(Number);
-    return { body: await readFile(file), tookMs: (totalSeconds - connectedSeconds) * 1000 };
   }
 
   /**
@@ -77,7 +56,9 @@ export class PanelClient {
    * @param data In curl's syntax: `@` followed by a path, or the body itself.
    */
   #send(path: string, type: string, data: string): Promise<string> {
+    const cookies = `${this.#box.stateFolder}/panel-cookies`;
+    const words = ['curl', '-sk', '-m', '5', '--fail-with-body', '-b', cookies, '-c', cookies];
     const headers = ['-H', 'X-Wardline: 1', '-H', `Content-Type: ${type}`];
-    return this.#box.runIn('his', [...this.#curl, ...headers, '--data-binary', data, `${this.#url}/${path}`]);
+    return this.#box.runIn('his', [...words, ...headers, '--data-binary', data, `${this.#url}/${path}`]);
   }
 }

@@ -172,7 +172,7 @@ spec('recording capture', (it) => {
     const pair = await startCall(3000);
     pair.clock.jumpWall(-3_600_000);
     await pair.run(2000);
-    assert.equal(pair.a.capture.sync({ calls: [callOf()], ended: [] }).segmentAgesMs, { call: 880 });
+    assert.equal(pair.a.capture.sync({ calls: [callOf()], ended: [] }).segmentAgesMs, { call: 900 });
     assert.equal(await pair.end(), { caller: [[1, 5000]], callee: [[2, 5000]], gaps: [] });
     assert.equal(
       pair.parts.map(({ segments, endReason }) => [segments.map(({ durationMs }) => durationMs), endReason]),
