@@ -154,5 +154,7 @@ export async function findRecipient(
 ): Promise<Recipient | undefined> {
   const certificate = await readKey({ armoredKey });
   const subkey = certificate.subkeys.find((candidate) => candidate.getFingerprint() === fingerprint);
-  return subkey === undefined ? undefined : { vaultId, certificate, subkey, expiresWallMs: Infinity };
+  return subkey === undefined
+    ? undefined
+    : { vaultId, certificate: certificate.toPublic(), subkey, expiresWallMs: Infinity };
 }

@@ -86,7 +86,7 @@ export async function* encryptExport(input: ExportInput): AsyncGenerator<Uint8Ar
   const binarySignature = packet(PACKET_TAG.signature, finish(await input.signDigest(digest)));
   const encrypted: unknown = await encrypt({
     message: await createMessage({ binary: streamOf(readAgain(read, signedContent)), filename, date }),
-    encryptionKeys: recipient,
+    encryptionKeys: recipient.toPublic(),
     signature: await readSignature({ binarySignature }),
     format: 'binary',
     date,

@@ -105,7 +105,7 @@ spec('OpenPGP interoperability of the key vault', { deadlineMs: 30_000 }, (it, b
     const decrypted = await openpgp.decrypt({
       message,
       decryptionKeys: await openpgp.readPrivateKey({ armoredKey: privateKey }),
-      verificationKeys: await openpgp.readKey({ armoredKey: certificates.signing }),
+      verificationKeys: (await openpgp.readKey({ armoredKey: certificates.signing })).toPublic(),
       expectSigned: true,
       format: 'binary',
     });
