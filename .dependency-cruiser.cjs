@@ -42,6 +42,7 @@ const CALL_CONTROL_FOLDERS = [
   'replication',
   'failover',
   'api',
+  'wiring',
 ];
 const PURE = '^(appliance|web-admin)/.*/model/';
 const BROWSER = '^web-admin/(ui|features/[^/]+/ui)/';

@@ -35,12 +35,14 @@ import { siteRoleFile } from '../../firmware-config/paths/site-role-file.js';
 import { makeLiveStatePassword } from '../../firmware-config/secrets/telephony-secrets.js';
 import { sipEngineFiles } from '../../firmware-config/paths/sip-engine-files.js';
 import { adminMethods, type AdminParts } from './api/admin-methods.js';
-import { composeCallControl, type CallControlOptions, type CallControlParts } from './compose.js';
+import { composeCallControl, type CallControlParts } from './compose.js';
+import type { CallControlOptions } from './wiring/parts.js';
 import { CdrWriter } from './cdr/cdr-writer.js';
 import { DialogSyncMonitor } from './replication/dialog-sync-monitor.js';
 import { openRecords, type OpenedRecords, type OpenRecordsOptions } from './cdr/open-cdr-store.js';
 import { openPartner } from './replication/open-partner-link.js';
 import { openSrtpSync, openPartnerRecords } from './replication/open-srtp-sync.js';
+import { openRecorder } from './recording/open-recorder.js';
 import { openReconciler } from './failover/open-reconciler.js';
 import type { Reconciler } from './failover/reconciler.js';
 import {
@@ -99,6 +101,7 @@ function mediaOf(
     url: `ws://${LOOPBACK}:${String(ports.rtpengineHttp)}`,
     dtmfPort: ports.dtmfLog,
     loopback: relayLoopbackOf(own.id),
+    loopbackOf: relayLoopbackOf,
     interfaceOf: relayInterfaceOf,
     readReplica: async (mediaCallId) => (await replicas?.notifyLocal(mediaCallId)) === true,
     clock,
@@ -324,6 +327,7 @@ async function main(): Promise<void> {
     dispatch: dispatchSettingsOf(telephony, routing),
     serviceAddresses: serviceAddressesOf(site, own.id),
     prompts: promptsOf({ ...configs, telephony }, recordings),
+    recorder: openRecorder(configs, clock),
     credentialsOf: (id) => secrets.get(id),
     onReplicas: (listeners) => void reconciler.onPartner(listeners),
     ...siteRoleChecks(siteRoleFile(node)),

@@ -12,6 +12,20 @@ export interface ControlParty {
   readonly seatId?: string;
 }
 
+/**
+ * - `never`: the policy forbids recording. `off`: an agent may start it.
+ * - `notice`: the notice is playing or due. `declined`: a party has refused.
+ * - `failed`: the call should be recorded, but the notice could not be played or nothing is being stored.
+ */
+export type RecordingStatus = 'never' | 'off' | 'notice' | 'declined' | 'recording' | 'paused' | 'failed';
+
+/** Why calls on this node that should be recorded are not. */
+export interface ControlRecording {
+  readonly isRecorderUnreachable: boolean;
+  readonly callsWithoutSegments: number;
+  readonly callsWithoutNotice: number;
+}
+
 export interface ControlCall {
   readonly callId: string;
   readonly name: string;
@@ -35,6 +49,8 @@ export interface ControlCall {
   readonly homeNodeId?: string;
   readonly caller: ControlParty;
   readonly other?: ControlParty;
+  /** Absent in older releases. */
+  readonly recording?: RecordingStatus;
 }
 
 export interface ControlSeat {
@@ -160,6 +176,7 @@ export interface ControlStatus {
       readonly isStoreReachable: boolean;
     };
   };
+  readonly recording?: ControlRecording;
   readonly liveState?: LiveRecordsStatus;
   /** The panel shows each with the texts `alarm.calls.<code>` and `alarm.calls.<code>.next`. */
   readonly alarms?: readonly ServiceAlarm[];

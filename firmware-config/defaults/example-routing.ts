@@ -9,19 +9,33 @@ export const exampleRouting = {
     shortDigitsMax: 5,
   },
   departments: [
-    { id: 'emergency', names: { zh: '急诊', en: 'Emergency' } },
-    { id: 'reception', names: { zh: '总机', en: 'Reception' } },
+    {
+      id: 'emergency',
+      names: { zh: '急诊', en: 'Emergency' },
+      recording: { mode: 'always', retentionClass: 'emergency' },
+    },
+    {
+      id: 'reception',
+      names: { zh: '总机', en: 'Reception' },
+      recording: { mode: 'always', retentionClass: 'outpatient' },
+    },
     {
       id: 'appointments',
       names: { zh: '预约挂号', en: 'Appointments' },
       hours: { weekly: [{ days: [1, 2, 3, 4, 5, 6], from: '07:30', to: '18:00' }], exceptions: [] },
       closedTo: 'reception',
+      recording: { mode: 'always', retentionClass: 'outpatient' },
     },
-    { id: 'fever-clinic', names: { zh: '发热门诊', en: 'Fever clinic' } },
+    {
+      id: 'fever-clinic',
+      names: { zh: '发热门诊', en: 'Fever clinic' },
+      recording: { mode: 'onDemand', retentionClass: 'outpatient' },
+    },
     {
       id: 'complaints',
       names: { zh: '投诉与建议', en: 'Complaints' },
       hours: { weekly: [{ days: [1, 2, 3, 4, 5], from: '08:30', to: '17:00' }], exceptions: [] },
+      recording: { mode: 'never', retentionClass: 'outpatient' },
     },
   ],
   numbers: [

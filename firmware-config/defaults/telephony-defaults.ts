@@ -9,6 +9,8 @@ export const TELEPHONY_DEFAULTS = {
     ready: '*13',
     notReady: '*14',
     disposition: '*15',
+    record: '*16',
+    pauseRecording: '*17',
     emergency: '*99',
   },
   /**

@@ -3,6 +3,7 @@
  * Pure.
  */
 import { normalisePattern, type NumberPlan } from '../../cluster/base/telephone-number.js';
+import { RECORDING_DECLINE_KEY } from '../../cluster/base/recording-policy.js';
 import { checkDuplicates, isInCycle } from '../validate/check-lists.js';
 import { checkAgainstSchema } from '../validate/check-schema.js';
 import { deepFreeze, invalidConfig, type Problem } from '../validate/problems.js';
@@ -67,6 +68,17 @@ function checkEmergency(routing: Routing): Problem[] {
   if (routing.numbers.some(({ isEmergency }) => isEmergency)) return [];
   const problem = 'no number is marked as an emergency number';
   return [{ path: 'numbers', problem, fix: 'Mark at least one with "isEmergency": true.' }];
+}
+
+/** Reports DTMF options that a caller would trigger by declining the recording. */
+function checkDeclineKey({ departments, dtmf }: Routing): Problem[] {
+  const recorded = departments.filter(({ recording }) => recording?.mode === 'always').map(({ id }) => id);
+  return dtmf.flatMap(({ key, departmentId }, index) => {
+    if (key !== RECORDING_DECLINE_KEY || !recorded.some((id) => id === (departmentId ?? id))) return [];
+    const problem = 'callers press this key to decline the recording';
+    const fix = 'Choose another key, or limit the option to a department that is not always recorded.';
+    return [{ path: `dtmf[${String(index)}].key`, problem, fix }];
+  });
 }
 
 function isInOrder(from: string, to: string): boolean {
@@ -138,6 +150,7 @@ export function parseRouting(input: unknown): Routing {
     ...checkReferences(routing),
     ...checkUnique(routing),
     ...checkEmergency(routing),
+    ...checkDeclineKey(routing),
     ...checkHours(routing),
     ...checkCycles(routing),
   ];

@@ -3,6 +3,11 @@
  * `description` is the fix that is shown when its value is invalid.
  */
 import Type, { type Static } from 'typebox';
+import {
+  DEFAULT_RECORDING_POLICY,
+  RECORDING_MODES,
+  RETENTION_ORDER,
+} from '../../cluster/base/recording-policy.js';
 import { id, names, strict, version } from './fields.js';
 
 const numberPattern = Type.String({
@@ -42,6 +47,19 @@ const action = Type.Union(
 
 const digits = (what: string, example: string) =>
   Type.String({ pattern: '^\\d{1,6}$', description: `Enter ${what} as digits, such as ${example}.` });
+
+const recordingPolicy = Type.Optional(
+  Type.Object(
+    {
+      mode: Type.Enum(RECORDING_MODES, { description: 'Use "always", "onDemand" or "never".' }),
+      retentionClass: Type.Enum(RETENTION_ORDER, {
+        default: DEFAULT_RECORDING_POLICY.retentionClass,
+        description: 'Use "outpatient", "inpatient" or "emergency".',
+      }),
+    },
+    strict,
+  ),
+);
 
 export const DepartmentSchema = Type.Object(
   {
@@ -88,6 +106,7 @@ export const DepartmentSchema = Type.Object(
       ),
     ),
     closedTo: Type.Optional(id('the department')),
+    recording: recordingPolicy,
   },
   strict,
 );
@@ -187,6 +206,7 @@ export const RoutingConfigSchema = Type.Object(
       { default: [], maxItems: 200, description: 'List at most 200 rules.' },
     ),
     otherwise: Type.Optional(Type.Object(target, strict)),
+    recording: Type.Optional(Type.Object({ outgoing: recordingPolicy, internal: recordingPolicy }, strict)),
   },
   strict,
 );

@@ -119,6 +119,8 @@ const FeatureCodesSchema = Type.Object(
     ready: featureCode(TELEPHONY_DEFAULTS.featureCodes.ready),
     notReady: featureCode(TELEPHONY_DEFAULTS.featureCodes.notReady),
     disposition: featureCode(TELEPHONY_DEFAULTS.featureCodes.disposition),
+    record: featureCode(TELEPHONY_DEFAULTS.featureCodes.record),
+    pauseRecording: featureCode(TELEPHONY_DEFAULTS.featureCodes.pauseRecording),
     emergency: featureCode(TELEPHONY_DEFAULTS.featureCodes.emergency),
   },
   { ...strict, default: {} },

@@ -25,6 +25,10 @@ export const PROMPTS: Readonly<Record<string, PromptText>> = {
     zh: '如果是急症，请按一。',
     en: 'If this is an emergency, press one.',
   },
+  recordingNotice: {
+    zh: '本次通话将被录音，拒绝请按九。',
+    en: 'This call will be recorded. To decline, press nine.',
+  },
   position: { zh: '您前面排队的位置是第', en: 'Your position in the queue is' },
   callbackOffer: {
     zh: '如果不想继续等待，请按二，我们会按您的排队顺序给您回电。',
@@ -61,6 +65,13 @@ export const PROMPTS: Readonly<Record<string, PromptText>> = {
   nothingToNote: { zh: '没有需要记录的通话。', en: 'There is no call to wrap up.' },
   notNow: { zh: '系统暂时无法处理，请稍后再试。', en: 'That is not available now. Please try again.' },
   emergencyRaised: { zh: '已升级为急症。', en: 'Call escalated to emergency.' },
+  recordingRequested: {
+    zh: '返回通话后播放录音提示。',
+    en: 'Return to the call to play the recording notice.',
+  },
+  recordingOn: { zh: '正在录音。', en: 'Recording is on.' },
+  recordingPaused: { zh: '录音已暂停。', en: 'Recording is paused.' },
+  recordingUnavailable: { zh: '本次通话不能更改录音。', en: 'Recording cannot be changed for this call.' },
   noCall: { zh: '当前没有通话。', en: 'No active call.' },
 };
 

@@ -73,6 +73,7 @@ spec('rtpengine commands', { deadlineMs: 40_000 }, (it) => {
     const media = new RtpengineMedia({
       url: relay.url,
       loopback: 'lo',
+      loopbackOf: () => 'lo',
       interfaceOf: () => 'lo',
       dtmfPort: 0,
       clock,

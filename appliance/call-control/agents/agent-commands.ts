@@ -73,7 +73,10 @@ export class AgentCommands {
         this.#options.apply(entry, { kind: 'disposition', callId, code: command.code });
         return 'dispositionOk';
       }
+      // These act on a call and are executed by PhoneRequests.
       case 'emergency':
+      case 'record':
+      case 'pauseRecording':
         return 'notLoggedIn';
     }
   }

@@ -26,6 +26,8 @@ export interface PhoneRequestsOptions {
   readonly seats: Pick<SeatRegistry, 'command' | 'findByExtension' | 'register' | 'setDialling'>;
   readonly blf: Pick<BlfNotifier, 'statusOf'>;
   readonly triggers: Pick<Triggers, 'hotKey'>;
+  /** Executes a recording command on the seat's call and returns the prompt. */
+  readonly commandRecording: (seatId: string, command: 'record' | 'pauseRecording') => string;
   readonly legs: LegClaims;
   readonly partner: {
     command(seatId: string, command: FeatureCommand): Promise<string | undefined>;
@@ -131,6 +133,8 @@ export class PhoneRequests {
   /** Executes a command dialled on this node or the partner, as far as this node is able to. */
   executeLocally(seatId: string, command: FeatureCommand): Promise<string> {
     if (command.kind === 'emergency') return Promise.resolve(this.#options.triggers.hotKey(seatId));
+    if (command.kind === 'record' || command.kind === 'pauseRecording')
+      return Promise.resolve(this.#options.commandRecording(seatId, command.kind));
     return this.#options.seats.command(seatId, command);
   }
 }

@@ -364,6 +364,12 @@ export class SeatRegistry {
     return this.#seats.get(seatId)?.state.agentId;
   }
 
+  /** Returns the departments of the seat's agent or, if the agent has none, of the seat. */
+  departmentsOf(seatId: string): readonly string[] {
+    const entry = this.#seats.get(seatId);
+    return entry === undefined ? [] : this.#departmentsOf(entry);
+  }
+
   /** Returns the seat's SIP URIs, grouped by device. */
   devicesOf(seatId: string): readonly (readonly string[])[] {
     const entry = this.#seats.get(seatId);
@@ -588,18 +594,22 @@ export class SeatRegistry {
     return isDialling && liveRecords.state === 'ready' ? { ...liveRecords, state: 'notReady' } : liveRecords;
   }
 
+  #departmentsOf({ seat, state }: SeatEntry): readonly string[] {
+    const person = state.agentId === undefined ? undefined : this.#agents.get(state.agentId);
+    return person?.departments.length ? person.departments : seat.departments;
+  }
+
   #seatUpdateOf(entry: SeatEntry): SeatUpdate {
     const { seat, state, homeNodeId } = entry;
     const { clock } = this.#options;
     const person = state.agentId === undefined ? undefined : this.#agents.get(state.agentId);
-    const departments = person?.departments.length ? person.departments : seat.departments;
     const skills = new Set([...seat.skills, ...(person?.skills ?? [])]);
     return {
       seatId: seat.id,
       agentId: state.agentId,
       state: state.name,
       reason: state.reason,
-      departmentIds: departments,
+      departmentIds: this.#departmentsOf(entry),
       skills: Object.fromEntries([...skills].map((skill) => [skill, 1])),
       takesEmergencies: seat.takesEmergencies,
       isReachable: isReachable(entry, clock.wallMs()),

@@ -8,6 +8,7 @@ import type { CallRegistry } from '../calls/call-registry.js';
 import type { TestCalls } from '../diagnostics/test-calls.js';
 import type { Admission } from '../inbound/admission.js';
 import type { OverloadControl } from '../inbound/overload-control.js';
+import type { CallRecording } from '../recording/call-recording.js';
 import type { Partner } from '../replication/partner-sync.js';
 import type { DialPlan } from '../routing/dial-plan.js';
 import type { Triggers } from '../routing/triggers.js';
@@ -29,6 +30,7 @@ export interface AdminControl {
   readonly partner: Pick<Partner, 'status'>;
   readonly phones: Pick<PhoneRequests, 'command'>;
   readonly queue: Pick<AcdBridge, 'waiting'>;
+  readonly recording: Pick<CallRecording, 'status' | 'statusOf'>;
   readonly registrar: Pick<TrunkRegistrar, 'list'>;
   readonly seats: Pick<SeatRegistry, 'findSeat' | 'list' | 'nodes'>;
   readonly tests: Pick<TestCalls, 'list' | 'run'>;

@@ -78,7 +78,7 @@ function commandOf({ command: name, numbers = [] }: Params<'commandSeat'>): Feat
   const command = makeCommand(name, numbers);
   if (command !== undefined) return command;
   const fix =
-    'Use "login" with the agent ID and PIN, "notReady" with an optional reason code, "disposition" with its code, or "logout", "ready" or "emergency" without numbers. Numbers are strings of digits.';
+    'Use "login" with the agent ID and PIN, "notReady" with an optional reason code, "disposition" with its code, or "logout", "ready", "record", "pauseRecording" or "emergency" without numbers. Numbers are strings of digits.';
   throw applianceErrors.CALLS_BAD_COMMAND({
     field: 'command',
     problem: 'unknown command or wrong numbers',
@@ -174,6 +174,7 @@ function statusOf(parts: AdminParts): Unserialised<ControlStatus> {
     },
     records: store.status(),
     liveState: liveRecords.status(),
+    recording: control.recording.status,
     reconciled: reconciler.findings,
     takeovers: takeover.notes,
   };
@@ -194,7 +195,7 @@ async function commandSeat(
 }
 
 /** Describes a call for the panel, which shows the same caller number as the phones do. */
-function describeCall(call: CallState): Unserialised<ControlCall> {
+function describeCall(call: CallState, { recording }: AdminControl): Unserialised<ControlCall> {
   const { callId, homeNodeId, name, direction, queuePosition, dialled, openedWallMs, departmentId } = call;
   const shown = (party: Party): Party =>
     party.kind === 'trunk'
@@ -212,6 +213,7 @@ function describeCall(call: CallState): Unserialised<ControlCall> {
     isEmergency: isUrgent(call),
     caller: shown(call.caller.party),
     other: call.other === undefined ? undefined : shown(call.other.party),
+    recording: recording.statusOf(call),
     ringingSeatIds: Object.values(call.ringing).flatMap(({ target }) =>
       target.kind === 'seat' ? [target.seatId] : [],
     ),
@@ -233,7 +235,7 @@ function snapshotMethods(parts: AdminParts): Pick<Handlers<CallControlContract>,
   const { control } = parts;
   const methods = {
     status: () => statusOf(parts),
-    calls: () => control.calls.states.map(describeCall),
+    calls: () => control.calls.states.map((call) => describeCall(call, control)),
     seats: () => control.seats.list(),
     trunks: () => trunksOf(control),
     queue: () => control.queue.waiting,

@@ -1,4 +1,4 @@
-/** What a `CallSession` shares with its bridge, prompt player and media recovery. */
+/** What a `CallSession` shares with its bridge, prompt player, media recovery and taps. */
 import type { Log } from '../../../cluster/base/log.js';
 import type { MediaLeg } from '../ports/media-port.js';
 import type { CallEvent, CallState, Leg } from './model/call-types.js';
@@ -18,6 +18,8 @@ export interface CallContext {
   readonly agreed: (leg: Pick<Leg, 'legId' | 'sdp'>) => string;
   /** Whether the call is active and the leg is its caller, its other party or a party that is joining. */
   readonly isHere: (legId: string) => boolean;
+  /** Reports that rtpengine now receives another codec from the leg. */
+  readonly onCodecChanged: (legId: string) => void;
   /** Runs `act` and logs a failure. Never rejects. */
   readonly logOnError: (act: () => Promise<void>) => Promise<void>;
   readonly log: Log;

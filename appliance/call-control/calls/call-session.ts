@@ -18,6 +18,7 @@ import { CallBridge } from './call-bridge.js';
 import type { CallContext } from './call-context.js';
 import type { CallServices } from './call-services.js';
 import { MediaRecovery } from './media-recovery.js';
+import { MediaTaps, type CallTaps } from './media-taps.js';
 import { PromptPlayer } from './prompt-player.js';
 import { shiftTimestamps } from './model/clock-offset.js';
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
@@ -46,6 +47,7 @@ export class CallSession {
   readonly #bridge: CallBridge;
   readonly #player: PromptPlayer;
   readonly #recovery: MediaRecovery;
+  readonly #taps: MediaTaps;
   readonly #events: CallEvent[] = [];
   #state: CallState;
   #isRunning = false;
@@ -153,11 +155,15 @@ export class CallSession {
       mediaLeg: (legId) => this.#mediaLeg(legId),
       agreed: (leg) => this.#agreed(leg),
       isHere: (legId) => this.#isHere(legId),
+      onCodecChanged: (legId) => {
+        this.#taps.onCodecChanged(legId);
+      },
       logOnError: (act) => this.#logOnError(act),
       log: this.#log,
     };
     this.#player = new PromptPlayer(call, options);
     this.#recovery = new MediaRecovery(call, options, this.#player);
+    this.#taps = new MediaTaps(call, options, this.#recovery);
     this.#bridge = new CallBridge(call, options, {
       player: this.#player,
       recovery: this.#recovery,
@@ -169,6 +175,10 @@ export class CallSession {
 
   get state(): CallState {
     return this.#state;
+  }
+
+  get taps(): CallTaps {
+    return this.#taps;
   }
 
   apply(event: CallEvent): void {
@@ -222,6 +232,8 @@ export class CallSession {
     this.#state = state;
     this.#options.services.onState(state);
     try {
+      this.#taps.onRestored();
+      this.#taps.update();
       for (const effect of effects) this.#run(effect);
     } catch (error) {
       this.#abort(error);
@@ -278,9 +290,15 @@ export class CallSession {
     this.#player.announce(files, ifBusy);
   }
 
-  /** Restores playback after an rtpengine restart; see {@link PromptPlayer.restorePlayback}. */
+  /** Plays a notice that takes precedence over other playback; see {@link PromptPlayer.playNotice}. */
+  playNotice(files: readonly string[], stopped: AbortSignal): Promise<void> {
+    return this.#player.playNotice(files, stopped);
+  }
+
+  /** Restores playback and checks the taps after an rtpengine restart; see {@link PromptPlayer.restorePlayback}. */
   restorePlayback(): void {
     this.#player.restorePlayback();
+    this.#taps.onRestored();
   }
 
   #step(event: CallEvent): void {
@@ -288,6 +306,7 @@ export class CallSession {
     const { state, effects } = nextCallState(this.#state, event, clock.wallMs());
     this.#state = state;
     services.onState(state);
+    this.#taps.update();
     for (const effect of effects) this.#run(effect);
     this.#player.forgetDepartedLegs();
     this.#bridge.forgetOffers(Object.keys(state.ringing).concat(state.joining?.leg.legId ?? []));

@@ -98,7 +98,7 @@ export class MediaRecovery {
    *   of three parties crashes rtpengine 10.5.3 and with it the media of all calls (measured).
    */
   async #renewAtRelay(leg: Leg, sdp: string): Promise<string | undefined> {
-    if (this.#isRenewing) return undefined;
+    if (this.isRenewing) return undefined;
     const { legId } = leg;
     const previousCodec = codecOf(this.#call.agreed(leg));
     // Both parties may offer at once, so read the state only after the first offer has been applied.
@@ -111,8 +111,11 @@ export class MediaRecovery {
       const answer = await this.#options.media.renew(this.#call.mediaLeg(legId), sdp, party);
       this.#reinvitePending.delete(legId);
       this.#call.apply({ kind: 'legRenegotiated', legId, sdp, isHold: isHold(sdp) });
-      // Restart playback, which otherwise continues in its original codec.
-      if (codecOf(answer) !== previousCodec) void this.#call.logOnError(() => this.#player.playMusic(legId));
+      if (codecOf(answer) !== previousCodec) {
+        // Restart playback, which otherwise continues in its original codec.
+        void this.#call.logOnError(() => this.#player.playMusic(legId));
+        this.#call.onCodecChanged(legId);
+      }
       return answer;
     });
   }
@@ -184,7 +187,7 @@ export class MediaRecovery {
    */
   checkPort(answer: string): void {
     const { legId, isAnswered } = this.#call.state().caller;
-    if (!isAnswered || this.#isRenewing || this.#reinvitePending.has(legId)) return;
+    if (!isAnswered || this.isRenewing || this.#reinvitePending.has(legId)) return;
     if (!isAtOtherPort(this.#options.signalling.lastSentSdp(legId) ?? '', answer)) return;
     this.#call.log.warn({ leg: legId }, 'rtpengine changed the port of the caller; rebuilding the media');
     this.#call.apply({ kind: 'mediaLost' });
@@ -390,8 +393,13 @@ export class MediaRecovery {
     }
   }
 
-  get #isRenewing(): boolean {
+  get isRenewing(): boolean {
     return this.#renewals > 0;
+  }
+
+  /** Settles when the renewals that have been requested so far are finished. Never rejects. */
+  get renewal(): Promise<void> {
+    return this.#renewal;
   }
 
   /**
@@ -399,7 +407,7 @@ export class MediaRecovery {
    * @throws MEDIA_UNREACHABLE on timeout.
    */
   async untilRenewed(): Promise<void> {
-    if (!this.#isRenewing) return;
+    if (!this.isRenewing) return;
     const isLate = this.#options.clock.sleep(MEDIA_RENEWAL_TIMEOUT_MS).then(() => true);
     if ((await Promise.race([this.#renewal, isLate])) === true)
       throw mediaErrors.MEDIA_UNREACHABLE({ command: 'offer' });

@@ -28,6 +28,8 @@ export class PromptPlayer {
    * The announcements queued for the caller before music resumes. Played concurrently, they would cut each other off.
    */
   #announcements: { readonly files: string[]; readonly stopped: AbortController } | undefined;
+  /** The notice that is playing. Music and announcements wait until it is over. */
+  #notice: { readonly over: Promise<void>; isInterrupted: boolean } | undefined;
   #closingAnnouncement: Promise<void> = Promise.resolve();
   readonly #hasHungUp = new AbortController();
 
@@ -83,8 +85,65 @@ export class PromptPlayer {
    * media blocks of its last save.
    */
   restorePlayback(): void {
+    if (this.#notice !== undefined) this.#notice.isInterrupted = true;
     if (this.#call.state().wasSilenced) void this.#call.logOnError(() => this.unblock());
     for (const legId of this.#music) void this.#call.logOnError(() => this.playMusic(legId));
+  }
+
+  /**
+   * Plays files to a queued caller, ahead of the greeting, or to both connected parties, who cannot hear each other
+   * meanwhile. Abort `stopped` before the parties or their hold state change.
+   * @throws If it is stopped or rtpengine cannot play a file, so that the notice has not been heard in full.
+   */
+  async playNotice(files: readonly string[], stopped: AbortSignal): Promise<void> {
+    const { clock } = this.#options;
+    const { caller, other } = this.#call.state();
+    const legIds = other === undefined ? [caller.legId] : [caller.legId, other.legId];
+    let release = (): void => undefined;
+    const notice = { over: new Promise<void>((resolve) => (release = resolve)), isInterrupted: false };
+    const finish = (): void => {
+      if (this.#notice !== notice) return;
+      this.#notice = undefined;
+      release();
+      void this.#call.logOnError(() => this.#endNotice(legIds));
+    };
+    this.#notice = notice;
+    stopped.addEventListener('abort', finish);
+    try {
+      await clock.sleep(GREETING_AFTER_MS, stopped);
+      if (other !== undefined) this.#call.apply({ kind: 'silenced' });
+      do {
+        notice.isInterrupted = false;
+        for (const file of files)
+          await clock.sleep(await this.#playNoticeFile(legIds, file, stopped), stopped);
+      } while (this.#notice?.isInterrupted === true);
+    } finally {
+      finish();
+    }
+  }
+
+  /** @returns The duration of the file. */
+  #playNoticeFile(legIds: readonly string[], file: string, stopped: AbortSignal): Promise<number> {
+    return this.#call.inOrder(async () => {
+      stopped.throwIfAborted();
+      const legs = legIds.map(this.#call.mediaLeg);
+      if (legs.length === 1) for (const legId of legIds) this.#playing.add(legId);
+      let lengthMs = 0;
+      for (const leg of legs) {
+        const others = legs.filter((one) => one !== leg);
+        ({ lengthMs } = await this.#options.media.play(leg, others, { file }));
+      }
+      return lengthMs;
+    });
+  }
+
+  async #endNotice(legIds: readonly string[]): Promise<void> {
+    if (this.#call.state().name === 'ended') return;
+    if (legIds.length > 1)
+      await this.#call.inOrder(async () => {
+        for (const leg of legIds.map(this.#call.mediaLeg)) await this.#options.media.stopPlaying(leg, [leg]);
+      });
+    else if (this.#announcements === undefined) await this.playMusic(legIds[0] ?? '');
   }
 
   async startMusic(legId: string): Promise<void> {
@@ -106,7 +165,7 @@ export class PromptPlayer {
   async playMusic(legId: string): Promise<void> {
     const { media, prompts } = this.#options;
     await this.#call.inOrder(async () => {
-      if (!this.#music.has(legId)) return;
+      if (!this.#music.has(legId) || this.#notice !== undefined) return;
       this.#playing.add(legId);
       await media.play(this.#call.mediaLeg(legId), this.#silence(legId), {
         file: prompts.music,
@@ -151,6 +210,7 @@ export class PromptPlayer {
    */
   async #playFiles(legId: string, files: string[], stopped: AbortSignal): Promise<void> {
     for (let file = files.shift(); file !== undefined; file = files.shift()) {
+      while (this.#notice !== undefined) await this.#notice.over;
       if (!this.#music.has(legId) || stopped.aborted) return;
       this.#playing.add(legId);
       const lengthMs = await this.#playFile(legId, file, () => this.#silence(legId));

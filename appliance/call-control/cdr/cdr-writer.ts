@@ -16,7 +16,7 @@ export interface CdrWriterOptions {
   readonly nextId: () => string;
 }
 
-type CdrFields = Omit<CallAttributes, 'recording'> & Pick<OpenedCall, 'openedWallMs'>;
+type CdrFields = CallAttributes & Pick<OpenedCall, 'openedWallMs'>;
 
 function nameOf(party: Party): string {
   return party.kind === 'trunk' ? party.number : party.seatId;
@@ -124,6 +124,7 @@ export class CdrWriter implements CallObserver {
       answeredWallMs,
       other,
       caller,
+      recording,
     }: CallState,
     before: CdrFields | undefined,
   ): CdrFields {
@@ -142,6 +143,7 @@ export class CdrWriter implements CallObserver {
       answeredWallMs: answeredWallMs ?? null,
       seat: seatId,
       agent: seatId === null ? null : (this.#options.agentOf(seatId) ?? known),
+      recording: recording?.retentionClass !== undefined,
     };
   }
 }

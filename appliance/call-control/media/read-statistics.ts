@@ -40,3 +40,15 @@ export function readStatistics(answer: Fields): MediaStatistics {
   });
   return Object.fromEntries(legs);
 }
+
+/** Lists the parties that receive a copy of another party's media. */
+export function readSubscribers(
+  answer: Fields,
+): readonly { readonly tag: string; readonly isAnswered: boolean }[] {
+  return Object.entries(fields(answer['tags'])).flatMap(([tag, tagInfo]) => {
+    const { subscriptions, medias } = fields(tagInfo);
+    if (!list(subscriptions).some(({ type }) => type === 'pub/sub')) return [];
+    const [stream] = list(list(medias)[0]?.['streams']);
+    return { tag, isAnswered: count(fields(stream?.['endpoint'])['port']) > 0 };
+  });
+}

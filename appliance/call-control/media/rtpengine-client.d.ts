@@ -13,6 +13,8 @@ declare module 'rtpengine-client' {
     | 'stopMedia'
     | 'blockMedia'
     | 'unblockMedia'
+    | 'subscribeRequest'
+    | 'subscribeAnswer'
     | 'unsubscribe';
 
   class WsClient extends EventEmitter {

@@ -16,11 +16,13 @@ import type {
   PlayOptions,
   Playing,
 } from '../ports/media-port.js';
+import type { TapPort } from '../ports/tap-port.js';
 import { mediaErrors } from './errors.js';
 import { openDtmfListener, type DtmfListener } from './dtmf-listener.js';
 import type { NgAnswer } from './ng-connection.js';
 import { NgPool, type Rank } from './ng-pool.js';
 import { readStatistics } from './read-statistics.js';
+import { RtpengineTaps } from './rtpengine-taps.js';
 import { readSessions, type RelaySessions } from './model/relay-sessions.js';
 import {
   placeholderAnswer,
@@ -37,6 +39,8 @@ export interface RtpengineMediaOptions {
   readonly url: string;
   /** Name of the rtpengine interface on the loopback address. */
   readonly loopback: string;
+  /** Returns the name of the loopback interface from which a home node's calls are copied to media taps. */
+  readonly loopbackOf: (homeNodeId: string) => string;
   /** Returns the name of the rtpengine interface on a home node's service address. */
   readonly interfaceOf: (homeNodeId: string) => string;
   /**
@@ -97,6 +101,7 @@ function sdpOf(answer: NgAnswer): string {
 }
 
 export class RtpengineMedia implements MediaPort {
+  readonly taps: TapPort;
   readonly #options: RtpengineMediaOptions;
   readonly #ng: NgPool;
   readonly #open = new Set<string>();
@@ -120,6 +125,11 @@ export class RtpengineMedia implements MediaPort {
         if (isReachable) void this.#findReturned(this.#hasBeenReachable);
         this.#hasBeenReachable ||= isReachable;
       },
+    });
+    this.taps = new RtpengineTaps({
+      ng: this.#ng,
+      loopbackOf: options.loopbackOf,
+      save: (mediaCallId) => this.#save(mediaCallId, 'ordinary'),
     });
   }
 
@@ -375,11 +385,11 @@ export class RtpengineMedia implements MediaPort {
    * has raised priority because it is used to detect silent calls.
    */
   async persistCall(mediaCallId: string): Promise<void> {
-    await this.#ng.send(
-      'unsubscribe',
-      { 'call-id': mediaCallId, 'to-tag': DUMMY_SUBSCRIBER_TAG },
-      'silentCall',
-    );
+    await this.#save(mediaCallId, 'silentCall');
+  }
+
+  async #save(mediaCallId: string, rank: Rank): Promise<void> {
+    await this.#ng.send('unsubscribe', { 'call-id': mediaCallId, 'to-tag': DUMMY_SUBSCRIBER_TAG }, rank);
   }
 
   async close(mediaCallId: string): Promise<MediaStatistics | undefined> {

@@ -2,6 +2,7 @@
  * The little SDP parsing and editing (RFC 8866, RFC 3264) that is not left to rtpengine. Pure and linear in the length
  * of the text. No input from a peer causes an error other than MEDIA_NO_CODEC.
  */
+import type { RtpEndpoint } from '../ports/tap-port.js';
 import { mediaErrors } from './errors.js';
 
 /** No real phone sends an SDP longer than this. */
@@ -165,6 +166,20 @@ export function placeholderAnswer(offer: string): string {
   const audio = findAudio(parse(offer));
   const maps = audio?.lines.filter((line) => /^a=(rtpmap|fmtp):/.test(line)) ?? [];
   return placeholderSdp(audio?.formats ?? ['0'], maps);
+}
+
+/** Builds the answer of a party that only receives, at `endpoint`, and accepts every offered format. */
+export function receiverAnswer(offer: string, { address, port }: RtpEndpoint): string {
+  return placeholderAnswer(offer)
+    .replaceAll('127.0.0.1', address)
+    .replace('m=audio 9 ', `m=audio ${String(port)} `)
+    .replace('a=sendrecv', 'a=recvonly');
+}
+
+/** Returns the audio address and port of an SDP that rtpengine has written. */
+export function endpointOf(sdp: string): RtpEndpoint {
+  const [, port = '0', , , address = ''] = findAudioWithEndpoint(sdp)?.endpoint.split(' ') ?? [];
+  return { address, port: Number(port) };
 }
 
 /** Replaces the audio port with the discard port (RFC 863). */

@@ -13,6 +13,7 @@
  * Every method has a deadline, rejects with an operating error (MEDIA_UNREACHABLE, MEDIA_TIMEOUT, MEDIA_REFUSED, or
  * MEDIA_NO_CODEC if there is no common codec) and is safe to retry with the same arguments.
  */
+import type { TapPort } from './tap-port.js';
 
 /** The RTP profile of a leg. `srtp` means SDES (RFC 4568), without NULL suites or DTLS. */
 export type MediaProfile = 'rtp' | 'srtp';
@@ -83,6 +84,7 @@ export interface Playing {
 }
 
 export interface MediaPort {
+  readonly taps: TapPort;
   /** True if rtpengine is connected but not responding. Calls that can be served elsewhere should be sent there. */
   readonly isHung: boolean;
   /**

@@ -19,6 +19,7 @@ import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
 import { dispatchSettingsOf } from '../../../firmware-config/derive/dispatch-settings.js';
 import { parseSite } from '../../../firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '../example-calls.js';
+import { noopRecorder, noopTaps } from './fake-call-services.js';
 import { FakeLiveRecords } from './fake-live-records.js';
 
 const configs = parseExampleCalls(parseSite(exampleSite()), true);
@@ -93,6 +94,7 @@ export class FakeCallNode {
       ports: { sip: 5060, sipTls: 5061 },
       signalling: this.#signalling(),
       prompts: new PromptResolver('/prompts', () => ['zh']),
+      recorder: noopRecorder,
       observer: {
         onState: ({ callId, dialled }) => void this.dialled.set(callId, dialled),
         onStep: () => undefined,
@@ -267,6 +269,7 @@ export class FakeCallNode {
         : Promise.resolve('relay');
     const done = (): Promise<void> => Promise.resolve();
     return {
+      taps: noopTaps,
       isHung: false,
       readSlownessMs: () => this.relayMs,
       adopt: () => undefined,

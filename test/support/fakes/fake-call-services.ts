@@ -1,6 +1,10 @@
 /** No-op implementations of the interfaces that a call session depends on. Tests override only what they need. */
 import type { SignallingPort } from '../../../appliance/call-control/ports/signalling-port.js';
 import type { CallServices } from '../../../appliance/call-control/calls/call-services.js';
+import type { TapPort } from '../../../appliance/call-control/ports/tap-port.js';
+import type { RecorderAccess } from '../../../appliance/call-control/recording/call-recording.js';
+import { createClient } from '../../../cluster/contracts/contract.js';
+import type { RecordedCall, RecorderContract } from '../../../cluster/contracts/recorder.js';
 
 export const noopSignalling: SignallingPort = {
   ringBack: () => undefined,
@@ -49,4 +53,20 @@ export const noopServices: CallServices = {
   onState: () => undefined,
   onStep: () => undefined,
   onClosed: () => undefined,
+};
+
+export const noopTaps: TapPort = {
+  prepare: () =>
+    Promise.resolve({ source: { address: '127.0.0.21', port: 30_000 }, start: () => Promise.resolve() }),
+  removeExcept: (_mediaCallId, tapIds) => Promise.resolve(tapIds),
+};
+
+/** A recorder that reports a fresh segment for every call. */
+export const noopRecorder: RecorderAccess = {
+  client: createClient<RecorderContract>((_name, params) => {
+    const calls = params['calls'] as readonly RecordedCall[];
+    return Promise.resolve({ segmentAgesMs: Object.fromEntries(calls.map(({ callId }) => [callId, 0])) });
+  }),
+  destinationOf: () => ({ address: '127.0.0.31', port: 7000 }),
+  hashFiles: () => Promise.resolve('hash'),
 };

@@ -98,6 +98,7 @@ export class MediaLab {
     this.media = new RtpengineMedia({
       url: relay.url,
       loopback: 'lo',
+      loopbackOf: () => 'lo',
       interfaceOf: () => 'lo',
       dtmfPort: keysPort,
       readReplica: () => Promise.resolve(false),

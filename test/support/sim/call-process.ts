@@ -26,6 +26,7 @@ import type { CallObserver } from '../../../appliance/call-control/cdr/call-obse
 const log = openLog({ name: 'simulation', level: 'silent' });
 const POLL_INTERVAL_MS = 50;
 const RING_MS = 3000;
+import { noopRecorder, noopTaps } from '../fakes/fake-call-services.js';
 
 export interface CallProcessOptions {
   readonly node: string;
@@ -66,6 +67,7 @@ function mediaOf({ clock, relay, onJoined }: CallProcessOptions, open: Set<strin
     return soon('relay');
   };
   return {
+    taps: noopTaps,
     isHung: false,
     readSlownessMs: () => 0,
     adopt: (mediaCallId) => {
@@ -132,6 +134,7 @@ export class CallProcess {
       media: mediaOf(options, this.#media),
       signalling: options.signalling,
       prompts: new PromptResolver('/prompts', () => ['zh']),
+      recorder: noopRecorder,
       observer,
       liveRecords,
       nextCallId: options.nextCallId,

@@ -1,9 +1,17 @@
 /** Describes a call's media from its state. */
+import { staysConnected } from './call-draft.js';
 import type { CallState, Leg } from './call-types.js';
 
 /** Whether the call is connected and neither party is on hold. */
 export function isTwoWayAudio({ name, caller, other }: CallState): boolean {
   return name === 'talking' && !caller.isHolding && other?.isHolding === false;
+}
+
+/** Returns the two parties that are bridged, even during hold or an escalation; empty if there are none. */
+export function connectedLegs(call: CallState): readonly Leg[] {
+  const { name, caller, other } = call;
+  const isConnected = name === 'talking' || (name === 'waiting' && staysConnected(call));
+  return isConnected && other !== undefined ? [caller, other] : [];
 }
 
 export function isSrtp({ sdp }: Leg): boolean {

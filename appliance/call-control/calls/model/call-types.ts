@@ -2,7 +2,9 @@
  * The types of a call: its parties, the events that it handles and the effects that it requests. All are plain JSON
  * data.
  */
+import type { RetentionClass } from '../../../../cluster/contracts/recorder.js';
 import type { EarlyMedia } from '../../ports/signalling-port.js';
+import type { RtpEndpoint } from '../../ports/tap-port.js';
 
 export type Party =
   /**
@@ -111,6 +113,39 @@ export interface CallbackRequest {
   readonly status?: number;
 }
 
+/** The copy of one party's audio that rtpengine sends for a media tap. */
+export interface TapStream {
+  /** The name of the tap. */
+  readonly name: string;
+  readonly legId: string;
+  readonly mediaCallId: string;
+  /** The copy's tag in rtpengine. Never reused. */
+  readonly tapId: string;
+  /** The address from which the packets are sent. */
+  readonly source: RtpEndpoint;
+}
+
+/** What a call keeps about its recording (recording/model/recording-state.ts). */
+export interface CallRecordingState {
+  /** Undefined until the recording starts. */
+  readonly state?: 'recording' | 'paused' | 'stopped';
+  /** The highest class under which the call has been recorded; undefined until the recording starts. */
+  readonly retentionClass?: RetentionClass;
+  /** An agent has started the recording, and the notice has not been answered yet. */
+  readonly isRequested?: boolean;
+  readonly consent?:
+    | {
+        readonly answer: 'accepted' | 'declined';
+        /** The hash of the notice. */
+        readonly notice: string;
+        /** The external party that heard it; undefined in an internal call. */
+        readonly legId: string | undefined;
+      }
+    | undefined;
+  /** How often another process has adopted the recorded call. */
+  readonly generation?: number;
+}
+
 export interface CallState {
   readonly callId: string;
   /** Call-ID of the initial INVITE. */
@@ -154,6 +189,8 @@ export interface CallState {
   readonly rekeyDueMediaCallId?: string;
   /** The trigger log entry that last escalated or moved the call. Stored so that it can be undone after a takeover. */
   readonly triggerId?: string;
+  readonly tapStreams?: readonly TapStream[];
+  readonly recording?: CallRecordingState;
   /** Set on a callback call: the request that it serves. */
   readonly callback?: CallbackRequest;
   /** Set for a queue call, which requires wrap-up by the seat that answered it. */
@@ -264,6 +301,11 @@ export type CallEvent =
   | { readonly kind: 'countLost' }
   /** rtpengine no longer has the call. */
   | { readonly kind: 'mediaLost' }
+  /** Both parties are about to be blocked while they hear a notice. */
+  | { readonly kind: 'silenced' }
+  | { readonly kind: 'tapAdded'; readonly stream: TapStream }
+  | { readonly kind: 'tapsRemoved'; readonly tapIds: readonly string[] }
+  | { readonly kind: 'recordingChanged'; readonly recording: CallRecordingState; readonly step?: CallStep }
   | { readonly kind: 'closeAsked'; readonly reason: EndReason };
 
 export type CallEffect =
@@ -356,6 +398,13 @@ export interface CallStep {
     | 'emergencyUndone'
     | 'moved'
     | 'mediaLost'
+    | 'recordingRequested'
+    | 'recordingConsent'
+    | 'recordingStarted'
+    | 'recordingPaused'
+    | 'recordingResumed'
+    | 'recordingStopped'
+    | 'recordingFailed'
     | 'ended';
   readonly detail: Readonly<Record<string, string>>;
 }

@@ -200,6 +200,21 @@ const HANDLERS: Handlers = {
     draft.note('mediaLost');
     draft.do({ kind: 'rebuildMedia' });
   },
+  silenced: (draft) => {
+    draft.change({ wasSilenced: true });
+  },
+  tapAdded: (draft, { stream }) => {
+    draft.change({ tapStreams: [...(draft.state.tapStreams ?? []), stream] });
+  },
+  tapsRemoved: (draft, { tapIds }) => {
+    draft.change({
+      tapStreams: (draft.state.tapStreams ?? []).filter(({ tapId }) => !tapIds.includes(tapId)),
+    });
+  },
+  recordingChanged: (draft, { recording, step }) => {
+    draft.change({ recording });
+    if (step !== undefined) draft.note(step.kind, step.detail);
+  },
   closeAsked: (draft, { reason }) => {
     draft.end(reason);
   },

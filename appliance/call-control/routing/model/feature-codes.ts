@@ -10,6 +10,9 @@ export type FeatureCommand =
   /** `reason` is a number from the hospital's list of reasons; empty if none was dialled. */
   | { readonly kind: 'notReady'; readonly reason: string }
   | { readonly kind: 'disposition'; readonly code: string }
+  /** Starts or resumes the recording of the seat's call. */
+  | { readonly kind: 'record' }
+  | { readonly kind: 'pauseRecording' }
   | { readonly kind: 'emergency' };
 
 export type FeatureCodes = Readonly<Record<FeatureCommand['kind'], string>>;
@@ -20,6 +23,8 @@ export const DEFAULT_FEATURE_CODES: FeatureCodes = {
   ready: '*13',
   notReady: '*14',
   disposition: '*15',
+  record: '*16',
+  pauseRecording: '*17',
   emergency: '*99',
 };
 
@@ -56,6 +61,8 @@ const NUMBERS: Readonly<Record<FeatureCommand['kind'], readonly [least: number, 
   ready: [0, 0],
   notReady: [0, 1],
   disposition: [1, 1],
+  record: [0, 0],
+  pauseRecording: [0, 0],
   emergency: [0, 0],
 };
 

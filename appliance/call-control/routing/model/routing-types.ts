@@ -3,6 +3,7 @@
  * back. Validation is in firmware-config, so every department named here exists.
  */
 import type { NumberPlan } from '../../../../cluster/base/telephone-number.js';
+import type { RetentionClass } from '../../../../cluster/contracts/recorder.js';
 
 /**
  * An interval such as `08:00` to `17:30`; midnight at the end is `24:00`. Hours that span midnight need two intervals.
@@ -19,6 +20,11 @@ export interface BusinessHours {
   readonly exceptions: readonly { readonly date: string; readonly hours: readonly OpenHours[] }[];
 }
 
+export interface RecordingPolicy {
+  readonly mode: 'always' | 'onDemand' | 'never';
+  readonly retentionClass: RetentionClass;
+}
+
 export interface Department {
   readonly id: string;
   readonly names: { readonly zh: string; readonly en: string };
@@ -26,6 +32,7 @@ export interface Department {
   readonly hours?: BusinessHours;
   /** The department that covers for this one when it is closed; if undefined, callers hear the closed announcement. */
   readonly closedTo?: string;
+  readonly recording?: RecordingPolicy;
 }
 
 /** Where a rule sends a call. */
@@ -91,6 +98,8 @@ export interface RoutingConfig {
   readonly outbound: readonly OutboundRule[];
   /** The target for numbers that match no rule; if undefined, they are rejected with 404. */
   readonly otherwise?: Target;
+  /** The policies of calls that belong to no department. */
+  readonly recording?: { readonly outgoing?: RecordingPolicy; readonly internal?: RecordingPolicy };
 }
 
 /** The reason for a decision: the rule ID, and a message key with its values for the panel and the log. */

@@ -536,6 +536,19 @@ const EVENTS: { readonly [K in CallEvent['kind']]: Extract<CallEvent, { kind: K 
   mediaRenewed: { kind: 'mediaRenewed', mediaCallId: 'n', legId: 'c-1', sdp: 'new' },
   countLost: { kind: 'countLost' },
   mediaLost: { kind: 'mediaLost' },
+  silenced: { kind: 'silenced' },
+  tapAdded: {
+    kind: 'tapAdded',
+    stream: {
+      name: 'n',
+      legId: 'c-0',
+      mediaCallId: 'm',
+      tapId: 't',
+      source: { address: '127.0.0.21', port: 2 },
+    },
+  },
+  tapsRemoved: { kind: 'tapsRemoved', tapIds: ['t'] },
+  recordingChanged: { kind: 'recordingChanged', recording: { state: 'paused' } },
   closeAsked: { kind: 'closeAsked', reason: 'closedByOperator' },
 };
 

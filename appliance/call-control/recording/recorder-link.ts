@@ -1,0 +1,119 @@
+/** Keeps the local recorder informed of the recorded calls, and detects calls for which it stores nothing. */
+import type { Clock, Timer } from '../../../cluster/base/clock.js';
+import type { Log } from '../../../cluster/base/log.js';
+import type { Client } from '../../../cluster/contracts/contract.js';
+import type { RecorderContract } from '../../../cluster/contracts/recorder.js';
+import { connectedLegs } from '../calls/model/call-media.js';
+import type { CallState } from '../calls/model/call-types.js';
+import { describeForRecorder } from './model/recording-state.js';
+
+export interface RecorderLinkOptions {
+  readonly client: Client<RecorderContract>;
+  readonly calls: () => readonly CallState[];
+  /** Called once each time a call is found to have no recent segment. */
+  readonly onMissing: (callId: string) => void;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+const SYNC_INTERVAL_MS = 1000;
+/** Longer than a restart of the recorder. */
+const UNREACHABLE_AFTER_MS = 10_000;
+/** Several times the length of a segment. */
+const MISSING_AFTER_MS = 12_000;
+/** While the recorder is down, only the most recent ends are kept for it. */
+const ENDED_MAX = 1000;
+
+function isAudible(call: CallState): boolean {
+  const legs = connectedLegs(call);
+  return call.recording?.state === 'recording' && legs.length > 0 && !legs.some(({ isHolding }) => isHolding);
+}
+
+export class RecorderLink {
+  readonly #options: RecorderLinkOptions;
+  /** Calls that have left and that the recorder has not been told about, keyed by call ID. */
+  readonly #ended = new Map<string, 'ended' | 'released'>();
+  /** For each audible call, when it became audible or, if later, when its newest segment was stored. */
+  #healthyMs = new Map<string, number>();
+  #missing: ReadonlySet<string> = new Set();
+  #failingSinceMs: number | undefined;
+  #running: Promise<void> = Promise.resolve();
+  #next: Promise<void> | undefined;
+  #timer: Timer | undefined;
+  #isStopped = false;
+
+  constructor(options: RecorderLinkOptions) {
+    this.#options = options;
+  }
+
+  get isUnreachable(): boolean {
+    return this.#options.clock.monotonicMs() - (this.#failingSinceMs ?? Infinity) >= UNREACHABLE_AFTER_MS;
+  }
+
+  /** The IDs of the calls that should be producing segments and are not. */
+  get missing(): ReadonlySet<string> {
+    return this.#missing;
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    this.#timer?.cancel();
+  }
+
+  /** Sends the current state of all calls. Concurrent requests share one message. Never rejects. */
+  sync(): Promise<void> {
+    this.#next ??= this.#running.then(() => {
+      this.#next = undefined;
+      this.#running = this.#send();
+      return this.#running;
+    });
+    return this.#next;
+  }
+
+  onLeft(callId: string, reason: 'ended' | 'released'): void {
+    this.#ended.set(callId, reason);
+    const [oldest = ''] = this.#ended.keys();
+    if (this.#ended.size > ENDED_MAX) this.#ended.delete(oldest);
+    void this.sync();
+  }
+
+  async #send(): Promise<void> {
+    const { client, clock, log } = this.#options;
+    this.#timer?.cancel();
+    const calls = this.#options.calls().flatMap((call) => describeForRecorder(call) ?? []);
+    // A released call may have come back.
+    for (const { callId } of calls) this.#ended.delete(callId);
+    const ended = [...this.#ended].map(([callId, reason]) => ({ callId, reason }));
+    try {
+      const { segmentAgesMs } = await client('sync', { calls, ended });
+      for (const { callId } of ended) this.#ended.delete(callId);
+      this.#failingSinceMs = undefined;
+      this.#findMissing(segmentAgesMs);
+    } catch (error) {
+      if (this.#failingSinceMs === undefined)
+        log.warn({ err: error }, 'the recorder is unreachable; calls continue');
+      this.#failingSinceMs ??= clock.monotonicMs();
+      this.#findMissing({});
+    }
+    if (this.#isStopped || (calls.length === 0 && this.#failingSinceMs === undefined)) return;
+    this.#timer = clock.schedule(SYNC_INTERVAL_MS, () => void this.sync());
+  }
+
+  #findMissing(segmentAgesMs: Readonly<Record<string, number>>): void {
+    const { calls, onMissing, clock } = this.#options;
+    const nowMs = clock.monotonicMs();
+    this.#healthyMs = new Map(
+      calls()
+        .filter(isAudible)
+        .map(({ callId }) => {
+          const storedMs = nowMs - (segmentAgesMs[callId] ?? Infinity);
+          return [callId, Math.max(this.#healthyMs.get(callId) ?? nowMs, storedMs)];
+        }),
+    );
+    const known = this.#missing;
+    this.#missing = new Set(
+      [...this.#healthyMs].flatMap(([callId, atMs]) => (nowMs - atMs >= MISSING_AFTER_MS ? callId : [])),
+    );
+    for (const callId of this.#missing) if (!known.has(callId)) onMissing(callId);
+  }
+}

@@ -1,0 +1,179 @@
+/** Wires the call sessions and the handlers that open them. */
+import { CallEventEmitter } from '../calls/call-events.js';
+import { CallRegistry } from '../calls/call-registry.js';
+import type { CallServices } from '../calls/call-services.js';
+import { CallSession } from '../calls/call-session.js';
+import { LegRouter } from '../calls/leg-router.js';
+import { Admission } from '../inbound/admission.js';
+import { DelayedOffers } from '../inbound/delayed-offers.js';
+import { InboundHandler } from '../inbound/inbound-handler.js';
+import { OverloadControl } from '../inbound/overload-control.js';
+import { ReferHandler } from '../transfers/refer-handler.js';
+import type { CallControlOptions, Parts, Later } from './parts.js';
+
+/** Creates the call registry and the leg router. */
+export function wireCalls(
+  options: CallControlOptions,
+  _parts: object,
+  later: Later,
+): Pick<Parts, 'events' | 'calls' | 'legs'> {
+  const { telephony, credentialsOf, media, signalling, prompts, clock, rng, log } = options;
+  let services: CallServices | undefined;
+  const events = new CallEventEmitter(log);
+  const calls = new CallRegistry({
+    createSession: (state) =>
+      new CallSession(state, {
+        media,
+        signalling,
+        services: (services ??= collectServices(later())),
+        prompts,
+        ringFirstMs: telephony.ringFirstMs,
+        clock,
+        log,
+      }),
+    events,
+    rng,
+  });
+  const legs = new LegRouter({
+    calls,
+    events,
+    signalling,
+    credentialsOf,
+    onCallerGone: (call, event) => {
+      later().callbackCalls.onCallerGone(call, event);
+    },
+    onLegFailed: (call, event) => {
+      later().refer.forward(call, event);
+    },
+    onNoResponse: (leg) => {
+      later().queue.reportNoResponse(leg);
+    },
+    onMediaRestored: (mediaCallIds) => void later().recovery.rekey(mediaCallIds),
+    log,
+  });
+  return { events, calls, legs };
+}
+
+/** Creates admission control and the handlers of INVITE and REFER. */
+export function wireInbound(
+  options: CallControlOptions,
+  parts: Pick<
+    Parts,
+    | 'calls'
+    | 'legs'
+    | 'seats'
+    | 'peers'
+    | 'dialPlan'
+    | 'lines'
+    | 'trunkSelector'
+    | 'callbackCalls'
+    | 'tests'
+    | 'partner'
+    | 'hasPartner'
+    | 'transfers'
+    | 'phones'
+  >,
+): Pick<Parts, 'load' | 'admission' | 'inbound' | 'refer'> {
+  const {
+    calls,
+    legs,
+    seats,
+    peers,
+    dialPlan,
+    lines,
+    trunkSelector,
+    callbackCalls,
+    tests,
+    partner,
+    hasPartner,
+    transfers,
+    phones,
+  } = parts;
+  const {
+    node,
+    serviceAddresses,
+    telephony,
+    isStandby,
+    isFenced,
+    media,
+    signalling,
+    observer,
+    liveRecords,
+    clock,
+    log,
+  } = options;
+  const load = new OverloadControl(clock, () => media.readSlownessMs());
+  const admission = new Admission({
+    node,
+    isStandby,
+    isFenced,
+    hasPartner,
+    partner,
+    telephony,
+    dialPlan,
+    calls,
+    seats,
+    callbackCalls,
+    lines,
+    load,
+    media,
+    liveRecords,
+    log,
+  });
+  const inbound = new InboundHandler({
+    node,
+    serviceAddresses,
+    telephony,
+    peers,
+    dialPlan,
+    admission,
+    calls,
+    legs,
+    delayedOffers: new DelayedOffers({ legs, media, signalling, log }),
+    trunkSelector,
+    phones,
+    tests,
+    callbackCalls,
+    observer,
+    signalling,
+    clock,
+    log,
+  });
+  const refer = new ReferHandler({
+    calls,
+    legs,
+    seats,
+    dialPlan,
+    trunkSelector,
+    transfers,
+    limits: admission,
+    applyPlan: inbound.applyPlan.bind(inbound),
+  });
+  return { load, admission, inbound, refer };
+}
+
+function collectServices(parts: Parts): CallServices {
+  const { admission, callbacks, calls, destinations, legs, queue, recording, seats } = parts;
+  return {
+    enqueue: recording.enqueue.bind(recording),
+    leaveQueue: queue.leaveQueue.bind(queue),
+    moveInQueue: queue.moveInQueue.bind(queue),
+    raiseEmergency: queue.raiseEmergency.bind(queue),
+    undoEmergency: queue.undoEmergency.bind(queue),
+    claimOffer: queue.claimOffer.bind(queue),
+    refuseOffer: queue.refuseOffer.bind(queue),
+    externalFailed: queue.externalFailed.bind(queue),
+    greeting: queue.greeting.bind(queue),
+    onState: calls.onState.bind(calls),
+    onStep: calls.onStep.bind(calls),
+    onClosed: calls.onClosed.bind(calls),
+    findRoute: destinations.find.bind(destinations),
+    requestCallback: callbacks.keep.bind(callbacks),
+    seatBusy: seats.callBegan.bind(seats),
+    seatFree: seats.callEnded.bind(seats),
+    ownLeg: legs.attach.bind(legs),
+    partyLost: legs.endLostLeg.bind(legs),
+    hasPartnerForCalls: admission.hasPartnerForCalls.bind(admission),
+    newMediaCallId: calls.newMediaCallId.bind(calls),
+  };
+}

@@ -1,0 +1,184 @@
+/** Wires the features that are built on calls, queues and seats. */
+import { BlfNotifier } from '../agents/blf-notifier.js';
+import { PhoneRequests } from '../agents/phone-requests.js';
+import { CallbackCalls } from '../callbacks/callback-calls.js';
+import { CallbackService } from '../callbacks/callback-service.js';
+import { TestCalls } from '../diagnostics/test-calls.js';
+import { CallRecording } from '../recording/call-recording.js';
+import { localTimeOf } from '../routing/local-time.js';
+import { Triggers } from '../routing/triggers.js';
+import type { CallControlOptions, Parts, Later } from './parts.js';
+
+/** Creates the callback requests and the calls that serve them. */
+export function wireCallbacks(
+  options: CallControlOptions,
+  parts: Pick<Parts, 'calls' | 'legs' | 'acd' | 'dialPlan' | 'destinations' | 'trunkSelector'>,
+  later: Later,
+): Pick<Parts, 'callbacks' | 'callbackCalls'> {
+  const { calls, legs, acd, dialPlan, destinations, trunkSelector } = parts;
+  const { node, nextCallId, media, signalling, observer, clock, log } = options;
+  const publishCallbackOver = (number: string): void => {
+    later().partner.send({ kind: 'callbackOver', number });
+  };
+  const callbacks: CallbackService = new CallbackService({
+    node,
+    queue: acd,
+    legs,
+    media,
+    signalling,
+    findRoute: destinations.find.bind(destinations),
+    nextCallId,
+    newMediaCallId: calls.newMediaCallId.bind(calls),
+    mayCall: dialPlan.mayCallBack.bind(dialPlan),
+    normalise: dialPlan.normalise.bind(dialPlan),
+    closedUntil: dialPlan.closedUntil.bind(dialPlan),
+    publishCallbackOver,
+    open: (state) => {
+      callbackCalls.dial(state);
+    },
+    onRingChanged: () => {
+      later().blf.scheduleUpdate();
+    },
+    onRecord: (record) => {
+      observer.onCallback(record);
+    },
+    clock,
+    log,
+  });
+  const callbackCalls = new CallbackCalls({
+    callbacks,
+    calls,
+    legs,
+    acd,
+    dialPlan,
+    trunkSelector,
+    publishCallbackOver,
+    log,
+  });
+  return { callbacks, callbackCalls };
+}
+
+/** Creates the DTMF, keyword and hot key triggers. */
+export function wireTriggers(
+  options: CallControlOptions,
+  parts: Pick<Parts, 'calls' | 'acd' | 'seats' | 'dialPlan' | 'callbacks'>,
+  later: Later,
+): Pick<Parts, 'triggers'> {
+  const { calls, acd, seats, dialPlan, callbacks } = parts;
+  const { observer, clock, log } = options;
+  const triggers = new Triggers({
+    callbacks,
+    routing: () => dialPlan.routing,
+    mainDepartment: () => acd.state.settings.strandedTo,
+    now: () => localTimeOf(clock.wallMs()),
+    running: () => calls.sessions,
+    isExpected: (callId) => later().recovery.isExpected(callId),
+    takesEmergencies: (seatId) => seats.findSeat(seatId)?.takesEmergencies === true,
+    observer,
+    log,
+  });
+  return { triggers };
+}
+
+/** Creates the busy lamp field. */
+export function wireBlf(
+  options: CallControlOptions,
+  parts: Pick<Parts, 'calls' | 'seats' | 'peers' | 'callbacks' | 'callbackCalls'>,
+  later: Later,
+): Pick<Parts, 'blf'> {
+  const { calls, seats, peers, callbacks, callbackCalls } = parts;
+  const { signalling, clock } = options;
+  const blf = new BlfNotifier({
+    signalling,
+    clock,
+    // The target is an extension, or the phone's account name when it subscribes to its own MWI.
+    findSeat: (user) => (seats.findByExtension(user) ?? peers.findSeat(user))?.id,
+    calls: () => calls.states,
+    ringingForCallbacks: () => callbacks.ringing,
+    isBusyElsewhere: (seatId) => seats.isBusy(seatId),
+    onRinging: (seatIds) => {
+      later().partner.send({ kind: 'ringing', seatIds });
+    },
+    callbacksFor: (seatId) => callbackCalls.countWaiting(seats.findSeat(seatId)?.departments ?? []),
+  });
+  return { blf };
+}
+
+/** Creates the test calls to the emergency numbers. */
+export function wireTestCalls(
+  options: CallControlOptions,
+  parts: Pick<Parts, 'calls' | 'legs' | 'dialPlan'>,
+  later: Later,
+): Pick<Parts, 'tests'> {
+  const { calls, legs, dialPlan } = parts;
+  const { node, serviceAddresses, telephony, credentialsOf, nextCallId, media, signalling, clock, log } =
+    options;
+  const tests = new TestCalls({
+    telephony,
+    routing: () => dialPlan.routing,
+    legs,
+    media,
+    signalling,
+    openParty: options.openToneParty,
+    localAddress: () => serviceAddresses.get(node),
+    credentialsOf,
+    nextCallId,
+    newMediaCallId: calls.newMediaCallId.bind(calls),
+    sendToPartner: (message) => {
+      later().partner.send(message);
+    },
+    onUnknownCaller: (incoming, peer, isAnswered) => {
+      later().inbound.routeAfterTestCall(incoming, peer, isAnswered);
+    },
+    clock,
+    log,
+  });
+  return { tests };
+}
+
+/** Creates the handler of registrations, subscriptions and feature codes. */
+export function wirePhones(
+  options: CallControlOptions,
+  parts: Pick<Parts, 'legs' | 'seats' | 'peers' | 'triggers' | 'blf' | 'partner'>,
+  later: Later,
+): Pick<Parts, 'phones'> {
+  const { legs, seats, peers, triggers, blf, partner } = parts;
+  const { media, signalling, prompts, clock, rng, log } = options;
+  const phones = new PhoneRequests({
+    peers,
+    seats,
+    blf,
+    triggers,
+    commandRecording: (seatId, command) => later().recording.command(seatId, command),
+    legs,
+    partner,
+    media,
+    signalling,
+    prompts,
+    clock,
+    rng,
+    log,
+  });
+  return { phones };
+}
+
+/** Creates call recording. */
+export function wireRecording(
+  options: CallControlOptions,
+  parts: Pick<Parts, 'events' | 'calls' | 'seats' | 'dialPlan' | 'queue'>,
+): Pick<Parts, 'recording'> {
+  const { events, calls, seats, dialPlan, queue } = parts;
+  const { prompts, recorder, clock, log } = options;
+  const recording = new CallRecording({
+    events,
+    calls,
+    routing: () => dialPlan.routing,
+    departmentsOf: seats.departmentsOf.bind(seats),
+    enqueue: queue.enqueue.bind(queue),
+    recorder,
+    prompts,
+    clock,
+    log,
+  });
+  return { recording };
+}

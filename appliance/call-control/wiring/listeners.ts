@@ -1,0 +1,100 @@
+/** Connects the parts to the events of calls and of the SIP adapter. */
+import { sendRecvOffer } from '../media/sdp.js';
+import type { SignallingListener } from '../ports/signalling-port.js';
+import type { CallControlOptions, Parts } from './parts.js';
+
+/** Listeners run in the order in which they are added here, and that order is behaviour. Features add theirs later. */
+export function subscribeToCallEvents(
+  { liveRecords, observer }: CallControlOptions,
+  parts: Pick<Parts, 'events' | 'blf' | 'callbacks' | 'legs' | 'queue' | 'recovery' | 'seats' | 'triggers'>,
+): object {
+  const { events, blf, callbacks, legs, queue, recovery, seats, triggers } = parts;
+  // Publish ended calls too; otherwise the partner would treat the call as active until it is closed.
+  events.on('stateChanged', ({ call }) => {
+    liveRecords.put('call', call.callId, call);
+  });
+  events.on('stateChanged', ({ call }) => {
+    recovery.publishAnswerState(call);
+  });
+  events.on('stateChanged', () => {
+    blf.scheduleUpdate();
+  });
+  events.on('stateChanged', ({ call }) => {
+    observer.onState(call);
+  });
+
+  events.on('answered', ({ call }) => {
+    callbacks.onAnswered(call);
+  });
+  events.on('step', ({ call, step }) => {
+    observer.onStep(call, step);
+  });
+  events.on('dtmf', ({ legId, digit }) => {
+    const session = legs.findCall(legId);
+    if (session !== undefined) triggers.onDtmf(session, legId, digit);
+  });
+
+  events.on('released', ({ call }) => {
+    queue.leaveQueue(call.callId, 'elsewhere');
+  });
+  events.on('released', ({ call }) => {
+    seats.callLeft(call.callId);
+  });
+  events.on('released', ({ call }) => {
+    observer.onHandedOff(call.callId);
+  });
+
+  events.on('ended', () => {
+    blf.scheduleUpdate();
+  });
+  events.on('ended', ({ call }) => {
+    recovery.onCallEnded(call);
+  });
+  events.on('ended', ({ call }) => {
+    liveRecords.remove('call', call.callId);
+  });
+  events.on('ended', ({ call }) => {
+    legs.detachAll(call.callId);
+  });
+  events.on('ended', ({ call }) => {
+    seats.callClosed(call.callId);
+  });
+  events.on('ended', ({ call }) => {
+    queue.reportHandled(call);
+  });
+  events.on('ended', ({ call, reason, statistics }) => {
+    observer.onClosed(call, reason, statistics);
+  });
+  events.on('ended', ({ call }) => {
+    callbacks.callClosed(call);
+  });
+  return {};
+}
+
+export function createSignallingListener({
+  blf,
+  engine,
+  inbound,
+  legs,
+  phones,
+  recovery,
+  refer,
+}: Parts): SignallingListener {
+  return {
+    callIdFor: recovery.callIdFor.bind(recovery),
+    onIncoming: (incoming) => {
+      if (!recovery.interceptInvite(incoming)) inbound.route(incoming);
+    },
+    onLeg: legs.onLeg.bind(legs),
+    onRenegotiation: legs.onRenegotiation.bind(legs),
+    credentialsFor: legs.credentialsFor.bind(legs),
+    onOfferAsked: sendRecvOffer,
+    onReferral: refer.onReferral.bind(refer),
+    onRegister: phones.onRegister.bind(phones),
+    onSubscribe: phones.onSubscribe.bind(phones),
+    onSubscribed: blf.add.bind(blf),
+    onRefreshed: blf.refresh.bind(blf),
+    onUnsubscribed: blf.remove.bind(blf),
+    onEngine: engine.update.bind(engine),
+  };
+}

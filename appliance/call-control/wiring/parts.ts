@@ -1,0 +1,134 @@
+/** What call control is given, the parts that are made from it, and the builder that collects them. */
+import type { Clock } from '../../../cluster/base/clock.js';
+import type { Log } from '../../../cluster/base/log.js';
+import type { Rng } from '../../../cluster/base/rng.js';
+import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
+import type { Telephony } from '../../../firmware-config/schema/telephony.js';
+import type { AcdBridge } from '../acd/acd-bridge.js';
+import type { Acd } from '../acd/acd.js';
+import type { AfterHours } from '../acd/after-hours.js';
+import type { DispatchSettings } from '../acd/model/dispatch-settings.js';
+import type { BlfNotifier } from '../agents/blf-notifier.js';
+import type { PhoneRequests } from '../agents/phone-requests.js';
+import type { SeatRegistry } from '../agents/seat-registry.js';
+import type { CallbackCalls } from '../callbacks/callback-calls.js';
+import type { CallbackService } from '../callbacks/callback-service.js';
+import type { CallEvents } from '../calls/call-events.js';
+import type { CallRegistry } from '../calls/call-registry.js';
+import type { LegRouter } from '../calls/leg-router.js';
+import type { CallObserver } from '../cdr/call-observer.js';
+import type { TestCalls, TonePartyPort } from '../diagnostics/test-calls.js';
+import type { CallRecovery } from '../failover/call-recovery.js';
+import type { Admission } from '../inbound/admission.js';
+import type { Peers } from '../inbound/caller-identification.js';
+import type { InboundHandler } from '../inbound/inbound-handler.js';
+import type { OverloadControl } from '../inbound/overload-control.js';
+import type { MediaPort } from '../ports/media-port.js';
+import type { Credentials, SignallingPort } from '../ports/signalling-port.js';
+import type { PromptResolver } from '../prompts/prompt-resolver.js';
+import type { CallRecording, RecorderAccess } from '../recording/call-recording.js';
+import type { Partner, PartnerLink, PartnerOptions } from '../replication/partner-sync.js';
+import type { DestinationResolver, ServiceAddresses } from '../routing/destination-resolver.js';
+import type { DialPlan } from '../routing/dial-plan.js';
+import type { RoutingConfig } from '../routing/model/routing-types.js';
+import type { Triggers } from '../routing/triggers.js';
+import type { EngineStatus } from '../signalling/engine-status.js';
+import type { AttendedTransfers } from '../transfers/attended-transfer.js';
+import type { ReferHandler } from '../transfers/refer-handler.js';
+import type { TrunkCapacity } from '../trunks/trunk-capacity.js';
+import type { TrunkMonitor } from '../trunks/trunk-monitor.js';
+import type { TrunkRegistrar, TrunkRegistrarOptions } from '../trunks/trunk-registration.js';
+import type { TrunkSelector } from '../trunks/trunk-selector.js';
+
+export interface CallControlOptions {
+  readonly node: string;
+  /** True on a DR site that has not been promoted and therefore serves only emergencies (continuity rule 19e). */
+  readonly isStandby: boolean;
+  /** Undefined if this node has no partner. */
+  readonly partner?: { readonly id: string; readonly link: PartnerLink };
+  /** Service addresses of both nodes, keyed by home node ID. */
+  readonly serviceAddresses: ServiceAddresses;
+  readonly telephony: Telephony;
+  readonly routing: RoutingConfig;
+  readonly dispatch: DispatchSettings;
+  readonly media: MediaPort;
+  readonly signalling: SignallingPort;
+  readonly prompts: PromptResolver;
+  readonly recorder: RecorderAccess;
+  readonly observer: CallObserver;
+  readonly liveRecords: Pick<LiveRecordsPort, 'put' | 'remove'>;
+  readonly nextCallId: () => string;
+  readonly ports: TrunkRegistrarOptions['ports'];
+  /** Returns the credentials of a trunk that requires authentication. */
+  readonly credentialsOf: (trunkId: string) => Credentials | undefined;
+  /** Whether this node is isolated: it has started but is not yet cleared for full service (cluster/site-role). */
+  readonly isIsolated: () => Promise<boolean>;
+  /**
+   * Whether the DR site is serving the hospital, so that carriers should send their calls there (continuity rule 7).
+   */
+  readonly isFenced: () => boolean;
+  /** Handles messages about the media sessions that the two nodes' rtpengine instances replicate for each other. */
+  readonly onReplicas: PartnerOptions['onReplicas'];
+  /** Opens the RTP endpoint of a test call. */
+  readonly openToneParty: (hz: number) => Promise<TonePartyPort>;
+  readonly clock: Clock;
+  readonly rng: Rng;
+  readonly log: Log;
+}
+
+/** The parts of call control. A feature folder declares the few that it needs instead of importing this type. */
+export interface Parts {
+  readonly events: CallEvents;
+  readonly acd: Acd;
+  readonly admission: Admission;
+  readonly afterHours: AfterHours;
+  readonly blf: BlfNotifier;
+  readonly callbackCalls: CallbackCalls;
+  readonly callbacks: CallbackService;
+  readonly calls: CallRegistry;
+  readonly destinations: DestinationResolver;
+  readonly dialPlan: DialPlan;
+  readonly engine: EngineStatus;
+  readonly hasPartner: boolean;
+  readonly inbound: InboundHandler;
+  readonly legs: LegRouter;
+  readonly lines: TrunkCapacity;
+  readonly load: OverloadControl;
+  readonly partner: Partner;
+  readonly peers: Peers;
+  readonly phones: PhoneRequests;
+  readonly queue: AcdBridge;
+  readonly recording: CallRecording;
+  readonly recovery: CallRecovery;
+  readonly refer: ReferHandler;
+  readonly registrar: TrunkRegistrar;
+  readonly seats: SeatRegistry;
+  readonly tests: TestCalls;
+  readonly transfers: AttendedTransfers;
+  readonly triggers: Triggers;
+  readonly trunks: TrunkMonitor;
+  readonly trunkSelector: TrunkSelector;
+}
+
+/** Returns all parts, including those that are created later. No constructor may call it. */
+export type Later = () => Parts;
+
+/** Collects the parts. The compiler checks that each step takes only parts that an earlier step has created. */
+export class Wiring<Created> {
+  readonly parts: Created;
+  readonly #options: CallControlOptions;
+  readonly #later: Later;
+
+  constructor(options: CallControlOptions, parts: Created, later: Later) {
+    this.parts = parts;
+    this.#options = options;
+    this.#later = later;
+  }
+
+  add<Added>(
+    wire: (options: CallControlOptions, parts: Created, later: Later) => Added,
+  ): Wiring<Created & Added> {
+    const added = wire(this.#options, this.parts, this.#later);
+    return new Wiring(this.#options, { ...this.parts, ...added }, this.#later);
+  }
+}
