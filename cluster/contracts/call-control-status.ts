@@ -19,13 +19,6 @@ export interface ControlParty {
  */
 export type RecordingStatus = 'never' | 'off' | 'notice' | 'declined' | 'recording' | 'paused' | 'failed';
 
-/** Why calls on this node that should be recorded are not. */
-export interface ControlRecording {
-  readonly isRecorderUnreachable: boolean;
-  readonly callsWithoutSegments: number;
-  readonly callsWithoutNotice: number;
-}
-
 export interface ControlCall {
   readonly callId: string;
   readonly name: string;
@@ -176,7 +169,6 @@ export interface ControlStatus {
       readonly isStoreReachable: boolean;
     };
   };
-  readonly recording?: ControlRecording;
   readonly liveState?: LiveRecordsStatus;
   /** The panel shows each with the texts `alarm.calls.<code>` and `alarm.calls.<code>.next`. */
   readonly alarms?: readonly ServiceAlarm[];

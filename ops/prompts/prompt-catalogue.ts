@@ -26,8 +26,8 @@ export const PROMPTS: Readonly<Record<string, PromptText>> = {
     en: 'If this is an emergency, press one.',
   },
   recordingNotice: {
-    zh: '本次通话将被录音，拒绝请按九。',
-    en: 'This call will be recorded. To decline, press nine.',
+    zh: '通话将录音，拒绝请按九。',
+    en: 'This call is recorded. To decline, press nine.',
   },
   position: { zh: '您前面排队的位置是第', en: 'Your position in the queue is' },
   callbackOffer: {

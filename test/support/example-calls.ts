@@ -6,10 +6,19 @@ import { parseTelephony } from '../../firmware-config/load/parse-telephony.js';
 import type { CallConfigs } from '../../firmware-config/render/render-node.js';
 import type { Site } from '../../firmware-config/derive/site-nodes.js';
 
-/** @param isAllDay Removes the business hours, so that every department is always open. */
-export function parseExampleCalls(site: Site, isAllDay = false): CallConfigs {
-  const departments = exampleRouting.departments.map(({ id, names }) => ({ id, names }));
-  const routing = parseRouting(isAllDay ? { ...exampleRouting, departments } : exampleRouting);
+/**
+ * @param isAllDay Removes the business hours, so that every department is always open.
+ * @param hasRecordingPolicy Keeps the demo's recording policies, under which a caller hears the notice before a seat
+ *   rings. Without them only emergencies are recorded, and other calls on demand.
+ */
+export function parseExampleCalls(site: Site, isAllDay = false, hasRecordingPolicy = false): CallConfigs {
+  const departments = exampleRouting.departments.map(({ id, names, recording, ...hours }) => ({
+    id,
+    names,
+    ...(isAllDay ? {} : hours),
+    ...(hasRecordingPolicy ? { recording } : {}),
+  }));
+  const routing = parseRouting({ ...exampleRouting, departments });
   // Disable periodic test calls, which would interfere with the test.
   const calm = { ...(exampleTelephony() as object), testCallsEverySeconds: 0 };
   return { routing, telephony: parseTelephony(calm, { routing, site }) };

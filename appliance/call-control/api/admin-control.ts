@@ -30,7 +30,7 @@ export interface AdminControl {
   readonly partner: Pick<Partner, 'status'>;
   readonly phones: Pick<PhoneRequests, 'command'>;
   readonly queue: Pick<AcdBridge, 'waiting'>;
-  readonly recording: Pick<CallRecording, 'status' | 'statusOf'>;
+  readonly recording: Pick<CallRecording, 'alarms' | 'statusOf'>;
   readonly registrar: Pick<TrunkRegistrar, 'list'>;
   readonly seats: Pick<SeatRegistry, 'findSeat' | 'list' | 'nodes'>;
   readonly tests: Pick<TestCalls, 'list' | 'run'>;

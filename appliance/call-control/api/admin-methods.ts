@@ -174,7 +174,7 @@ function statusOf(parts: AdminParts): Unserialised<ControlStatus> {
     },
     records: store.status(),
     liveState: liveRecords.status(),
-    recording: control.recording.status,
+    alarms: control.recording.alarms,
     reconciled: reconciler.findings,
     takeovers: takeover.notes,
   };

@@ -5,9 +5,9 @@
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import { RECORDING_DECLINE_KEY } from '../../../cluster/base/recording-policy.js';
-import type { ControlRecording, RecordingStatus } from '../../../cluster/contracts/call-control-status.js';
+import type { RecordingStatus } from '../../../cluster/contracts/call-control-status.js';
 import type { Client } from '../../../cluster/contracts/contract.js';
-import type { RecorderContract } from '../../../cluster/contracts/recorder.js';
+import type { RecorderContract, ServiceAlarm } from '../../../cluster/contracts/recorder.js';
 import type { CallEvents } from '../calls/call-events.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { CallSession } from '../calls/call-session.js';
@@ -52,6 +52,9 @@ export interface CallRecordingOptions {
   readonly clock: Clock;
   readonly log: Log;
 }
+
+/** The number of call IDs that an alarm lists. */
+const ALARM_CALLS_MAX = 5;
 
 export class CallRecording {
   readonly #options: CallRecordingOptions;
@@ -106,15 +109,19 @@ export class CallRecording {
       });
   }
 
-  get status(): ControlRecording {
-    const unannounced = this.#options.calls.states.filter(
-      ({ callId, name }) => name === 'talking' && this.#notices.hasFailed(callId),
-    );
-    return {
-      isRecorderUnreachable: this.#link.isUnreachable,
-      callsWithoutSegments: this.#link.missing.size,
-      callsWithoutNotice: unannounced.length,
+  /** Why calls that should be recorded are not. */
+  get alarms(): readonly ServiceAlarm[] {
+    const { calls } = this.#options;
+    const failed = calls.states.filter(({ callId }) => this.#notices.hasFailed(callId));
+    const affected = {
+      notRecorded: [...this.#link.missing],
+      noticeFailed: failed.map(({ callId }) => callId),
     };
+    const alarms = Object.entries(affected).flatMap(([code, callIds]) =>
+      callIds.length === 0 ? [] : { code, detail: callIds.slice(0, ALARM_CALLS_MAX).join(', ') },
+    );
+    const { problem } = this.#link;
+    return problem === undefined ? alarms : [{ code: 'recorderUnreachable', detail: problem }, ...alarms];
   }
 
   /** Returns the status to display. A call counts as recorded only once it is connected. */

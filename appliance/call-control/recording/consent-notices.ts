@@ -24,7 +24,7 @@ interface Notice {
 }
 
 /** Time to press the key after the last word. */
-const ANSWER_TIMEOUT_MS = 2000;
+const ANSWER_TIMEOUT_MS = 1500;
 
 export class ConsentNotices {
   readonly #options: ConsentNoticesOptions;

@@ -1,5 +1,6 @@
 /** Keeps the local recorder informed of the recorded calls, and detects calls for which it stores nothing. */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
+import { describeErrorChain } from '../../../cluster/base/errors.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { Client } from '../../../cluster/contracts/contract.js';
 import type { RecorderContract } from '../../../cluster/contracts/recorder.js';
@@ -36,7 +37,7 @@ export class RecorderLink {
   /** For each audible call, when it became audible or, if later, when its newest segment was stored. */
   #healthyMs = new Map<string, number>();
   #missing: ReadonlySet<string> = new Set();
-  #failingSinceMs: number | undefined;
+  #failure: { readonly sinceMs: number; readonly problem: string } | undefined;
   #running: Promise<void> = Promise.resolve();
   #next: Promise<void> | undefined;
   #timer: Timer | undefined;
@@ -46,8 +47,10 @@ export class RecorderLink {
     this.#options = options;
   }
 
-  get isUnreachable(): boolean {
-    return this.#options.clock.monotonicMs() - (this.#failingSinceMs ?? Infinity) >= UNREACHABLE_AFTER_MS;
+  /** Why the recorder has been unreachable for some time; undefined if it has not. */
+  get problem(): string | undefined {
+    const failingMs = this.#options.clock.monotonicMs() - (this.#failure?.sinceMs ?? Infinity);
+    return failingMs >= UNREACHABLE_AFTER_MS ? this.#failure?.problem : undefined;
   }
 
   /** The IDs of the calls that should be producing segments and are not. */
@@ -87,15 +90,15 @@ export class RecorderLink {
     try {
       const { segmentAgesMs } = await client('sync', { calls, ended });
       for (const { callId } of ended) this.#ended.delete(callId);
-      this.#failingSinceMs = undefined;
+      this.#failure = undefined;
       this.#findMissing(segmentAgesMs);
     } catch (error) {
-      if (this.#failingSinceMs === undefined)
+      if (this.#failure === undefined)
         log.warn({ err: error }, 'the recorder is unreachable; calls continue');
-      this.#failingSinceMs ??= clock.monotonicMs();
+      this.#failure ??= { sinceMs: clock.monotonicMs(), problem: describeErrorChain(error) };
       this.#findMissing({});
     }
-    if (this.#isStopped || (calls.length === 0 && this.#failingSinceMs === undefined)) return;
+    if (this.#isStopped || (calls.length === 0 && this.#failure === undefined)) return;
     this.#timer = clock.schedule(SYNC_INTERVAL_MS, () => void this.sync());
   }
 

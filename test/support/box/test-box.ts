@@ -30,6 +30,8 @@ export interface TestBox {
 
 export interface TestBoxOptions {
   readonly isAllDay?: boolean;
+  /** Keeps the demo's recording policies, including the notice before a seat rings. */
+  readonly hasRecordingPolicy?: boolean;
   /** Routing and telephony configuration to use instead of the example hospital's. */
   readonly calls?: CallConfigs;
   /** Additional settings for each node's configuration. */
@@ -53,7 +55,7 @@ export function makeTestBox(options: TestBoxOptions = {}): TestBox {
   const box = new Box({
     boxId: `t${String(systemRng().integer(0, 999_999))}`,
     site,
-    calls: calls ?? parseExampleCalls(site, isAllDay),
+    calls: calls ?? parseExampleCalls(site, isAllDay, options.hasRecordingPolicy),
     node,
     hasDemoLogin: options.hasDemoLogin ?? false,
     clock,

@@ -121,6 +121,17 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.witnessOffline': 'Witness {node} is offline',
   'alarm.witnessOffline.next':
     'Calls are not affected. Restore the witness or its link soon: if another node fails, changes cannot be saved.',
+  'alarm.calls.recorderUnreachable':
+    'Call control on node {node} cannot reach its recorder; calls are not being recorded',
+  'alarm.calls.recorderUnreachable.next':
+    'Calls continue. Check the wardline-recorder service on that node, or drain the node.',
+  'alarm.calls.notRecorded': 'Calls on node {node} should be recorded, but no audio is being stored',
+  'alarm.calls.notRecorded.next':
+    'Calls continue. Check the other recorder alarms, the free disk space and the rtpengine log on that node.',
+  'alarm.calls.noticeFailed':
+    'The recording notice cannot be played on node {node}; the affected calls are not recorded',
+  'alarm.calls.noticeFailed.next':
+    'Calls continue. Check the recording notice on the Prompts page and the call control log.',
   'alarm.recorder.unreachable':
     'The recorder on node {node} is not responding: its calls may not be recorded',
   'alarm.recorder.unreachable.next':

@@ -103,6 +103,13 @@ export const zh = {
   'alarm.takenOver.next': '请在“节点”页确认节点 {from} 是否已恢复。此告警 15 分钟后自动清除。',
   'alarm.witnessOffline': '仲裁节点 {node} 离线',
   'alarm.witnessOffline.next': '通话不受影响。请尽快恢复该节点或其线路，否则再有节点故障时将无法保存更改。',
+  'alarm.calls.recorderUnreachable': '节点 {node} 的呼叫控制无法连接录音服务，通话未被录音',
+  'alarm.calls.recorderUnreachable.next':
+    '通话不受影响。请检查该节点的 wardline-recorder 服务，或排空该节点。',
+  'alarm.calls.notRecorded': '节点 {node} 上有通话应当录音，但未保存任何音频',
+  'alarm.calls.notRecorded.next': '通话不受影响。请检查该节点的其他录音告警、磁盘剩余空间和 rtpengine 日志。',
+  'alarm.calls.noticeFailed': '节点 {node} 无法播放录音提示，相关通话未被录音',
+  'alarm.calls.noticeFailed.next': '通话不受影响。请在提示音页面检查录音提示，并查看呼叫控制日志。',
   'alarm.recorder.unreachable': '节点 {node} 的录音服务无响应，该节点的通话可能未被录音',
   'alarm.recorder.unreachable.next': '通话不受影响。请检查该节点的 wardline-recorder 服务、日志和集群证书。',
   'alarm.vault.unreachable': '密钥库 {node} 无响应，无法通过它回放录音',

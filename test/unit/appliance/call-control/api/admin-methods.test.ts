@@ -21,6 +21,8 @@ function directoryWith(change: (seat: TelephonySeat) => Partial<TelephonySeat> =
   return adminMethods(parts)['directory']!({}) as Directory;
 }
 
+const recording = { statusOf: () => 'off' };
+
 spec('admin method: calls', (it) => {
   it('hides a withheld number except for emergencies', () => {
     const party = { kind: 'trunk', trunkId: 'main', number: '', withheldNumber: '13800138000' } as const;
@@ -38,7 +40,10 @@ spec('admin method: calls', (it) => {
       0,
     );
     const calls = [call, { ...call, isEmergency: true }];
-    const parts = { control: { calls: { states: calls } }, runtimeConfig: {} } as unknown as AdminParts;
+    const parts = {
+      control: { recording, calls: { states: calls } },
+      runtimeConfig: {},
+    } as unknown as AdminParts;
     const reported = adminMethods(parts)['calls']!({}) as readonly { readonly caller: object }[];
     assert.equal(
       reported.map(({ caller }) => caller),
@@ -77,7 +82,7 @@ spec('admin method: calls', (it) => {
       attempts: 1,
     } as const;
     const parts = {
-      control: { calls: { states: [{ ...call, callback }] } },
+      control: { recording, calls: { states: [{ ...call, callback }] } },
       runtimeConfig: {},
     } as unknown as AdminParts;
     const [reported] = adminMethods(parts)['calls']!({}) as readonly { readonly isEmergency: boolean }[];
