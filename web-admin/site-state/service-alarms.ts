@@ -26,7 +26,6 @@ const UNREACHABLE_GRACE_MS = 30_000;
 
 /** Reported problems that lose audio or evidence. All others are warnings. */
 const CRITICAL: ReadonlySet<string> = new Set([
-<<<<<<< HEAD
   'recorder.recordingDiskFull',
   'recorder.recordingAudioLost',
   'recorder.recordingCorrupt',
@@ -35,11 +34,8 @@ const CRITICAL: ReadonlySet<string> = new Set([
   'vault.vaultKeyMissing',
   'vault.vaultJournalFailed',
   'vault.vaultAuditMismatch',
-=======
   'calls.notRecorded',
   'calls.recorderUnreachable',
-  'recorder.diskFull',
->>>>>>> 4019c5bb (calls: raise alarms for calls that are not recorded)
 ]);
 
 export function watchedServices(archives: Archives, vaults: Vaults): readonly WatchedService[] {
