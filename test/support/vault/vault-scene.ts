@@ -140,9 +140,14 @@ export class VaultScene {
   }
 
   /** Obtains a grant, and checks that the released keys decrypt the part. */
-  async assertPlays(vault: TestVault, { segments }: TestPart, keyPacket: KeyPacket): Promise<void> {
+  async assertPlays(
+    vault: TestVault,
+    { segments }: TestPart,
+    keyPacket: KeyPacket,
+    changes: RequestChanges = {},
+  ): Promise<void> {
     const { keys } = await vault.panel('releaseKeys', {
-      accessId: await this.open(vault),
+      accessId: await this.open(vault, changes),
       keyPacket,
       segments,
     });

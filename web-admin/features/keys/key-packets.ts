@@ -18,6 +18,8 @@ interface PartId {
   readonly partId: string;
 }
 
+/** The queries scan the whole index. */
+const TIMEOUT_MS = 60_000;
 const PAGE_SIZE = 200;
 /** Ends a run in which the vaults refuse everything, because each refusal is written to their journal. */
 const FAILURES_MAX = 50;
@@ -45,7 +47,7 @@ export class KeyPacketJob {
 
   constructor(deps: Pick<PanelDependencies, 'vaults' | 'archives' | 'identity' | 'isTaskRunner' | 'store'>) {
     this.#deps = deps;
-    this.#tables = new Tables(deps.store);
+    this.#tables = new Tables(deps.store, TIMEOUT_MS);
   }
 
   alarms(): readonly FeatureAlarm[] {

@@ -1,24 +1,25 @@
 /** Typed access to the store for the key and retention features. Every method may throw STORE_... */
 import type { ReadLevel, Statement, StorePort } from '../../../cluster/store/store-port.js';
 
-/** Some statements cover all recordings of a quarter. */
-const TIMEOUT_MS = 10_000;
+const TIMEOUT_MS = 5000;
 
 export class Tables {
   readonly #store: StorePort;
+  readonly #timeoutMs: number;
 
-  constructor(store: StorePort) {
+  constructor(store: StorePort, timeoutMs = TIMEOUT_MS) {
+    this.#timeoutMs = timeoutMs;
     this.#store = store;
   }
 
   /** Executes the statements in one transaction. */
   write(...statements: readonly Statement[]): Promise<void> {
-    return this.#store.execute(statements, TIMEOUT_MS);
+    return this.#store.execute(statements, this.#timeoutMs);
   }
 
   /** @returns Rows whose keys are the statement's column aliases. */
   async read<Row>(level: ReadLevel, statement: Statement): Promise<readonly Row[]> {
-    return (await this.#store.query(statement, level, TIMEOUT_MS)) as readonly Row[];
+    return (await this.#store.query(statement, level, this.#timeoutMs)) as readonly Row[];
   }
 
   /** Reads from the leader, so that users see their own changes, or from the local replica if there is no leader. */

@@ -26,11 +26,28 @@ export function holdsOn(call: string): string {
       AND from_wall_ms <= ${endOf(call)} AND to_wall_ms >= ${startOf(call)})`;
 }
 
-/** True while the period of any of the call's classes is running. A class that this release does not know never ends. */
+/** The earliest end of a call that has not expired. A class that this release does not know never expires. */
+function cutoffOf(retentionClass: string, years: Years, nowWallMs: number): string {
+  const cases = CLASSES.map((name) => `WHEN '${name}' THEN ${String(addYears(nowWallMs, -years[name]))}`);
+  return `CASE ${retentionClass} ${cases.join(' ')} ELSE 0 END`;
+}
+
+/** True while the period of any of the call's classes is running. */
 export function isUnexpired(call: string, years: Years, nowWallMs: number): string {
-  const cutoffs = CLASSES.map((name) => `WHEN '${name}' THEN ${String(addYears(nowWallMs, -years[name]))}`);
   return `EXISTS (SELECT 1 FROM ${classRowsOf(call)}
-    WHERE ${endOf(call)} >= CASE retention_class ${cutoffs.join(' ')} ELSE 0 END)`;
+    WHERE ${endOf(call)} >= ${cutoffOf('retention_class', years, nowWallMs)})`;
+}
+
+/**
+ * A fast test on `part`, a row of recording_parts, that is false only if its call is certainly expired and not on hold.
+ * Without it, a statement over a quarter's calls would block the store's writes for about ten times as long.
+ */
+export function mayBeKept(years: Years, nowWallMs: number): string {
+  return `(part.ended_wall_ms >= ${cutoffOf('part.retention_class', years, nowWallMs)}
+    OR part.call_id IN (SELECT call_id FROM legal_holds WHERE call_id IS NOT NULL UNION SELECT call_id FROM raised_classes)
+    OR EXISTS (SELECT 1 FROM recording_parts other WHERE other.call_id = part.call_id AND other.rowid <> part.rowid)
+    OR EXISTS (SELECT 1 FROM legal_holds WHERE call_id IS NULL AND released_wall_ms IS NULL
+      AND from_wall_ms <= part.ended_wall_ms AND to_wall_ms >= part.started_wall_ms))`;
 }
 
 /** True once the expiry job has committed to destroying the call. */

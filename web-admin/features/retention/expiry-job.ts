@@ -114,6 +114,7 @@ export class ExpiryJob {
     await this.#plan(due, cutoff);
     await this.#check(cutoff);
     for (const key of due) await this.#destroy(key);
+    await vaults.refresh();
     await this.#erase();
   }
 
@@ -139,7 +140,7 @@ export class ExpiryJob {
   async #plan(due: readonly DueKey[], cutoff: Cutoff): Promise<void> {
     const dueFingerprints = new Set(due.map(({ fingerprint }) => fingerprint));
     for (let round = 0; round < ROUNDS_MAX; round += 1) {
-      await this.#ledger.markKept(due, cutoff);
+      for (const key of due) await this.#ledger.markKept(key, cutoff);
       for (let calls; (calls = await this.#ledger.findUnconfirmed()).length > 0;)
         for (const call of calls) await this.#rewrapCall(call, dueFingerprints, cutoff);
       for (const key of due) await this.#ledger.plan(key, cutoff);

@@ -6,7 +6,15 @@ import type { DestructionCertificate, VaultKey } from '../../../cluster/contract
 import type { Statement, StorePort } from '../../../cluster/store/store-port.js';
 import { LISTED, Tables } from '../keys/tables.js';
 import type { DestructionView, ErasureView } from './api.js';
-import { classesOf, endOf, holdsOn, isCondemned, isUnexpired, startOf } from './call-conditions.js';
+import {
+  classesOf,
+  endOf,
+  holdsOn,
+  isCondemned,
+  isUnexpired,
+  mayBeKept,
+  startOf,
+} from './call-conditions.js';
 import type { Years } from './model/retention-rules.js';
 
 export interface DueKey extends VaultKey {
@@ -35,6 +43,8 @@ export interface Cutoff {
   readonly nowWallMs: number;
 }
 
+/** Some statements cover all recordings of a quarter. */
+const TIMEOUT_MS = 120_000;
 const PAGE_SIZE = 200;
 const CALL_IDS_PAGE_SIZE = 10_000;
 const ERASURES_SHOWN_MAX = 100;
@@ -47,6 +57,10 @@ function isKept(call: string, { years, nowWallMs }: Cutoff): string {
   return `((EXISTS ${holdsOn(call)} OR ${isUnexpired(call, years, nowWallMs)}) AND NOT ${isCondemned(call)})`;
 }
 
+function isPartKept(cutoff: Cutoff): string {
+  return `CASE WHEN ${mayBeKept(cutoff.years, cutoff.nowWallMs)} THEN ${isKept('part.call_id', cutoff)} END`;
+}
+
 function fingerprintsOf(keys: readonly VaultKey[]): string {
   return JSON.stringify(keys.map(({ fingerprint }) => fingerprint));
 }
@@ -55,7 +69,7 @@ export class ExpiryLedger {
   readonly #tables: Tables;
 
   constructor(store: StorePort) {
-    this.#tables = new Tables(store);
+    this.#tables = new Tables(store, TIMEOUT_MS);
   }
 
   /** Returns the fingerprints of the keys whose destruction is planned but not certified. */
@@ -93,13 +107,13 @@ export class ExpiryLedger {
     ]);
   }
 
-  /** Lists the calls that must survive these keys as unconfirmed, before any of their packets is changed. */
-  markKept(keys: readonly VaultKey[], cutoff: Cutoff): Promise<void> {
+  /** Lists the calls that must survive a key as unconfirmed, before any of their packets is changed. */
+  markKept(key: VaultKey, cutoff: Cutoff): Promise<void> {
     return this.#tables.write([
       `INSERT OR REPLACE INTO rewrapped_calls (call_id, is_overdue, is_confirmed)
         SELECT part.call_id, NOT ${isUnexpired('part.call_id', cutoff.years, cutoff.nowWallMs)}, 0
-        ${UNDER_KEYS} AND ${isKept('part.call_id', cutoff)}`,
-      fingerprintsOf(keys),
+        ${UNDER_KEYS} AND ${isPartKept(cutoff)}`,
+      fingerprintsOf([key]),
     ]);
   }
 
@@ -133,7 +147,7 @@ export class ExpiryLedger {
     return this.#tables.write(
       [
         `INSERT OR IGNORE INTO key_destruction_calls (fingerprint, call_id) SELECT fingerprint, part.call_id ${UNDER_KEYS}
-          AND ${canPlan} AND NOT EXISTS (SELECT 1 ${UNDER_KEYS} AND ${isKept('part.call_id', cutoff)})`,
+          AND ${canPlan} AND NOT EXISTS (SELECT 1 ${UNDER_KEYS} AND ${isPartKept(cutoff)})`,
         listed,
         fingerprint,
         listed,

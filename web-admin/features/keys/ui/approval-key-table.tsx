@@ -79,7 +79,7 @@ function Actions({ one, done }: KeyProps): ReactNode {
               send(() => callApi('POST /api/approval-keys/revoke', { body: { credentialId } }), done);
             }}
           >
-            <Button size="small" danger loading={isBusy}>
+            <Button size="small" loading={isBusy}>
               {t('approvalKey.revoke')}
             </Button>
           </Popconfirm>
@@ -139,7 +139,7 @@ export function ApprovalKeyTable({ keys, localId, done }: TableProps): ReactNode
       scroll={{ x: true }}
       rowKey={({ credential }) => credential.credentialId}
       pagination={{ hideOnSinglePage: true, pageSize: 20, showSizeChanger: false }}
-      locale={{ emptyText: t('approvalKey.none') }}
+      locale={{ emptyText: <span className="hint">{t('approvalKey.none')}</span> }}
       dataSource={keys.toSorted((a, b) => ORDER.indexOf(a.state) - ORDER.indexOf(b.state))}
       columns={[
         {

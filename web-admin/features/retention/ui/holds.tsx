@@ -177,7 +177,7 @@ export function HoldTable({
       scroll={{ x: true }}
       rowKey="holdId"
       pagination={{ hideOnSinglePage: true, showSizeChanger: false }}
-      locale={{ emptyText: t('hold.none') }}
+      locale={{ emptyText: <span className="hint">{t('hold.none')}</span> }}
       dataSource={[...holds]}
       columns={[
         { title: t('hold.caseNumber'), dataIndex: 'holdId' },

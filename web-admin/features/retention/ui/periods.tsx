@@ -69,7 +69,6 @@ function PendingChange({
           <Button
             size="small"
             type="primary"
-            danger
             loading={isBusy}
             onClick={() => {
               send(sign, done);

@@ -108,7 +108,7 @@ function Certificates({ destructions }: Pick<Expiry, 'destructions'>): ReactNode
         scroll={{ x: true }}
         rowKey="fingerprint"
         pagination={PAGINATION}
-        locale={{ emptyText: t('retention.noCertificates') }}
+        locale={{ emptyText: <span className="hint">{t('retention.noCertificates')}</span> }}
         dataSource={[...destructions]}
         columns={[
           {
@@ -130,7 +130,10 @@ function Certificates({ destructions }: Pick<Expiry, 'destructions'>): ReactNode
       {destructions.length === 0 ? null : (
         <p className="hint gap-above">
           {t('retention.verifyHelp')}{' '}
-          <code>gpg --import *-vault.asc && gpg --verify *-statement.json.asc && sha256sum *-calls.txt</code>
+          <code>
+            gpg --import *-vault.asc && gpg --verify *-statement.json.asc *-statement.json && sha256sum
+            *-calls.txt
+          </code>
         </p>
       )}
     </Card>
