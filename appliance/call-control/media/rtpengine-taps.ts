@@ -29,7 +29,7 @@ export class RtpengineTaps implements TapPort {
     const subscription = { ...PLAIN_RTP, 'call-id': mediaCallId, 'to-tag': tapId };
     const { sdp: offer } = await ng.send('subscribeRequest', {
       ...subscription,
-      'from-tags': [legTag],
+      'from-tag': legTag,
       interface: loopbackOf(homeNodeId),
     });
     if (typeof offer !== 'string') return undefined;
