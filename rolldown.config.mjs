@@ -2,7 +2,6 @@
  * Bundles each program of a node into one file. Loading a thousand small files is half of the start-up time, which
  * callers wait for after a process crash.
  */
-import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { shareShapes } from './ops/setup/share-shapes.mjs';
 
@@ -46,15 +45,13 @@ const shapes = {
   },
 };
 
-export default Object.entries(PROGRAMS)
-  .filter(([, main]) => existsSync(resolve(here, `dist/${main}.js`)))
-  .map(([name, main]) => ({
-    input: resolve(here, `dist/${main}.js`),
-    platform: 'node',
-    // These packages load files from their own folders: a native addon and static assets.
-    external: ['@node-rs/argon2', '@fastify/swagger-ui', 'pkcs11js'],
-    output: { file: resolve(here, `artefacts/programs/${name}.js`), format: 'esm', codeSplitting: false },
-    transform: { define: NEVER_SET },
-    plugins: [quieten, shapes],
-    logLevel: 'silent',
-  }));
+export default Object.entries(PROGRAMS).map(([name, main]) => ({
+  input: resolve(here, `dist/${main}.js`),
+  platform: 'node',
+  // These packages load files from their own folders: a native addon and static assets.
+  external: ['@node-rs/argon2', '@fastify/swagger-ui', 'pkcs11js'],
+  output: { file: resolve(here, `artefacts/programs/${name}.js`), format: 'esm', codeSplitting: false },
+  transform: { define: NEVER_SET },
+  plugins: [quieten, shapes],
+  logLevel: 'silent',
+}));

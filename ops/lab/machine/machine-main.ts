@@ -3,7 +3,6 @@
  * machine's state folder. Writes one JSON object per line to standard output: {"event":"report",...} whenever a service
  * comes up, crashes or is given up, and {"event":"ready"} once every service has been tried.
  */
-import { existsSync } from 'node:fs';
 import { appendFile, mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { RealClock } from '../../../cluster/base/clock.js';
 import { callRpc, serveRpc, type RpcParams } from '../../../cluster/base/local-rpc.js';
@@ -11,7 +10,6 @@ import { renderNetworkSysctl, renderNode } from '../../../firmware-config/render
 import { writeRendered } from '../../../firmware-config/render/write-rendered.js';
 import { restartFolder } from '../../../firmware-config/paths/restart-commands.js';
 import { planServices } from '../../../firmware-config/services/plan-services.js';
-import type { ServiceSpec } from '../../../firmware-config/services/service-spec.js';
 import { enableDemoLogin, skipKeyCeremony } from '../demo-login.js';
 import { run } from '../shell.js';
 import { fillDisk, freeDisk } from './fill-disk.js';
@@ -38,10 +36,7 @@ function emit(event: object): void {
 
 const configs = JSON.parse(await readFile(layout.configs, 'utf8')) as MachineConfigs;
 const { site, node, calls, pki, hasDemoLogin = false } = configs;
-// A test or a partial build may lack a program.
-const isBuilt = ({ command }: ServiceSpec): boolean =>
-  command.every((word) => !word.endsWith('.js') || existsSync(word));
-const planned = skipKeyCeremony(planServices(site, node)).filter(isBuilt);
+const planned = skipKeyCeremony(planServices(site, node));
 const services = hasDemoLogin ? enableDemoLogin(planned) : planned;
 
 const users = await openUserTable(
