@@ -161,6 +161,11 @@ export const panelErrors = defineErrors({
       "Check the request's status in the list. Another user may have decided it already, or may have to.",
     retryable: false,
   },
+  PANEL_NO_RECORDER: {
+    message: 'no recorder is responding',
+    action: 'Check the alarms on the overview, and try again when a recorder is back.',
+    retryable: true,
+  },
   PANEL_NODE_UNAVAILABLE: {
     message: 'the panel on node {node} is not responding: {problem}',
     action: 'Check the node on the Nodes page; its calls may be unaffected. Try again when it is back.',
@@ -192,6 +197,7 @@ export const HTTP_STATUS: Readonly<Record<string, number>> = {
   PANEL_NAME_TAKEN: 409,
   PANEL_NUMBER_TAKEN: 409,
   PANEL_CONFLICT: 409,
+  RECORDING_S3_IN_USE: 409,
   CONFIG_CONFLICT: 409,
   PANEL_APPROVAL_REFUSED: 409,
   CALLS_NO_SUCH_CALL: 404,

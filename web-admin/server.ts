@@ -31,6 +31,7 @@ import { addKeyRoutes } from './features/keys/routes.js';
 import { addRetentionRoutes } from './features/retention/routes.js';
 import { addConfigRoutes } from './features/config-versions/routes.js';
 import { addAgentRoutes } from './features/agents/routes.js';
+import { addRecordingStorageRoutes } from './features/recording-storage/routes.js';
 import { addPromptRoutes } from './features/prompts/routes.js';
 import { RouteRegistry, type PanelDependencies } from './http/route-registry.js';
 import { addSessionRoutes } from './features/login/routes.js';
@@ -236,6 +237,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addRetentionRoutes(routes, parts);
     addSiteRoutes(routes, parts);
     addConfigRoutes(routes, parts);
+    addRecordingStorageRoutes(routes, parts);
     addPromptRoutes(routes, parts);
     addAgentRoutes(routes, parts);
     routes.close();

@@ -38,6 +38,13 @@ const COMMANDS = {
     isTest: true,
     printsAllSteps: true,
   }),
+  'test:interop': (args) => ({
+    main: TEST_RUNNER,
+    args: ['--interop', ...args],
+    startsBox: true,
+    isTest: true,
+    printsAllSteps: true,
+  }),
   lab: (args) => ({ main: LAB, args, startsBox: false, isTest: false, printsAllSteps: false }),
   'sip-engine': (args) => ({
     main: 'dist/appliance/sip-engine/main.js',

@@ -3,8 +3,8 @@ import { parseArgs } from 'node:util';
 import { parseSlowness } from './slowness.js';
 
 export interface RunOptions {
-  /** True for `npm run test:faults`, which runs `test/faults`; false for `npm test`, which runs everything else. */
-  readonly isFaults: boolean;
+  /** `faults` and `interop` run the folder of that name in `test/`. `npm test` runs everything else. */
+  readonly suite: 'main' | 'faults' | 'interop';
   /** A file runs when its path contains one of these words. Empty selects every file. */
   readonly words: readonly string[];
   readonly junitPath: string | undefined;
@@ -29,6 +29,7 @@ const RELAXED_SLOWNESS = '3';
 
 export const RUN_USAGE = `Usage: npm test -- [WORD...] [options]
        npm run test:faults -- [WORD...] [options]
+       npm run test:interop -- [WORD...] [options]
   WORD             run only the files whose path contains WORD; default: all
   --junit FILE     also write the result as JUnit XML
   --timeout S      seconds per file; default: 120, or 300 for files that run alone
@@ -45,6 +46,7 @@ function wholeNumber(option: string, text: string | undefined): number | undefin
 
 const OPTIONS = {
   faults: { type: 'boolean', default: false },
+  interop: { type: 'boolean', default: false },
   junit: { type: 'string' },
   timeout: { type: 'string' },
   jobs: { type: 'string' },
@@ -74,7 +76,7 @@ export function parseRunArguments(
     wholeNumber('--timeout', values.timeout) ??
     wholeNumber('WARDLINE_TEST_TIMEOUT', environment['WARDLINE_TEST_TIMEOUT']);
   return {
-    isFaults: values.faults,
+    suite: values.interop ? 'interop' : values.faults ? 'faults' : 'main',
     words: positionals,
     junitPath: values.junit,
     timeoutMs: seconds === undefined ? undefined : seconds * 1000,

@@ -16,11 +16,14 @@ export interface RunPlan {
   readonly alone: readonly PlannedFile[];
 }
 
-const FAULTS = 'test/faults/';
 const STORIES = 'test/stories/';
 const STORIES_MAIN = 'dist/test/support/site/stories-main.js';
 const TOGETHER_TIMEOUT_MS = 120_000;
 const ALONE_TIMEOUT_MS = 300_000;
+
+function suiteOf(source: string): RunOptions['suite'] {
+  return (['faults', 'interop'] as const).find((suite) => source.startsWith(`test/${suite}/`)) ?? 'main';
+}
 
 function compiledPath(source: string): string {
   return `dist/${source.replace(/\.ts$/, '.js')}`;
@@ -28,7 +31,7 @@ function compiledPath(source: string): string {
 
 /** @param sources Paths of all `*.test.ts` and `*.story.ts` files, relative to the project. */
 export function planRun(sources: readonly string[], options: RunOptions): RunPlan {
-  const { isFaults, words, slowness } = options;
+  const { suite, words, slowness } = options;
   const timeoutMs = (defaultMs: number): number => (options.timeoutMs ?? defaultMs) * slowness;
   const plan = (source: string, defaultMs: number): PlannedFile => ({
     name: source,
@@ -37,10 +40,11 @@ export function planRun(sources: readonly string[], options: RunOptions): RunPla
     timeoutMs: timeoutMs(defaultMs),
   });
   const selected = sources
-    .filter((source) => source.startsWith(FAULTS) === isFaults)
+    .filter((source) => suiteOf(source) === suite)
     .filter((source) => words.length === 0 || words.some((word) => source.includes(word)))
     .sort();
-  if (isFaults) return { together: [], alone: selected.map((source) => plan(source, ALONE_TIMEOUT_MS)) };
+  if (suite !== 'main')
+    return { together: [], alone: selected.map((source) => plan(source, ALONE_TIMEOUT_MS)) };
 
   // All stories run in one process, so that they share one lab site.
   const stories = selected.filter((source) => source.startsWith(STORIES));

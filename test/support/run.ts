@@ -1,13 +1,14 @@
 /**
- * The test runner behind `npm test` and `npm run test:faults`.
+ * The test runner behind `npm test`, `npm run test:faults` and `npm run test:interop`.
  *
  * Each file runs in its own process, so module state, open handles and crashes do not reach other files. The last line of
  * output is `N passed, N failed, N skipped`. Exit codes: 0 when nothing failed and something passed, 1 otherwise, 2 for
- * invalid arguments, 130 after Ctrl-C (a second Ctrl-C exits immediately).
+ * invalid arguments or a missing tool, 130 after Ctrl-C (a second Ctrl-C exits immediately).
  */
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
+import { installInteropTools, MissingToolError } from './interop/tools.js';
 import { projectRoot } from './project-files.js';
 import { runFile } from './run-file.js';
 import { junitXml } from './run-junit.js';
@@ -99,7 +100,7 @@ async function runAll(options: RunOptions, root: string, stop: AbortSignal): Pro
   await runFiles(together, options.jobs, run, stop);
   await runFiles(alone, 1, run, stop);
   if (verdicts.length === 0) {
-    const other = options.isFaults ? 'npm test' : 'npm run test:faults';
+    const other = options.suite === 'main' ? 'npm run test:faults' : 'npm test';
     print([`No test file matches. Try: ${other} -- ${options.words.join(' ')}`]);
   }
   return verdicts;
@@ -107,6 +108,7 @@ async function runAll(options: RunOptions, root: string, stop: AbortSignal): Pro
 
 async function main(): Promise<number> {
   const options = parseRunArguments(process.argv.slice(2), process.env, availableParallelism());
+  if (options.suite === 'interop') installInteropTools(print);
   const stop = stopOnSignal();
   const verdicts = await runAll(options, options.root ?? projectRoot, stop);
   if (options.junitPath !== undefined) writeFileSync(options.junitPath, junitXml(verdicts));
@@ -118,7 +120,8 @@ async function main(): Promise<number> {
 try {
   process.exit(await main());
 } catch (error) {
-  if (!(error instanceof UsageError)) throw error;
-  process.stderr.write(`${error.message}\n\n${RUN_USAGE}\n`);
+  if (error instanceof MissingToolError) process.stderr.write(`${error.message}\n`);
+  else if (error instanceof UsageError) process.stderr.write(`${error.message}\n\n${RUN_USAGE}\n`);
+  else throw error;
   process.exit(EXIT_USAGE);
 }

@@ -6,6 +6,7 @@ import { STAFF_API } from '../features/agents/api.js';
 import { KEYS_API } from '../features/keys/api.js';
 import { RETENTION_API } from '../features/retention/api.js';
 import { PROMPTS_API } from '../features/prompts/api.js';
+import { RECORDING_STORAGE_API } from '../features/recording-storage/api.js';
 import { ROUTING_API } from '../features/routing/api.js';
 import { SESSION_API } from '../features/login/api.js';
 import { SETTINGS_API } from '../features/settings/api.js';
@@ -20,6 +21,7 @@ export const CONTRACT = {
   ...RETENTION_API,
   ...ROUTING_API,
   ...SETTINGS_API,
+  ...RECORDING_STORAGE_API,
   ...PROMPTS_API,
   ...STAFF_API,
 } as const;

@@ -9,6 +9,7 @@ import {
   DashboardOutlined,
   HourglassOutlined,
   KeyOutlined,
+  DatabaseOutlined,
   LogoutOutlined,
   MoonOutlined,
   PhoneOutlined,
@@ -26,6 +27,7 @@ import { decideLight } from '../site-state/model/decide-light.ts';
 import { decideReadOnly } from '../site-state/model/decide-read-only.ts';
 import { findAgent } from '../site-state/model/own-seat.ts';
 import { useOutcomes } from '../features/accounts/ui/use-outcomes.ts';
+import { STORAGE_VIEWERS } from '../features/recording-storage/model/roles.ts';
 import { durationText, timeText, useNow, useTimeOfDay } from './clock.ts';
 import { useI18n, useTexts } from './i18n.tsx';
 import { LanguageButton } from './language-button.tsx';
@@ -152,6 +154,14 @@ const PAGES: readonly Page[] = [
     icon: <TeamOutlined />,
     component: lazyPage(() => import('../features/accounts/ui/accounts-page.tsx')),
     roles: ['securityAdministrator', 'auditAdministrator', 'auditor', 'complianceOfficer'],
+  },
+  {
+    route: 'recording-storage',
+    title: 'nav.recordingStorage',
+    icon: <DatabaseOutlined />,
+    component: lazyPage(() => import('../features/recording-storage/ui/storage-page.tsx')),
+    roles: STORAGE_VIEWERS,
+    isCompliance: true,
   },
   {
     route: 'settings',

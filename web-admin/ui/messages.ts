@@ -28,6 +28,8 @@ import { en as routingEn } from '../features/routing/messages.en.js';
 import { zh as routingZh } from '../features/routing/messages.zh.js';
 import { en as settingsEn } from '../features/settings/messages.en.js';
 import { zh as settingsZh } from '../features/settings/messages.zh.js';
+import { en as storageEn } from '../features/recording-storage/messages.en.js';
+import { zh as storageZh } from '../features/recording-storage/messages.zh.js';
 import { en as trunksEn } from '../features/trunks/messages.en.js';
 import { zh as trunksZh } from '../features/trunks/messages.zh.js';
 import { en as sharedEn } from './messages.en.js';
@@ -47,6 +49,7 @@ export const zh = {
   ...retentionZh,
   ...routingZh,
   ...settingsZh,
+  ...storageZh,
   ...trunksZh,
 };
 
@@ -66,5 +69,6 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...retentionEn,
   ...routingEn,
   ...settingsEn,
+  ...storageEn,
   ...trunksEn,
 };

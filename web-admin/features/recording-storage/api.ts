@@ -22,7 +22,11 @@ const S3_FIELDS = {
   caCertificate: Type.Optional(
     matching('-----BEGIN CERTIFICATE-----', 8000, 'Paste a certificate in PEM format, or leave it empty.'),
   ),
-  ageDays: Type.Integer({ minimum: 1, maximum: 36_500, description: 'Enter a number of days from 1 to 36500.' }),
+  ageDays: Type.Integer({
+    minimum: 1,
+    maximum: 36_500,
+    description: 'Enter a number of days from 1 to 36500.',
+  }),
 };
 
 const S3Input = Type.Object(

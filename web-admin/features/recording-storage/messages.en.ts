@@ -3,7 +3,8 @@ import type { zh } from './messages.zh.js';
 
 export const en: Record<keyof typeof zh, string> = {
   'nav.recordingStorage': 'Recording storage',
-  'storage.help': 'Each node keeps an encrypted copy of every recording. Part of each disk is reserved for the database and call records, and is not counted as free.',
+  'storage.help':
+    'Each node keeps an encrypted copy of every recording. Part of each disk is reserved for the database and call records, and is not counted as free.',
   'storage.node': 'Node {node}',
   'storage.unreachable': 'The recorder is not responding',
   'storage.used': 'Recordings on disk',
@@ -44,6 +45,8 @@ export const en: Record<keyof typeof zh, string> = {
 
   'error.PANEL_NO_RECORDER': 'No recorder is responding. Check the alarms on the overview, and try again.',
   'error.RECORDING_BAD_PARAM': 'The recorder refused the request ({message}).',
-  'error.RECORDING_S3_FAILED': 'The S3 request failed. Check the endpoint, the bucket and the keys ({message}).',
-  'error.RECORDING_S3_IN_USE': 'Recordings have been moved to the current bucket and would become unreadable. Keep the bucket, or copy all of its objects to the new one first.',
+  'error.RECORDING_S3_FAILED':
+    'The S3 request failed. Check the endpoint, the bucket and the keys ({message}).',
+  'error.RECORDING_S3_IN_USE':
+    'Recordings have been moved to the current bucket and would become unreadable. Keep the bucket, or copy all of its objects to the new one first.',
 };

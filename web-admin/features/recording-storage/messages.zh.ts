@@ -1,7 +1,8 @@
 /** Chinese UI text for recording storage. */
 export const zh = {
   'nav.recordingStorage': '录音存储',
-  'storage.help': '每个节点都保存全部录音的加密副本。每块磁盘都为数据库和通话记录预留了部分空间，该部分不计入可用空间。',
+  'storage.help':
+    '每个节点都保存全部录音的加密副本。每块磁盘都为数据库和通话记录预留了部分空间，该部分不计入可用空间。',
   'storage.node': '节点 {node}',
   'storage.unreachable': '录音服务无响应',
   'storage.used': '本地录音占用',
@@ -43,5 +44,6 @@ export const zh = {
   'error.PANEL_NO_RECORDER': '所有录音服务均无响应。请查看总览页的告警后重试。',
   'error.RECORDING_BAD_PARAM': '录音服务拒绝了该请求，请更正括号中指出的字段（{message}）。',
   'error.RECORDING_S3_FAILED': 'S3 请求失败，请检查服务地址、存储桶和密钥（{message}）。',
-  'error.RECORDING_S3_IN_USE': '已有录音迁移到当前存储桶，此更改会使其无法读取。请保留当前存储桶，或先将其中全部对象复制到新存储桶。',
+  'error.RECORDING_S3_IN_USE':
+    '已有录音迁移到当前存储桶，此更改会使其无法读取。请保留当前存储桶，或先将其中全部对象复制到新存储桶。',
 };

@@ -66,7 +66,8 @@ export function addRecordingStorageRoutes(routes: RouteRegistry, { archives, ide
       const error = await findTestError(recorder, { settings: body });
       return {
         nodeId: recorder.id,
-        error: error === undefined ? null : { code: error.code, message: error.message, action: error.action },
+        error:
+          error === undefined ? null : { code: error.code, message: error.message, action: error.action },
       };
     };
     return Promise.all(archives.all.map(test));

@@ -38,7 +38,12 @@ export function DailyChart({ daily }: Pick<NonNullable<NodeStorage['disk']>, 'da
       animation: false,
       grid: { left: 60, right: 12, top: 12, bottom: 24 },
       tooltip: { trigger: 'axis', renderMode: 'richText', valueFormatter: bytesText },
-      xAxis: { type: 'category', data: daily.map(({ day }) => day.slice(5)), axisLabel: { color }, axisLine: line },
+      xAxis: {
+        type: 'category',
+        data: daily.map(({ day }) => day.slice(5)),
+        axisLabel: { color },
+        axisLine: line,
+      },
       yAxis: { type: 'value', axisLabel: { color, formatter: bytesText }, splitLine: line },
       series: [{ type: 'bar', barMaxWidth: 24, color: '#2fb3a3', data: daily.map(({ bytes }) => bytes) }],
     });

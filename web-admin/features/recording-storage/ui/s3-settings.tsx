@@ -82,7 +82,10 @@ function S3Form({ saved, close }: { readonly saved: S3Input | null; readonly clo
             showIcon
             className="gap-below"
             type={problem === null ? 'success' : 'error'}
-            title={t('storage.testResult', { node: nodeId.toUpperCase(), result: problem ?? t('storage.testPassed') })}
+            title={t('storage.testResult', {
+              node: nodeId.toUpperCase(),
+              result: problem ?? t('storage.testPassed'),
+            })}
           />
         );
       })}

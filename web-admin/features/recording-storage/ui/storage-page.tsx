@@ -17,7 +17,8 @@ const REFRESH_MS = 5000;
 function NodeUsage({ node: { disk, backlog, problem } }: { readonly node: NodeStorage }): ReactNode {
   const t = useTexts();
   const { settings } = useSite();
-  if (disk === null) return <Alert type="warning" showIcon title={t('storage.unreachable')} description={problem} />;
+  if (disk === null)
+    return <Alert type="warning" showIcon title={t('storage.unreachable')} description={problem} />;
   const { usedBytes, freeBytes, daily, fullWallMs } = disk;
   const forecast =
     fullWallMs === null ? t('storage.neverFull') : timeText(fullWallMs, settings.zone, true).slice(0, 10);

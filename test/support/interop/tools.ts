@@ -1,0 +1,80 @@
+/**
+ * Installs the third-party programs of `npm run test:interop` into `artefacts/interop`. Nothing is installed on the
+ * machine itself.
+ */
+import { execFileSync } from 'node:child_process';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { projectRoot } from '../project-files.js';
+
+const FOLDER = join(projectRoot, 'artefacts/interop');
+export const WEED = join(FOLDER, 'seaweedfs/bin/weed');
+export const GOSOP = join(FOLDER, 'gosop');
+
+/** Debian 12's gosop predates RFC 9580. Debian 13's binary runs on Debian 12 as it is. */
+const GOSOP_RELEASE = 'trixie';
+const KEYRING = '/usr/share/keyrings/debian-archive-keyring.gpg';
+
+export class MissingToolError extends Error {}
+
+/** @throws MissingToolError with the end of the program's output. */
+function run(program: string, args: readonly string[], cwd = FOLDER): string {
+  try {
+    return execFileSync(program, args, { cwd, encoding: 'utf8', stdio: 'pipe' });
+  } catch (error) {
+    const { code, stderr } = error as { readonly code?: string; readonly stderr?: string | null };
+    throw new MissingToolError(
+      code === 'ENOENT'
+        ? `npm run test:interop needs ${program}, which is not on the PATH. Install it and run the command again.`
+        : `${program} could not install a tool for npm run test:interop:\n${(stderr ?? '').slice(-2000)}`,
+    );
+  }
+}
+
+function installSeaweedFs(): void {
+  const prefix = join(FOLDER, 'seaweedfs');
+  rmSync(prefix, { recursive: true, force: true });
+  run('micromamba', ['create', '-y', '-p', prefix, '--override-channels', '-c', 'conda-forge', 'seaweedfs']);
+}
+
+/** Uses the machine's own Debian mirror, with package lists of its own so that releases are not mixed. */
+function installGosop(): void {
+  const [mirror = ''] = run('apt-get', ['indextargets', '--format', '$(REPO_URI)', 'Label: Debian']).split(
+    '\n',
+  );
+  if (mirror === '') {
+    throw new MissingToolError(
+      'npm run test:interop found no Debian mirror for gosop. Run "apt-get update" first.',
+    );
+  }
+  const apt = join(FOLDER, 'apt');
+  rmSync(apt, { recursive: true, force: true });
+  mkdirSync(join(apt, 'lists/partial'), { recursive: true });
+  writeFileSync(join(apt, 'sources.list'), `deb [signed-by=${KEYRING}] ${mirror} ${GOSOP_RELEASE} main\n`);
+  const options = [
+    `Dir::Etc::SourceList=${apt}/sources.list`,
+    'Dir::Etc::SourceParts=-',
+    `Dir::State::Lists=${apt}/lists`,
+    `Dir::Cache=${apt}`,
+    'Acquire::Languages=none',
+    'Acquire::IndexTargets::deb::DEP-11::DefaultEnabled=false',
+  ].flatMap((option) => ['-o', option]);
+  run('apt-get', [...options, '--error-on=any', 'update']);
+  run('apt-get', [...options, 'download', `gosop/${GOSOP_RELEASE}`], apt);
+  run('dpkg-deb', ['--extract', ...readdirSync(apt).filter((name) => name.endsWith('.deb')), 'root'], apt);
+  copyFileSync(join(apt, 'root/usr/bin/gosop'), GOSOP);
+  rmSync(apt, { recursive: true });
+}
+
+/** @throws MissingToolError */
+export function installInteropTools(print: (lines: readonly string[]) => void): void {
+  mkdirSync(FOLDER, { recursive: true });
+  const tools = [
+    { path: WEED, name: 'SeaweedFS from conda-forge', install: installSeaweedFs },
+    { path: GOSOP, name: 'gosop from Debian 13', install: installGosop },
+  ];
+  for (const { name, install } of tools.filter(({ path }) => !existsSync(path))) {
+    print([`Installing ${name} into artefacts/interop`]);
+    install();
+  }
+}

@@ -1,0 +1,20 @@
+import { DAY_MS, predictFullWallMs } from '../../../../appliance/recorder/archive/disk-space.js';
+import { assert, spec } from '../../../support/spec.js';
+
+const diskWith = (...days: readonly number[]) => ({
+  usedBytes: 200,
+  freeBytes: 1000,
+  daily: days.map((bytes) => ({ day: '', bytes })),
+});
+
+spec('the disk forecast', (it) => {
+  it('ignores today and a day of catching up', () => {
+    assert.is(predictFullWallMs(diskWith(9000, 10, 10, 1), undefined, 0), 100 * DAY_MS);
+  });
+
+  it('is empty without growth, or if recordings move to S3 before the disk is full', () => {
+    assert.is(predictFullWallMs(diskWith(), undefined, 0), null);
+    assert.is(predictFullWallMs(diskWith(10, 1), 119, 0), null);
+    assert.is(predictFullWallMs(diskWith(10, 1), 121, 0), 100 * DAY_MS);
+  });
+});
