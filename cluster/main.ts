@@ -34,6 +34,7 @@ import {
   rtpengineProbe,
   type DaemonProbe,
 } from './health/daemon-probe.js';
+import { reportMediaFlows } from './health/media-flows.js';
 import { Readiness } from './health/readiness.js';
 import { PersistentFailureDetector } from './health/persistent-failure.js';
 import { QuorumMonitor } from './health/quorum-monitor.js';
@@ -460,6 +461,7 @@ async function main(): Promise<void> {
   const socket = `${node.paths.run}/node/admin.sock`;
   const admin = await serveRpc(socket, methods, 0o660);
   void keepReporting(context, readiness, failure, monitors);
+  void reportMediaFlows(`${node.paths.run}/calls/admin.sock`, clock, log);
   if (ownership !== null) void guardReplica(context, ownership);
   if (ownership === null && own.serviceAddress !== undefined)
     void keepSoleAddress(context, own.serviceAddress);

@@ -23,6 +23,7 @@ import { RedisLiveRecords } from '../../cluster/live-state/redis-live-records.js
 import type { RelayRecords } from '../../cluster/live-state/relay-records.js';
 import { findSiteRole, isIsolated } from '../../cluster/site-role/site-role-monitor.js';
 import { dispatchSettingsOf } from '../../firmware-config/derive/dispatch-settings.js';
+import { createPinningRule } from '../../firmware-config/derive/media-networks.js';
 import { panelFiles } from '../../firmware-config/paths/panel-files.js';
 import { readApplianceConfigs, type ApplianceConfigs } from '../../firmware-config/load/read-config.js';
 import {
@@ -60,6 +61,7 @@ import { closeLeftOver, recoverAfterRestart } from './failover/restart-recovery.
 import { PromptResolver, type PromptLanguage } from './prompts/prompt-resolver.js';
 import { CustomPrompts } from './prompts/custom-prompts.js';
 import { readTrunkSecrets } from './trunks/trunk-secrets.js';
+import { RejectedMediaMonitor } from './diagnostics/rejected-media.js';
 import { SelfTest, type SelfTestOptions } from './diagnostics/self-test.js';
 import { DrachtioSignalling } from './signalling/drachtio-signalling.js';
 
@@ -92,14 +94,15 @@ async function readSecret(path: string, clock: Clock, log: Log): Promise<string>
 }
 
 function mediaOf(
-  { site: { ports }, own }: ApplianceConfigs,
+  { site, own, telephony }: ApplianceConfigs,
   { clock, log }: Pick<OpenRecordsOptions, 'clock' | 'log'>,
   replicas: RelayRecords | undefined,
   control: () => CallControlParts,
 ): RtpengineMedia {
   return new RtpengineMedia({
-    url: `ws://${LOOPBACK}:${String(ports.rtpengineHttp)}`,
-    dtmfPort: ports.dtmfLog,
+    url: `ws://${LOOPBACK}:${String(site.ports.rtpengineHttp)}`,
+    dtmfPort: site.ports.dtmfLog,
+    isPinned: createPinningRule(site, telephony),
     loopback: relayLoopbackOf(own.id),
     loopbackOf: relayLoopbackOf,
     interfaceOf: relayInterfaceOf,
@@ -392,7 +395,16 @@ async function main(): Promise<void> {
   for (const part of [runtimeConfig, reconciler, counters, selfTest]) void part.start();
   void closeLeftOver({ past, adopted, control, takeover, liveRecords, records: store.records, clock });
 
+  const rejectedMedia = new RejectedMediaMonitor({
+    calls: () => control.calls.states,
+    signalling,
+    media,
+    isPinned: createPinningRule(site, configs.telephony),
+    clock,
+    log,
+  });
   const { admin, engine, notify } = await serveAdminSocket(node, {
+    rejectedMedia,
     control,
     media,
     store,

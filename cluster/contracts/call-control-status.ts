@@ -142,6 +142,22 @@ export interface ControlTakeover {
   readonly tookMs: number;
 }
 
+/** A source whose audio was rejected, in a call in which no other source was accepted for that party. */
+export interface ControlRejectedMedia {
+  /**
+   * `firewall`: the source is outside the media networks. `sdpMismatch`: it is not the address and port in the party's
+   * SDP. `sourceChanged`: it is not the source that rtpengine has learned.
+   */
+  readonly reason: 'firewall' | 'sdpMismatch' | 'sourceChanged';
+  /** The rejected source and the one that rtpengine expects, as `address:port`. */
+  readonly source: string;
+  readonly expected: string;
+  /** The seat or trunk ID. */
+  readonly partyId: string;
+  readonly isTrunk: boolean;
+  readonly sinceWallMs: number;
+}
+
 export interface ControlStatus {
   readonly calls: number;
   readonly opened: number;
@@ -155,6 +171,7 @@ export interface ControlStatus {
   readonly isDraining?: boolean;
   /** More ordinary calls are arriving than the node can serve. */
   readonly isOverloaded?: boolean;
+  readonly rejectedMedia?: readonly ControlRejectedMedia[];
   readonly reconciled?: readonly ControlFinding[];
   /** This node's last takeover of each address. */
   readonly takeovers?: readonly ControlTakeover[];

@@ -65,6 +65,15 @@ const activate = method({ version, by, insteadOf }).returns<ConfigVersion>();
 const rollBack = method({ by, insteadOf }).returns<ConfigVersion>();
 const listVersions = method({}).returns<readonly ConfigVersion[]>();
 
+/** A steady stream of packets to a media port, as the firewall saw it. Both ends are `address:port`. */
+export interface MediaFlow {
+  readonly source: string;
+  readonly target: string;
+  readonly isAdmitted: boolean;
+}
+
+const mediaFlow: Schema<MediaFlow> = object({ source: string, target: string, isAdmitted: boolean });
+
 export const CALL_CONTROL_CONTRACT = {
   status: method({}).returns<ControlStatus>(),
   calls: method({}).returns<readonly ControlCall[]>(),
@@ -97,6 +106,9 @@ export const CALL_CONTROL_CONTRACT = {
   endCallback: method({ call: shortText }).returns<{ readonly isEnded: boolean }>(),
   /** Starts or stops draining. Returns the number of calls that remain. */
   drain: method({ isDraining: boolean }).returns<{ readonly isDraining: boolean; readonly calls: number }>(),
+
+  /** Called every few seconds by the node service, which alone may read the firewall's counters. */
+  reportMediaFlows: method({ flows: array(mediaFlow) }).returns<{ readonly done: true }>(),
 
   testCalls: method({}).returns<{ readonly isOn: boolean; readonly tests: readonly ScheduledTest[] }>(),
   /** Places a test call and returns when it has ended. */

@@ -90,6 +90,7 @@ const TRUNK = {
   host: '10.77.0.20',
   transport: 'udp',
   allowedSources: ['10.77.0.20'],
+  mediaNetworks: ['10.77.0.20'],
   callsMax: 200,
   isEmergencyTrunk: true,
   callerId: '+861065129000',
@@ -104,6 +105,8 @@ export function exampleTelephony(): unknown {
     // As public as the demo passwords.
     sharedSecret: createHash('sha256').update(REALM).digest('hex'),
     seats: Object.keys(SEATS).map(makeSeat),
+    // The simulated phones, and real phones on an attached LAN. The HIS host, 10.77.0.30, is in neither network.
+    phoneNetworks: ['10.77.0.96/27', '10.77.0.128/26'],
     agents: NAMES.map(makeAgent),
     notReadyReasons: [
       { code: '1', names: { zh: '休息', en: 'Break' } },

@@ -26,6 +26,7 @@ import { getHost, type SiteHost } from '../derive/site-nodes.js';
 import { pkiFiles } from '../paths/recording-files.js';
 import { checkPanelChangesSurvive } from './changed-in-panel.js';
 import { decideDispatchProblems } from './decide-dispatch-problems.js';
+import { decideMediaProblems } from './decide-media-problems.js';
 import { decideNumberProblems } from './decide-number-problems.js';
 import { decidePasswordProblems } from './decide-password-problems.js';
 import { decideHostProblems } from './decide-host-problems.js';
@@ -95,7 +96,10 @@ async function main(): Promise<number> {
     if (resolve(args.renderFolder) === '/' && isOtherMachine(facts, own))
       process.stderr.write(`nothing was written: this machine does not have the address of node ${own.id}\n`);
     else
-      await writeRendered([...renderNode(site, node, calls), ...renderSystem(site, node)], args.renderFolder);
+      await writeRendered(
+        [...renderNode(site, node, calls), ...renderSystem(site, node, calls?.telephony)],
+        args.renderFolder,
+      );
   }
   if (facts.isClockSynchronised === undefined)
     process.stderr.write(
@@ -107,8 +111,11 @@ async function main(): Promise<number> {
       `warning: ${cert} does not exist, so calls cannot be recorded; create it with "wardline ca issue ${own.id}"\n`,
     );
   // Only a warning: a config that worked before must not stop an upgrade halfway.
-  for (const one of calls === undefined ? [] : decidePasswordProblems(calls.telephony))
-    process.stderr.write(`warning: ${describeProblem(one)}\n`);
+  const warnings =
+    calls === undefined
+      ? []
+      : [...decidePasswordProblems(calls.telephony), ...decideMediaProblems(site, calls.telephony)];
+  for (const one of warnings) process.stderr.write(`warning: ${describeProblem(one)}\n`);
   const problems = [
     ...decideHostProblems(facts, site, node),
     ...(calls === undefined

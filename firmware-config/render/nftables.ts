@@ -7,7 +7,10 @@
  * minutes before it reconnects. Pure.
  */
 import type { NodeConfig } from '../schema/node.js';
-import { findPartner, getNode, type Site } from '../derive/site-nodes.js';
+import type { Telephony } from '../schema/telephony.js';
+import { mediaNetworksOf } from '../derive/media-networks.js';
+import { findPartner, getHost, getNode, type Site } from '../derive/site-nodes.js';
+import { findVault, vaultsOf } from '../derive/vaults.js';
 
 /** Path of the file on a node, from which the packet filter unit loads it. */
 export function nftablesPath(node: NodeConfig): string {
@@ -61,17 +64,48 @@ function pairRules(site: Site, node: NodeConfig): string[] {
   ];
 }
 
-/**
- * SIP and RTP are accepted from anywhere: phones at the other location register here too, and a carrier's media can
- * come from any address.
- */
+/** SIP is accepted from anywhere, because it is authenticated and phones at the other location register here too. */
 function callPorts(site: Site): { readonly udp: string; readonly tcp: string } {
   const { sip, sipTls, panel } = site.ports;
-  const { portMin, portMax } = site.rtp;
   return {
-    udp: `udp dport { ${String(sip)}, ${String(portMin)}-${String(portMax)} }`,
+    udp: `udp dport ${String(sip)}`,
     tcp: `tcp dport { ${String(sip)}, ${String(sipTls)}, ${String(panel)} }`,
   };
+}
+
+/** A set that counts packets per flow. The node service reads it (cluster/health/media-flows.ts). */
+function flowSet(name: string): string[] {
+  return [
+    `  set ${name} {`,
+    '    type ipv4_addr . inet_service . ipv4_addr . inet_service',
+    '    flags dynamic, timeout',
+    '    timeout 3s',
+    '    size 8192',
+    '  }',
+  ];
+}
+
+function mediaChain(networks: readonly string[]): string[] {
+  const sample = (set: string): string =>
+    `numgen random mod 5 0 update @${set} { ip saddr . udp sport . ip daddr . udp dport counter }`;
+  return [
+    '  set media-sources {',
+    '    type ipv4_addr',
+    '    flags interval',
+    '    auto-merge',
+    `    elements = { ${networks.join(', ')} }`,
+    '  }',
+    ...flowSet('media-admitted'),
+    ...flowSet('media-dropped'),
+    '  # One packet in five is counted, so that an alarm can name the source of rejected audio. Counting has its own',
+    '  # rules, because a full set ends the rule that updates it.',
+    '  chain media {',
+    `    ip saddr @media-sources ${sample('media-admitted')}`,
+    '    ip saddr @media-sources accept',
+    `    ${sample('media-dropped')}`,
+    '    drop',
+    '  }',
+  ];
 }
 
 function serviceChain(site: Site): string[] {
@@ -79,6 +113,7 @@ function serviceChain(site: Site): string[] {
   return [
     '  # Rules in this chain must not depend on connection state.',
     '  chain to-service {',
+    `    udp dport ${String(site.rtp.portMin)}-${String(site.rtp.portMax)} goto media`,
     `    ${ports.udp} accept`,
     '    # Any segment other than an initial SYN belongs to a local connection or to one that the partner had. The kernel',
     '    # answers the latter with RST.',
@@ -99,35 +134,58 @@ function fullNodeRules(site: Site, node: NodeConfig): string[] {
   ];
 }
 
+/** Opens a vault's port to the full nodes and the other vault. */
+function vaultRules(site: Site, hostId: string): string[] {
+  if (findVault(site, hostId) === undefined) return [];
+  const clients = [...site.nodes.filter(({ role }) => role === 'full'), ...vaultsOf(site)];
+  const addresses = new Set(clients.filter(({ id }) => id !== hostId).map(({ address }) => address));
+  return [`    ip saddr { ${[...addresses].join(', ')} } tcp dport ${String(site.ports.vault)} accept`];
+}
+
 function inputChain(site: Site, node: NodeConfig): string[] {
-  const { rqliteHttp, rqliteRaft, nodeLink } = site.ports;
-  const isWitness = getNode(site, node.nodeId).role === 'witness';
-  const voterPorts = isWitness ? [rqliteHttp, rqliteRaft] : [rqliteHttp, rqliteRaft, nodeLink];
+  const { rqliteHttp, rqliteRaft, nodeLink, recorder } = site.ports;
+  const { role } = getHost(site, node.nodeId);
+  const isFull = role === 'full';
+  const voterPorts = isFull ? [rqliteHttp, rqliteRaft, nodeLink, recorder] : [rqliteHttp, rqliteRaft];
   return [
     '  chain input {',
     '    type filter hook input priority filter; policy drop;',
     '    iif lo accept',
     ...ICMP,
-    ...(isWitness ? [] : ['    ip daddr @service goto to-service']),
+    ...(isFull ? ['    ip daddr @service goto to-service'] : []),
     '    ct state established,related accept',
-    `    ip saddr @voters tcp dport { ${voterPorts.join(', ')} } accept`,
-    ...(isWitness ? [] : fullNodeRules(site, node)),
+    ...(role === 'vault' ? [] : [`    ip saddr @voters tcp dport { ${voterPorts.join(', ')} } accept`]),
+    ...(isFull ? fullNodeRules(site, node) : []),
+    ...vaultRules(site, node.nodeId),
     `    tcp dport ${String(node.sshPort)} accept`,
     '  }',
   ];
 }
 
-/** Renders a complete file for `nft -f`. */
-export function renderNftables(site: Site, node: NodeConfig): string {
-  const isWitness = getNode(site, node.nodeId).role === 'witness';
+function serviceRules(site: Site, node: NodeConfig, telephony: Telephony | undefined): string[] {
+  if (telephony === undefined)
+    throw new RangeError(`node ${node.nodeId} handles calls but has no telephony config`);
+  return [
+    ...addressSet('service', serviceAddresses(site, node)),
+    ...UNTRACKED_CHAINS,
+    ...mediaChain(mediaNetworksOf(site, telephony)),
+    ...serviceChain(site),
+  ];
+}
+
+/**
+ * Renders a complete file for `nft -f`, for a node or a separate vault host.
+ * @throws RangeError if a full node has no `telephony`.
+ */
+export function renderNftables(site: Site, node: NodeConfig, telephony: Telephony | undefined): string {
+  const { role } = getHost(site, node.nodeId);
   const lines = [
     '# Declare the table first so that the delete succeeds on the first load. The whole file is one transaction.',
     'table inet wardline',
     'delete table inet wardline',
     'table inet wardline {',
-    ...(isWitness ? [] : addressSet('service', serviceAddresses(site, node))),
-    ...addressSet('voters', voters(site, node)),
-    ...(isWitness ? [] : [...UNTRACKED_CHAINS, ...serviceChain(site)]),
+    ...(role === 'vault' ? [] : addressSet('voters', voters(site, node))),
+    ...(role === 'full' ? serviceRules(site, node, telephony) : []),
     ...inputChain(site, node),
     '}',
   ];

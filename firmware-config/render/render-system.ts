@@ -1,5 +1,6 @@
 /** Renders the system files that a node needs in production but not in the lab. Pure. */
 import type { NodeConfig } from '../schema/node.js';
+import type { Telephony } from '../schema/telephony.js';
 import { planServices } from '../services/plan-services.js';
 import type { ServiceSpec } from '../services/service-spec.js';
 import type { Site } from '../derive/site-nodes.js';
@@ -30,8 +31,15 @@ function renderSysusers(services: readonly ServiceSpec[]): string {
   ].join('');
 }
 
-/** @throws CONFIG_INVALID when the site has no such node */
-export function renderSystem(site: Site, node: NodeConfig): readonly RenderedFile[] {
+/**
+ * @param telephony Required for every full node.
+ * @throws CONFIG_INVALID when the site has no such node
+ */
+export function renderSystem(
+  site: Site,
+  node: NodeConfig,
+  telephony: Telephony | undefined,
+): readonly RenderedFile[] {
   const services = planServices(site, node);
   const hasNodeService = services.some(({ name }) => name === 'node');
   const units = [
@@ -42,7 +50,7 @@ export function renderSystem(site: Site, node: NodeConfig): readonly RenderedFil
   return [
     { path: '/etc/sysusers.d/wardline.conf', content: renderSysusers(services) },
     { path: '/etc/sysctl.d/90-wardline.conf', content: renderSysctl(site, node) },
-    { path: nftablesPath(node), content: renderNftables(site, node) },
+    { path: nftablesPath(node), content: renderNftables(site, node, telephony) },
     ...units.map(({ name, content }) => ({ path: `${UNITS}/${name}`, content })),
     ...services.map((spec) => ({
       path: `${UNITS}/${unitName(spec.name)}`,

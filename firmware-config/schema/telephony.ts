@@ -47,6 +47,20 @@ const listOf = (what: string) =>
     description: `List at most 200 ${what} IDs.`,
   });
 
+const network = Type.String({
+  pattern: '^(25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(25[0-5]|2[0-4]\\d|1?\\d?\\d)){3}(/(8|9|[12]\\d|3[0-2]))?$',
+  description: 'Enter an address, or a network of at most 2^24 addresses such as 203.0.113.0/28.',
+});
+
+const networks = (what: string) =>
+  Type.Optional(
+    Type.Array(network, {
+      minItems: 1,
+      maxItems: 256,
+      description: `List 1 to 256 ${what}, or omit the field.`,
+    }),
+  );
+
 const media = Type.Enum(['rtp', 'srtp'], { default: 'rtp', description: 'Use "rtp" or "srtp".' });
 
 export const SeatSchema = Type.Object(
@@ -179,14 +193,13 @@ export const TrunkSchema = Type.Object(
       description: 'Use "udp", "tcp" or "tls".',
     }),
     /** Requests from these addresses are trusted as the carrier's and are not challenged. */
-    allowedSources: Type.Array(
-      Type.String({
-        pattern:
-          '^(25[0-5]|2[0-4]\\d|1?\\d?\\d)(\\.(25[0-5]|2[0-4]\\d|1?\\d?\\d)){3}(/(8|9|[12]\\d|3[0-2]))?$',
-        description: 'Enter an address, or a network of at most 2^24 addresses such as 203.0.113.0/28.',
-      }),
-      { minItems: 1, maxItems: 64, description: 'List at least one source address of the carrier.' },
-    ),
+    allowedSources: Type.Array(network, {
+      minItems: 1,
+      maxItems: 64,
+      description: 'List at least one source address of the carrier.',
+    }),
+    /** The firewall admits the carrier's RTP from these networks. Default: `allowedSources`. */
+    mediaNetworks: networks('networks from which the carrier sends RTP'),
     user: Type.Optional(trunkUser),
     passwordFile: Type.Optional(path()),
     callsMax: count(1, 10_000),
@@ -275,6 +288,12 @@ export const TelephonyConfigSchema = Type.Object(
       maxItems: 2000,
       description: 'List at least one seat.',
     }),
+    /** The firewall admits the phones' RTP from these networks. Default: the subnets of the primary and DR sites. */
+    phoneNetworks: networks('networks from which phones send RTP'),
+    /** A party whose SDP gives an address in these networks may send RTP from another address or port. */
+    unpinnedNetworks: networks(
+      'networks whose devices send RTP from another address or port than their SDP gives',
+    ),
     agents: Type.Array(AgentSchema, {
       default: [],
       maxItems: 5000,

@@ -58,6 +58,8 @@ export interface BoxOptions {
   readonly rqlitedMajor?: number;
   /** Host interface that the lab site will be attached to (attach.ts). Two lab sites cannot share one. */
   readonly attach?: string;
+  /** The attached LAN in CIDR notation, if its phones keep their addresses. It becomes a demo phone network. */
+  readonly guestNetwork?: string | undefined;
   /** If set, `stop` copies each node's logs to `<logArchive>/<boxId>/<node>` before it deletes them. */
   readonly logArchive?: string | undefined;
   /** Receives one-line messages for the user. */
@@ -75,9 +77,13 @@ const runStep: StepRunner = async (work) => {
   await work();
 };
 
-function demonstrationHospital({ site, hasDemoLogin = false }: BoxOptions): CallConfigs {
+function demonstrationHospital({ site, hasDemoLogin = false, guestNetwork }: BoxOptions): CallConfigs {
   const routing = parseRouting(exampleRouting);
-  const telephony = parseTelephony(exampleTelephony(), { routing, site });
+  const example = parseTelephony(exampleTelephony(), { routing, site });
+  const telephony =
+    guestNetwork === undefined
+      ? example
+      : { ...example, phoneNetworks: [...(example.phoneNetworks ?? []), guestNetwork] };
   return { routing, telephony: hasDemoLogin ? linkDemoAgent(telephony) : telephony };
 }
 

@@ -3,6 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { RealClock } from '../../cluster/base/clock.js';
 import { systemRng } from '../../cluster/base/rng.js';
+import { findSteadyFlows, parseFlowCounts } from '../../cluster/health/media-flows.js';
 import { exampleSite } from '../../firmware-config/defaults/example-site.js';
 import { parseNode } from '../../firmware-config/load/parse-node.js';
 import { parseSite } from '../../firmware-config/load/parse-site.js';
@@ -10,17 +11,23 @@ import { renderNftables } from '../../firmware-config/render/nftables.js';
 import { diesWithParent, inNamespace, run } from '../../ops/lab/shell.js';
 import { assert, assertRejects, spec, type TestContext } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
+import { parseExampleCalls } from '../support/example-calls.js';
 
 const clock = new RealClock();
 const site = parseSite(exampleSite());
 const wide = parseSite(exampleSite('two-two-one'));
-const rules = renderNftables(site, parseNode({ version: 1, nodeId: 'a' }));
+const example = parseExampleCalls(site).telephony;
+// The last two networks overlap the first, and one has host bits set; nft must accept that.
+const telephony = { ...example, phoneNetworks: ['10.77.0.128/26', '10.77.0.150', '10.77.0.130/27'] };
+const rules = renderNftables(site, parseNode({ version: 1, nodeId: 'a' }), telephony);
 
 const NODE = '10.77.0.1';
 const SERVICE = '10.77.0.11';
 const PARTNER = '10.77.0.2';
 const DR = '10.78.0.1';
+/** A host in the phone network that is not a node. */
 const UNKNOWN_HOST = '10.77.0.150';
+const HIS = '10.77.0.30';
 
 const prefix = `wl-nft${String(systemRng().integer(0, 999_999))}`;
 const nodeSpace = `${prefix}-node`;
@@ -35,7 +42,7 @@ async function openNamespaces(): Promise<void> {
   await inNode('ip', 'link', 'add', 'eth0', 'type', 'veth', 'peer', 'name', 'eth0', 'netns', lanSpace);
   for (const address of [`${NODE}/24`, `${SERVICE}/32`])
     await inNode('ip', 'address', 'add', address, 'dev', 'eth0');
-  for (const address of [`${PARTNER}/24`, `${UNKNOWN_HOST}/24`, `${DR}/32`]) {
+  for (const address of [`${PARTNER}/24`, `${UNKNOWN_HOST}/24`, `${HIS}/24`, `${DR}/32`]) {
     await inLan('ip', 'address', 'add', address, 'dev', 'eth0');
   }
   for (const name of ['lo', 'eth0']) await inNode('ip', 'link', 'set', name, 'up');
@@ -146,7 +153,7 @@ spec('packet filter syntax', (it) => {
     [wide, 'w'],
   ] as const) {
     it(`nft accepts the rules of node ${nodeId} (${of.layout})`, async () => {
-      const input = renderNftables(of, parseNode({ version: 1, nodeId }));
+      const input = renderNftables(of, parseNode({ version: 1, nodeId }), telephony);
       assert.is(await run(['unshare', '--net', 'nft', '-c', '-f', '-'], { clock, input }), '');
     });
   }
@@ -197,6 +204,38 @@ spec('a node behind its packet filter', { deadlineMs: 20_000 }, (it, before) => 
 
   it('accepts media mid-stream on a service address', async (t) => {
     assert.is(await sendUdp(t, SERVICE, 30_002, 172), 172);
+  });
+
+  it('drops media from outside the media networks, and counts both kinds of flow', async (t) => {
+    const received = startOnNode(t, ['socat', '-u', `UDP-RECV:30004,bind=${SERVICE}`, 'STDOUT']);
+    await waitFor(
+      'the port is open',
+      async () => (await inNode('ss', '-Hlun', `src ${SERVICE}:30004`)) !== '',
+    );
+    // socat sends each byte as one packet.
+    const send = (from: string, input: string): Promise<string> =>
+      run(
+        inNamespace(lanSpace, ['socat', '-b', '1', '-u', 'STDIN', `UDP:${SERVICE}:30004,bind=${from}:4000`]),
+        { clock, input },
+      );
+    await send(HIS, 'h'.repeat(200));
+    await send(UNKNOWN_HOST, 'p'.repeat(200));
+    const counts = parseFlowCounts(await inNode('nft', '-j', 'list', 'table', 'inet', 'wardline'));
+    await waitFor('the admitted packets arrive', () => received().includes('p'));
+    assert.not.match(received(), 'h');
+    assert.equal(findSteadyFlows(new Map(), counts), [
+      { source: `${UNKNOWN_HOST}:4000`, target: `${SERVICE}:30004`, isAdmitted: true },
+      { source: `${HIS}:4000`, target: `${SERVICE}:30004`, isAdmitted: false },
+    ]);
+    assert.equal(findSteadyFlows(counts, counts), []);
+  });
+
+  it('allows only nodes to reach the recorder and the vault', async (t) => {
+    for (const port of [site.ports.recorder, site.ports.vault]) {
+      await listenTcp(t, NODE, port);
+      await connect(DR, NODE, port);
+      await assertRejects(connect(UNKNOWN_HOST, NODE, port), /timed out/i);
+    }
   });
 
   it('accepts a fragmented SIP message on a service address', async (t) => {

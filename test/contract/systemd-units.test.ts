@@ -10,6 +10,7 @@ import { renderSystem } from '../../firmware-config/render/render-system.js';
 import { run } from '../../ops/lab/shell.js';
 import { projectRoot } from '../support/project-files.js';
 import { assert, assertRejects, spec, type TestContext } from '../support/spec.js';
+import { parseExampleCalls } from '../support/example-calls.js';
 
 const clock = new RealClock();
 const ANALYZE = '/usr/bin/systemd-analyze';
@@ -55,7 +56,12 @@ async function writeUnits(
   await access(ANALYZE).catch(() => t.skip('systemd-analyze is not installed (package systemd)'));
   const folder = await mkdtemp(join(tmpdir(), 'wardline-units-'));
   t.defer(() => rm(folder, { recursive: true }));
-  const files = renderSystem(parseSite(exampleSite(layout)), parseNode({ version: 1, nodeId, paths }));
+  const site = parseSite(exampleSite(layout));
+  const files = renderSystem(
+    site,
+    parseNode({ version: 1, nodeId, paths }),
+    parseExampleCalls(site).telephony,
+  );
   const units = new Map<string, string>();
   for (const { path, content } of files.filter(({ path }) => path.endsWith('.service'))) {
     const file = join(folder, basename(path));

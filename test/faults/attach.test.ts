@@ -219,7 +219,7 @@ spec('a third-party softphone on an attached LAN', { deadlineMs: 120_000 }, (it,
   });
 
   it('leaves one closed CDR for every call', async () => {
-    const client = getSpace(planBox(box, parseSite(exampleSite())), 'his').namespace;
+    const client = getSpace(planBox(box, parseSite(exampleSite())), 'a').namespace;
     const query = (sql: string): Promise<Rows> =>
       queryStore((words) => run(inNamespace(client, words), { clock }), sql, 'a');
     const rows = await findClosedRecords(query, '', calls);

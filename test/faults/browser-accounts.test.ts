@@ -278,7 +278,7 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
     ];
     const url = `http://${NODE_ADDRESSES['a'] ?? ''}:4001/db/execute`;
     const args = ['curl', '-s', '-H', 'Content-Type: application/json', '-d', JSON.stringify([statement])];
-    assert.match(await box.runIn('his', [...args, url]), /rows_affected/);
+    assert.match(await box.runIn('a', [...args, url]), /rows_affected/);
     const card = cardOf(first(), '昨夜的申请');
     await card.getByRole('button', { name: /同\s*意/ }).waitFor({ timeout: LEFT_MS });
     await card.getByText('已过期').waitFor({ timeout: LEFT_MS + AT_ONCE_MS });

@@ -76,6 +76,7 @@ spec('rtpengine commands', { deadlineMs: 40_000 }, (it) => {
       loopbackOf: () => 'lo',
       interfaceOf: () => 'lo',
       dtmfPort: 0,
+      isPinned: () => true,
       clock,
       log,
       readReplica: () => Promise.resolve(false),

@@ -61,7 +61,9 @@ function renderFragile(): readonly RenderedFile[] {
 const files = [
   ...renderNode(site, node, parseExampleCalls(site)),
   // Leave the host's kernel settings unchanged.
-  ...renderSystem(site, node).filter(({ path }) => !/\/sysctl\.d\/|revival/.test(path)),
+  ...renderSystem(site, node, parseExampleCalls(site).telephony).filter(
+    ({ path }) => !/\/sysctl\.d\/|revival/.test(path),
+  ),
   { path: '/etc/systemd/system/announcement.service', content: renderAnnouncement() },
   ...renderFragile(),
 ];

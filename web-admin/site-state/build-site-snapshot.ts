@@ -138,6 +138,7 @@ function nodeOf(
     clockAheadMs: seen === undefined || known === undefined ? null : known.atWallMs - seen.seenWallMs,
     isDraining: status?.isDraining ?? false,
     isOverloaded: status?.isOverloaded ?? false,
+    rejectedMedia: status?.rejectedMedia ?? [],
     reconciled: status?.reconciled ?? [],
     routingVersion: status?.routing?.version ?? null,
     routingRefused: status?.routing?.refused ?? null,

@@ -23,6 +23,10 @@ type AlarmCode =
   | 'callsDown'
   | 'engineDown'
   | 'mediaDown'
+  | 'phoneMediaBlocked'
+  | 'trunkMediaBlocked'
+  | 'mediaSourceMismatch'
+  | 'mediaSourceChanged'
   | 'noRedundancy'
   | 'isolated'
   | 'fenced'
@@ -250,6 +254,31 @@ function daemonAlarms({ nodeId, daemons }: SnapshotNode): readonly Alarm[] {
     );
 }
 
+/** Returns one alarm per source address whose audio was rejected, with the config field that would admit it. */
+function rejectedMediaAlarms({ nodeId, rejectedMedia }: SnapshotNode): readonly Alarm[] {
+  const addressOf = (endpoint: string): string => endpoint.replace(/:\d+$/, '');
+  return rejectedMedia.map(({ reason, source, expected, partyId, isTrunk, sinceWallMs }) => {
+    const codes = {
+      firewall: isTrunk ? 'trunkMediaBlocked' : 'phoneMediaBlocked',
+      sdpMismatch: 'mediaSourceMismatch',
+      sourceChanged: 'mediaSourceChanged',
+    } as const;
+    const address = addressOf(source);
+    const params = {
+      node: nodeId,
+      party: partyId,
+      address,
+      source,
+      expected,
+      expectedAddress: addressOf(expected),
+    };
+    return {
+      ...alarm(codes[reason], 'warning', params, sinceWallMs),
+      alarmId: `mediaRejected ${nodeId} ${address}`,
+    };
+  });
+}
+
 function silentNodeAlarm({ nodeId, role, seenWallMs }: SnapshotNode, isPanelOnly: boolean): Alarm {
   if (role === 'witness') return alarm('witnessOffline', 'warning', { node: nodeId });
   return isPanelOnly
@@ -264,6 +293,7 @@ function nodeAlarms(node: SnapshotNode, isPanelOnly: boolean, nowWallMs: number)
   return [
     ...callPathAlarms(node),
     ...daemonAlarms(node),
+    ...rejectedMediaAlarms(node),
     ...pairAlarms(node, nowWallMs),
     ...heartbeatAlarms(node),
     ...siteRoleAlarms(node, nowWallMs),

@@ -79,6 +79,20 @@ const NodeView = Type.Object({
     }),
   ),
   isOverloaded: flag('Some ordinary calls are sent to the partner.'),
+  rejectedMedia: Type.Array(
+    Type.Object({
+      reason: Type.Enum(['firewall', 'sdpMismatch', 'sourceChanged']),
+      source: text('Address and port from which the audio came.'),
+      expected: text('Address and port from which the media relay accepts audio.'),
+      partyId: id('Seat or trunk.'),
+      isTrunk: Type.Boolean(),
+      sinceWallMs: wallMs('When audio from this address was first rejected'),
+    }),
+    {
+      description:
+        "Sources of the last 15 minutes for which all of a party's audio was rejected; at most five.",
+    },
+  ),
   reconciled: Type.Array(FindingView),
   routingVersion: orNull(Type.Number()),
   routingRefused: orNull(

@@ -31,6 +31,7 @@ import type { CallState, Party } from '../calls/model/call-types.js';
 import { makeCommand, type FeatureCommand } from '../routing/model/feature-codes.js';
 import { isUrgent, shownNumber } from '../calls/model/shown-number.js';
 import type { OpenedRecords } from '../cdr/open-cdr-store.js';
+import type { RejectedMediaMonitor } from '../diagnostics/rejected-media.js';
 import type { RtpengineMedia } from '../media/rtpengine-media.js';
 import type { TriggerInput } from '../routing/model/decide-trigger.js';
 import type { RoutingConfig } from '../routing/model/routing-types.js';
@@ -47,6 +48,7 @@ export interface AdminParts {
   readonly reconciler: Pick<Reconciler, 'findings'>;
   readonly engine: Pick<DialogSyncMonitor, 'replicas'>;
   readonly takeover: Pick<Takeover, 'notes'>;
+  readonly rejectedMedia: Pick<RejectedMediaMonitor, 'list' | 'onFlows'>;
 }
 
 const SALT_BYTES = 16;
@@ -234,7 +236,7 @@ type SnapshotMethod = 'status' | 'calls' | 'seats' | 'trunks' | 'queue' | 'snaps
 function snapshotMethods(parts: AdminParts): Pick<Handlers<CallControlContract>, SnapshotMethod> {
   const { control } = parts;
   const methods = {
-    status: () => statusOf(parts),
+    status: () => ({ ...statusOf(parts), rejectedMedia: parts.rejectedMedia.list() }),
     calls: () => control.calls.states.map((call) => describeCall(call, control)),
     seats: () => control.seats.list(),
     trunks: () => trunksOf(control),
@@ -269,6 +271,10 @@ export function adminMethods(parts: AdminParts): RpcMethods {
       // This differs from the rule's department when that one is closed and another covers for it.
       const departmentId = control.calls.states.find((one) => one.callId === callId)?.departmentId;
       return { ...result, departmentId };
+    },
+    reportMediaFlows: async ({ flows }) => {
+      await parts.rejectedMedia.onFlows(flows);
+      return { done: true };
     },
     routing: () => routing.status(),
     routingVersions: () => routing.versions(),

@@ -52,3 +52,10 @@ export function readSubscribers(
     return { tag, isAnswered: count(fields(stream?.['endpoint'])['port']) > 0 };
   });
 }
+
+/** Returns the endpoint of a leg's RTP stream as `address:port`. */
+export function readSource(answer: Fields, legTag: string): string | undefined {
+  const [media] = list(fields(fields(answer['tags'])[legTag])['medias']);
+  const { address, port } = fields(list(media?.['streams'])[0]?.['endpoint']);
+  return typeof address === 'string' ? `${address}:${String(count(port))}` : undefined;
+}

@@ -21,7 +21,7 @@ import { mediaErrors } from './errors.js';
 import { openDtmfListener, type DtmfListener } from './dtmf-listener.js';
 import type { NgAnswer } from './ng-connection.js';
 import { NgPool, type Rank } from './ng-pool.js';
-import { readStatistics } from './read-statistics.js';
+import { readSource, readStatistics } from './read-statistics.js';
 import { RtpengineTaps } from './rtpengine-taps.js';
 import { readSessions, type RelaySessions } from './model/relay-sessions.js';
 import {
@@ -29,6 +29,7 @@ import {
   withSendRecv,
   codecOf,
   completeAnswer,
+  findEndpoint,
   withDiscardPort,
   PLACEHOLDER_OFFER,
   profileOf,
@@ -48,6 +49,8 @@ export interface RtpengineMediaOptions {
    * @returns false if there is no such record.
    */
   readonly readReplica: (mediaCallId: string) => Promise<boolean>;
+  /** Whether a party with this address in its SDP must send from exactly that address and port. */
+  readonly isPinned: (sdpAddress: string) => boolean;
   /** The port to which rtpengine sends DTMF events (dtmf-log-dest); 0 picks a free port. */
   readonly dtmfPort: number;
   readonly clock: Clock;
@@ -56,11 +59,24 @@ export interface RtpengineMediaOptions {
 }
 
 const COMMON = {
-  flags: ['trust-address', 'port-latching'],
   replace: ['origin'],
   ICE: 'remove',
   'rtcp-mux': ['demux'],
 } as const;
+
+/**
+ * `strict-source` drops packets from any source but the stream's endpoint, which rtpengine normally learns from the
+ * packets. `asymmetric` turns learning off, so that the endpoint is always the one in the SDP
+ * (docs/developer/media-relay.md, trap M).
+ */
+const LEARNING_FLAGS = ['trust-address', 'port-latching', 'strict-source'] as const;
+const PINNED_FLAGS = [...LEARNING_FLAGS, 'asymmetric'] as const;
+
+/** An offer or answer command. */
+interface Negotiation {
+  readonly sdp: string;
+  readonly [option: string]: unknown;
+}
 
 /**
  * `pad` adds the base64 "=" padding to keys of 38 and 44 bytes. Without it a strict phone (baresip 1.0.0) reads 42 of
@@ -241,7 +257,7 @@ export class RtpengineMedia implements MediaPort {
       codec: { transcode: ['telephone-event'] },
     };
     const answered = placeholderAnswer(await this.#offer(mediaCallId, toRtp, rankOf(leg)));
-    const answer = await this.#ng.send(
+    const answer = await this.#negotiate(
       'answer',
       { ...call, 'to-tag': placeholderTag, sdp: answered },
       rankOf(leg),
@@ -269,7 +285,7 @@ export class RtpengineMedia implements MediaPort {
     const { mediaCallId, legTag } = leg;
     const call = { ...COMMON, 'call-id': mediaCallId, 'from-tag': PLACEHOLDER_TAG };
     const answer = { ...call, 'to-tag': legTag, 'via-branch': legTag, sdp: withSendRecv(sdp) };
-    await this.#ng.send('answer', answer, rankOf(leg));
+    await this.#negotiate('answer', answer, rankOf(leg));
   }
 
   /** Like `offerFrom`, for two parties on this machine. Needs no service address. */
@@ -321,8 +337,8 @@ export class RtpengineMedia implements MediaPort {
     // rtpengine advances the SRTP counter for the waiting party's packets from the offer onwards, but the receiver
     // counts from its answer. A change of address resets the counter (docs/developer/media-relay.md, trap N).
     if (profileOf(sdp) === 'srtp' && leg.isPortUnannounced !== true)
-      await this.#ng.send('answer', { ...answered, sdp: withDiscardPort(answered.sdp) }, rankOf(leg));
-    const answer = await this.#ng.send('answer', answered, rankOf(leg));
+      await this.#negotiate('answer', { ...answered, sdp: withDiscardPort(answered.sdp) }, rankOf(leg));
+    const answer = await this.#negotiate('answer', answered, rankOf(leg));
     if (former !== undefined) await this.#block([former]);
     return completeAnswer(sdpOf(answer), offered);
   }
@@ -333,7 +349,7 @@ export class RtpengineMedia implements MediaPort {
     const call = { ...COMMON, 'call-id': leg.mediaCallId };
     const profile = profileOf(other.sdp);
     const [peerCodec, ownCodec] = [codecOf(other.sdp), codecOf(own)];
-    const offer = await this.#ng.send('offer', {
+    const offer = await this.#negotiate('offer', {
       ...call,
       ...this.#interfaceOptions(leg),
       ...securityOf(profile),
@@ -345,7 +361,7 @@ export class RtpengineMedia implements MediaPort {
       ...(peerCodec === undefined || peerCodec === ownCodec ? {} : { codec: { transcode: [peerCodec] } }),
     });
     const answered = await other.answerTo(sdpOf(offer));
-    const answer = await this.#ng.send('answer', {
+    const answer = await this.#negotiate('answer', {
       ...call,
       'from-tag': leg.legTag,
       'to-tag': other.leg.legTag,
@@ -408,15 +424,27 @@ export class RtpengineMedia implements MediaPort {
     }
   }
 
+  /** Returns the only `address:port` from which rtpengine accepts the leg's RTP; undefined if it has no such leg. */
+  async findSource({ mediaCallId, legTag }: MediaLeg): Promise<string | undefined> {
+    return readSource(await this.#ng.send('query', { 'call-id': mediaCallId }), legTag);
+  }
+
   /** Sends an offer. The first offer of a call creates it in rtpengine. */
-  async #offer(mediaCallId: string, offer: object, rank?: Rank): Promise<string> {
+  async #offer(mediaCallId: string, offer: Negotiation, rank?: Rank): Promise<string> {
     if (!this.#open.has(mediaCallId)) this.#opening.add(mediaCallId);
     this.#open.add(mediaCallId);
     try {
-      return sdpOf(await this.#ng.send('offer', offer, rank));
+      return sdpOf(await this.#negotiate('offer', offer, rank));
     } finally {
       this.#opening.delete(mediaCallId);
     }
+  }
+
+  /** Sends an offer or answer. Its flags apply to the streams of the party that wrote the SDP. */
+  #negotiate(command: 'offer' | 'answer', message: Negotiation, rank?: Rank): Promise<NgAnswer> {
+    const endpoint = findEndpoint(message.sdp);
+    const isPinned = endpoint === undefined || this.#options.isPinned(endpoint.address);
+    return this.#ng.send(command, { ...message, flags: isPinned ? PINNED_FLAGS : LEARNING_FLAGS }, rank);
   }
 
   #interfaceOptions({ homeNodeId }: MediaLeg): object {

@@ -335,6 +335,15 @@ export function answerSameMedia(ours: string, before: string, offer: string): st
   return completeAnswer([...own.session.map(nextVersion), section].join('\r\n'), offer);
 }
 
+/** Returns the address and port at which an SDP's author receives audio; undefined if it has no audio stream. */
+export function findEndpoint(sdp: string): { readonly address: string; readonly port: number } | undefined {
+  const description = parse(sdp);
+  const audio = findAudio(description);
+  if (audio === undefined) return undefined;
+  const connection = [...description.session, ...audio.lines].findLast((line) => line.startsWith('c='));
+  return { address: connection?.trim().split(/ +/)[2] ?? '', port: Number(audio.port) };
+}
+
 /** Returns the audio section with its protocol, port and connection address. */
 function findAudioWithEndpoint(sdp: string): (Section & { readonly endpoint: string }) | undefined {
   const description = parse(sdp);

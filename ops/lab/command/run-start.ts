@@ -98,6 +98,7 @@ class BoxStart {
       rqlited,
       ...(rqlitedMajor === undefined ? {} : { rqlitedMajor }),
       ...(args.attach === undefined ? {} : { attach: args.attach.interface }),
+      guestNetwork: args.attach?.address,
       hasDemoLogin: decideDemoLogin(args),
       nodeProgram,
       projectRoot,

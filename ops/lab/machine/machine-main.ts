@@ -6,6 +6,7 @@
 import { appendFile, mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { RealClock } from '../../../cluster/base/clock.js';
 import { callRpc, serveRpc, type RpcParams } from '../../../cluster/base/local-rpc.js';
+import { renderNftables } from '../../../firmware-config/render/nftables.js';
 import { renderNetworkSysctl, renderNode } from '../../../firmware-config/render/render-node.js';
 import { writeRendered } from '../../../firmware-config/render/write-rendered.js';
 import { restartFolder } from '../../../firmware-config/paths/restart-commands.js';
@@ -51,6 +52,7 @@ const users = await openUserTable(
 await writeRendered([...renderNode(site, node, calls), ...pki]);
 const settings = Object.entries(renderNetworkSysctl(site, node)).map(([name, value]) => `${name}=${value}`);
 if (settings.length > 0) await run(['sysctl', '-qw', ...settings], { clock });
+await run(['nft', '-f', '-'], { clock, input: renderNftables(site, node, calls.telephony) });
 await mkdir(layout.logs, { recursive: true });
 await mkdir('/run/notify', { recursive: true });
 

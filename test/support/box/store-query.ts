@@ -1,10 +1,10 @@
-/** Queries the CDRs in a lab site's store from a client on the site's network. */
+/** Queries the CDRs in a lab site's store from a node, because the firewall admits no other host. */
 import { assert } from '../assert.js';
 import { notYet, waitFor } from '../wait.js';
 import { NODE_ADDRESSES, type SiteNodeId } from './test-box.js';
 
 export type Rows = readonly (readonly unknown[])[];
-/** Runs a program on the client and returns its standard output. */
+/** Runs a program on a node and returns its standard output. */
 export type RunAtClient = (args: readonly string[]) => Promise<string>;
 
 /**

@@ -4,7 +4,7 @@ import { fileURLToPath } from 'node:url';
 import { getSpace } from '../../../ops/lab/box-plan.js';
 import type { Box } from '../../../ops/lab/box.js';
 import { diesWithParent, inNamespace } from '../../../ops/lab/shell.js';
-import { clock } from './test-box.js';
+import { clock, nodeAt } from './test-box.js';
 
 const PROGRAM = fileURLToPath(new URL('./store-writer-main.js', import.meta.url));
 
@@ -14,7 +14,7 @@ export class StoreWriter {
   readonly acksMs: number[] = [];
 
   constructor(box: Box, nodeAddress: string) {
-    const { namespace } = getSpace(box.plan, 'his');
+    const { namespace } = getSpace(box.plan, nodeAt(nodeAddress));
     const argv = [process.execPath, PROGRAM, nodeAddress, '4001'];
     const [program, ...args] = diesWithParent(inNamespace(namespace, argv));
     this.#child = spawn(program, args, { stdio: ['ignore', 'pipe', 'inherit'] });

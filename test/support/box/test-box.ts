@@ -147,11 +147,16 @@ export async function isEverythingInSync(box: Box): Promise<boolean> {
   return [...seen, ...ready].every(Boolean);
 }
 
+/** Returns the ID of the node with this address. Only nodes can reach the store through the firewall. */
+export function nodeAt(nodeAddress: string): string {
+  return Object.keys(NODE_ADDRESSES).find((id) => NODE_ADDRESSES[id] === nodeAddress) ?? '';
+}
+
 /** Uses readyz?sync to check that the node has a leader and has applied everything committed before the request. */
 export async function isStoreReady(box: Box, nodeAddress: string): Promise<boolean> {
   const url = `http://${nodeAddress}:4001/readyz?sync&timeout=1s`;
   const code = await box
-    .runIn('his', ['curl', '-s', '-m', '2', '-o', '/dev/null', '-w', '%{http_code}', url])
+    .runIn(nodeAt(nodeAddress), ['curl', '-s', '-m', '2', '-o', '/dev/null', '-w', '%{http_code}', url])
     .catch(() => '');
   return code === '200';
 }

@@ -71,6 +71,7 @@ function exampleNode(nodeId: string, location: string, serviceAddress: string): 
     isFenced: false,
     isDraining: false,
     isOverloaded: false,
+    rejectedMedia: [],
     reconciled: [],
     clockAheadMs: 0,
     routingVersion: 1,

@@ -5,6 +5,7 @@ import type { Rng } from '../../../cluster/base/rng.js';
 import type { Codec } from '../../../cluster/base/tone.js';
 import type { MediaTicker } from '../../../ops/softphone/media-ticker.js';
 import { UaMedia } from '../../../ops/softphone/ua-media.js';
+import { SWEEP_SSRC } from '../port-sweep.js';
 import { ADDRESS } from './local-rtpengine.js';
 
 export interface Telephone {
@@ -18,6 +19,7 @@ export interface Telephone {
   readonly alwaysRekeys: boolean;
   /** Is behind a gateway that sends DTMF in band. */
   readonly hasInbandDtmf?: boolean;
+  readonly isBehindNat?: boolean;
   /** Sequence number of the first RTP packet. Random by default. */
   readonly firstSequence?: number;
 }
@@ -37,6 +39,9 @@ interface LineOptions {
   readonly rng: Rng;
   readonly ticker: MediaTicker;
 }
+
+/** The address that a phone behind NAT puts in its SDP. Nothing listens there. */
+export const BEHIND_NAT = '127.168.1.2';
 
 const DECLINED_MS = 1000;
 
@@ -65,6 +70,11 @@ export class Line {
 
   get name(): string {
     return this.telephone?.name ?? '';
+  }
+
+  /** Whether a packet of a port sweep has reached this line. */
+  get hasHeardSweep(): boolean {
+    return this.#media?.rtp.report().ssrcs.includes(SWEEP_SSRC) === true;
   }
 
   async open(): Promise<UaMedia> {
@@ -99,7 +109,11 @@ export class Line {
   }
 
   offer(): string {
-    return this.#media?.offer() ?? '';
+    return this.#advertise(this.#media?.offer() ?? '');
+  }
+
+  #advertise(sdp: string): string {
+    return this.telephone?.isBehindNat === true ? sdp.replaceAll(ADDRESS, BEHIND_NAT) : sdp;
   }
 
   ring(telephone: Telephone, sdp: string): void {
@@ -112,7 +126,7 @@ export class Line {
     this.remoteSdp = sdp;
     if (this.telephone?.alwaysRekeys === true) media.changeKey();
     if (!media.acceptOffer(sdp)) throw new Error(`${this.name} supports no codec in ${sdp}`);
-    return media.answer();
+    return this.#advertise(media.answer());
   }
 
   /** Applies an SDP answer. Returns false if it is unusable. */
@@ -172,7 +186,7 @@ export class Line {
     if (hasNewKey || this.telephone?.alwaysRekeys === true) media.changeKey();
     media.direction = isHolding ? 'sendonly' : 'sendrecv';
     this.isChanging = true;
-    const answer = await this.call?.renew(this.legId, media.offer(), this.remoteSdp ?? '');
+    const answer = await this.call?.renew(this.legId, this.offer(), this.remoteSdp ?? '');
     this.isChanging = false;
     if (answer === undefined) {
       if (isMoved) this.#end(media);

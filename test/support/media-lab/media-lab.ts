@@ -25,7 +25,7 @@ import { findFreePort } from '../free-port.js';
 import { writePcmWav } from '../pcm-wav.js';
 import type { TestContext } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';
-import { Line, type Telephone } from './line.js';
+import { BEHIND_NAT, Line, type Telephone } from './line.js';
 import { LocalRtpengine } from './local-rtpengine.js';
 
 export const MUSIC_HZ = 3000;
@@ -101,6 +101,7 @@ export class MediaLab {
       loopbackOf: () => 'lo',
       interfaceOf: () => 'lo',
       dtmfPort: keysPort,
+      isPinned: (address) => address !== BEHIND_NAT,
       readReplica: () => Promise.resolve(false),
       clock: this.clock,
       log: this.#log,

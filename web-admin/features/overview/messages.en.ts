@@ -151,6 +151,22 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.daemonDown.next': 'It restarts automatically. See Nodes for details.',
   'alarm.trunkDown': 'Trunk {trunk} is unreachable (nodes: {nodes})',
   'alarm.trunkDown.next': 'Calls use the remaining trunks. Contact the carrier.',
+  'alarm.phoneMediaBlocked':
+    'Seat {party} cannot be heard: the firewall of node {node} drops audio from {address}',
+  'alarm.phoneMediaBlocked.next':
+    'If {address} is this phone or its NAT router, add its network to phoneNetworks in the telephony config and apply the config on every node. Otherwise report the address to the security administrator.',
+  'alarm.trunkMediaBlocked':
+    'Calls on trunk {party} cannot be heard: the firewall of node {node} drops audio from {address}',
+  'alarm.trunkMediaBlocked.next':
+    "If the carrier confirms that {address} is its media gateway, add it to the trunk's mediaNetworks in the telephony config and apply the config on every node.",
+  'alarm.mediaSourceMismatch':
+    '{party} cannot be heard on node {node}: audio comes from {source}, but its SDP gives {expected}',
+  'alarm.mediaSourceMismatch.next':
+    'If {address} belongs to this phone or carrier, enable symmetric RTP there, or add {expectedAddress} to unpinnedNetworks in the telephony config. Otherwise report the address to the security administrator.',
+  'alarm.mediaSourceChanged':
+    '{party} cannot be heard on node {node}: audio comes from {source}, but the call is locked to {expected}',
+  'alarm.mediaSourceChanged.next':
+    "Hold and resume the call. If both addresses are the same NAT router, enable RTP keep-alives on the phone or raise the router's UDP timeout. If {expectedAddress} is unknown, it may be listening to the call: tell the security administrator.",
   'alarm.trunkFull': 'Trunk {trunk} has no free channels for non-emergency calls',
   'alarm.trunkFull.next':
     'Non-emergency callers hear a busy tone. Emergency calls are accepted while the carrier has capacity. Check Calls for the source of the traffic, and ask the carrier for more channels.',

@@ -3,10 +3,17 @@ import { parseNode } from '../../../../firmware-config/load/parse-node.js';
 import { parseSite } from '../../../../firmware-config/load/parse-site.js';
 import { renderNftables } from '../../../../firmware-config/render/nftables.js';
 import { assert, spec } from '../../../support/spec.js';
+import { parseExampleCalls } from '../../../support/example-calls.js';
 
 const site = parseSite(exampleSite());
 const wide = parseSite(exampleSite('two-two-one'));
-const rules = (nodeId: string, of = site): string => renderNftables(of, parseNode({ version: 1, nodeId }));
+const withVaultHost = parseSite({
+  ...(exampleSite() as object),
+  vaults: [{ id: 'v', location: 'site', address: '10.77.0.40' }],
+});
+const { telephony } = parseExampleCalls(site);
+const rules = (nodeId: string, of = site): string =>
+  renderNftables(of, parseNode({ version: 1, nodeId }), telephony);
 
 /** The lines of one chain or set. */
 function block(text: string, name: string): string {
@@ -49,7 +56,7 @@ spec('the packet filter', (it) => {
 
   it('opens the SSH port from the node config', () => {
     assert.match(block(rules('a'), 'input'), /^ {4}tcp dport 22 accept$/m);
-    const moved = renderNftables(site, parseNode({ version: 1, nodeId: 'a', sshPort: 2222 }));
+    const moved = renderNftables(site, parseNode({ version: 1, nodeId: 'a', sshPort: 2222 }), telephony);
     assert.match(block(moved, 'input'), /^ {4}tcp dport 2222 accept$/m);
     assert.not.match(moved, /dport 22 /);
   });
@@ -70,6 +77,31 @@ spec('the packet filter', (it) => {
     );
   });
 
+  it('opens the vault port only where a vault runs, to the other nodes and the other vault', () => {
+    const vaultRule = (text: string): string | undefined =>
+      text.split('\n').find((line) => line.includes(String(site.ports.vault)));
+    assert.match(vaultRule(rules('a')) ?? '', 'ip saddr { 10.77.0.2, 10.78.0.1 } tcp');
+    assert.is(vaultRule(rules('b')), undefined);
+    assert.is(vaultRule(rules('a', withVaultHost)), undefined);
+    assert.match(
+      vaultRule(rules('d', withVaultHost)) ?? '',
+      'ip saddr { 10.77.0.1, 10.77.0.2, 10.77.0.40 } tcp',
+    );
+  });
+
+  it('opens nothing on a vault host but the vault, ICMP and ssh', () => {
+    const accepted = rules('v', withVaultHost)
+      .split('\n')
+      .filter((line) => line.includes('dport'));
+    assert.equal(
+      accepted.map((line) => line.trim()),
+      [
+        `ip saddr { 10.77.0.1, 10.77.0.2, 10.78.0.1 } tcp dport ${String(site.ports.vault)} accept`,
+        'tcp dport 22 accept',
+      ],
+    );
+  });
+
   it('uses the ports from the site config', () => {
     const other = parseSite({
       ...(exampleSite() as object),
@@ -77,7 +109,7 @@ spec('the packet filter', (it) => {
       rtp: { portMin: 20_000, portMax: 29_999 },
     });
     const text = rules('a', other);
-    for (const expected of ['5070, 20000-29999', 'dport { 7381, 7444 }', '4001, 5002'])
+    for (const expected of ['udp dport 5070', '20000-29999 goto media', 'dport { 7381, 7444 }', '4001, 5002'])
       assert.ok(text.includes(expected));
   });
 });

@@ -49,7 +49,9 @@ const SYSTEM: Readonly<Record<string, string>> = Object.fromEntries(
     { of: site, id: 'd' },
     { of: wide, id: 'w' },
   ].flatMap(({ of, id }) =>
-    renderSystem(of, node(id)).map(({ path, content }) => [goldenName(id, path), content] as const),
+    renderSystem(of, node(id), calls.telephony).map(
+      ({ path, content }) => [goldenName(id, path), content] as const,
+    ),
   ),
 );
 

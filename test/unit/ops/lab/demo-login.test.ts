@@ -47,14 +47,17 @@ spec('demo login in production', (it) => {
   it('appears in no rendered unit or file', () => {
     for (const { id } of site.nodes) {
       const node = parseNode({ ...NODE, nodeId: id });
-      const files = [...renderSystem(site, node), ...renderNode(site, node, { routing, telephony })];
+      const files = [
+        ...renderSystem(site, node, telephony),
+        ...renderNode(site, node, { routing, telephony }),
+      ];
       for (const { path, content } of files) assert.not.match(content, /demo.?login/i, path);
     }
   });
 
   it("cannot be injected through the values that reach the panel's command or environment", () => {
     const panelOf = (paths: object): readonly string[] =>
-      renderSystem(site, parseNode({ ...NODE, paths }))
+      renderSystem(site, parseNode({ ...NODE, paths }), telephony)
         .filter(({ path }) => path.endsWith('/wardline-admin.service'))
         .flatMap(({ content }) => /^ExecStart=(.*)$/m.exec(content)?.[1]?.split(' ') ?? []);
     const wordCount = panelOf({}).length;

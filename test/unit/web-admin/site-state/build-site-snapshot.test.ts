@@ -279,6 +279,23 @@ spec('site snapshot', (it) => {
     assert.equal(codes(withStatus({ partner: null })), []);
     assert.equal(codes(withStatus({ isDraining: true })), ['draining']);
     assert.equal(codes(withStatus({ isOverloaded: true })), ['overloaded']);
+    const rejected = {
+      source: '10.1.0.9:4000',
+      expected: '10.1.0.8:4000',
+      partyId: 'main',
+      sinceWallMs: NOW,
+    };
+    const rejectedMedia = [
+      { ...rejected, reason: 'firewall', isTrunk: true },
+      { ...rejected, reason: 'sdpMismatch', isTrunk: false, source: '10.1.0.7:4000' },
+    ];
+    assert.equal(
+      withStatus({ rejectedMedia }).alarms.map(({ code, params }) => [code, params['address']]),
+      [
+        ['trunkMediaBlocked', '10.1.0.9'],
+        ['mediaSourceMismatch', '10.1.0.7'],
+      ],
+    );
     assert.equal(codes(withStatus({ routing: { version: 2, refused: 3 } })), ['routingRefused']);
     const daemons = (redis: string, rqlited: string): NodeSnapshot['report'] => ({
       state: 'fresh',
