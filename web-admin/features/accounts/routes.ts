@@ -150,7 +150,7 @@ export function addAccountRoutes(cache: RouteRegistry, parts: RouteParts): void 
     if (password !== undefined || resetSecondFactor || endsSessions(before, done))
       identity.revokeAll(done, by);
     identity.audit(by, 'accountChanged', done.name, 'done', describeChange(before, done));
-    if (done.isDisabled || resetSecondFactor) await approvalKeys.revokeLostKeys(done, by);
+    await approvalKeys.revokeLostKeys(done, by);
     return viewAccount(done);
   });
   cache.add('POST /api/accounts/:accountId/revoke', ({ params, session }) => {

@@ -31,6 +31,19 @@ const BEING_DESTROYED = `FROM expired_recordings
   WHERE erased_wall_ms IS NULL AND ended_wall_ms >= ? AND started_wall_ms <= ?`;
 const RELEASED_SHOWN_MAX = 100;
 
+/** @throws PANEL_BAD_REQUEST */
+function parseScope(
+  input: Body<'POST /api/retention/holds'>,
+): Pick<HoldView, 'callId' | 'fromWallMs' | 'toWallMs'> {
+  const { callId = null, fromWallMs = null, toWallMs = null } = input;
+  const isRange = fromWallMs !== null && toWallMs !== null && fromWallMs < toWallMs;
+  if (callId === null ? !isRange : (fromWallMs ?? toWallMs) !== null)
+    throw panelErrors.PANEL_BAD_REQUEST({
+      problem: 'give either callId, or fromWallMs and a later toWallMs',
+    });
+  return { callId, fromWallMs, toWallMs };
+}
+
 export class Holds {
   readonly #deps: Pick<PanelDependencies, 'identity' | 'vaults' | 'clock'>;
   readonly #tables: Tables;
@@ -104,12 +117,8 @@ export class Holds {
   /** @throws PANEL_BAD_REQUEST, PANEL_NOT_FOUND, RETENTION_EXPIRED, RETENTION_RANGE_EXPIRING, STORE_... */
   async place(by: string, input: Body<'POST /api/retention/holds'>): Promise<HoldView> {
     const { identity, clock } = this.#deps;
-    const { callId = null, fromWallMs = null, toWallMs = null, reason, caseNumber } = input;
-    const isRange = fromWallMs !== null && toWallMs !== null && fromWallMs < toWallMs;
-    if (callId === null ? !isRange : (fromWallMs ?? toWallMs) !== null)
-      throw panelErrors.PANEL_BAD_REQUEST({
-        problem: 'give either callId, or fromWallMs and a later toWallMs',
-      });
+    const { callId, fromWallMs, toWallMs } = parseScope(input);
+    const { reason, caseNumber } = input;
     if (callId !== null) await this.#getCall(callId);
     // The ID is what the approver of a release sees, so it names the case.
     const holdId = `${caseNumber}#${Buffer.from(identity.options.rng.bytes(3)).toString('hex')}`;
