@@ -3,15 +3,14 @@ import { randomBytes } from 'node:crypto';
 import { existsSync, rmSync } from 'node:fs';
 import { segmentsName } from '../../appliance/recorder/archive/call-store.js';
 import { DAY_MS } from '../../appliance/recorder/archive/disk-space.js';
-import { isOperatingError } from '../../cluster/base/errors.js';
 import { S3_KEYS, SeaweedFs } from '../support/interop/seaweedfs.js';
+import { withCode } from '../support/recording/archive-checks.js';
 import { ArchiveSite, type TestPart } from '../support/recording/archive-site.js';
 import { assert, assertRejects, spec, type TestContext } from '../support/spec.js';
 import { waitFor } from '../support/wait.js';
 
 const SLOW = { deadlineMs: 30_000 };
 
-const withCode = (code: string) => (error: unknown) => isOperatingError(error, code);
 const segment = (): Buffer => randomBytes(32_100);
 
 spec('recordings in S3', { deadlineMs: 90_000 }, (it, before) => {
