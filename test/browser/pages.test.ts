@@ -196,6 +196,33 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
     assert.is(await page.getByLabel('主诉').count(), 0);
   });
 
+  it('show the recording state on the seat page, with the button that applies', async () => {
+    const seats = exampleSeats({ 8001: '1001' });
+    const party = { number: '', trunkId: '', seatId: '' };
+    const call = {
+      callId: 'c-1',
+      node: 'a',
+      state: 'talking',
+      direction: 'inbound',
+      dialled: '01065129000',
+      departmentId: 'reception',
+      priority: 0,
+      openedWallMs: Date.now(),
+      waitingSinceWallMs: null,
+      position: null,
+      ringingSeatIds: [],
+      isMoved: false,
+      caller: { ...party, kind: 'trunk' as const, number: '13800138000' },
+      other: { ...party, kind: 'seat' as const, seatId: 'seat-8001' },
+      emergency: null,
+    };
+    await pages.goTo('seat', { seats, calls: [{ ...call, recording: 'recording' }] });
+    await pages.page.getByText('录音中').waitFor();
+    await pages.page.getByRole('button', { name: '暂停录音' }).waitFor();
+    await pages.show({ seats, calls: [{ ...call, recording: 'paused' }] });
+    await pages.page.getByRole('button', { name: '恢复录音' }).waitFor();
+  });
+
   it('let an agent log in at a phone where the previous agent is still logged in', async () => {
     await pages.goTo('seat', { seats: exampleSeats({ 8002: '1002' }) });
     await pages.page.getByLabel('分机', { exact: true }).click();

@@ -1,11 +1,12 @@
 /**
  * Runs many concurrent random calls through a real rtpengine. After each step every party must hear the right peer,
- * with or without SRTP, with any codec, and even if rtpengine crashes.
+ * with or without SRTP, with any codec, and even if rtpengine crashes. Most calls also have a media tap.
  */
 import { seededRng } from '../../cluster/base/rng.js';
 import { assert, spec, type TestContext } from '../support/spec.js';
 import { MediaLab } from '../support/media-lab/media-lab.js';
 import { PATIENT, queuePositionOf, CallWalk } from '../support/media-lab/call-walk.js';
+import { TapReceiver } from '../support/media-lab/tap-receiver.js';
 import { notYet, waitFor } from '../support/wait.js';
 
 const WALKS = 16;
@@ -23,15 +24,23 @@ async function walk(
   interrupt: (lab: MediaLab, step: number) => Promise<void>,
 ): Promise<void> {
   const lab = await MediaLab.open(t);
+  const receiver = await TapReceiver.open(t);
   const walks = Array.from(
     { length: WALKS },
-    (_, index) => new CallWalk(lab, `c${String(index)}`, seededRng(`${t.seed} ${String(index)}`)),
+    (_, index) =>
+      new CallWalk(
+        lab,
+        `c${String(index)}`,
+        seededRng(`${t.seed} ${String(index)}`),
+        index % 4 === 0 ? undefined : receiver,
+      ),
   );
   for (let step = 0; step <= steps; step += 1) {
     await Promise.all(walks.map((one) => (step === 0 ? one.begin() : one.step())));
     await interrupt(lab, step);
     await Promise.all(walks.map((one) => one.finishStep()));
     await waitFor('every party hears the right peer', async () => {
+      receiver.forget();
       for (const one of walks) one.listen();
       await lab.clock.sleep(LISTEN_MS);
       const complaints = walks.flatMap((one) => one.findAudioProblem() ?? []);

@@ -229,6 +229,7 @@ function callOf(node: string, call: ControlCall, queued: Queued | undefined): Sn
     waitingSinceWallMs: entry?.arrivedWallMs ?? null,
     position,
     ringingSeatIds: entry?.offer?.seatIds ?? call.ringingSeatIds ?? [],
+    ...(call.recording === undefined ? {} : { recording: call.recording }),
     isMoved: queuePosition?.movedFrom !== undefined,
     emergency:
       mark !== undefined

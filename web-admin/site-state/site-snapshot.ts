@@ -162,6 +162,7 @@ const CallView = Type.Object({
   homeNodeId: Type.Optional(
     id('Home node of the service address that received the call. The call moves with that address.'),
   ),
+  recording: Type.Optional(text('`never`, `off`, `notice`, `declined`, `recording`, `paused` or `failed`.')),
   ringingSeatIds: Type.Array(Type.String()),
   isMoved: flag('The call was rerouted by a DTMF digit or keyword; this can be undone.'),
   emergency: nullable(

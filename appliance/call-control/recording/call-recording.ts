@@ -226,11 +226,11 @@ export class CallRecording {
     else this.#notices.decline(session);
   }
 
-  #noteFailure(session: CallSession | undefined, reason: 'noSegment' | 'notice'): void {
+  #noteFailure(session: CallSession | undefined, cause: 'noSegment' | 'notice'): void {
     if (session === undefined) return;
     this.#change(session, {
       recording: session.state.recording ?? {},
-      step: { kind: 'recordingFailed', detail: { reason } },
+      step: { kind: 'recordingFailed', detail: { cause } },
     });
   }
 

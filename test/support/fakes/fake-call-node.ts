@@ -54,6 +54,7 @@ export class FakeCallNode {
   readonly givenBack: string[] = [];
   /** The response time that the fake rtpengine reports. */
   relayMs = 0;
+  recorderClient = noopRecorder.client;
   isRelayUnhealthy = false;
   /** Makes a caller that sent no SDP offer hang up before rtpengine has processed its answer. */
   hangsUpBeforeAnswer = false;
@@ -94,7 +95,7 @@ export class FakeCallNode {
       ports: { sip: 5060, sipTls: 5061 },
       signalling: this.#signalling(),
       prompts: new PromptResolver('/prompts', () => ['zh']),
-      recorder: noopRecorder,
+      recorder: { ...noopRecorder, client: (name, ...params) => this.recorderClient(name, ...params) },
       observer: {
         onState: ({ callId, dialled }) => void this.dialled.set(callId, dialled),
         onStep: () => undefined,

@@ -9,6 +9,7 @@ import type { Codec } from '../../../cluster/base/tone.js';
 import { notYet, waitFor } from '../wait.js';
 import type { Line, Telephone } from './line.js';
 import { MUSIC_HZ, type MediaLab } from './media-lab.js';
+import type { TapReceiver } from './tap-receiver.js';
 
 const CODECS: readonly (readonly Codec[])[] = [['PCMA'], ['PCMU'], ['PCMA', 'PCMU'], ['PCMU', 'PCMA']];
 const [HZ_MIN, HZ_STEP, TONES] = [350, 100, 25];
@@ -38,12 +39,15 @@ export class CallWalk {
   readonly #rng: Rng;
   /** Log of the steps so far, for failure messages. */
   readonly #words: string[] = [];
+  readonly #receiver: TapReceiver | undefined;
   #call: CallSession | undefined;
   #telephones = 0;
   #offers = 0;
   #rest: Continuation = () => undefined;
 
-  constructor(lab: MediaLab, name: string, rng: Rng) {
+  /** @param receiver If given, the call has a media tap, which must deliver both parties. */
+  constructor(lab: MediaLab, name: string, rng: Rng, receiver?: TapReceiver) {
+    this.#receiver = receiver;
     this.#lab = lab;
     this.#name = name;
     this.#rng = rng;
@@ -122,6 +126,11 @@ export class CallWalk {
 
   #problemsOf(line: Line, counterpart: Line): readonly string[] {
     const heard = line.heard();
+    const stream = this.#mustCall().state.tapStreams?.find(({ legId }) => legId === line.legId);
+    const copied = this.#receiver?.heard(stream?.source);
+    const isCopied = copied === undefined || copied === `${String(line.telephone?.hz)} Hz`;
+    if (!isCopied && !line.isHolding && !counterpart.isHolding)
+      return [`the copy of ${line.name} is ${copied}`];
     // It does not matter what the holding party hears.
     if (line.isHolding) return [];
     const expected = `${String(counterpart.isHolding ? MUSIC_HZ : counterpart.telephone?.hz)} Hz`;
@@ -287,6 +296,8 @@ export class CallWalk {
 
   #take({ call }: Line): void {
     this.#call = call;
+    const destination = this.#receiver?.destination;
+    if (destination !== undefined) call?.taps.add('test', { destination, announce: () => Promise.resolve() });
   }
 
   /** Offers the queued call to a new seat. */

@@ -31,7 +31,7 @@ const agentParams = Type.Object(
 const SeatCommand = Type.Union(
   [
     Type.Object({ kind: Type.Literal('login'), seatId, pin }, strict),
-    Type.Object({ kind: Type.Enum(['logout', 'ready', 'emergency']) }, strict),
+    Type.Object({ kind: Type.Enum(['logout', 'ready', 'emergency', 'record', 'pauseRecording']) }, strict),
     Type.Object({ kind: Type.Literal('notReady'), reason: code }, strict),
     Type.Object({ kind: Type.Literal('disposition'), code }, strict),
   ],

@@ -79,6 +79,16 @@ export const en: Record<keyof typeof zh, string> = {
   'seatOutcome.nothingToNote': 'No call needs a disposition',
   'seatOutcome.notNow':
     'This action is unavailable right now. Try again or dial the feature code on your phone.',
+  'seatOutcome.recordingRequested': 'Recording starts after the notice',
+  'seatOutcome.recordingOn': 'Recording is on',
+  'seatOutcome.recordingPaused': 'Recording paused',
+  'seatOutcome.recordingUnavailable': 'Recording cannot be changed for this call',
+  'seatPage.startRecording': 'Start recording',
+  'seatPage.pauseRecording': 'Pause recording',
+  'seatPage.resumeRecording': 'Resume recording',
+  'seatPage.askAgain': 'Play the notice again',
+  'audit.callRecordingStarted': 'Recording started or resumed',
+  'audit.callRecordingPaused': 'Recording paused',
   'seatOutcome.emergencyRaised': 'Escalated to emergency',
   'seatOutcome.noCall': 'No active call',
 };

@@ -2,7 +2,7 @@
 import type { StaffChangeRequest } from '../../../cluster/contracts/call-control.js';
 import { panelErrors } from '../../errors.js';
 import type { Session } from '../../auth/identity.js';
-import { findAgent, findOwnSeat, isOccupiedByOther } from '../../site-state/model/own-seat.js';
+import { findAgent, findOwnSeat, isAtSeat, isOccupiedByOther } from '../../site-state/model/own-seat.js';
 import type { Body } from '../../http/contract.js';
 import { commandPrimarySite } from '../../http/primary-site-commands.js';
 import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
@@ -45,6 +45,8 @@ function addStaff(routes: RouteRegistry, { commands, identity, live }: RoutePart
   });
 }
 
+const RECORDING_CHANGED = ['recordingRequested', 'recordingOn', 'recordingPaused'];
+
 type SeatCommand = Body<'POST /api/seat'>;
 
 /** Returns the digits that would be dialled after the feature code (appliance/call-control/routing/model/feature-codes.ts). */
@@ -58,6 +60,8 @@ function numbersOf(command: SeatCommand, agentId: string): readonly string[] {
       return [command.code];
     case 'ready':
     case 'emergency':
+    case 'record':
+    case 'pauseRecording':
     case 'logout':
       return [];
   }
@@ -87,6 +91,14 @@ export function addAgentRoutes(routes: RouteRegistry, parts: RouteParts): void {
   };
   routes.add('POST /api/seat', async ({ body, session: { account } }) => {
     const answer = await params(account.name, body);
+    if (body.kind === 'record' || body.kind === 'pauseRecording') {
+      const snapshot = live.siteSnapshot();
+      const seat = findOwnSeat(live.directory, snapshot, account.name)?.seatId ?? '';
+      const callId = snapshot.calls.find((call) => isAtSeat(call, seat))?.callId ?? '';
+      const action = body.kind === 'record' ? 'callRecordingStarted' : 'callRecordingPaused';
+      const outcome = RECORDING_CHANGED.includes(answer.outcome) ? 'done' : 'refused';
+      identity.audit(account.accountId, action, callId, outcome, { seat });
+    }
     if (body.kind === 'login') {
       const outcome = answer.outcome === 'loginOk' ? 'done' : 'refused';
       identity.audit(account.accountId, 'seatLogin', body.seatId, outcome, {});

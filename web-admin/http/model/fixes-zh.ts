@@ -183,6 +183,10 @@ const FIXES: Readonly<Record<string, string>> = {
   'Mark at least one with "isEmergency": true.': '请至少把一个号码标记为急救。',
   'Split a period that crosses midnight in two: one until 24:00 and one from 00:00.':
     '跨天时段请拆分为两段：前一段到 24:00 结束，后一段从 00:00 开始。',
+  'Use "always", "onDemand" or "never".': '请选择始终录音、按需录音或从不录音。',
+  'Choose another key, or limit the option to a department that is not always recorded.':
+    '该按键用于拒绝录音。请改用其他按键，或将此选项限定于非始终录音的科室。',
+  'Use "outpatient", "inpatient" or "emergency".': '请选择门诊、住院或急救。',
   'Keep one department in the loop open 24 hours, or remove its "closedTo".':
     '科室之间形成了循环：请让其中一个全天开放，或清除其“下班后转到”。',
   'Set "takesEmergencies": true on a seat and add "*" to its departments.':

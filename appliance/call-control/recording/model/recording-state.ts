@@ -66,7 +66,7 @@ export function planRecording(call: CallState, policy: RecordingPolicy): Recordi
   const isOn = recording.state === 'recording' || recording.state === 'paused';
   if (status !== 'recording' && status !== 'paused') {
     if (!isOn) return undefined;
-    const detail = { reason: status === 'never' ? 'policy' : 'noConsent' };
+    const detail = { cause: status === 'never' ? 'policy' : 'noConsent' };
     return { recording: { ...recording, state: 'stopped' }, step: { kind: 'recordingStopped', detail } };
   }
   if (connectedLegs(call).length === 0) return undefined;
@@ -75,7 +75,7 @@ export function planRecording(call: CallState, policy: RecordingPolicy): Recordi
   if (recording.state === status)
     return retentionClass === recording.retentionClass ? undefined : { recording: next };
   const emergency = findConsent(call) === 'declined' ? 'emergencyAfterDecline' : 'emergency';
-  const detail = { reason: isUrgent(call) ? emergency : 'consent' };
+  const detail = { cause: isUrgent(call) ? emergency : 'consent' };
   return { recording: next, step: { kind: 'recordingStarted', detail } };
 }
 

@@ -9,16 +9,28 @@ import { errorText } from '../../../ui/error-text.ts';
 import { useSubmission } from '../../../ui/form-frame.tsx';
 import { durationText, useNow } from '../../../ui/clock.ts';
 import { useI18n, useTexts, codeText } from '../../../ui/i18n.tsx';
+import type { TextKey } from '../../../ui/messages.ts';
 import { useLive } from '../../../ui/live.ts';
 import { agentName, departmentName, useSite } from '../../../ui/site-context.ts';
 import { CallActions, usePartyText, useReasonText } from '../../calls/ui/call-actions.tsx';
+import { RecordingTag } from '../../calls/ui/recording-tag.tsx';
 
 type Command = Body<'POST /api/seat'>;
 type Send = (command: Command) => void;
 
 const RENEW_INTERVAL_MS = 60_000;
 
-const GOOD = new Set(['loginOk', 'loggedOut', 'readyOk', 'notReadyOk', 'dispositionOk', 'emergencyRaised']);
+const GOOD = new Set([
+  'loginOk',
+  'loggedOut',
+  'readyOk',
+  'notReadyOk',
+  'dispositionOk',
+  'emergencyRaised',
+  'recordingRequested',
+  'recordingOn',
+  'recordingPaused',
+]);
 
 /** Sends seat commands and shows each outcome, as the phone would announce it. */
 function useCommands(): readonly [isBusy: boolean, send: Send] {
@@ -241,6 +253,44 @@ function EmergencyButton({ isBusy, send }: Omit<SeatProps, 'seat'>): ReactNode {
   );
 }
 
+/** The button that each recording status offers. */
+const RECORDING_BUTTONS: Readonly<Record<string, readonly [TextKey, 'record' | 'pauseRecording']>> = {
+  off: ['seatPage.startRecording', 'record'],
+  declined: ['seatPage.askAgain', 'record'],
+  recording: ['seatPage.pauseRecording', 'pauseRecording'],
+  paused: ['seatPage.resumeRecording', 'record'],
+  failed: ['seatPage.startRecording', 'record'],
+};
+
+function RecordingControl({
+  call,
+  isBusy,
+  send,
+}: Omit<SeatProps, 'seat'> & { readonly call: SnapshotCall }): ReactNode {
+  const t = useTexts();
+  const { recording, emergency } = call;
+  if (recording === undefined) return null;
+  // The recording of an emergency call cannot be changed.
+  const button = emergency === null ? RECORDING_BUTTONS[recording] : undefined;
+  return (
+    <p className="row-acts">
+      <span role="status">
+        <RecordingTag status={recording} />
+      </span>
+      {button === undefined ? null : (
+        <Button
+          disabled={isBusy}
+          onClick={() => {
+            send({ kind: button[1] });
+          }}
+        >
+          {t(button[0])}
+        </Button>
+      )}
+    </p>
+  );
+}
+
 function Caller({ call, seat, isBusy, send }: SeatProps & { readonly call: SnapshotCall }): ReactNode {
   const { t, language } = useI18n();
   const { directory } = useSite();
@@ -275,6 +325,7 @@ function Caller({ call, seat, isBusy, send }: SeatProps & { readonly call: Snaps
           </div>
         ))}
       </dl>
+      {call.other === null ? null : <RecordingControl call={call} isBusy={isBusy} send={send} />}
       {isRinging || emergency !== null ? null : <EmergencyButton isBusy={isBusy} send={send} />}
       {emergency === null || isRinging || waitingSinceWallMs === null ? null : (
         <p className="bad-text" role="status">

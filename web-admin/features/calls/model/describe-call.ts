@@ -34,6 +34,9 @@ const DETAILS: Readonly<Record<string, (value: string, translator: Translator) =
   },
   reason: (reason, { word }) => word('end', reason),
   trigger: describeCause,
+  answer: (answer, { word }) => word('consent', answer),
+  notice: (notice, { t }) => (notice === '' ? '' : t('detail.notice', { notice })),
+  cause: (cause, { word }) => word('recordingCause', cause),
 };
 
 export function describeStep({ detail }: Pick<RecordedStep, 'detail'>, translator: Translator): string {

@@ -7,6 +7,7 @@ import { useI18n, useTexts, codeText } from '../../../ui/i18n.tsx';
 import { useLive } from '../../../ui/live.ts';
 import { departmentName, hasRole, useSite } from '../../../ui/site-context.ts';
 import { CallActions, CallbackActions, usePartyText, useReasonText } from './call-actions.tsx';
+import { RecordingTag } from './recording-tag.tsx';
 
 function StateTag({ call }: { readonly call: SnapshotCall }): ReactNode {
   const t = useTexts();
@@ -74,6 +75,9 @@ export function LiveCalls(): ReactNode {
         <>
           {one.emergency === null ? null : <Tag color="red">{t('emergency.title')}</Tag>}
           <StateTag call={one} />
+          {one.recording === undefined || ['off', 'never'].includes(one.recording) ? null : (
+            <RecordingTag status={one.recording} />
+          )}
         </>
       ),
     },

@@ -1,11 +1,16 @@
-/** Form fields for a department and its opening hours. */
+/** Form fields for a department, its opening hours and its recording policy. */
 import { Form, Input, Select, Switch } from 'antd';
 import type { ReactNode } from 'react';
 import type { Routing } from '../../../../firmware-config/schema/routing.ts';
 import { readTimes, timesText, type Row, type Times } from '../model/edit-routing.ts';
 import { FormRows } from '../../../ui/form-rows.tsx';
-import { useI18n, useTexts } from '../../../ui/i18n.tsx';
+import { codeText, useI18n, useTexts } from '../../../ui/i18n.tsx';
 import type { TextKey } from '../../../ui/messages.ts';
+
+const RECORDING_MODES = ['always', 'onDemand', 'never'];
+const RETENTION_CLASSES = ['outpatient', 'inpatient', 'emergency'];
+/** What call control applies to a department without a policy. */
+export const DEFAULT_RECORDING = { mode: 'onDemand', retentionClass: 'outpatient' } as const;
 
 const DAYS = [1, 2, 3, 4, 5, 6, 7];
 const WORKDAYS = DAYS.slice(0, 5);
@@ -34,7 +39,7 @@ export function toFormValues(department: object): Values {
           weekly: hours.weekly.map(({ days, ...time }) => ({ days, times: timesText([time]) })),
           exceptions: hours.exceptions.map((day) => ({ date: day.date, times: timesText(day.hours) })),
         };
-  return { ...rest, ...shown };
+  return { recording: DEFAULT_RECORDING, ...rest, ...shown };
 }
 
 /** Maps a configuration field path to its form field. For example, `hours.weekly[0].to` belongs to the `times` text. */
@@ -137,6 +142,26 @@ export function DepartmentFields({ routing }: { readonly routing: Routing }): Re
           allowClear
           placeholder={t('rule.closedPrompt')}
           options={routing.departments.map(({ id, names }) => ({ value: id, label: names[language] }))}
+        />
+      </Form.Item>
+      <Form.Item
+        name={['recording', 'mode']}
+        label={t('rule.recording')}
+        extra={t('rule.recordingHelp')}
+        rules={needed}
+      >
+        <Select
+          options={RECORDING_MODES.map((value) => ({ value, label: codeText(t, 'recordingMode', value) }))}
+        />
+      </Form.Item>
+      <Form.Item
+        name={['recording', 'retentionClass']}
+        label={t('rule.retentionClass')}
+        extra={t('rule.retentionClassHelp')}
+        rules={needed}
+      >
+        <Select
+          options={RETENTION_CLASSES.map((value) => ({ value, label: codeText(t, 'retentionClass', value) }))}
         />
       </Form.Item>
     </>

@@ -12,6 +12,7 @@ import {
 } from '../model/edit-routing.ts';
 import { useI18n, type Language, type Texts } from '../../../ui/i18n.tsx';
 import type { TextKey } from '../../../ui/messages.ts';
+import { DEFAULT_RECORDING } from './department-form.tsx';
 
 interface CellContext {
   readonly t: Texts;
@@ -54,6 +55,7 @@ const CELLS: Cells = {
       : row.closedTo === undefined
         ? t('rule.closedPrompt')
         : `→ ${department(row.closedTo)}`,
+    t(`recordingMode.${(row.recording ?? DEFAULT_RECORDING).mode}`),
   ],
   numbers: (row, { t, department }) => [
     <Named key="number" name={<b>{row.number}</b>} id={row.id} />,
@@ -82,7 +84,7 @@ const CELLS: Cells = {
 };
 
 const HEADS: Readonly<Record<Section, readonly TextKey[]>> = {
-  departments: ['rule.department', 'rule.hours', 'rule.closed'],
+  departments: ['rule.department', 'rule.hours', 'rule.closed', 'rule.recording'],
   numbers: ['rule.dialled', 'rule.department', 'rule.priority', 'staff.skills'],
   callers: ['rule.caller', 'rule.priority', 'rule.department'],
   dtmf: ['rule.key', 'rule.waitsFor', 'rule.action'],

@@ -1,0 +1,210 @@
+/** Recording policy, consent and alarms in the composed call control, on virtual time. */
+import { FakeClock } from '../../../../cluster/base/clock.js';
+import { createClient } from '../../../../cluster/contracts/contract.js';
+import type { RecordedCall, RecorderContract } from '../../../../cluster/contracts/recorder.js';
+import { exampleRouting } from '../../../../firmware-config/defaults/example-routing.js';
+import { examplePin } from '../../../../firmware-config/defaults/example-telephony.js';
+import { parseRouting } from '../../../../firmware-config/load/parse-routing.js';
+import { FakeCallNode } from '../../../support/fakes/fake-call-node.js';
+import { assert, spec } from '../../../support/spec.js';
+
+const NUMBERS = { main: '01065129000', emergency: '01065129120' };
+const SOON_MS = 200;
+/** The fake notice lasts one second, and the caller has 1.5 s more to decline. */
+const NOTICE_MS = 3000;
+const ALARM_MS = 15_000;
+
+/** Opens a node with an agent at reception seat 8005 and one at emergency seat 8001. */
+async function openNode(mode: 'always' | 'onDemand' | 'never' = 'always') {
+  const clock = new FakeClock();
+  const node = new FakeCallNode('a', clock);
+  const { control } = node;
+  const policies: Readonly<Record<string, object>> = {
+    reception: { mode, retentionClass: 'inpatient' },
+    complaints: { mode: 'never' },
+    emergency: { mode: 'always', retentionClass: 'emergency' },
+  };
+  const departments = exampleRouting.departments.map(({ id, names }) => ({
+    id,
+    names,
+    recording: policies[id],
+  }));
+  control.dialPlan.setRouting(parseRouting(JSON.parse(JSON.stringify({ ...exampleRouting, departments }))));
+  const recorder = {
+    calls: [] as readonly RecordedCall[],
+    ended: [] as unknown[],
+    isUp: true,
+    isStoring: true,
+  };
+  node.recorderClient = createClient<RecorderContract>((_name, params) => {
+    if (!recorder.isUp) return Promise.reject(new Error('connection refused'));
+    recorder.calls = params['calls'] as readonly RecordedCall[];
+    recorder.ended.push(...(params['ended'] as readonly unknown[]));
+    const stored = recorder.isStoring ? recorder.calls : [];
+    return Promise.resolve({ segmentAgesMs: Object.fromEntries(stored.map(({ callId }) => [callId, 0])) });
+  });
+  const steps: string[] = [];
+  control.events.on('step', ({ step: { kind, detail } }) => {
+    if (kind.startsWith('recording')) steps.push([kind, ...Object.values(detail)].join(' '));
+  });
+  for (const agentId of ['1005', '1001']) {
+    const extension = agentId.replace(/^1/, '8');
+    node.register(extension);
+    await control.phones.command(`seat-${extension}`, { kind: 'login', agentId, pin: examplePin(agentId) });
+  }
+  const wait = (ms = SOON_MS): Promise<void> => clock.advance(ms);
+  const call = () => control.calls.states[0]!;
+  const answer = async (): Promise<void> => {
+    node.answers(Object.keys(call().ringing)[0]!);
+    await wait();
+  };
+  return {
+    node,
+    recorder,
+    steps,
+    wait,
+    call,
+    answer,
+    isRinging: () => Object.keys(call().ringing).length > 0,
+    status: () => control.recording.statusOf(call()),
+    alarms: () => control.recording.alarms.map(({ code }) => code),
+    dial: (number = NUMBERS.main) => (node.calls('13800138000', number), wait()),
+    press: (key: string) => (control.sip.onLeg({ kind: 'key', legId: call().caller.legId, key }), wait()),
+    command: async (kind: 'record' | 'pauseRecording', seatId = 'seat-8005') => {
+      const outcome = await control.phones.executeLocally(seatId, { kind });
+      await wait();
+      return outcome;
+    },
+  };
+}
+
+async function openRecordedCall() {
+  const site = await openNode();
+  await site.dial();
+  await site.wait(NOTICE_MS);
+  await site.answer();
+  return site;
+}
+
+spec('call recording', (it) => {
+  it('plays the notice before a free seat rings, and records both parties until the call ends', async () => {
+    const { node, dial, wait, answer, isRinging, call, recorder, steps } = await openNode();
+    await dial();
+    assert.not(isRinging());
+    await wait(NOTICE_MS);
+    assert.equal(recorder.calls, []);
+    await answer();
+    assert.equal(steps, ['recordingConsent accepted hash', 'recordingStarted consent']);
+    assert.equal(
+      recorder.calls[0]?.streams.map(({ channel }) => channel),
+      ['caller', 'callee'],
+    );
+    const { callId, caller } = call();
+    node.control.sip.onLeg({ kind: 'ended', legId: caller.legId, cause: 'hung up' });
+    await wait();
+    assert.equal(recorder.ended, [{ callId, reason: 'ended' }]);
+  });
+
+  it('connects a caller who declines at once and copies nothing', async () => {
+    const { dial, press, answer, status, call, recorder } = await openNode();
+    await dial();
+    await press('9');
+    await answer();
+    assert.equal([status(), call().tapStreams, recorder.calls], ['declined', undefined, []]);
+  });
+
+  it('records an emergency without a notice, and does not let the agent pause it', async () => {
+    const { dial, answer, command, call, steps } = await openNode();
+    await dial(NUMBERS.emergency);
+    await answer();
+    const { party } = call().other!;
+    assert.is(
+      await command('pauseRecording', party.kind === 'seat' ? party.seatId : ''),
+      'recordingUnavailable',
+    );
+    assert.equal(steps, ['recordingStarted emergency']);
+  });
+
+  it('rings at once for a caller who escalates during the notice', async () => {
+    const { dial, press, answer, status } = await openNode();
+    await dial();
+    await press('1');
+    await answer();
+    assert.is(status(), 'recording');
+  });
+
+  it('records an emergency although the caller had declined, and says so', async () => {
+    const { dial, press, answer, steps } = await openNode();
+    await dial();
+    await press('9');
+    await press('1');
+    await answer();
+    assert.is(steps.at(-1), 'recordingStarted emergencyAfterDecline');
+  });
+
+  it('starts on demand after the notice, and pauses and resumes', async () => {
+    const { dial, answer, command, wait, status, recorder } = await openNode('onDemand');
+    await dial();
+    await answer();
+    assert.equal([status(), await command('record'), status()], ['off', 'recordingRequested', 'notice']);
+    await wait(NOTICE_MS);
+    await command('pauseRecording');
+    assert.is(recorder.calls[0]?.state, 'paused');
+    await command('record');
+    assert.is(recorder.calls[0]?.state, 'recording');
+  });
+
+  it('refuses to start in a department that is never recorded', async () => {
+    const { dial, answer, command } = await openNode('never');
+    await dial();
+    await answer();
+    assert.is(await command('record'), 'recordingUnavailable');
+  });
+
+  it('stops at a transfer into a department that is never recorded', async () => {
+    const { node, call, wait, recorder, steps } = await openRecordedCall();
+    node.control.sip.onReferral(call().other!.legId, { number: '01065129315', replaced: undefined });
+    await wait();
+    assert.is(steps.at(-1), 'recordingStopped policy');
+    assert.equal([recorder.calls[0]?.state, recorder.calls[0]?.streams], ['paused', []]);
+  });
+
+  it('keeps the higher retention class after a transfer', async () => {
+    const { node, call, wait, answer, recorder } = await openRecordedCall();
+    node.control.sip.onReferral(call().other!.legId, { number: '120', replaced: undefined });
+    await wait();
+    await answer();
+    assert.equal([call().departmentId, recorder.calls[0]?.retentionClass], ['emergency', 'inpatient']);
+  });
+
+  it('raises an alarm for a call without segments, but not while it is paused or held', async () => {
+    const { node, call, wait, command, alarms, recorder, steps } = await openRecordedCall();
+    const renegotiate = (direction: string): Promise<unknown> =>
+      node.control.sip.onRenegotiation(
+        call().other!.legId,
+        `v=0\r\nm=audio 4000 RTP/AVP 8\r\na=${direction}\r\n`,
+        'relay',
+      );
+    recorder.isStoring = false;
+    await command('pauseRecording');
+    await wait(ALARM_MS);
+    assert.equal(alarms(), []);
+    await renegotiate('sendonly');
+    await command('record');
+    await wait(ALARM_MS);
+    assert.equal(alarms(), []);
+    await renegotiate('sendrecv');
+    await wait(ALARM_MS);
+    assert.equal([alarms(), steps.at(-1)], [['notRecorded'], 'recordingFailed noSegment']);
+  });
+
+  it('keeps the call and raises an alarm while the recorder is down', async () => {
+    const { call, wait, alarms, recorder } = await openRecordedCall();
+    recorder.isUp = false;
+    await wait(ALARM_MS);
+    assert.equal([call().name, alarms()], ['talking', ['recorderUnreachable', 'notRecorded']]);
+    recorder.isUp = true;
+    await wait(2000);
+    assert.equal(alarms(), []);
+  });
+});
