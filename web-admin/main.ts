@@ -7,6 +7,9 @@
  * other node.
  */
 import { readFile } from 'node:fs/promises';
+import { AuditLog } from '../cluster/audit/audit-log.js';
+import { LocalLog } from '../cluster/audit/local-log.js';
+import type { AuditPeerContract } from '../cluster/audit/peer-contract.js';
 import { RealClock, type Clock } from '../cluster/base/clock.js';
 import { describeErrorChain, isOperatingError } from '../cluster/base/errors.js';
 import { createIdSource } from '../cluster/base/ids.js';
@@ -133,7 +136,12 @@ interface OpenedIdentity {
   readonly firstCode: FirstCode;
 }
 
-async function openIdentity(parts: Parts, store: FailoverStore, stop: AbortSignal): Promise<OpenedIdentity> {
+async function openIdentity(
+  parts: Parts,
+  store: FailoverStore,
+  auditLog: LocalLog,
+  stop: AbortSignal,
+): Promise<OpenedIdentity> {
   const { site, node, own, clock, rng, log } = parts;
   const files = panelFiles(node);
   const [keys, key, cert, firstCodeKey] = await Promise.all([
@@ -181,6 +189,7 @@ async function openIdentity(parts: Parts, store: FailoverStore, stop: AbortSigna
     clock,
     rng,
     journal: new OutboxIdentity(await openJournal(parts, store)),
+    auditLog,
     passwords: argon2Passwords,
     passkeys: webAuthnPasskeys,
     providers: openIdentityProviders(parts),
@@ -258,6 +267,39 @@ function openServices(
   };
 }
 
+function openAudit(
+  { site, node, own, clock, log }: Parts,
+  needs: {
+    readonly local: LocalLog;
+    readonly store: FailoverStore;
+    readonly peers: HttpsPeers;
+    readonly vaults: Vaults;
+    readonly certificate: ClusterCertificate<Credentials>;
+  },
+): AuditLog {
+  const { local, store, peers, vaults, certificate } = needs;
+  return new AuditLog({
+    siteId: site.siteId,
+    node: own.id,
+    local,
+    folder: panelFiles(node).auditState,
+    peers: site.nodes
+      .filter(({ id, role }) => id !== own.id && role === 'full')
+      .map(({ id }) => ({
+        id,
+        ask: createClient<AuditPeerContract>((...request) => peers.audit(id, ...request)),
+      })),
+    vaults: vaults.all.map(({ id, ask }) => ({
+      id,
+      readHeads: async () => (await ask('status')).auditHeads,
+    })),
+    store,
+    getCredentials: () => certificate.get(),
+    clock,
+    log: log.child({ part: 'audit' }),
+  });
+}
+
 async function findPages(folder: string): Promise<Pick<PanelOptions, 'pages'>> {
   const template = await readFile(`${folder}/index.html`, 'utf8').catch(() => undefined);
   return template === undefined ? {} : { pages: { folder, template } };
@@ -299,7 +341,8 @@ async function main(): Promise<void> {
   const stop = new AbortController();
 
   const store = openStore(parts);
-  const { identity, tls, firstCode } = await openIdentity(parts, store, stop.signal);
+  const local = await LocalLog.open({ folder: panelFiles(node).auditLog, node: own.id, clock, rng, log });
+  const { identity, tls, firstCode } = await openIdentity(parts, store, local, stop.signal);
   const { cache, tokens } = identity.options;
   const status = new FileStatusSource({ path: `${node.paths.run}/node/status.json`, clock });
   const commands = openLocalCommands({ runFolder: node.paths.run, clock });
@@ -323,6 +366,8 @@ async function main(): Promise<void> {
     log,
   });
   live.addAlarms(() => certificate.alarms());
+  const audit = openAudit(parts, { local, store, peers, vaults, certificate });
+  live.addAlarms(() => audit.alarms());
   const records = new RqliteCdrs({ store, deadlineMs: RECORDS_TIMEOUT_MS });
   // Only the primary site runs these tasks. A partitioned DR site sees no other node, and the carrier would deliver its
   // test calls to the primary site as real emergencies.
@@ -338,6 +383,7 @@ async function main(): Promise<void> {
     {
       status,
       identity,
+      audit,
       live,
       commands,
       peers,
@@ -354,6 +400,7 @@ async function main(): Promise<void> {
     await panelOptions(parts, tls),
   );
   live.start();
+  audit.start();
   vaults.start();
   archives.start();
   await prompts.start();
@@ -389,7 +436,10 @@ async function main(): Promise<void> {
     cache.stop();
     peers.close();
     clock.schedule(STOP_TIMEOUT_MS, () => process.exit(1));
-    void server.close().then(() => process.exit(0));
+    void server
+      .close()
+      .then(() => audit.stop())
+      .then(() => process.exit(0));
   });
 }
 

@@ -26,6 +26,7 @@ import { renderPage } from './http/status-page.js';
 import { describePanel, type PanelNode, type PanelStatus } from './site-state/panel-status.js';
 import { addAccountRoutes } from './features/accounts/routes.js';
 import { addApprovalRoutes } from './features/accounts/approval-routes.js';
+import { addAuditRoutes } from './features/audit/routes.js';
 import { addCallRoutes } from './features/calls/routes.js';
 import { addKeyRoutes } from './features/keys/routes.js';
 import { addRetentionRoutes } from './features/retention/routes.js';
@@ -232,6 +233,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addSessionRoutes(routes, parts);
     addAccountRoutes(routes, parts);
     addApprovalRoutes(routes, parts);
+    addAuditRoutes(routes, parts);
     addCallRoutes(routes, parts);
     addKeyRoutes(routes, parts);
     addRetentionRoutes(routes, parts);

@@ -1,6 +1,6 @@
 /** The audit log, as the panel's features use it. */
 import type { AuditEntry } from '../store/identity/identity-port.js';
-import type { AuditProof } from './audit-types.js';
+import type { AuditProof, TreeHead } from './audit-types.js';
 
 export type { AuditProof };
 
@@ -25,6 +25,57 @@ export interface FoundEntry extends AuditEntry {
   readonly isSigned: boolean;
 }
 
+export interface LogProblem {
+  /**
+   * `uncovered`: no signed head covers the entries. `behind`: the entries exist but have not been replicated yet, which
+   * is the only kind that is no sign of tampering.
+   */
+  readonly kind:
+    'edited' | 'deleted' | 'inserted' | 'reordered' | 'truncated' | 'forked' | 'uncovered' | 'behind';
+  /** The first bad entry, counted from 0. */
+  readonly index: number;
+  /** Greater than `index` if a fork can only be narrowed down to a range. */
+  readonly lastIndex: number;
+}
+
+export interface LogReport {
+  readonly logId: string;
+  /** The size of the largest signed head. */
+  readonly size: number;
+  /** The newest head signed by the log's node that the entries match. */
+  readonly verifiedHead: TreeHead | null;
+  /** For each co-signer, such as `admin.b` or `vault.v`, the newest of its heads that the entries match. */
+  readonly cosigners: readonly { readonly name: string; readonly size: number; readonly wallMs: number }[];
+  readonly problem: LogProblem | null;
+}
+
+export interface AuditReport {
+  /** When the heads were collected. */
+  readonly wallMs: number;
+  readonly logs: readonly LogReport[];
+  /** The panels and vaults that did not say which heads they remember. */
+  readonly unreachable: readonly string[];
+  /** True if no log has a problem, and either all vaults or all panels answered. No access can then be missing. */
+  readonly isComplete: boolean;
+}
+
+export interface VerificationState {
+  /** In entries. Null unless a verification is running. */
+  readonly progress: { readonly done: number; readonly total: number } | null;
+  readonly report: AuditReport | null;
+  /** The logs whose problem an audit administrator has acknowledged. */
+  readonly acknowledged: readonly string[];
+  /** Why the last verification could not finish. */
+  readonly failure: string | null;
+}
+
+export interface AccessReport {
+  /** The `recordingAccessed` entries, newest first. */
+  readonly accesses: readonly FoundEntry[];
+  /** Null while the logs are still being read. An empty list proves nothing unless the report is complete. */
+  readonly report: AuditReport | null;
+}
+
 export interface AuditPort {
   /**
    * The ID of this node's log, for the vault's `auditSize`.
@@ -45,4 +96,24 @@ export interface AuditPort {
    * @throws STORE_...
    */
   search(filter: AuditFilter): Promise<readonly FoundEntry[]>;
+  /**
+   * Lists the accesses to a recording, after verifying the entries that are new since the last verification.
+   * @throws STORE_..., PKI_UNREADABLE
+   */
+  findAccesses(callId: string): Promise<AccessReport>;
+  readonly verification: VerificationState;
+  /** Verifies every entry in this node's replica of the store. The result is in `verification`. Never rejects. */
+  verify(): Promise<void>;
+  /**
+   * Returns the lines of an export (docs/integrator/audit-export.md).
+   * @throws STORE_..., PKI_UNREADABLE
+   */
+  openExport(): Promise<AsyncIterable<string>>;
+  /**
+   * Has the log's node write the whole log from its disk to the store again, in the background.
+   * @throws AUDIT_NOT_REPAIRABLE, PANEL_NODE_UNAVAILABLE
+   */
+  repair(logId: string): Promise<void>;
+  /** Handles a request from the panel of another node (cluster/audit/peer-contract.ts). */
+  serve(method: string, params: Readonly<Record<string, unknown>>): Promise<unknown>;
 }

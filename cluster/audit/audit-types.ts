@@ -27,3 +27,36 @@ export interface AuditProof {
   /** From the tree size that the vault saw last. */
   readonly consistency: { readonly fromSize: number; readonly path: readonly string[] };
 }
+
+/** An entry as the store and an export hold it. Nothing in it is trusted before it has been verified. */
+export interface StoredEntry {
+  readonly logId: string;
+  readonly index: number;
+  /** The canonical JSON of the entry, which is the leaf of the tree. */
+  readonly text: string;
+  /** The node's signature over the leaf and its position (seal.ts). */
+  readonly seal: string;
+}
+
+/** A root that a co-signer, or the log's node, has seen. It is unsigned, and serves only to locate a fork. */
+export interface EarlierRoot {
+  readonly cosigner: string;
+  readonly size: number;
+  readonly rootHash: string;
+}
+
+/** What the store, the panels and the vaults say about one log. */
+export interface LogEvidence {
+  readonly logId: string;
+  readonly heads: readonly SignedHead[];
+  readonly earlierRoots: readonly EarlierRoot[];
+  /** The number of entries that are known to have reached the store. Later ones may still be on their way. */
+  readonly storedSize: number;
+}
+
+export interface Evidence {
+  readonly wallMs: number;
+  readonly logs: readonly LogEvidence[];
+  /** The panels and vaults that did not answer, such as `admin.b`. */
+  readonly unreachable: readonly string[];
+}

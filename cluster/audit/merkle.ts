@@ -59,6 +59,13 @@ export class Frontier {
     return foldPeaks(this.#peaks);
   }
 
+  copy(): Frontier {
+    const copy = new Frontier();
+    copy.#peaks.push(...this.#peaks);
+    copy.#size = this.#size;
+    return copy;
+  }
+
   /** @returns The hashes of the subtrees that the leaf completes, indexed by level. */
   append(leafHash: Buffer): readonly Buffer[] {
     const completed = [leafHash];

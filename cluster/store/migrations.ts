@@ -233,6 +233,47 @@ const KEY_CUSTODY = [
   "CREATE INDEX expired_recordings_late ON expired_recordings (erased_wall_ms) WHERE cause = 'holdReleased'",
 ];
 
+/** The copies of the nodes' audit logs (cluster/audit). */
+const AUDIT_LOG = [
+  // The searched columns are derived from the signed text, so that they cannot differ from it.
+  `CREATE TABLE audit_entries (
+  log_id TEXT NOT NULL,
+  idx INTEGER NOT NULL,
+  entry TEXT NOT NULL,
+  seal TEXT NOT NULL,
+  entry_id TEXT AS (json_extract(entry, '$.entryId')),
+  wall_ms INTEGER AS (json_extract(entry, '$.wallMs')),
+  actor TEXT AS (json_extract(entry, '$.actor')),
+  action TEXT AS (json_extract(entry, '$.action')),
+  subject TEXT AS (json_extract(entry, '$.subject')),
+  outcome TEXT AS (json_extract(entry, '$.outcome')),
+  PRIMARY KEY (log_id, idx)
+) STRICT, WITHOUT ROWID`,
+  'CREATE INDEX audit_entries_id ON audit_entries (entry_id)',
+  'CREATE INDEX audit_entries_time ON audit_entries (wall_ms)',
+  'CREATE INDEX audit_entries_actor ON audit_entries (actor, wall_ms)',
+  'CREATE INDEX audit_entries_action ON audit_entries (action, wall_ms)',
+  'CREATE INDEX audit_entries_subject ON audit_entries (subject, wall_ms)',
+  `CREATE TABLE audit_heads (
+  log_id TEXT NOT NULL,
+  size INTEGER NOT NULL,
+  root_hash TEXT NOT NULL,
+  cosignatures INTEGER NOT NULL,
+  head TEXT NOT NULL
+) STRICT`,
+  'CREATE INDEX audit_heads_size ON audit_heads (log_id, size)',
+  // Entries that wait for a panel to add them to its log.
+  PANEL_AUDIT.replace('panel_audit', 'audit_inbox'),
+  'CREATE INDEX audit_inbox_time ON audit_inbox (wall_ms, entry_id)',
+  'INSERT INTO audit_inbox SELECT * FROM panel_audit',
+  'DELETE FROM panel_audit',
+  // The old table stays, empty, for nodes that have not been upgraded yet.
+  `CREATE TRIGGER panel_audit_forward AFTER INSERT ON panel_audit BEGIN
+  INSERT OR IGNORE INTO audit_inbox SELECT * FROM panel_audit;
+  DELETE FROM panel_audit;
+END`,
+];
+
 export const MIGRATIONS: readonly Migration[] = [
   {
     version: 1,
@@ -270,6 +311,7 @@ export const MIGRATIONS: readonly Migration[] = [
   },
   { version: 5, statements: RECORDING_INDEX },
   { version: 6, statements: KEY_CUSTODY },
+  { version: 7, statements: AUDIT_LOG },
 ];
 
 const SCHEMA_VERSION =

@@ -14,6 +14,10 @@ export interface PanelFiles {
   readonly hospitalCertificate: string;
   readonly siteTlsKey: string;
   readonly siteTlsCertificate: string;
+  /** This node's own audit log. */
+  readonly auditLog: string;
+  /** The heads of the other nodes' audit logs, and the replication position. */
+  readonly auditState: string;
   /** The last known accounts, including password hashes. */
   readonly accountsCache: string;
   /**
@@ -45,6 +49,8 @@ export function panelFiles(node: NodeConfig): PanelFiles {
     hospitalCertificate: `${folder}/hospital-certificate.pem`,
     siteTlsKey: `${node.paths.config}/panel-key.pem`,
     siteTlsCertificate: `${node.paths.config}/panel-certificate.pem`,
+    auditLog: `${folder}/audit/log`,
+    auditState: `${folder}/audit`,
     accountsCache: `${folder}/accounts.json`,
     recordings: `${node.paths.data}/prompts`,
     recordingsIndex: `${node.paths.data}/prompts/index.json`,

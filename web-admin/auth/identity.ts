@@ -2,6 +2,7 @@
  * Authentication: a password, then 2FA, then a session. Only account changes need a quorum. Logins are checked against
  * the identity cache, and failed attempts are counted on this node (continuity rule 20).
  */
+import type { AuditPort } from '../../cluster/audit/audit-port.js';
 import type { Clock } from '../../cluster/base/clock.js';
 import type { Rng } from '../../cluster/base/rng.js';
 import type {
@@ -48,7 +49,8 @@ export interface IdentityOptions {
   readonly siteId: string;
   readonly cache: IdentityCache;
   readonly store: IdentityPort;
-  readonly journal: IdentityJournalPort;
+  readonly journal: Omit<IdentityJournalPort, 'audit'>;
+  readonly auditLog: Pick<AuditPort, 'append'>;
   readonly tokens: SessionTokens;
   readonly passwords: PasswordsPort;
   readonly passkeys: PasskeysPort;
@@ -484,24 +486,21 @@ export class Identity {
     return next;
   }
 
-  audit(
+  /** Appends an entry to the audit log. Its action needs the text `audit.<action>` in the feature's messages. */
+  audit(...entry: Parameters<Identity['newAuditEntry']>): void {
+    this.options.auditLog.append(this.newAuditEntry(...entry));
+  }
+
+  newAuditEntry(
     actor: string,
     action: string,
     subject: string,
     outcome: AuditEntry['outcome'],
     detail: Readonly<Record<string, string>>,
-  ): void {
-    const { journal, nextId, node, clock } = this.options;
-    journal.audit({
-      entryId: nextId(),
-      node,
-      wallMs: Math.floor(clock.wallMs()),
-      actor,
-      action,
-      subject,
-      outcome,
-      detail,
-    });
+  ): AuditEntry {
+    const { nextId, node, clock } = this.options;
+    const wallMs = Math.floor(clock.wallMs());
+    return { entryId: nextId(), node, wallMs, actor, action, subject, outcome, detail };
   }
 
   /** Authenticates by password. The directory is never queried for a local account. */

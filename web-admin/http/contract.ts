@@ -1,5 +1,6 @@
 /** The contract of all panel API routes. The server registers no API route that is not listed here. */
 import { ACCOUNTS_API } from '../features/accounts/api.js';
+import { AUDIT_API } from '../features/audit/api.js';
 import { CALLS_API } from '../features/calls/api.js';
 import type { PartOf } from './endpoint.js';
 import { STAFF_API } from '../features/agents/api.js';
@@ -15,6 +16,7 @@ import { SITE_API } from '../features/nodes/api.js';
 export const CONTRACT = {
   ...SESSION_API,
   ...ACCOUNTS_API,
+  ...AUDIT_API,
   ...SITE_API,
   ...CALLS_API,
   ...KEYS_API,

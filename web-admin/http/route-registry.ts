@@ -1,6 +1,7 @@
 /** Registers the contract's routes on the server, each with its schemas, access rule and handler. */
 import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import Type from 'typebox';
+import type { AuditPort } from '../../cluster/audit/audit-port.js';
 import type { Clock } from '../../cluster/base/clock.js';
 import type { CdrReadPort } from '../../cluster/store/cdr/cdr-read-port.js';
 import type { Log } from '../../cluster/base/log.js';
@@ -30,6 +31,7 @@ import type { PromptsPort } from '../features/prompts/prompt-port.js';
 export interface PanelDependencies {
   readonly status: StatusSourcePort;
   readonly identity: Identity;
+  readonly audit: AuditPort;
   readonly live: LiveMonitor;
   readonly commands: CommandsPort;
   readonly peers: PeersPort;

@@ -26,6 +26,7 @@ export interface HttpsPeersOptions {
 /** Together with the one tolerated miss, this determines how long a failed node is still shown as up. */
 const SNAPSHOT_TIMEOUT_MS = 1000;
 const COMMAND_TIMEOUT_MS = 12_000;
+const AUDIT_TIMEOUT_MS = 5000;
 const RESPONSE_BYTES_MAX = 8 * 1024 * 1024;
 
 interface PeerRequest {
@@ -114,6 +115,18 @@ export class HttpsPeers implements PeersPort {
     const path = `/api/peer/recordings/${sha256}`;
     const answer = await this.#request({ nodeId, method: 'GET', path, timeoutMs: COMMAND_TIMEOUT_MS });
     return Buffer.from((answer as { base64: string }).base64, 'base64');
+  }
+
+  /** Calls a method of cluster/audit/peer-contract.ts. */
+  audit(nodeId: string, method: string, params: RpcParams): Promise<unknown> {
+    const body = { method, params };
+    return this.#request({
+      nodeId,
+      method: 'POST',
+      path: '/api/peer/audit',
+      body,
+      timeoutMs: AUDIT_TIMEOUT_MS,
+    });
   }
 
   close(): void {

@@ -10,6 +10,7 @@ import {
   HourglassOutlined,
   KeyOutlined,
   DatabaseOutlined,
+  FileProtectOutlined,
   LogoutOutlined,
   MoonOutlined,
   PhoneOutlined,
@@ -22,7 +23,7 @@ import { Badge, Button, Layout, Menu, Spin, Tooltip } from 'antd';
 import { Suspense, useEffect, type ComponentType, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
 import { APPROVAL_READERS, mayDecide } from '../auth/model/approval-actions.ts';
-import { isWallBoard, OPERATOR_ROLES, AGENT_ROLES } from '../auth/model/roles.ts';
+import { AUDIT_READERS, isWallBoard, OPERATOR_ROLES, AGENT_ROLES } from '../auth/model/roles.ts';
 import { decideLight } from '../site-state/model/decide-light.ts';
 import { decideReadOnly } from '../site-state/model/decide-read-only.ts';
 import { findAgent } from '../site-state/model/own-seat.ts';
@@ -153,7 +154,15 @@ const PAGES: readonly Page[] = [
     title: 'nav.accounts',
     icon: <TeamOutlined />,
     component: lazyPage(() => import('../features/accounts/ui/accounts-page.tsx')),
-    roles: ['securityAdministrator', 'auditAdministrator', 'auditor', 'complianceOfficer'],
+    roles: ['securityAdministrator', 'auditAdministrator', 'auditor'],
+  },
+  {
+    route: 'audit',
+    title: 'auditPage.title',
+    icon: <FileProtectOutlined />,
+    component: lazyPage(() => import('../features/audit/ui/audit-page.tsx')),
+    roles: AUDIT_READERS,
+    isCompliance: true,
   },
   {
     route: 'recording-storage',

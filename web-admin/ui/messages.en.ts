@@ -20,7 +20,7 @@ export const en: Record<keyof typeof zh, string> = {
   'nav.trunks': 'Trunks',
   'nav.prompts': 'Prompts',
   'nav.approvals': 'Approvals',
-  'nav.accounts': 'Users and audit',
+  'nav.accounts': 'Users',
   'nav.settings': 'Settings',
 
   'head.servedBy': 'Connected to node {node}',

@@ -8,6 +8,8 @@ import { en as accountsEn } from '../features/accounts/messages.en.js';
 import { zh as accountsZh } from '../features/accounts/messages.zh.js';
 import { en as agentsEn } from '../features/agents/messages.en.js';
 import { zh as agentsZh } from '../features/agents/messages.zh.js';
+import { en as auditEn } from '../features/audit/messages.en.js';
+import { zh as auditZh } from '../features/audit/messages.zh.js';
 import { en as callsEn } from '../features/calls/messages.en.js';
 import { zh as callsZh } from '../features/calls/messages.zh.js';
 import { en as configVersionsEn } from '../features/config-versions/messages.en.js';
@@ -39,6 +41,7 @@ export const zh = {
   ...sharedZh,
   ...accountsZh,
   ...agentsZh,
+  ...auditZh,
   ...callsZh,
   ...configVersionsZh,
   ...keysZh,
@@ -59,6 +62,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...sharedEn,
   ...accountsEn,
   ...agentsEn,
+  ...auditEn,
   ...callsEn,
   ...configVersionsEn,
   ...keysEn,

@@ -15,7 +15,7 @@ export const zh = {
   'nav.trunks': '中继',
   'nav.prompts': '提示音',
   'nav.approvals': '审批',
-  'nav.accounts': '账号与审计',
+  'nav.accounts': '账号管理',
   'nav.settings': '设置',
 
   'head.servedBy': '已连接节点 {node}',

@@ -113,11 +113,6 @@ export interface SnapshotSince {
 }
 
 /**
- * Pagination cursor: the last entry of the previous page. It includes the ID because entries can share a millisecond.
- */
-export type AuditCursor = Pick<AuditEntry, 'wallMs' | 'entryId'>;
-
-/**
  * Every method may throw STORE_UNAVAILABLE, STORE_NO_LEADER, STORE_NO_TABLES or STORE_REFUSED. The first three are safe to
  * retry.
  */
@@ -140,12 +135,11 @@ export interface IdentityPort {
   putNode(node: PanelNodeRecord): Promise<void>;
   /** Returns approvals by request time, newest first. */
   findApprovals(beforeWallMs: number, limit: number): Promise<readonly ApprovalRecord[]>;
-  /** Returns audit entries, newest first. */
-  findAudit(before: AuditCursor, limit: number): Promise<readonly AuditEntry[]>;
 }
 
 /** Non-blocking writes, which go to this node's disk first and to the store later (continuity rule 20). */
 export interface IdentityJournalPort {
+  /** Only for programs other than the panel, which has the audit log itself. */
   audit(entry: AuditEntry): void;
   revoke(revocation: Revocation): void;
   approval(record: ApprovalRecord): void;

@@ -19,10 +19,11 @@ type PanelPlans = {
   readonly [Kind in keyof PanelEntries]: (data: PanelEntries[Kind]) => readonly Statement[];
 };
 
+/** For programs other than the panel, which then adds the entry to its log (cluster/audit/replicator.ts). */
 export function auditStatement(entry: AuditEntry): Statement {
   const { entryId, node, wallMs, actor, action, subject, outcome, detail } = entry;
   return [
-    `INSERT INTO panel_audit (entry_id, node, wall_ms, actor, action, subject, outcome, detail)
+    `INSERT INTO audit_inbox (entry_id, node, wall_ms, actor, action, subject, outcome, detail)
      VALUES (?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING`,
     entryId,
     node,

@@ -1,10 +1,8 @@
-/** Stores accounts, the panels' node keys, revocations, approvals and audit entries in rqlite. */
+/** Stores accounts, the panels' node keys, revocations and approvals in rqlite. */
 import type { Clock } from '../../base/clock.js';
 import type {
   AccountRecord,
   ApprovalRecord,
-  AuditEntry,
-  AuditCursor,
   SnapshotSince,
   IdentitySnapshot,
   IdentityPort,
@@ -27,19 +25,6 @@ const REVOKED = `SELECT * FROM session_revocations
   WHERE before_wall_ms >= ? OR subject IN (SELECT account_id FROM accounts)`;
 
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
-
-function auditOf(row: Row): AuditEntry {
-  return {
-    entryId: textOf(row['entry_id']),
-    node: textOf(row['node']),
-    wallMs: Number(row['wall_ms']),
-    actor: textOf(row['actor']),
-    action: textOf(row['action']),
-    subject: textOf(row['subject']),
-    outcome: textOf(row['outcome']) as AuditEntry['outcome'],
-    detail: JSON.parse(textOf(row['detail'])) as AuditEntry['detail'],
-  };
-}
 
 export class RqliteIdentity implements IdentityPort {
   readonly #options: RqliteIdentityOptions;
@@ -110,12 +95,6 @@ export class RqliteIdentity implements IdentityPort {
       'SELECT json FROM approvals WHERE requested_wall_ms < ? ORDER BY requested_wall_ms DESC LIMIT ?';
     const rows = await this.#query([sql, beforeWallMs, limit], 'none');
     return rows.map((row) => JSON.parse(textOf(row['json'])) as ApprovalRecord);
-  }
-
-  async findAudit({ wallMs, entryId }: AuditCursor, limit: number): Promise<readonly AuditEntry[]> {
-    const sql = `SELECT * FROM panel_audit WHERE (wall_ms, entry_id) < (?, ?)
-      ORDER BY wall_ms DESC, entry_id DESC LIMIT ?`;
-    return (await this.#query([sql, wallMs, entryId, limit], 'none')).map(auditOf);
   }
 
   /**

@@ -4,7 +4,6 @@ import type {
   AccountRecord,
   ApprovalRecord,
   AuditEntry,
-  AuditCursor,
   SnapshotSince,
   IdentitySnapshot,
   IdentityJournalPort,
@@ -70,16 +69,6 @@ export class FakeIdentityStore implements IdentityPort, IdentityJournalPort {
     this.#refuse();
     const found = mergeApprovals([], this.approvals);
     return found.filter(({ requestedWallMs }) => requestedWallMs < beforeWallMs).slice(0, limit);
-  }
-
-  async findAudit(before: AuditCursor, limit: number): Promise<readonly AuditEntry[]> {
-    this.#refuse();
-    const isEarlier = (one: AuditCursor, other: AuditCursor): boolean =>
-      one.wallMs < other.wallMs || (one.wallMs === other.wallMs && one.entryId < other.entryId);
-    return this.entries
-      .filter((one) => isEarlier(one, before))
-      .sort((a, b) => (isEarlier(a, b) ? 1 : -1))
-      .slice(0, limit);
   }
 
   audit(entry: AuditEntry): void {

@@ -1,5 +1,6 @@
 /** Builds a panel without a network: the real routes and rules, with in-memory dependencies. */
 import { generateKeyPairSync } from 'node:crypto';
+import type { AuditPort } from '../../../cluster/audit/audit-port.js';
 import { FakeClock } from '../../../cluster/base/clock.js';
 import { createIdSource } from '../../../cluster/base/ids.js';
 import { openLog } from '../../../cluster/base/log.js';
@@ -35,6 +36,7 @@ import {
   type Vaults,
 } from '../../../web-admin/site-state/service-group.js';
 import { FakeStore } from '../fakes/fake-store.js';
+import { createFakeAudit } from './fake-audit.js';
 import { FakeIdentityStore } from './fake-identity-store.js';
 
 export const NODE = { id: 'a', location: 'site', address: '10.77.0.1', serviceAddress: '10.77.0.11' };
@@ -110,6 +112,8 @@ export interface PanelSetup {
   readonly vaults?: readonly ServiceHost<KeyVaultContract>[];
   readonly archives?: readonly ServiceHost<ArchiveContract>[];
   readonly clock?: FakeClock;
+  /** By default, an unsigned list of the entries in `store`. */
+  readonly audit?: AuditPort;
   readonly prompts?: PromptsPort;
   readonly passkeys?: PasskeysPort;
   readonly peer?: (nodeId: string) => Promise<NodeSnapshot>;
@@ -175,6 +179,7 @@ function makeIdentity(
     cache,
     store,
     journal: store,
+    auditLog: setup.audit ?? { append: (entry) => store.audit(entry) },
     tokens,
     firstCode,
     clock,
@@ -313,6 +318,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
     {
       status,
       identity,
+      audit: setup.audit ?? createFakeAudit(store),
       live,
       commands,
       peers,

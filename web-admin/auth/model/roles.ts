@@ -11,6 +11,13 @@ export const OPERATOR_ROLES = [
 /** Roles that may take calls. */
 export const AGENT_ROLES = ['agent', 'supervisor', 'dutyManager'] as const satisfies readonly Role[];
 
+/** Roles that may search, verify and export the audit log. */
+export const AUDIT_READERS = [
+  'auditAdministrator',
+  'auditor',
+  'complianceOfficer',
+] as const satisfies readonly Role[];
+
 /** Roles that have a demo account in the lab, in display order. API clients have none, because they use a key. */
 export const DEMO_ROLES = [
   'dutyManager',

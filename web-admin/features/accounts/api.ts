@@ -1,8 +1,8 @@
-/** API contract for accounts, two-person approvals and the audit log. */
+/** API contract for accounts and two-person approvals. */
 import Type, { type Static } from 'typebox';
 import { ROLES } from '../../../firmware-config/schema/roles.js';
 import { APPROVAL_KINDS, APPROVAL_READERS, APPROVAL_ROLES } from '../../auth/model/approval-actions.js';
-import { Done, frozen, nullable, strict, text, type Endpoint, type Frozen } from '../../http/endpoint.js';
+import { Done, nullable, strict, text, type Endpoint } from '../../http/endpoint.js';
 import { accountName, AccountView, newPassword } from '../login/api.js';
 
 const accountFields = {
@@ -41,19 +41,6 @@ export const ApprovalView = Type.Object({
 });
 export type ApprovalView = Static<typeof ApprovalView>;
 
-export const AuditEntryView = Type.Object({
-  entryId: Type.String(),
-  node: Type.String(),
-  wallMs: Type.Number(),
-  actor: Type.String({ description: 'Account ID; empty if no account was involved.' }),
-  actorName: Type.String({ description: 'Display name of the actor.' }),
-  action: Type.String(),
-  subject: Type.String({ description: 'Target of the action.' }),
-  outcome: Type.Enum(['done', 'refused', 'failed']),
-  detail: Type.Record(Type.String(), Type.String()),
-});
-export type AuditEntryView = Frozen<Static<typeof AuditEntryView>>;
-
 /** Pagination parameters; results are newest first. */
 const pageQuery = Type.Object(
   {
@@ -64,15 +51,6 @@ const pageQuery = Type.Object(
       default: 100,
       description: 'Enter a number from 1 to 500.',
     }),
-  },
-  strict,
-);
-
-const auditQuery = Type.Object(
-  {
-    ...pageQuery.properties,
-    /** Breaks ties between entries with the same timestamp. */
-    beforeId: Type.Optional(text(40, 'Enter the ID of the last entry received, or leave it empty.')),
   },
   strict,
 );
@@ -171,12 +149,5 @@ export const ACCOUNTS_API = {
       strict,
     ),
     response: ApprovalView,
-  },
-  'GET /api/audit': {
-    summary: 'List audit log entries, newest first',
-    access: ['auditAdministrator', 'auditor', 'complianceOfficer'],
-    query: auditQuery,
-    response: frozen(Type.Array(AuditEntryView)),
-    isPassThrough: true,
   },
 } as const satisfies Record<string, Endpoint>;

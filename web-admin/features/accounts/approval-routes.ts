@@ -1,4 +1,4 @@
-/** Routes for two-person approvals and the audit log. */
+/** Routes for two-person approvals. */
 import type { ApprovalRecord, AuditEntry } from '../../../cluster/store/identity/identity-port.js';
 import type { ApprovalView } from './api.js';
 import type { Body } from '../../http/contract.js';
@@ -207,10 +207,5 @@ function addReading(cache: RouteRegistry, { identity, clock }: RouteParts): void
     const recent = known.approvals.filter(({ requestedWallMs }) => requestedWallMs < wallMs);
     const found = mergeApprovals(recent, older).slice(0, limit);
     return found.map((record) => viewApproval(identity, record, clock.wallMs()));
-  });
-  cache.add('GET /api/audit', async ({ query }) => {
-    const { before: wallMs = Number.MAX_SAFE_INTEGER, beforeId: entryId = '', limit } = query;
-    const entries = await store.findAudit({ wallMs, entryId }, limit);
-    return entries.map((entry) => ({ ...entry, actorName: known.nameOf(entry.actor) }));
   });
 }

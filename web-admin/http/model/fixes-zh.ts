@@ -69,6 +69,11 @@ const FIXES: Readonly<Record<string, string>> = {
   'Enter your current password.': '请填写当前密码。',
   'Enter a name for the passkey.': '请为通行密钥命名。',
   "Enter the ID of one of the account's passkeys.": '请填写该账号的通行密钥编号。',
+  // Audit log.
+  'Enter the ID of an audit log.': '请填写审计日志的编号。',
+  'Enter an action, such as login.': '请填写操作，如 login。',
+  'Enter the target exactly as it is listed.': '请填写与列表中完全一致的操作对象。',
+  'Enter wallMs:index:logId of the last entry received.': '请填写已获取的最后一条记录的 wallMs:index:logId。',
   // Calls, nodes, trunks, prompts.
   'Enter part of the phone number.': '请输入完整或部分号码。',
   'Enter a call ID.': '请填写通话编号。',

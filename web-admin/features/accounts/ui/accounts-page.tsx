@@ -1,34 +1,16 @@
-/** Page for panel accounts, their roles and the audit log. */
+/** Page for panel accounts and their roles. */
 import { useQuery } from '@tanstack/react-query';
-import {
-  Alert,
-  App,
-  Button,
-  Form,
-  Input,
-  Popconfirm,
-  Select,
-  Switch,
-  Table,
-  Tabs,
-  Tag,
-  Typography,
-} from 'antd';
+import { Alert, App, Button, Form, Input, Popconfirm, Select, Switch, Table, Tag, Typography } from 'antd';
 import { useState, type ReactNode } from 'react';
-import type { AuditEntryView } from '../api.ts';
 import type { AccountView } from '../../login/api.ts';
 import { isApiClient } from '../../../auth/model/roles.ts';
-import { describeAudit } from '../model/describe-audit.ts';
 import { findForbiddenCombination, ROLES, type Role } from '../../../../firmware-config/schema/roles.ts';
 import { callApi } from '../../../ui/api.ts';
 import { errorText } from '../../../ui/error-text.ts';
-import { timeText } from '../../../ui/clock.ts';
 import { FormFrame } from '../../../ui/form-frame.tsx';
 import { useI18n, useTexts, codeText } from '../../../ui/i18n.tsx';
-import { LoadOlder, PAGE_SIZE, useLongList } from '../../../ui/long-list.tsx';
 import { QueryResult } from '../../../ui/notice.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
-import { useTranslator } from '../../../ui/use-translator.ts';
 
 interface Values {
   readonly name: string;
@@ -304,97 +286,12 @@ function Accounts(): ReactNode {
   );
 }
 
-/**
- * Fetches a page of the audit log.
- * @param last The oldest entry so far. Its millisecond is included, because another entry may share it.
- */
-function readAudit(last: AuditEntryView | undefined): Promise<readonly AuditEntryView[]> {
-  const before = last === undefined ? {} : { before: last.wallMs + 1 };
-  return callApi('GET /api/audit', { query: { ...before, limit: PAGE_SIZE } });
-}
-
-function entryIdOf({ entryId }: AuditEntryView): string {
-  return entryId;
-}
-
-function Audit(): ReactNode {
-  const translator = useTranslator();
-  const { t } = translator;
-  const { settings } = useSite();
-  const { query, found, isWhole, readOlder } = useLongList(['audit'], readAudit, entryIdOf);
-  return (
-    <QueryResult query={query} isEmpty={(entries) => entries.length === 0}>
-      {() => (
-        <>
-          <Table<AuditEntryView>
-            size="small"
-            rowKey="entryId"
-            dataSource={[...found]}
-            pagination={{ pageSize: 50, hideOnSinglePage: true, showSizeChanger: false }}
-            columns={[
-              {
-                title: t('audit.time'),
-                dataIndex: 'wallMs',
-                render: (wallMs: number) => timeText(wallMs, settings.zone, true),
-              },
-              { title: t('calls.node'), dataIndex: 'node', render: (node: string) => node.toUpperCase() },
-              { title: t('audit.actor'), dataIndex: 'actorName' },
-              {
-                title: t('audit.action'),
-                dataIndex: 'action',
-                render: (action: string, { detail }) => (
-                  <>
-                    {codeText(t, 'audit', action)}
-                    {describeAudit(detail, translator).map((line) => (
-                      <div key={line} className="hint">
-                        {line}
-                      </div>
-                    ))}
-                  </>
-                ),
-              },
-              { title: t('audit.subject'), dataIndex: 'subject' },
-              {
-                title: t('audit.outcome'),
-                dataIndex: 'outcome',
-                render: (outcome: string) => (
-                  <Tag color={outcome === 'done' ? 'green' : 'red'}>{codeText(t, 'outcome', outcome)}</Tag>
-                ),
-              },
-            ]}
-          />
-          <LoadOlder isWhole={isWhole} readOlder={readOlder} />
-        </>
-      )}
-    </QueryResult>
-  );
-}
-
 export default function AccountsPage(): ReactNode {
   const t = useTexts();
-  const { account } = useSite();
-  const items = [
-    {
-      key: 'accounts',
-      label: t('nav.accounts'),
-      children: <Accounts />,
-      roles: ['securityAdministrator', 'auditAdministrator', 'auditor'],
-    },
-    {
-      key: 'audit',
-      label: t('audit.title'),
-      children: <Audit />,
-      roles: ['auditAdministrator', 'auditor', 'complianceOfficer'],
-    },
-  ];
   return (
     <>
       <h1>{t('nav.accounts')}</h1>
-      <Tabs
-        items={items
-          .filter(({ roles }) => hasRole(account, ...roles))
-          .map(({ key, label, children }) => ({ key, label, children }))}
-      />
+      <Accounts />
     </>
   );
 }

@@ -122,7 +122,7 @@ spec('SQL statements for calls', (it) => {
       tookMs: 340,
     };
     const [statement] = planCallStatements({ kind: 'audit', data: auditTakeover(note) });
-    assert.match(statement?.[0] ?? '', /^INSERT INTO panel_audit .* ON CONFLICT DO NOTHING$/s);
+    assert.match(statement?.[0] ?? '', /^INSERT INTO audit_inbox .* ON CONFLICT DO NOTHING$/s);
     assert.equal(statement?.slice(1), [
       'takeover-a-b-2-7',
       'b',

@@ -1,5 +1,5 @@
 import { en, zh, type TextKey } from '../../../../../../web-admin/ui/messages.js';
-import { describeAudit } from '../../../../../../web-admin/features/accounts/model/describe-audit.js';
+import { describeAudit } from '../../../../../../web-admin/features/audit/model/describe-audit.js';
 import { createTranslator } from '../../../../../support/panel/create-translator.js';
 import { assert, spec } from '../../../../../support/spec.js';
 
@@ -28,7 +28,7 @@ spec('audit entry description', (it) => {
   });
 
   it('shows the login factor and move results, and omits unknown details', () => {
-    assert.equal(describeAudit({ factor: 'totp', colour: 'red' }, EN), ['Authenticator app']);
+    assert.equal(describeAudit({ factor: 'totp', colour: 'red' }, EN), ['Authenticator app', 'colour: red']);
     const texts: Readonly<Record<TextKey, string>> = en;
     const kept = { from: 'a', to: 'b', kept: '3', lost: '0', tookMs: '80' };
     assert.equal(describeAudit(kept, createTranslator(texts, {})), [

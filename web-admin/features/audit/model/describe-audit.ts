@@ -26,7 +26,7 @@ function listFormatter(
   };
 }
 
-/** Formatters by detail name, in display order. Unknown details from other releases are omitted. */
+/** Formatters by detail name, in display order. Most details need only a text; see `describeAudit`. */
 const DETAILS: Readonly<Record<string, Formatter>> = {
   roles: listFormatter('detail.roles', 'roles', (role, { word }) => word('role', role)),
   departments: listFormatter('detail.departments', 'departments', (id, { department }) => department(id)),
@@ -43,17 +43,41 @@ const DETAILS: Readonly<Record<string, Formatter>> = {
   factor: (factor, { word }) => word('factor', factor),
   name: (name) => name,
   from: (from, { t }) => t('detail.from', { value: from }),
+  problem: (problem, { t, word }, { index }) =>
+    index === undefined || word('auditProblem', problem) === problem
+      ? problem
+      : t(`auditProblem.${problem}` as TextKey, { index }),
   why: (why, { word }) => {
     const refusal = word('refusal', why);
     return refusal === why ? word('error', why) : refusal;
   },
 };
 
+/** Details that another formatter has already shown. */
+const SHOWN_ELSEWHERE = /Before$|^(subject|summary|index)$/;
+
+/**
+ * Returns one line for each detail. A detail without a formatter uses the text `auditDetail.<name>` with the parameter
+ * `value`, which any feature can define. Without that text it is shown as it is.
+ */
 export function describeAudit(detail: Detail, translator: AuditTranslator): readonly string[] {
+  const { t, word } = translator;
   // The result of an address move has its own sentence.
-  if (detail['kept'] !== undefined) return [translator.t('audit.callsKept', detail)];
-  return Object.entries(DETAILS).flatMap(([name, format]) => {
+  if (detail['kept'] !== undefined)
+    return [
+      t('auditDetail.callsKept', detail),
+      ...(detail['importedFrom'] === undefined ? [] : [t('auditDetail.importedFrom')]),
+    ];
+  const formatted = Object.entries(DETAILS).flatMap(([name, format]) => {
     const value = detail[name];
-    return value === undefined ? [] : [format(value, translator, detail)].filter(Boolean);
+    return value === undefined ? [] : format(value, translator, detail);
   });
+  const others = Object.entries(detail)
+    .filter(([name, value]) => value !== '' && !Object.hasOwn(DETAILS, name) && !SHOWN_ELSEWHERE.test(name))
+    .map(([name, value]) =>
+      word('auditDetail', name) === name
+        ? `${name}: ${value}`
+        : t(`auditDetail.${name}` as TextKey, { value }),
+    );
+  return [...formatted, ...others].filter(Boolean);
 }

@@ -1,0 +1,199 @@
+/**
+ * The copies of all logs in the store. Anyone with write access to the store can change them, so this class promises
+ * only the types of what it returns. Reads use the local replica unless stated otherwise.
+ */
+import { findInvalidParam } from '../contracts/params.js';
+import type { AuditEntry } from '../store/identity/identity-port.js';
+import type { ReadLevel, Row, SqlValue, Statement, StorePort } from '../store/store-port.js';
+import type { AuditFilter } from './audit-port.js';
+import type { SignedHead, StoredEntry } from './audit-types.js';
+import { findJson } from './verify-log.js';
+import { signedHeadSchema } from './verify-proof.js';
+
+const DEADLINE_MS = 5000;
+const PAGE_SIZE = 2000;
+/** One head is kept for each block of this many entries, and for each certificate of the node. */
+const BLOCK_SIZE = 4096;
+const LOGS_MAX = 1000;
+const COLUMNS = 'log_id, idx, entry, seal';
+
+const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
+
+function entryOf(row: Row): StoredEntry {
+  return {
+    logId: textOf(row['log_id']),
+    index: Number(row['idx']),
+    text: textOf(row['entry']),
+    seal: textOf(row['seal']),
+  };
+}
+
+/** Omits rows that hold no head. */
+function headsOf(rows: readonly Row[]): readonly SignedHead[] {
+  return rows
+    .map((row) => findJson(textOf(row['head'])))
+    .filter((value): value is SignedHead => findInvalidParam(signedHeadSchema, value) === undefined);
+}
+
+/** Adds a head, and removes the heads of its block that it makes redundant. */
+function planHead(signed: SignedHead): readonly Statement[] {
+  const { logId, size, rootHash } = signed.head;
+  const [{ certificate }, count] = [signed.signature, signed.cosignatures.length];
+  return [
+    [
+      `DELETE FROM audit_heads WHERE log_id = ? AND size >= ? AND (size < ? OR size = ? AND root_hash = ?)
+       AND cosignatures <= ? AND json_extract(head, '$.signature.certificate') = ?`,
+      logId,
+      size - (size % BLOCK_SIZE),
+      size,
+      size,
+      rootHash,
+      count,
+      certificate,
+    ],
+    [
+      'INSERT INTO audit_heads (log_id, size, root_hash, cosignatures, head) VALUES (?, ?, ?, ?, ?)',
+      logId,
+      size,
+      rootHash,
+      count,
+      JSON.stringify(signed),
+    ],
+  ];
+}
+
+export class AuditStore {
+  readonly #store: StorePort;
+
+  constructor(store: StorePort) {
+    this.#store = store;
+  }
+
+  /** Writes entries together with a head that covers them. Existing entries are kept unless `isRepair` is set. */
+  write(entries: readonly StoredEntry[], head: SignedHead, isRepair = false): Promise<void> {
+    const sql = `INSERT OR ${isRepair ? 'REPLACE' : 'IGNORE'} INTO audit_entries (${COLUMNS}) VALUES (?, ?, ?, ?)`;
+    const rows = entries.map(({ logId, index, text, seal }): Statement => [sql, logId, index, text, seal]);
+    return this.#store.execute([...rows, ...planHead(head)], DEADLINE_MS);
+  }
+
+  /** Deletes the rows that lie outside a log of this size. */
+  trim(logId: string, size: number): Promise<void> {
+    return this.#store.execute(
+      [
+        ['DELETE FROM audit_entries WHERE log_id = ? AND (idx < 0 OR idx >= ?)', logId, size],
+        ['DELETE FROM audit_heads WHERE log_id = ? AND size > ?', logId, size],
+      ],
+      DEADLINE_MS,
+    );
+  }
+
+  async findLogIds(): Promise<readonly string[]> {
+    // One index lookup per log, because DISTINCT would read every entry.
+    const sql = `SELECT MIN(id) AS id FROM (SELECT MIN(log_id) AS id FROM audit_entries WHERE log_id > ?
+      UNION ALL SELECT MIN(log_id) FROM audit_heads WHERE log_id > ?)`;
+    const logIds: string[] = [];
+    while (logIds.length < LOGS_MAX) {
+      const after = logIds.at(-1) ?? '';
+      const [row] = await this.#query([sql, after, after]);
+      if (typeof row?.['id'] !== 'string') return logIds;
+      logIds.push(row['id']);
+    }
+    throw new RangeError(`the store holds more than ${String(LOGS_MAX)} audit logs`);
+  }
+
+  /** Returns the highest index plus one. */
+  async readEnd(logId: string, level: ReadLevel = 'none'): Promise<number> {
+    const [row] = await this.#query(
+      ['SELECT MAX(idx) AS last FROM audit_entries WHERE log_id = ?', logId],
+      level,
+    );
+    return Math.min(Math.max(0, Number(row?.['last'] ?? -1) + 1), Number.MAX_SAFE_INTEGER);
+  }
+
+  async readHeads(logId: string, fromSize: number): Promise<readonly SignedHead[]> {
+    const sql = 'SELECT head FROM audit_heads WHERE log_id = ? AND size >= ? ORDER BY size';
+    return headsOf(await this.#query([sql, logId, fromSize]));
+  }
+
+  /** Returns the largest head for each certificate that the node has used. */
+  async readNewestHeads(logId: string): Promise<readonly SignedHead[]> {
+    const sql = `SELECT head, MAX(size) AS size FROM audit_heads WHERE log_id = ? AND json_valid(head)
+      GROUP BY json_extract(head, '$.signature.certificate')`;
+    return headsOf(await this.#query([sql, logId]));
+  }
+
+  /** Yields pages of entries in order. A `start` of 0 includes rows with a negative index. */
+  async *readEntries(logId: string, start: number, end: number): AsyncGenerator<readonly StoredEntry[]> {
+    const sql = `SELECT ${COLUMNS} FROM audit_entries WHERE log_id = ? AND idx > ? AND idx < ? ORDER BY idx LIMIT ?`;
+    let after: number | undefined = start === 0 ? Number.MIN_SAFE_INTEGER : start - 1;
+    while (after !== undefined) {
+      const page: readonly StoredEntry[] = (await this.#query([sql, logId, after, end, PAGE_SIZE])).map(
+        entryOf,
+      );
+      yield page;
+      after = page[PAGE_SIZE - 1]?.index;
+    }
+  }
+
+  async search(filter: AuditFilter): Promise<readonly StoredEntry[]> {
+    const { before } = filter;
+    const conditions: readonly (readonly [string, ...(SqlValue | undefined)[]])[] = [
+      ['wall_ms >= ?', filter.fromWallMs ?? 0],
+      ['wall_ms < ?', filter.toWallMs],
+      ['actor = ?', filter.actor],
+      // The unary plus makes SQLite prefer the index on the subject, which is far more selective.
+      [filter.subject === undefined ? 'action = ?' : '+action = ?', filter.action],
+      ['subject = ?', filter.subject],
+      ['outcome = ?', filter.outcome],
+      ['(wall_ms, log_id, idx) < (?, ?, ?)', before?.wallMs, before?.logId, before?.index],
+    ];
+    const given = conditions.filter((one): one is Statement => one[1] !== undefined);
+    const sql = `SELECT ${COLUMNS} FROM audit_entries WHERE ${given.map(([text]) => text).join(' AND ')}
+      ORDER BY wall_ms DESC, log_id DESC, idx DESC LIMIT ?`;
+    return (await this.#query([sql, ...given.flatMap(([, ...values]) => values), filter.limit])).map(entryOf);
+  }
+
+  /**
+   * Returns, from the leader, the oldest entries in the inbox that this node has to add to its log. Entries that are
+   * already in a log are removed from the inbox.
+   * @param owners The nodes whose entries are wanted.
+   */
+  async readInbox(
+    owners: { readonly only: readonly string[] } | { readonly except: readonly string[] },
+    limit: number,
+  ): Promise<readonly AuditEntry[]> {
+    const from = `FROM audit_inbox WHERE node ${'only' in owners ? 'IN' : 'NOT IN'} (SELECT value FROM json_each(?))`;
+    const nodes = JSON.stringify('only' in owners ? owners.only : owners.except);
+    if ((await this.#query([`SELECT 1 AS found ${from} LIMIT 1`, nodes])).length === 0) return [];
+    const oldest = `${from} ORDER BY wall_ms, entry_id LIMIT ?`;
+    const isLogged =
+      'EXISTS (SELECT 1 FROM audit_entries WHERE audit_entries.entry_id = audit_inbox.entry_id)';
+    await this.#store.execute(
+      [
+        [
+          `DELETE FROM audit_inbox WHERE entry_id IN (SELECT entry_id ${oldest}) AND ${isLogged}`,
+          nodes,
+          limit,
+        ],
+      ],
+      DEADLINE_MS,
+    );
+    const rows = await this.#query([`SELECT *, ${isLogged} AS is_logged ${oldest}`, nodes, limit], 'weak');
+    return rows
+      .filter((row) => !row['is_logged'])
+      .map((row) => ({
+        entryId: textOf(row['entry_id']),
+        node: textOf(row['node']),
+        wallMs: Number(row['wall_ms']) || 0,
+        actor: textOf(row['actor']),
+        action: textOf(row['action']),
+        subject: textOf(row['subject']),
+        outcome: textOf(row['outcome']) as AuditEntry['outcome'],
+        detail: { ...(findJson(textOf(row['detail'])) as AuditEntry['detail']) },
+      }));
+  }
+
+  #query(statement: Statement, level: ReadLevel = 'none'): Promise<readonly Row[]> {
+    return this.#store.query(statement, level, DEADLINE_MS);
+  }
+}
