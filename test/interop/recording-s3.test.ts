@@ -21,7 +21,7 @@ spec('recordings in S3', { deadlineMs: 90_000 }, (it, before) => {
 
   /** Starts two nodes that move recordings to a new bucket after 30 days. */
   async function openSite(t: TestContext, bucket: string) {
-    await server.request('PUT', bucket);
+    await server.createBucket(bucket);
     const site = await ArchiveSite.open(t, ['a', 'b']);
     const [a, b] = [site.node('a'), site.node('b')];
     const settings = { ...S3_KEYS, endpoint: server.endpoint, bucket, ageDays: 30 };
@@ -71,7 +71,7 @@ spec('recordings in S3', { deadlineMs: 90_000 }, (it, before) => {
     const part = await record(2);
     site.clock.jump(31 * DAY_MS);
     await waitUntilMoved(part);
-    await server.request('PUT', 'second');
+    await server.createBucket('second');
     const second = {
       endpoint: server.endpoint,
       region: 'us-east-1',

@@ -55,12 +55,17 @@ export class SeaweedFs {
   /** Waits until the server stores objects. */
   async start(): Promise<void> {
     this.#child = archiveOutput(spawn(WEED, this.#arguments), 'seaweedfs');
+    await this.createBucket('ready');
+  }
+
+  /** Also stores an object, because the first one waits for SeaweedFS to allocate the bucket's volumes. */
+  async createBucket(bucket: string): Promise<void> {
     const probe = async () => {
-      await this.request('PUT', 'ready');
-      const response = await this.request('PUT', 'ready/probe', Buffer.alloc(10_000));
+      await this.request('PUT', bucket);
+      const response = await this.request('PUT', `${bucket}/probe`, Buffer.alloc(10_000));
       return response.ok || notYet(await response.text());
     };
-    await waitFor('SeaweedFS is ready', probe, { deadlineMs: 60_000, intervalMs: 250 });
+    await waitFor(`the bucket ${bucket} is ready`, probe, { deadlineMs: 60_000, intervalMs: 250 });
   }
 
   /** @param path A bucket, or a bucket and a key. */
