@@ -38,7 +38,8 @@ export interface MachineStatus {
   readonly addresses: readonly string[];
 }
 
-const DISK_SIZE = '1G';
+/** The image is sparse. The demo's recordings grow by about 200 MB an hour. */
+const DISK_SIZE = '8G';
 const RPC_DEADLINE_MS = 2000;
 const NODE_DEADLINE_MS = 8000;
 /** The components are queried in parallel, with half a second each. */
