@@ -68,7 +68,7 @@ function decideReason(before: Piece, after: Piece): GapReason {
   const { gapBefore } = after.segment;
   if (gapBefore !== undefined && gapBefore !== 'noAudio') return gapBefore;
   if (before.part.generation !== after.part.generation) return 'failover';
-  return gapBefore ?? (before.part === after.part ? 'noAudio' : 'interrupted');
+  return before.part === after.part ? 'noAudio' : 'interrupted';
 }
 
 /**

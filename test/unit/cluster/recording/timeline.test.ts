@@ -61,7 +61,7 @@ spec('recording timeline', (it) => {
         [400, 500, 'paused'],
         [900, 1000],
       ]),
-      part('restarted', [[2000, 2100]]),
+      part('restarted', [[2000, 2100, 'noAudio']]),
       part('adopted', [[2412, 2500]], { generation: 2 }),
     ]);
     assert.equal(gaps, [
