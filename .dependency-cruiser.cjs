@@ -49,6 +49,15 @@ const BROWSER = '^web-admin/(ui|features/[^/]+/ui)/';
 const MESSAGES = '^web-admin/features/[^/]+/messages[.](en|zh)[.]ts$';
 /** Port files are named after the port: store-port.ts, cdr-read-port.ts. */
 const PORT = '[^/]*-port[.]ts$';
+const RECORDINGS = '^web-admin/features/recordings/';
+const PANEL_IMPORTS = [
+  '^(web-admin|ops)/',
+  BASE,
+  SCHEMA,
+  CONTRACTS,
+  `^cluster/.*${PORT}`,
+  '^cluster/pki/(credentials|signature)[.]ts$',
+];
 const NPM = ['npm', 'npm-dev', 'npm-optional', 'npm-peer', 'npm-bundled', 'npm-no-pkg', 'npm-unknown'];
 const TYPES_ONLY = ['type-only', 'type-import'];
 
@@ -66,6 +75,7 @@ const PACKAGE_ROOMS = [
   { package: 'prom-client', names: 'prom-client', room: '^appliance/sip-engine/observability/' },
   { package: 'fastify', names: 'fastify|fastify-plugin|@fastify/[^/]+', room: '^web-admin/' },
   { package: 'argon2', names: '@node-rs/argon2', room: '^web-admin/auth/passwords[.]ts$' },
+  { package: 'cedar', names: '@cedar-policy/[^/]+', room: `${RECORDINGS}policy[.]ts$` },
   { package: 'jose', names: 'jose', room: '^web-admin/auth/session-tokens[.]ts$' },
   { package: 'ldapts', names: 'ldapts', room: '^web-admin/auth/ldap-directory[.]ts$' },
   { package: 'openid-client', names: 'openid-client', room: '^web-admin/auth/oidc-sign-in[.]ts$' },
@@ -237,8 +247,14 @@ module.exports = {
     roomRule(
       'web-admin-imports',
       'The panel imports only ops, the read ports of cluster, the configuration schema and contracts.',
-      { path: '^web-admin/', pathNot: MAIN },
-      ['^(web-admin|ops)/', BASE, SCHEMA, CONTRACTS, `^cluster/.*${PORT}`],
+      { path: '^web-admin/', pathNot: [MAIN, RECORDINGS] },
+      PANEL_IMPORTS,
+    ),
+    roomRule(
+      'recordings-imports',
+      'Playback is the only part of the panel that also reads the recording formats.',
+      { path: RECORDINGS },
+      [...PANEL_IMPORTS, '^cluster/(recording/|openpgp/(open-segment|export)[.]ts$)'],
     ),
     {
       name: 'browser-imports',

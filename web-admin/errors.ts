@@ -155,6 +155,51 @@ export const panelErrors = defineErrors({
     action: 'Choose another one from the list.',
     retryable: false,
   },
+  PANEL_RECORDING_NOT_FOUND: {
+    message: 'call "{callId}" has no recording that this account may see',
+    action: "A recording appears shortly after its call ends. Check the department's recording policy.",
+    retryable: false,
+  },
+  PANEL_POLICY_DENIED: {
+    message: 'the access policies deny "{action}" (policy: {policy})',
+    action: 'See Recordings > Policies for who may do this.',
+    retryable: false,
+  },
+  PANEL_NO_GRANT: {
+    message: 'you have no approved request to {action} this recording',
+    action: 'Request the recording and wait for another user to approve it.',
+    retryable: false,
+  },
+  PANEL_SIGNER_NOT_PINNED: {
+    message: 'no key vault accepts this approval key for your account',
+    action: 'Enrol an approval key, and have two other key holders endorse it.',
+    retryable: false,
+  },
+  PANEL_PLAYBACK_ENDED: {
+    message: 'the playback has ended',
+    action: 'Open the recording again. If the grant has expired or was revoked, request it again.',
+    retryable: false,
+  },
+  PANEL_RANGE_UNSATISFIABLE: {
+    message: 'the requested range is outside the {bytes} bytes of the audio',
+    action: 'Request a range within the file.',
+    retryable: false,
+  },
+  PANEL_RECORDING_UNAVAILABLE: {
+    message: 'no recorder can supply the recording: {problem}',
+    action: 'Check the recorders and the S3 storage on the Overview page, then try again.',
+    retryable: true,
+  },
+  PANEL_VAULT_UNAVAILABLE: {
+    message: 'no key vault can decrypt the recording: {problem}',
+    action: 'Have the key custodians start or unseal a vault. Recording is not affected.',
+    retryable: true,
+  },
+  PANEL_VAULT_REFUSED: {
+    message: 'the key vault refused access: {problem}',
+    action: 'Request the recording again. If that fails too, tell the security administrator.',
+    retryable: false,
+  },
   PANEL_APPROVAL_REFUSED: {
     message: 'this decision is not allowed: {problem}',
     action:
@@ -200,6 +245,13 @@ export const HTTP_STATUS: Readonly<Record<string, number>> = {
   RECORDING_S3_IN_USE: 409,
   CONFIG_CONFLICT: 409,
   PANEL_APPROVAL_REFUSED: 409,
+  PANEL_RECORDING_NOT_FOUND: 404,
+  PANEL_POLICY_DENIED: 403,
+  PANEL_NO_GRANT: 403,
+  PANEL_SIGNER_NOT_PINNED: 409,
+  PANEL_PLAYBACK_ENDED: 410,
+  PANEL_RANGE_UNSATISFIABLE: 416,
+  PANEL_VAULT_REFUSED: 403,
   CALLS_NO_SUCH_CALL: 404,
   CALLS_TEST_IN_PROGRESS: 409,
   NODE_UNKNOWN_ADDRESS: 404,
@@ -218,4 +270,8 @@ export const FIELD_OF_ERROR: Readonly<Record<string, string>> = {
   PANEL_WRONG_CODE: 'code',
   PANEL_WRONG_SETUP_CODE: 'code',
   PANEL_WRONG_PASSWORD: 'old',
+  EXPORT_KEY_INVALID: 'recipientKey',
+  EXPORT_KEY_PRIVATE: 'recipientKey',
+  EXPORT_KEY_EXPIRED: 'recipientKey',
+  EXPORT_KEY_UNUSABLE: 'recipientKey',
 };

@@ -392,6 +392,7 @@ async function main(): Promise<void> {
       store,
       vaults,
       archives,
+      credentials: () => certificate.get(),
       schedule: (task) => scheduled.push(task),
       isTaskRunner: isOurs,
       clock,

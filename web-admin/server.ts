@@ -30,6 +30,7 @@ import { addAuditRoutes } from './features/audit/routes.js';
 import { addCallRoutes } from './features/calls/routes.js';
 import { addKeyRoutes } from './features/keys/routes.js';
 import { addRetentionRoutes } from './features/retention/routes.js';
+import { addRecordingRoutes } from './features/recordings/routes.js';
 import { addConfigRoutes } from './features/config-versions/routes.js';
 import { addAgentRoutes } from './features/agents/routes.js';
 import { addRecordingStorageRoutes } from './features/recording-storage/routes.js';
@@ -237,6 +238,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addCallRoutes(routes, parts);
     addKeyRoutes(routes, parts);
     addRetentionRoutes(routes, parts);
+    addRecordingRoutes(routes, parts);
     addSiteRoutes(routes, parts);
     addConfigRoutes(routes, parts);
     addRecordingStorageRoutes(routes, parts);

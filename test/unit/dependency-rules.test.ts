@@ -463,6 +463,12 @@ const VIOLATIONS: readonly Violation[] = [
   { rule: 'package-argon2', from: 'web-admin/main.ts', to: '@node-rs/argon2' },
   { rule: 'package-ldapts', from: 'web-admin/auth/identity.ts', to: 'ldapts' },
   { rule: 'package-openid-client', from: 'web-admin/auth/identity.ts', to: 'openid-client' },
+  {
+    rule: 'recordings-imports',
+    from: 'web-admin/features/recordings/routes.ts',
+    to: 'cluster/store/rqlite-state-store.ts',
+  },
+  { rule: 'package-cedar', from: 'web-admin/http/access.ts', to: '@cedar-policy/cedar-wasm' },
   { rule: 'package-jose', from: 'web-admin/http/access.ts', to: 'jose' },
   { rule: 'package-simplewebauthn-server', from: 'web-admin/server.ts', to: '@simplewebauthn/server' },
   { rule: 'package-browser-libraries', from: 'web-admin/http/status-page.ts', to: 'react' },

@@ -8,6 +8,7 @@ import { KEYS_API } from '../features/keys/api.js';
 import { RETENTION_API } from '../features/retention/api.js';
 import { PROMPTS_API } from '../features/prompts/api.js';
 import { RECORDING_STORAGE_API } from '../features/recording-storage/api.js';
+import { RECORDINGS_API } from '../features/recordings/api.js';
 import { ROUTING_API } from '../features/routing/api.js';
 import { SESSION_API } from '../features/login/api.js';
 import { SETTINGS_API } from '../features/settings/api.js';
@@ -21,6 +22,7 @@ export const CONTRACT = {
   ...CALLS_API,
   ...KEYS_API,
   ...RETENTION_API,
+  ...RECORDINGS_API,
   ...ROUTING_API,
   ...SETTINGS_API,
   ...RECORDING_STORAGE_API,

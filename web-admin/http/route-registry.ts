@@ -5,6 +5,7 @@ import type { AuditPort } from '../../cluster/audit/audit-port.js';
 import type { Clock } from '../../cluster/base/clock.js';
 import type { CdrReadPort } from '../../cluster/store/cdr/cdr-read-port.js';
 import type { Log } from '../../cluster/base/log.js';
+import type { Credentials } from '../../cluster/pki/credentials.js';
 import type { StorePort } from '../../cluster/store/store-port.js';
 import type { Task } from '../../ops/schedule/schedule.js';
 import { securityOf } from './access.js';
@@ -42,6 +43,11 @@ export interface PanelDependencies {
   readonly vaults: Vaults;
   /** The recorders of all nodes. */
   readonly archives: Archives;
+  /**
+   * Returns the panel's cluster certificate.
+   * @throws PKI_UNREADABLE
+   */
+  readonly credentials: () => Promise<Credentials>;
   /** Adds a scheduled task. Call it while the routes are being added. */
   readonly schedule: (task: Task) => void;
   /** True on the one node that currently runs the site's singleton tasks. */

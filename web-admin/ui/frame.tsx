@@ -14,6 +14,7 @@ import {
   LogoutOutlined,
   MoonOutlined,
   PhoneOutlined,
+  PlayCircleOutlined,
   SettingOutlined,
   SoundOutlined,
   SunOutlined,
@@ -29,6 +30,7 @@ import { decideReadOnly } from '../site-state/model/decide-read-only.ts';
 import { findAgent } from '../site-state/model/own-seat.ts';
 import { useOutcomes } from '../features/accounts/ui/use-outcomes.ts';
 import { STORAGE_VIEWERS } from '../features/recording-storage/model/roles.ts';
+import { APPROVER_ROLES, KINDS, REQUESTER_ROLES } from '../features/recordings/model/access-request.ts';
 import { durationText, timeText, useNow, useTimeOfDay } from './clock.ts';
 import { useI18n, useTexts } from './i18n.tsx';
 import { LanguageButton } from './language-button.tsx';
@@ -125,6 +127,14 @@ const PAGES: readonly Page[] = [
     title: 'nav.prompts',
     icon: <SoundOutlined />,
     component: lazyPage(() => import('../features/prompts/ui/prompts-page.tsx')),
+  },
+  {
+    route: 'recordings',
+    title: 'nav.recordings',
+    icon: <PlayCircleOutlined />,
+    component: lazyPage(() => import('../features/recordings/ui/recordings-page.tsx')),
+    roles: REQUESTER_ROLES,
+    isCompliance: true,
   },
   {
     route: 'approvals',
@@ -283,14 +293,20 @@ function Navigation({ pages, route, isDark }: NavigationProps): ReactNode {
   const t = useTexts();
   const { account } = useSite();
   const { snapshot } = useLive();
-  const outcomes = useOutcomes(route === 'approvals');
+  const outcomes = useOutcomes('approvals', route);
+  const recordingOutcomes = useOutcomes('recordings', route);
   // Users cannot approve their own requests.
   const waiting = (snapshot?.approvals ?? []).filter(
-    ({ kind, requestedBy }) => requestedBy !== account.accountId && mayDecide(kind, account.roles),
+    ({ kind, requestedBy }) =>
+      requestedBy !== account.accountId &&
+      (kind === KINDS.request ? hasRole(account, ...APPROVER_ROLES) : mayDecide(kind, account.roles)),
   );
+  const breakGlass = snapshot?.alarms.find(({ code }) => code === 'breakGlass');
+  const reviews = hasRole(account, 'securityAdministrator') ? Number(breakGlass?.params['count'] ?? 0) : 0;
   const counts: Readonly<Record<string, number>> = {
     overview: snapshot?.alarms.length ?? 0,
-    approvals: outcomes + waiting.length,
+    approvals: outcomes + waiting.length + reviews,
+    recordings: recordingOutcomes,
   };
   const itemOf = ({ route: key, title, icon }: Page) => ({
     key,

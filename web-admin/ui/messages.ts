@@ -26,6 +26,8 @@ import { en as promptsEn } from '../features/prompts/messages.en.js';
 import { zh as promptsZh } from '../features/prompts/messages.zh.js';
 import { en as retentionEn } from '../features/retention/messages.en.js';
 import { zh as retentionZh } from '../features/retention/messages.zh.js';
+import { en as recordingsEn } from '../features/recordings/messages.en.js';
+import { zh as recordingsZh } from '../features/recordings/messages.zh.js';
 import { en as routingEn } from '../features/routing/messages.en.js';
 import { zh as routingZh } from '../features/routing/messages.zh.js';
 import { en as settingsEn } from '../features/settings/messages.en.js';
@@ -50,6 +52,7 @@ export const zh = {
   ...overviewZh,
   ...promptsZh,
   ...retentionZh,
+  ...recordingsZh,
   ...routingZh,
   ...settingsZh,
   ...storageZh,
@@ -71,6 +74,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...overviewEn,
   ...promptsEn,
   ...retentionEn,
+  ...recordingsEn,
   ...routingEn,
   ...settingsEn,
   ...storageEn,

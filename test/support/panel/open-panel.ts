@@ -35,6 +35,8 @@ import {
   type ServiceHost,
   type Vaults,
 } from '../../../web-admin/site-state/service-group.js';
+import type { Credentials } from '../../../cluster/pki/credentials.js';
+import { createTestCa } from '../pki/test-credentials.js';
 import { FakeStore } from '../fakes/fake-store.js';
 import { createFakeAudit } from './fake-audit.js';
 import { FakeIdentityStore } from './fake-identity-store.js';
@@ -111,6 +113,7 @@ export interface PanelSetup {
   /** Their status is read once, and again on `refresh`. */
   readonly vaults?: readonly ServiceHost<KeyVaultContract>[];
   readonly archives?: readonly ServiceHost<ArchiveContract>[];
+  readonly credentials?: Credentials;
   readonly clock?: FakeClock;
   /** By default, an unsigned list of the entries in `store`. */
   readonly audit?: AuditPort;
@@ -300,6 +303,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   const archives = watchArchives(setup.archives ?? [], clock);
   await Promise.all([vaults.refresh(), archives.refresh()]);
   const tasks: Task[] = [];
+  let { credentials } = setup;
   const live = new LiveMonitor({
     site,
     node: nodeId,
@@ -329,6 +333,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
       store: setup.database ?? new FakeStore(),
       vaults,
       archives,
+      credentials: async () => (credentials ??= createTestCa()(`admin.${nodeId}`)),
       schedule: (task) => tasks.push(task),
       isTaskRunner: () => true,
     },

@@ -1,6 +1,6 @@
 /** Page for two-person approvals. */
 import { App, Button, Card, Form, Input, InputNumber, Tag } from 'antd';
-import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import type { ApprovalView } from '../api.ts';
 import { findApprovalAction, mayRequest, mayDecide } from '../../../auth/model/approval-actions.ts';
 import { callApi } from '../../../ui/api.ts';
@@ -8,10 +8,12 @@ import { errorText } from '../../../ui/error-text.ts';
 import { timeText } from '../../../ui/clock.ts';
 import { FormFrame } from '../../../ui/form-frame.tsx';
 import { useTexts, codeText } from '../../../ui/i18n.tsx';
-import { useLive } from '../../../ui/live.ts';
 import { LoadOlder, PAGE_SIZE, useLongList } from '../../../ui/long-list.tsx';
 import { QueryResult } from '../../../ui/notice.tsx';
-import { useSite } from '../../../ui/site-context.ts';
+import { hasRole, useSite } from '../../../ui/site-context.ts';
+import { isRecordingKind, REQUEST_READER_ROLES } from '../../recordings/model/access-request.ts';
+import { RecordingInbox } from '../../recordings/ui/request-list.tsx';
+import { useReloadOnChange } from './use-reload-on-change.ts';
 
 const COLOURS: Readonly<Record<string, string>> = { pending: 'gold', approved: 'green', refused: 'red' };
 
@@ -181,18 +183,6 @@ function approvalIdOf({ approvalId }: ApprovalView): string {
   return approvalId;
 }
 
-/** Reloads the list when the approvals in the site snapshot change. */
-function useReloadOnChange(again: () => void): void {
-  const { snapshot } = useLive();
-  const waiting = snapshot?.approvals.map(({ approvalId, state }) => `${approvalId} ${state}`).join(' ');
-  const seen = useRef(waiting);
-  useEffect(() => {
-    if (seen.current === waiting) return;
-    seen.current = waiting;
-    again();
-  }, [waiting, again]);
-}
-
 export default function ApprovalsPage(): ReactNode {
   const t = useTexts();
   const { account } = useSite();
@@ -200,6 +190,7 @@ export default function ApprovalsPage(): ReactNode {
   const { query, found, isWhole, readOlder } = useLongList(['approvals'], readApprovals, approvalIdOf);
   const again = (): void => void query.refetch();
   useReloadOnChange(again);
+  const others = found.filter(({ kind }) => !isRecordingKind(kind));
   return (
     <>
       <div className="page-head">
@@ -215,10 +206,15 @@ export default function ApprovalsPage(): ReactNode {
           </Button>
         ) : null}
       </div>
-      <QueryResult query={query} isEmpty={(all) => all.length === 0} emptyText={t('approval.none')}>
+      {hasRole(account, ...REQUEST_READER_ROLES) ? <RecordingInbox /> : null}
+      <QueryResult
+        query={query}
+        isEmpty={() => isWhole && others.length === 0}
+        emptyText={t('approval.none')}
+      >
         {() => (
           <>
-            {found.map((one) => (
+            {others.map((one) => (
               <Approval key={one.approvalId} one={one} done={again} />
             ))}
             <LoadOlder isWhole={isWhole} readOlder={readOlder} />

@@ -35,6 +35,11 @@ function startOf(midnightMs: number, zone: string): number {
   return midnightMs - aheadMs(midnightMs - aheadMs(midnightMs));
 }
 
+/** Returns the instant of a local time in `zone`, given as `2026-12-24 08:30:00`. */
+export function instantOf(localTime: string, zone: string): number {
+  return Math.max(0, startOf(Date.parse(`${localTime.replace(' ', 'T')}Z`), zone));
+}
+
 export function periodOf([first, last]: Days, zone: string): { readonly from: number; readonly to: number } {
   const [from, to] = [startOf(Date.parse(first), zone), startOf(Date.parse(last) + DAY_MS, zone) - 1];
   // A machine that has lost its clock starts in 1970, so the start could otherwise be negative.

@@ -7,6 +7,7 @@ import { useState, type ReactNode } from 'react';
 import type { Cdr } from '../../../../cluster/store/cdr/cdr-read-port.ts';
 import { visibleSteps, describeStep, describeTrigger } from '../model/describe-call.ts';
 import { lastDays, periodOf, type Days } from '../model/whole-days.ts';
+import { REQUESTER_ROLES } from '../../recordings/model/access-request.ts';
 import { callApi, download } from '../../../ui/api.ts';
 import { errorText } from '../../../ui/error-text.ts';
 import { durationText, timeText } from '../../../ui/clock.ts';
@@ -14,7 +15,7 @@ import { useI18n, codeText } from '../../../ui/i18n.tsx';
 import { nodeNowMs } from '../../../ui/live.ts';
 import { LoadOlder, PAGE_SIZE, useLongList } from '../../../ui/long-list.tsx';
 import { QueryResult } from '../../../ui/notice.tsx';
-import { agentName, departmentName, useSite } from '../../../ui/site-context.ts';
+import { agentName, departmentName, hasRole, useSite } from '../../../ui/site-context.ts';
 import { useTranslator } from '../../../ui/use-translator.ts';
 
 interface SearchValues {
@@ -36,7 +37,7 @@ function queryOf({ days, number, department, isEmergency }: SearchValues, zone: 
 function CallSteps({ callId, close }: { readonly callId: string; readonly close: () => void }): ReactNode {
   const translator = useTranslator();
   const { t, department, seat } = translator;
-  const { settings } = useSite();
+  const { account, settings } = useSite();
   const query = useQuery({
     queryKey: ['call', callId],
     queryFn: () => callApi('GET /api/calls/:callId', { params: { callId } }),
@@ -50,6 +51,11 @@ function CallSteps({ callId, close }: { readonly callId: string; readonly close:
               {call.caller === '' ? t('calls.withheld') : seat(call.caller)} → {call.dialled} ·{' '}
               {department(call.department ?? '')}
             </p>
+            {call.recording === true && hasRole(account, ...REQUESTER_ROLES) ? (
+              <p>
+                <a href={`#/recordings/${callId}`}>{t('callAudio.open')}</a>
+              </p>
+            ) : null}
             <Timeline
               items={visibleSteps(steps).map((step) => ({
                 content: (

@@ -1,0 +1,124 @@
+/**
+ * Finds, requests, approves and downloads recordings through the API of a lab site that has the demo login. The
+ * compliance officer listens, and the duty manager approves with a software key.
+ */
+import { randomUUID } from 'node:crypto';
+import { readFile, rm } from 'node:fs/promises';
+import { encodeALaw, findTone, SAMPLES } from '../../../cluster/base/tone.js';
+import type { Box } from '../../../ops/lab/box.js';
+import type { DemoRole } from '../../../web-admin/auth/model/roles.js';
+import type { PlaybackView, RecordingView, RequestView } from '../../../web-admin/features/recordings/api.js';
+import type { Body } from '../../../web-admin/http/contract.js';
+import { createApprover } from '../vault/test-approver.js';
+
+const DEADLINE_MS = 120_000;
+const WAV_HEADER_BYTES = 44;
+
+/** Splits the panel's WAV file into its 8 kHz channels. */
+export function channelsOf(wav: Buffer): { readonly caller: Int16Array; readonly callee: Int16Array } {
+  const length = (wav.length - WAV_HEADER_BYTES) / 4;
+  const channel = (offset: number): Int16Array =>
+    Int16Array.from({ length }, (_, frame) => wav.readInt16LE(WAV_HEADER_BYTES + 4 * frame + offset));
+  return { caller: channel(0), callee: channel(2) };
+}
+
+/** Returns the test tone of each 20 ms of a channel, or 0 for silence. */
+export function tonesOf(samples: Int16Array): readonly number[] {
+  return Array.from({ length: Math.floor(samples.length / SAMPLES) }, (_, frame) =>
+    findTone(Uint8Array.from(samples.subarray(frame * SAMPLES, (frame + 1) * SAMPLES), encodeALaw), 'PCMA'),
+  );
+}
+
+/** Every method throws an error with the response body if the panel reports a failure. */
+export class RecordingClient {
+  readonly #box: Box;
+  readonly #url: string;
+  readonly #id = randomUUID();
+  readonly #approver = createApprover('demo-dutyManager');
+
+  private constructor(box: Box, address: string) {
+    this.#box = box;
+    this.#url = `https://${address}:8443/api`;
+  }
+
+  /** @param address The address or service address of any node. */
+  static async open(box: Box, address: string): Promise<RecordingClient> {
+    const client = new RecordingClient(box, address);
+    for (const role of ['complianceOfficer', 'dutyManager'] as const)
+      await client.call(role, 'session/demo', { role });
+    const key = client.#approver.credential.publicKey;
+    await client.call('dutyManager', 'approval-keys', { kind: 'browserKey', key, label: 'test' });
+    return client;
+  }
+
+  /** Sends a POST, or a GET if there is no body. Log a further role in with `session/demo`. */
+  async call<T>(role: DemoRole, path: string, body?: object): Promise<T> {
+    const data = ['-H', 'Content-Type: application/json', '--data-binary', JSON.stringify(body)];
+    const response = await this.#send(role, path, body === undefined ? [] : data);
+    return JSON.parse(response.body.toString()) as T;
+  }
+
+  search(filter: Partial<Body<'POST /api/recordings/search'>> = {}): Promise<readonly RecordingView[]> {
+    return this.call('complianceOfficer', 'recordings/search', { limit: 500, ...filter });
+  }
+
+  /** Requests one recording (`callId`) or a time range (`from`, `to`), and approves the request. */
+  async grant(scope: Partial<Body<'POST /api/recording-requests'>>): Promise<RequestView> {
+    const body = { reason: 'test', caseNumber: 'T-1', ...scope };
+    const { requestId, grant } = await this.call<RequestView>(
+      'complianceOfficer',
+      'recording-requests',
+      body,
+    );
+    const decision = { decision: 'approve', approval: this.#approver.sign(grant) };
+    return this.call('dutyManager', `recording-requests/${requestId}/decision`, decision);
+  }
+
+  /** Opens a recording that has been granted. */
+  openPlayback(callId: string): Promise<PlaybackView> {
+    return this.call('complianceOfficer', `recordings/${callId}/playbacks`, { action: 'play' });
+  }
+
+  /**
+   * Downloads the WAV file, or a byte range of it such as `44-32043`.
+   * @returns Also curl's time from the start of the connection to the last byte.
+   */
+  readAudio({ playbackId }: PlaybackView, range?: string): Promise<{ body: Buffer; tookMs: number }> {
+    return this.#send(
+      'complianceOfficer',
+      `playbacks/${playbackId}/audio`,
+      range === undefined ? [] : ['-r', range],
+    );
+  }
+
+  /** Requests, approves, opens and downloads one recording. */
+  async listen(callId: string): Promise<PlaybackView & ReturnType<typeof channelsOf>> {
+    await this.grant({ callId });
+    const playback = await this.openPlayback(callId);
+    const { body } = await this.readAudio(playback);
+    // Reading the audio may have found corrupt segments.
+    const after = await this.call<PlaybackView>('complianceOfficer', `playbacks/${playback.playbackId}`);
+    return { ...after, ...channelsOf(body) };
+  }
+
+  async #send(
+    role: DemoRole,
+    path: string,
+    more: readonly string[],
+  ): Promise<{ body: Buffer; tookMs: number }> {
+    const cookies = `${this.#box.stateFolder}/cookies-${this.#id}-${role}`;
+    const output = `${this.#box.stateFolder}/response-${randomUUID()}`;
+    // Only a login writes the cookie file, so that requests can run concurrently.
+    const session = [path === 'session/demo' ? '-c' : '-b', cookies, '-H', 'X-Wardline: 1'];
+    const curl = ['curl', '-sSk', '-o', output, '-w', '%{http_code} %{time_total}', ...session, ...more];
+    try {
+      const printed = await this.#box.runIn('his', [...curl, `${this.#url}/${path}`], DEADLINE_MS);
+      const [status = 0, seconds = 0] = printed.split(' ').map(Number);
+      const body = await readFile(output);
+      if (status >= 300) throw new Error(`${path} answered ${String(status)}: ${body.toString()}`);
+      return { body, tookMs: seconds * 1000 };
+    } finally {
+      await rm(output, { force: true });
+    }
+  }
+}

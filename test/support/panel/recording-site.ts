@@ -1,0 +1,193 @@
+/** What a panel needs to play recordings: a real store, audit log and two real vaults, and two in-memory recorders. */
+import { AuditLog } from '../../../cluster/audit/audit-log.js';
+import { LocalLog } from '../../../cluster/audit/local-log.js';
+import { FakeClock, RealClock } from '../../../cluster/base/clock.js';
+import { OperatingError } from '../../../cluster/base/errors.js';
+import { openLog } from '../../../cluster/base/log.js';
+import { systemRng } from '../../../cluster/base/rng.js';
+import { createClient } from '../../../cluster/contracts/contract.js';
+import type { ArchiveContract, SegmentEntry, StoredPart } from '../../../cluster/contracts/recorder.js';
+import { createSessionKey, readRecipient, sealSegment } from '../../../cluster/openpgp/segment.js';
+import { pkiErrors } from '../../../cluster/pki/errors.js';
+import { sha256Of, signManifest } from '../../../cluster/recording/manifest.js';
+import { applyMigrations } from '../../../cluster/store/migrations.js';
+import type { Statement } from '../../../cluster/store/store-port.js';
+import { createTestCa } from '../pki/test-credentials.js';
+import type { TestContext } from '../spec.js';
+import { makeFolder } from '../store/make-folder.js';
+import { startRqlited } from '../store/rqlited-group.js';
+import { createApprover, type TestApprover } from '../vault/test-approver.js';
+import { startTestVault } from '../vault/test-vault.js';
+import { openPanel } from './open-panel.js';
+
+const DEADLINE_MS = 10_000;
+const SEGMENT_MS = 200;
+
+/** Returns the A-law byte that a test recording has at a time. It differs between channels and milliseconds. */
+export function byteAt(wallMs: number, channel: 0 | 1): number {
+  return (wallMs + channel * 100) % 251;
+}
+
+class MemoryRecorder {
+  readonly parts = new Map<string, { stored: StoredPart; segments: Buffer[] }>();
+  isDown = false;
+  readonly ask = createClient<ArchiveContract>(async (method, params) => {
+    if (this.isDown) throw pkiErrors.PKI_PEER_UNREACHABLE({ peer: 'recorder', address: '', problem: 'down' });
+    const { callId, partId, fromSeq, count } = params as Record<'callId' | 'partId', string> &
+      Record<'fromSeq' | 'count', number>;
+    if (method === 'status') return { alarms: [] };
+    const all = [...this.parts.values()].map(({ stored }) => stored);
+    if (method === 'parts') return { parts: all.filter(({ manifest }) => manifest.callId === callId) };
+    const segments = this.parts.get(partId)?.segments.slice(fromSeq, fromSeq + count);
+    if (segments === undefined)
+      throw new OperatingError({ code: 'RECORDING_NOT_FOUND', message: '', action: '', retryable: false });
+    return { segments: segments.map((segment) => segment.toString('base64')) };
+  });
+}
+
+export interface User extends TestApprover {
+  readonly accountId: string;
+  readonly send: (
+    method: 'GET' | 'POST' | 'DELETE',
+    path: string,
+    body?: object,
+    headers?: Record<string, string>,
+  ) => Promise<{ statusCode: number; rawPayload: Buffer; headers: Record<string, unknown> }>;
+  /** Returns the JSON response, or throws an error whose message starts with the error code. */
+  readonly call: <T>(path: string, body?: object) => Promise<T>;
+  readonly renew: () => Promise<void>;
+}
+
+export type RecordingSite = Awaited<ReturnType<typeof startRecordingSite>>;
+
+export async function startRecordingSite(t: TestContext) {
+  const issue = createTestCa();
+  const [credentials, recorderCredentials] = [issue('admin.a'), issue('recorder.a')];
+  const { client: store } = await startRqlited(t);
+  await applyMigrations(store, { nowWallMs: Date.now(), deadlineMs: DEADLINE_MS });
+  const vaults = [
+    await startTestVault(t, { issue, siteId: 'box', vaultId: 'v' }),
+    await startTestVault(t, { issue, siteId: 'box', vaultId: 'c' }),
+  ] as const;
+  const recipients = await Promise.all(
+    vaults.map(async ({ vaultId, panel }) =>
+      readRecipient(vaultId, (await panel('certificates')).encryption.outpatient, Date.now()),
+    ),
+  );
+  const recorders = [new MemoryRecorder(), new MemoryRecorder()] as const;
+  const shared = { node: 'a', clock: new RealClock(), log: openLog({ name: 'admin', level: 'silent' }) };
+  const folder = makeFolder(t);
+  const local = await LocalLog.open({ ...shared, folder: `${folder}/log`, rng: systemRng() });
+  const getCredentials = async () => credentials;
+  const audit = new AuditLog({
+    ...shared,
+    siteId: 'box',
+    local,
+    folder,
+    peers: [],
+    vaults: [],
+    store,
+    getCredentials,
+  });
+  audit.start();
+  t.defer(() => audit.stop());
+  const panel = await openPanel({
+    database: store,
+    credentials,
+    audit,
+    clock: new FakeClock({ wallMs: Date.now() }),
+    vaults: vaults.map(({ vaultId, panel: ask }) => ({ id: vaultId, location: 'site', ask })),
+    archives: recorders.map(({ ask }, index) => ({ id: index === 0 ? 'a' : 'b', location: 'site', ask })),
+  });
+
+  /** Stores a part on both recorders and indexes it. */
+  async function addPart(
+    callId: string,
+    startWallMs: number,
+    segmentCount: number,
+    generation = 1,
+  ): Promise<string> {
+    const partId = `${callId}-${String(generation)}`;
+    const { sessionKey, keyPackets } = await createSessionKey(recipients);
+    const samples = SEGMENT_MS * 8;
+    const [segments, entries]: [Buffer[], SegmentEntry[]] = [[], []];
+    for (let seq = 0; seq < segmentCount; seq += 1) {
+      const at = startWallMs + seq * SEGMENT_MS;
+      const audio = Uint8Array.from({ length: 2 * samples }, (_, index) =>
+        byteAt(at + ((index % samples) >> 3), index < samples ? 0 : 1),
+      );
+      const header = { callId, partId, seq, startWallMs: at, samples, codec: 'PCMA' } as const;
+      const sealed = await sealSegment(sessionKey, header, audio);
+      segments.push(sealed);
+      entries.push({
+        seq,
+        startWallMs: at,
+        durationMs: SEGMENT_MS,
+        bytes: sealed.length,
+        sha256: sha256Of(sealed),
+      });
+    }
+    const manifest = {
+      partId,
+      callId,
+      nodeId: 'a',
+      generation,
+      retentionClass: 'outpatient',
+      segments: entries,
+      endReason: 'ended',
+    } as const;
+    const stored = { manifest, signature: signManifest(recorderCredentials, manifest), keyPackets };
+    for (const { parts } of recorders) parts.set(partId, { stored, segments: [...segments] });
+    const durationMs = segmentCount * SEGMENT_MS;
+    const columns =
+      'part_id, call_id, node, retention_class, started_wall_ms, ended_wall_ms, duration_ms, bytes, manifest_sha256';
+    await execute(
+      [
+        `INSERT INTO recording_parts (${columns}) VALUES (?, ?, 'a', 'outpatient', ?, ?, ?, 1, '')`,
+        partId,
+        callId,
+        startWallMs,
+        startWallMs + durationMs,
+        durationMs,
+      ],
+      ["INSERT INTO recording_copies VALUES (?, 'a'), (?, 'b')", partId, partId],
+    );
+    return partId;
+  }
+
+  function execute(...statements: readonly Statement[]): Promise<void> {
+    return store.execute(statements, DEADLINE_MS);
+  }
+
+  /** Logs in a new user whose approval key both vaults have pinned. */
+  async function logIn(role: string, departments: readonly string[] = []): Promise<User> {
+    const before = panel.identity.options.cache.accounts.map(({ accountId }) => accountId);
+    let cookie = await panel.logIn([role], departments);
+    const { accountId } = panel.identity.options.cache.accounts.find(
+      (one) => !before.includes(one.accountId),
+    )!;
+    const approver = createApprover(accountId);
+    for (const vault of vaults)
+      await vault.panel('enrolApprover', { credential: approver.credential, endorsements: [] });
+    const send: User['send'] = (method, path, body, more = {}) =>
+      panel.server.inject({
+        method,
+        url: `/api/${path}`,
+        headers: { ...panel.headers(cookie), ...more },
+        ...(body === undefined ? {} : { payload: body }),
+      });
+    const call = async <T>(path: string, body?: object): Promise<T> => {
+      const { statusCode, rawPayload } = await send(body === undefined ? 'GET' : 'POST', path, body);
+      const json = JSON.parse(rawPayload.toString()) as T & { error: { code: string } };
+      if (statusCode !== 200) throw new Error(`${json.error.code} ${JSON.stringify(json.error)}`);
+      return json;
+    };
+    const renew = async (): Promise<void> => {
+      const cookies = [(await send('POST', 'session/renew')).headers['set-cookie']].flat().map(String);
+      cookie = cookies.find((one) => one.startsWith('__Host-wardline=e'))!.split(';')[0]!;
+    };
+    return { ...approver, accountId, send, call, renew };
+  }
+
+  return { panel, vaults, recorders, audit, issue, addPart, execute, logIn };
+}

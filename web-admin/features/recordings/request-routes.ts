@@ -1,0 +1,276 @@
+/** Routes that create, list and decide requests for recordings. */
+import {
+  BREAK_GLASS_LIFETIME_MS_MAX,
+  type Approval,
+  type Grant,
+} from '../../../cluster/contracts/key-vault.js';
+import type { AccountRecord, ApprovalRecord } from '../../../cluster/store/identity/identity-port.js';
+import { mergeApprovals } from '../../auth/identity-cache.js';
+import { panelErrors } from '../../errors.js';
+import type { Body, Query } from '../../http/contract.js';
+import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
+import { badField, enforce, findRequest, findVisible, getVisible, requestViewer } from './access-rules.js';
+import {
+  covers,
+  KINDS,
+  REQUEST_READER_ROLES,
+  requestsIn,
+  stateOf,
+  type AccessRequest,
+} from './model/access-request.js';
+
+const HOUR_MS = 3_600_000;
+const QUERY_TIMEOUT_MS = 5000;
+/** The calls are listed in the grant, which the panels exchange continuously while it is recent. */
+const LISTED_CALLS_MAX = 500;
+/** How often each vault opens a recording under one grant. */
+const USES_MAX = { oneCall: 20, range: 1000 } as const;
+/** A grant is valid from slightly before the request, so that a vault whose clock is behind accepts it. */
+const CLOCK_SKEW_MS = 60_000;
+
+type Asked = Body<'POST /api/recording-requests'>;
+type Decided = Body<'POST /api/recording-requests/:requestId/decision'>;
+
+interface Scope {
+  readonly range: Pick<Grant, 'callIds' | 'fromWallMs' | 'toWallMs'>;
+  readonly departments: readonly string[];
+  readonly recordedWallMs?: number;
+}
+
+async function scopeOfCall(
+  parts: RouteParts,
+  account: AccountRecord,
+  callId: string,
+  { from = 0, to = Math.floor(parts.clock.wallMs()) + 24 * HOUR_MS }: Asked,
+): Promise<Scope> {
+  const recording = await getVisible(parts, account, callId);
+  const range = { callIds: [callId], fromWallMs: from, toWallMs: to };
+  if (!covers(range, recording))
+    throw badField('from', 'the range is outside the recording', 'Choose a range within the recording.');
+  return { range, departments: recording.departments, recordedWallMs: recording.startedWallMs };
+}
+
+/** A vault knows no departments, so a request for one department lists its calls. */
+async function scopeOfRange(parts: RouteParts, account: AccountRecord, asked: Asked): Promise<Scope> {
+  const { from, department } = asked;
+  if (from === undefined || asked.to === undefined || asked.breakGlass === true)
+    throw badField('callId', 'no recording was named', 'Enter a call ID.');
+  // A grant must not include calls that have not happened yet.
+  const to = Math.min(asked.to, Math.floor(parts.clock.wallMs()));
+  const limit = department === undefined ? 1 : LISTED_CALLS_MAX + 1;
+  const found = await findVisible(parts, account, { from, to, department, limit });
+  if (found.length === 0 || from >= to)
+    throw badField('from', 'the range has no recordings', 'Choose a range that contains recordings.');
+  if (department === undefined) return { range: { fromWallMs: from, toWallMs: to }, departments: [] };
+  if (found.length > LISTED_CALLS_MAX)
+    throw badField('from', 'the range has too many calls', 'Choose a range with at most 500 recordings.');
+  const callIds = found.map(({ callId }) => callId);
+  return { range: { callIds, fromWallMs: from, toWallMs: to }, departments: [department] };
+}
+
+function checkFields({ from, to, caseNumber = '', breakGlass, export: isExport }: Asked): void {
+  if (from !== undefined && to !== undefined && from >= to)
+    throw badField('to', 'the range is empty', 'Enter an end that is after the start.');
+  if (breakGlass === true && isExport === true)
+    throw badField('export', 'break-glass access cannot export', 'Remove it.');
+  if (breakGlass !== true && caseNumber.trim() === '')
+    throw badField('caseNumber', 'it is missing', 'Enter a case number of at most 100 characters.');
+}
+
+function actionOf(asked: Asked): 'request' | 'requestExport' | 'breakGlass' {
+  if (asked.breakGlass === true) return 'breakGlass';
+  if (asked.export === true) return 'requestExport';
+  return 'request';
+}
+
+function planRecord(parts: RouteParts, account: AccountRecord, asked: Asked, scope: Scope): ApprovalRecord {
+  const { nextId, siteId } = parts.identity.options;
+  const nowWallMs = Math.floor(parts.clock.wallMs());
+  const isBreakGlass = asked.breakGlass === true;
+  const notBeforeWallMs = nowWallMs - CLOCK_SKEW_MS;
+  const grant: Grant = {
+    kind: 'grant',
+    grantId: nextId(),
+    siteId,
+    requesterId: account.accountId,
+    ...scope.range,
+    actions: asked.export === true ? ['play', 'export'] : ['play'],
+    reason: asked.reason.trim(),
+    caseNumber: asked.caseNumber?.trim() ?? '-',
+    notBeforeWallMs,
+    expiresWallMs: isBreakGlass
+      ? notBeforeWallMs + BREAK_GLASS_LIFETIME_MS_MAX
+      : nowWallMs + asked.hours * HOUR_MS,
+    usesMax: asked.callId === undefined ? USES_MAX.range : USES_MAX.oneCall,
+    isBreakGlass,
+  };
+  return {
+    approvalId: grant.grantId,
+    revision: 1,
+    kind: isBreakGlass ? KINDS.breakGlass : KINDS.request,
+    summary: asked.callId ?? 'time range',
+    // The reason is only in the grant, because operators can read the general list of approvals.
+    reason: '',
+    details: {
+      grant: JSON.stringify(grant),
+      departments: JSON.stringify(scope.departments),
+      ...(scope.recordedWallMs === undefined ? {} : { recordedWallMs: String(scope.recordedWallMs) }),
+    },
+    requestedBy: account.accountId,
+    requestedWallMs: nowWallMs,
+    expiresWallMs: grant.expiresWallMs,
+    state: 'pending',
+    decidedBy: null,
+    decidedWallMs: null,
+    decisionNote: null,
+  };
+}
+
+/** Saves a revision of a request, and audits it under the call ID so that it appears in the call's history. */
+function save(
+  { identity }: RouteParts,
+  record: ApprovalRecord,
+  actor: string,
+  action: string,
+  note = '',
+): AccessRequest {
+  const [request] = requestsIn([record]);
+  if (request === undefined) throw new TypeError('the record has no grant');
+  const { cache, journal } = identity.options;
+  cache.merge({ approvals: [record] });
+  journal.approval(record);
+  const { grantId, requesterId, reason, caseNumber, actions, fromWallMs, toWallMs } = request.grant;
+  const range = [fromWallMs, toWallMs].map((wallMs) => new Date(wallMs).toISOString()).join('/');
+  identity.audit(actor, action, record.summary, 'done', {
+    grantId,
+    requestedBy: cache.nameOf(requesterId),
+    reason,
+    caseNumber,
+    actions: actions.join(', '),
+    ...(fromWallMs === 0 && request.recordedWallMs !== undefined ? {} : { range }),
+    ...(note === '' ? {} : { note }),
+  });
+  return request;
+}
+
+/**
+ * Checks that a vault has pinned the signing key for this account, so that the approver learns of a problem rather
+ * than the requester. The vault verifies the signature itself on every access.
+ * @throws PANEL_SIGNER_NOT_PINNED
+ */
+async function checkSigner({ vaults }: RouteParts, accountId: string, approval: Approval): Promise<void> {
+  const isPinned = (): boolean =>
+    vaults.all.some(({ status }) =>
+      status?.approvers.some(
+        ({ credential, state }) =>
+          state === 'pinned' &&
+          credential.credentialId === approval.credentialId &&
+          credential.accountId === accountId,
+      ),
+    );
+  if (isPinned() || vaults.all.every(({ status }) => status === undefined)) return;
+  await vaults.refresh();
+  if (!isPinned()) throw panelErrors.PANEL_SIGNER_NOT_PINNED();
+}
+
+async function authorise(
+  parts: RouteParts,
+  account: AccountRecord,
+  request: AccessRequest,
+  { decision, approval }: Decided,
+): Promise<void> {
+  const { record, grant, departments } = request;
+  const isOwn = grant.requesterId === account.accountId;
+  if (decision === 'withdraw') {
+    if (isOwn) return;
+    throw panelErrors.PANEL_APPROVAL_REFUSED({ problem: 'only the requester can withdraw the request' });
+  }
+  const action = decision === 'revoke' ? 'revoke' : 'approve';
+  await enforce(
+    parts,
+    account,
+    record.summary,
+    decision === 'approve' && grant.isBreakGlass && isOwn
+      ? { action: 'breakGlass', departments }
+      : { action, departments, request, nowWallMs: parts.clock.wallMs() },
+  );
+  if (decision !== 'approve') return;
+  if (approval === undefined)
+    throw badField('approval', 'it is missing', 'Send the signature over the grant.');
+  await checkSigner(parts, account.accountId, approval);
+}
+
+const OUTCOMES = {
+  approve: { state: 'approved', action: 'recordingApproved' },
+  refuse: { state: 'refused', action: 'recordingRefused' },
+  withdraw: { state: 'withdrawn', action: 'recordingWithdrawn' },
+  revoke: { state: 'withdrawn', action: 'recordingRevoked' },
+} as const;
+
+/** @throws PANEL_APPROVAL_REFUSED if the request is not in the state that the decision needs. */
+function applyDecision(parts: RouteParts, by: string, request: AccessRequest, body: Decided): AccessRequest {
+  const { decision, approval, note = '' } = body;
+  const { record, grant } = request;
+  const nowWallMs = Math.floor(parts.clock.wallMs());
+  const current = stateOf(request, nowWallMs);
+  if (current !== (decision === 'revoke' ? 'approved' : 'pending'))
+    throw panelErrors.PANEL_APPROVAL_REFUSED({ problem: `the request is ${current}` });
+  const { state, action } = OUTCOMES[decision];
+  const next = { ...record, revision: record.revision + 1, state, decisionNote: note === '' ? null : note };
+  if (decision === 'revoke')
+    return save(parts, { ...next, details: { ...record.details, revokedBy: by } }, by, action, note);
+  const isSigned = decision === 'approve';
+  const details = isSigned ? { ...record.details, approval: JSON.stringify(approval) } : record.details;
+  const decided = { ...next, details, decidedBy: by, decidedWallMs: nowWallMs };
+  return save(parts, decided, by, isSigned && grant.isBreakGlass ? 'breakGlassUsed' : action, note);
+}
+
+async function listRequests(
+  { store, identity }: RouteParts,
+  account: AccountRecord,
+  { whose, before, limit }: Query<'GET /api/recording-requests'>,
+): Promise<readonly AccessRequest[]> {
+  const isAll = whose !== 'own' && REQUEST_READER_ROLES.some((role) => account.roles.includes(role));
+  const beforeWallMs = before ?? Number.MAX_SAFE_INTEGER;
+  const sql = `SELECT json FROM approvals WHERE requested_wall_ms < ? AND json_extract(json, '$.kind') IN (?, ?)
+    AND (? OR json_extract(json, '$.requestedBy') = ?) ORDER BY requested_wall_ms DESC LIMIT ?`;
+  const values = [beforeWallMs, KINDS.request, KINDS.breakGlass, Number(isAll), account.accountId, limit];
+  const rows = await store.query([sql, ...values], 'none', QUERY_TIMEOUT_MS).catch((error: unknown) => {
+    // The cache has the recent requests, so the first page works without the store.
+    if (before !== undefined) throw error;
+    return [];
+  });
+  const stored = rows.map((row) => JSON.parse(String(row['json'])) as ApprovalRecord);
+  return requestsIn(mergeApprovals(identity.options.cache.approvals, stored))
+    .filter(({ record }) => record.requestedWallMs < beforeWallMs)
+    .filter(({ record }) => isAll || record.requestedBy === account.accountId)
+    .slice(0, limit);
+}
+
+export function addRequestRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const getRequest = (id: string): AccessRequest => {
+    const request = findRequest(parts, id);
+    if (request === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'request', id });
+    return request;
+  };
+  routes.add('POST /api/recording-requests', async ({ body, session: { account } }) => {
+    checkFields(body);
+    const scope = await (body.callId === undefined
+      ? scopeOfRange(parts, account, body)
+      : scopeOfCall(parts, account, body.callId, body));
+    const record = planRecord(parts, account, body, scope);
+    await enforce(parts, account, record.summary, { action: actionOf(body), departments: scope.departments });
+    const view = await requestViewer(parts, account);
+    return view(save(parts, record, account.accountId, 'recordingRequested'));
+  });
+  routes.add('GET /api/recording-requests', async ({ query, session: { account } }) =>
+    (await listRequests(parts, account, query)).map(await requestViewer(parts, account)),
+  );
+  routes.add('POST /api/recording-requests/:requestId/decision', async ({ params, body, session }) => {
+    const { account } = session;
+    await authorise(parts, account, getRequest(params.requestId), body);
+    const view = await requestViewer(parts, account);
+    // Read the request again, because another user may have decided it meanwhile.
+    return view(applyDecision(parts, account.accountId, getRequest(params.requestId), body));
+  });
+}
