@@ -47,9 +47,22 @@ const LOG_MESSAGES: Readonly<Record<SiteRole, string>> = {
 export function findSiteRole(file: string): SiteRole | undefined {
   try {
     const text = readFileSync(file, 'utf8');
+    if (text === 'serving' || text === 'waiting') return 'full';
     return text === 'full' || text === 'fenced' ? text : 'isolated';
   } catch {
     return undefined;
+  }
+}
+
+/**
+ * Returns whether this is a DR node that has been promoted and serves the hospital. On a DR node the role file contains
+ * a `DrRole`. It changes while processes run, in both directions, so read it each time.
+ */
+export function isDrServing(file: string): boolean {
+  try {
+    return readFileSync(file, 'utf8') === 'serving';
+  } catch {
+    return false;
   }
 }
 
