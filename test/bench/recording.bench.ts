@@ -1,0 +1,144 @@
+/**
+ * Measures the recorder's cost, the audio that recordings lose in a failure, and the time to seek in a long recording.
+ * Losses are found in the audio that the panel plays, not in the gaps that it reports.
+ */
+import { runCommand } from '../../cluster/base/run-command.js';
+import { createIdSource } from '../../cluster/base/ids.js';
+import { systemRng } from '../../cluster/base/rng.js';
+import { parseNode } from '../../firmware-config/load/parse-node.js';
+import { recorderFiles } from '../../firmware-config/paths/recording-files.js';
+import { getSpace } from '../../ops/lab/box-plan.js';
+import type { Box } from '../../ops/lab/box.js';
+import { withBenchBox } from '../support/box/bench-box.js';
+import { readNodeUsage, readRecorderRssMiB } from '../support/box/node-usage.js';
+import { clock, isEverythingInSync, SERVICE_ADDRESSES } from '../support/box/test-box.js';
+import { channelsOf, RecordingClient } from '../support/panel/recording-client.js';
+import { projectRoot } from '../support/project-files.js';
+import { RecordedCalls, recordedHospital } from '../support/recording/recorded-calls.js';
+import { measureMissingMs } from '../support/recording/missing-audio.js';
+import { notYet, waitFor } from '../support/wait.js';
+import type { Metrics } from './figures.js';
+import type { BenchContext } from './frame.js';
+
+export const name = 'recording';
+export const metrics: Metrics = {
+  stitchedLossMs: {
+    unit: 'ms',
+    help: "time without a party's audio in each of 30 recordings when their node is killed",
+  },
+  crashLossMs: { unit: 'ms', help: 'the same when their recorder is killed' },
+  recorderCoresAt100: {
+    unit: 'cores',
+    help: 'CPU of one recorder that records, mirrors and replicates 100 generated calls, per 5 s',
+  },
+  recorderRssMiB: {
+    unit: 'MiB',
+    help: 'resident memory of that recorder, or of its partner if that is larger',
+  },
+  seekMs: {
+    unit: 'ms',
+    help: 'time from connecting to the panel until one second of audio has arrived, at random positions in one hour',
+  },
+};
+export const trials = { full: 10, quick: 1 };
+
+const LOAD_CALLS = 100;
+const WARM_UP_MS = 10_000;
+const SAMPLE_MS = 5000;
+const LOAD_SAMPLES = { full: 24, quick: 3 };
+const SEEKS = { full: 200, quick: 40 };
+const HOUR_MS = 3_600_000;
+const WAV_HEADER_BYTES = 44;
+const WAV_BYTES_PER_MS = 32;
+const TRIAL_MS_MAX = 90_000;
+const FILES = recorderFiles(parseNode({ version: 1, nodeId: 'a' }));
+const nextId = createIdSource({ node: 'bench', clock, rng: systemRng() });
+
+/** Runs a program of test/support/recording on node a. */
+async function runOnNode(box: Box, program: string, args: readonly string[]): Promise<void> {
+  const main = `${projectRoot}/dist/test/support/recording/${program}-main.js`;
+  const [command = '', ...words] = await box.commandOn('a', [process.execPath, main, ...args]);
+  await runCommand([command, ...words], { clock, deadlineMs: 300_000 });
+}
+
+async function measureLoad({ add, quick }: BenchContext, box: Box, panel: RecordingClient): Promise<void> {
+  const samples = quick ? LOAD_SAMPLES.quick : LOAD_SAMPLES.full;
+  const durationMs = WARM_UP_MS + samples * SAMPLE_MS;
+  const callIds = Array.from({ length: LOAD_CALLS }, nextId);
+  const [a, b] = [getSpace(box.plan, 'a').namespace, getSpace(box.plan, 'b').namespace];
+  const sample = async (): Promise<void> => {
+    await clock.sleep(WARM_UP_MS);
+    for (let count = 0; count < samples; count += 1) {
+      const [cpuMs, startMs] = [readNodeUsage(a)['recorder'] ?? NaN, clock.monotonicMs()];
+      await clock.sleep(SAMPLE_MS);
+      add(
+        'recorderCoresAt100',
+        ((readNodeUsage(a)['recorder'] ?? NaN) - cpuMs) / (clock.monotonicMs() - startMs),
+      );
+      add('recorderRssMiB', Math.max(readRecorderRssMiB(a), readRecorderRssMiB(b)));
+    }
+  };
+  const packets = String(durationMs / 20);
+  await Promise.all([runOnNode(box, 'feed-recorder', [FILES.socket, 'load', packets, ...callIds]), sample()]);
+  await waitFor(
+    'the generated calls were recorded, so that the figures are valid',
+    async () => {
+      const found = (await panel.search()).filter(({ callId }) => callIds.includes(callId));
+      const whole = found.filter((recording) => recording.durationMs > 0.95 * durationMs);
+      return whole.length === LOAD_CALLS || notYet(found.map((recording) => recording.durationMs));
+    },
+    { deadlineMs: 40_000, intervalMs: 1000 },
+  );
+}
+
+async function measureSeeks({ add, quick }: BenchContext, box: Box, panel: RecordingClient): Promise<void> {
+  const callId = nextId();
+  await runOnNode(box, 'seed-recording', [FILES.folder, callId, nextId(), String(HOUR_MS / 1000)]);
+  await box.killService('a', 'recorder');
+  await waitFor(
+    'all three nodes have the long recording',
+    async () => {
+      const found = (await panel.search()).find((recording) => recording.callId === callId);
+      return found?.copies.length === 3 || notYet(found);
+    },
+    { deadlineMs: 90_000, intervalMs: 1000 },
+  );
+  await panel.grant({ callId });
+  const playback = await panel.openPlayback(callId);
+  for (let count = quick ? SEEKS.quick : SEEKS.full; count > 0; count -= 1) {
+    const start = WAV_HEADER_BYTES + systemRng().integer(0, HOUR_MS - 1000) * WAV_BYTES_PER_MS;
+    const range = `${String(start)}-${String(start + 1000 * WAV_BYTES_PER_MS - 1)}`;
+    const { body, tookMs } = await panel.readAudio(playback, range);
+    const channels = channelsOf(Buffer.concat([Buffer.alloc(WAV_HEADER_BYTES), body]));
+    if (measureMissingMs(channels, 0, 1000) > 0) throw new Error('a seek returned the wrong audio');
+    add('seekMs', tookMs);
+  }
+}
+
+export async function run(context: BenchContext): Promise<void> {
+  const { add, log } = context;
+  await withBenchBox(
+    recordedHospital(),
+    async (box, phones, trunk) => {
+      const panel = await RecordingClient.open(box, SERVICE_ADDRESSES.b);
+      await measureSeeks(context, box, panel);
+      log('seeks measured');
+      await measureLoad(context, box, panel);
+      log(`${String(LOAD_CALLS)} calls measured`);
+      const calls = new RecordedCalls(box, phones, trunk);
+      await calls.open();
+      for (let trial = 1; ; trial += 1) {
+        for (const { stitchedLossMs, crashLossMs } of await calls.failAndPlay(panel)) {
+          add('stitchedLossMs', stitchedLossMs);
+          add('crashLossMs', crashLossMs);
+        }
+        log(`failures ${String(trial)} of ${String(context.trials)}`);
+        if (trial === context.trials || context.signal.aborted || context.remainingMs() < TRIAL_MS_MAX)
+          return;
+        await box.powerOn('a');
+        await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 30_000 });
+      }
+    },
+    { hasDemoLogin: true },
+  );
+}
