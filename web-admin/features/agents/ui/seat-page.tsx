@@ -273,21 +273,23 @@ function RecordingControl({
   // The recording of an emergency call cannot be changed.
   const button = emergency === null ? RECORDING_BUTTONS[recording] : undefined;
   return (
-    <p className="row-acts">
-      <span role="status">
-        <RecordingTag status={recording} />
+    <div className="gap-below">
+      <span className="row-acts">
+        <span role="status">
+          <RecordingTag status={recording} />
+        </span>
+        {button === undefined ? null : (
+          <Button
+            disabled={isBusy}
+            onClick={() => {
+              send({ kind: button[1] });
+            }}
+          >
+            {t(button[0])}
+          </Button>
+        )}
       </span>
-      {button === undefined ? null : (
-        <Button
-          disabled={isBusy}
-          onClick={() => {
-            send({ kind: button[1] });
-          }}
-        >
-          {t(button[0])}
-        </Button>
-      )}
-    </p>
+    </div>
   );
 }
 
