@@ -99,9 +99,9 @@ spec('moving a service address', { deadlineMs: 120_000 }, (it, before) => {
 
   it('records the outcome of each move in the audit log', async () => {
     const fields = ['from', 'to', 'kept', 'lost']
-      .map((name) => `json_extract(detail, '$.${name}')`)
+      .map((name) => `json_extract(entry, '$.detail.${name}')`)
       .join(', ');
-    const sql = `SELECT action, ${fields} FROM panel_audit WHERE action LIKE 'calls%' AND subject = 'a' ORDER BY wall_ms`;
+    const sql = `SELECT action, ${fields} FROM audit_entries WHERE action LIKE 'calls%' AND subject = 'a' ORDER BY wall_ms`;
     const expected = [
       ['callsMoved', 'a', 'b', '2', '0'],
       ['callsMoved', 'b', 'a', '2', '0'],

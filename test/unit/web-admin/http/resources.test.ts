@@ -121,7 +121,8 @@ spec('accounts', (it) => {
     const read: AuditEntryView[] = [];
     for (let page = 0; page < 3; page += 1) {
       const last = read.at(-1);
-      const before = last === undefined ? '' : `&before=${String(last.wallMs)}&beforeId=${last.entryId}`;
+      const before =
+        last === undefined ? '' : `&before=${String(last.wallMs)}:${String(last.index)}:${last.logId}`;
       const { body } = await send(panel, 'GET', `/api/audit?limit=2${before}`, cookie);
       read.push(...(body as unknown as readonly AuditEntryView[]));
     }
