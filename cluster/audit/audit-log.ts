@@ -59,6 +59,19 @@ const FAILURE_GRACE_MS = 10 * 60_000;
 
 const toHex = (hashes: readonly Buffer[]): readonly string[] => hashes.map((hash) => hash.toString('hex'));
 
+function verificationAlarms(node: string, state: VerificationState): readonly AuditAlarm[] {
+  const { report, acknowledged, failure } = state;
+  const damaged = (report?.logs ?? [])
+    .filter((log) => isDamaged(log) && !acknowledged.includes(log.logId))
+    .map(({ logId, problem }): AuditAlarm => ({
+      code: 'auditDamaged',
+      severity: 'critical',
+      params: { logId, index: String(problem?.index) },
+    }));
+  if (failure === null) return damaged;
+  return [...damaged, { code: 'auditNotVerified', severity: 'warning', params: { node, detail: failure } }];
+}
+
 export class AuditLog implements AuditPort {
   readonly #options: AuditLogOptions;
   readonly #store: AuditStore;
@@ -226,12 +239,7 @@ export class AuditLog implements AuditPort {
       ...(this.#heads.isRefused ? [this.getLogId()] : []),
     ])
       add('auditForked', 'critical', { node: nodeOfLog(logId), logId });
-    const state = this.#auditor.state;
-    if (state.failure !== null) add('auditNotVerified', 'warning', { node, detail: state.failure });
-    for (const { logId, problem } of state.report?.logs.filter(isDamaged) ?? [])
-      if (!state.acknowledged.includes(logId))
-        add('auditDamaged', 'critical', { logId, index: String(problem?.index) });
-    return alarms;
+    return [...alarms, ...verificationAlarms(node, this.#auditor.state)];
   }
 
   #repeat(intervalMs: number, action: () => Promise<unknown>): void {

@@ -145,14 +145,19 @@ export class Auditor {
     return this.#report;
   }
 
+  /** Returns the heads that were not collected because the verification was expected to continue. */
+  async #readOlderHeads(logId: string, known: ReadLog | undefined): Promise<readonly SignedHead[]> {
+    const heads = await this.#options.store.readHeads(logId, 0);
+    return heads.filter(({ head }) => head.size < (known?.frontier.size ?? 0));
+  }
+
   async #read(ca: string, log: CollectedLog, known: ReadLog | undefined): Promise<LogReport> {
     const { store, clock } = this.#options;
     const { logId, end } = log;
     const startMs = clock.monotonicMs();
     const prefix = known !== undefined && canContinue(known, log) ? known : undefined;
-    // The older heads were not collected, because the verification was expected to continue.
-    const older = known === prefix ? [] : await store.readHeads(logId, 0);
-    const heads = [...older.filter(({ head }) => head.size < (known?.frontier.size ?? 0)), ...log.heads];
+    const heads =
+      known === prefix ? log.heads : [...(await this.#readOlderHeads(logId, known)), ...log.heads];
     const verifier = new LogVerifier(ca, { ...log, heads }, prefix);
     const kept: StoredEntry[] = [];
     for await (const page of store.readEntries(logId, verifier.frontier.size, end)) {

@@ -98,7 +98,7 @@ export async function collectEvidence(
   const heads = [
     ...panels.flatMap(({ own, remembered }) => [
       own,
-      ...remembered.flatMap((one) => [one.newest, ...one.conflicts]),
+      ...remembered.flatMap((one) => [...(one.retired ?? []), one.newest, ...one.conflicts]),
     ]),
     ...vaults.flat().map(({ head, signature }) => ({ head, signature, cosignatures: [] })),
     // The arrays are copied, because this node's own head collects further co-signatures.

@@ -42,6 +42,11 @@ function decide(
   return isConsistent(last, head, path) ? 'signed' : 'conflict';
 }
 
+function retiredOf(known: RememberedLog | undefined, { signature }: SignedHead): readonly SignedHead[] {
+  const heads = known === undefined ? [] : [...(known.retired ?? []), known.newest];
+  return heads.filter((one) => one.signature.certificate !== signature.certificate);
+}
+
 export class Cosigner {
   readonly #options: CosignerOptions;
   /** When each log last offered a conflicting head. */
@@ -102,6 +107,7 @@ export class Cosigner {
     const root = { cosigner: `admin.${this.#options.node}`, size: head.size, rootHash: head.rootHash };
     await this.#remember({
       newest: { ...signedHead, cosignatures: [signature] },
+      retired: retiredOf(known, signedHead),
       earlierRoots: [...(known?.earlierRoots ?? []), root].slice(-EARLIER_ROOTS_MAX),
       conflicts: known?.conflicts ?? [],
     });

@@ -487,7 +487,7 @@ export class Identity {
   }
 
   /** Appends an entry to the audit log. Its action needs the text `audit.<action>` in the feature's messages. */
-  audit(...entry: Parameters<Identity['newAuditEntry']>): void {
+  audit(...entry: Parameters<typeof this.newAuditEntry>): void {
     this.options.auditLog.append(this.newAuditEntry(...entry));
   }
 

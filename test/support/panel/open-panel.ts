@@ -150,6 +150,10 @@ export const EMPTY_CONTROL: Readonly<Record<string, unknown>> = {
   },
 };
 
+function auditOf(setup: PanelSetup, store: FakeIdentityStore): AuditPort {
+  return setup.audit ?? createFakeAudit(store);
+}
+
 function makeIdentity(
   setup: PanelSetup,
   clock: FakeClock,
@@ -182,7 +186,7 @@ function makeIdentity(
     cache,
     store,
     journal: store,
-    auditLog: setup.audit ?? { append: (entry) => store.audit(entry) },
+    auditLog: auditOf(setup, store),
     tokens,
     firstCode,
     clock,
@@ -289,6 +293,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   const log = openLog({ name: 'admin', destination: { write: (line) => logged.push(line) } });
   const clock = setup.clock ?? new FakeClock({ wallMs: WALL_MS });
   const store = setup.store ?? new FakeIdentityStore();
+  const audit = auditOf(setup, store);
   const identity = makeIdentity(setup, clock, store, log);
   const { cache } = identity.options;
   await cache.refresh();
@@ -322,7 +327,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
     {
       status,
       identity,
-      audit: setup.audit ?? createFakeAudit(store),
+      audit,
       live,
       commands,
       peers,

@@ -79,6 +79,11 @@ export const en = {
   'audit.unreadableEntry': 'Unreadable entry',
 
   'auditDetail.importedFrom': 'Imported: written outside the panel, and signed on import',
+  'auditDetail.credentialId': 'Approval key: {value}',
+  'auditDetail.parts': 'Recording parts: {value}',
+  'auditDetail.retentionClass': 'Retention class: {value}',
+  'auditDetail.calls': 'Calls: {value}',
+  'auditDetail.sha256': 'SHA-256: {value}',
   'auditDetail.callsKept': '{from} → {to}: calls preserved {kept}, dropped {lost}, {tookMs} ms',
 
   'alarm.auditUnwritable': 'Node {node} cannot write its audit log',

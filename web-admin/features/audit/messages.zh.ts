@@ -73,6 +73,11 @@ export const zh = {
   'audit.unreadableEntry': '无法解析的记录',
 
   'auditDetail.importedFrom': '导入的记录：由管理后台以外的程序写入，导入时才签名',
+  'auditDetail.credentialId': '审批密钥：{value}',
+  'auditDetail.parts': '录音片段数：{value}',
+  'auditDetail.retentionClass': '保存类别：{value}',
+  'auditDetail.calls': '通话数：{value}',
+  'auditDetail.sha256': 'SHA-256：{value}',
   'auditDetail.callsKept': '{from} → {to}：{kept} 路保持，{lost} 路中断，耗时 {tookMs} 毫秒',
 
   'alarm.auditUnwritable': '节点 {node} 无法写入审计日志',
