@@ -46,7 +46,7 @@ export const en = {
   'auditPage.unreachable': 'No answer from: {names}. What only they have seen could not be compared.',
   'auditPage.log': 'Log',
   'auditPage.head': 'Verified head',
-  'auditPage.size': '{size} entries',
+  'auditPage.size': 'Entries: {size}',
   'auditPage.cosigners': 'Co-signed by',
   'auditPage.noCosigner': 'No co-signature',
   'auditPage.node': 'Node {id}',

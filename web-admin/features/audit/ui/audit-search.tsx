@@ -41,7 +41,7 @@ function SearchForm({ search }: { readonly search: (wanted: SearchValues) => voi
     />
   );
   return (
-    <Form<SearchValues> name="audit" layout="inline" onFinish={search} className="gap-below">
+    <Form<SearchValues> name="audit" layout="inline" onFinish={search} className="gap-below form-wrapped">
       <Form.Item
         name="days"
         label={t('records.days')}

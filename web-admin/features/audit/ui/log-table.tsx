@@ -59,8 +59,7 @@ export function LogTable(props: {
             key: 'result',
             render: (_, log) => (
               <>
-                <Result problem={log.problem} />
-                {actionsOf?.(log)}
+                <Result problem={log.problem} /> {actionsOf?.(log)}
               </>
             ),
           },

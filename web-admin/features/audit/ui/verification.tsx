@@ -47,7 +47,7 @@ function DamageActions(props: {
     );
   };
   return (
-    <div className="row-acts gap-above">
+    <div className="row-acts">
       {mayAct ? (
         <Popconfirm title={t('auditPage.repairSure')} onConfirm={repair}>
           <Button size="small">{t('auditPage.repair')}</Button>
