@@ -29,7 +29,7 @@ export class PromptPlayer {
    */
   #announcements: { readonly files: string[]; readonly stopped: AbortController } | undefined;
   /** The notice that is playing. Music and announcements wait until it is over. */
-  #notice: { readonly over: Promise<void>; isInterrupted: boolean } | undefined;
+  #notice: { readonly over: Promise<void>; isDue: boolean } | undefined;
   #closingAnnouncement: Promise<void> = Promise.resolve();
   readonly #hasHungUp = new AbortController();
 
@@ -85,7 +85,8 @@ export class PromptPlayer {
    * media blocks of its last save.
    */
   restorePlayback(): void {
-    if (this.#notice !== undefined) this.#notice.isInterrupted = true;
+    // The restart cut the notice off, so it is played again.
+    if (this.#notice !== undefined) this.#notice.isDue = true;
     if (this.#call.state().wasSilenced) void this.#call.logOnError(() => this.unblock());
     for (const legId of this.#music) void this.#call.logOnError(() => this.playMusic(legId));
   }
@@ -100,7 +101,7 @@ export class PromptPlayer {
     const { caller, other } = this.#call.state();
     const legIds = other === undefined ? [caller.legId] : [caller.legId, other.legId];
     let release = (): void => undefined;
-    const notice = { over: new Promise<void>((resolve) => (release = resolve)), isInterrupted: false };
+    const notice = { over: new Promise<void>((resolve) => (release = resolve)), isDue: true };
     const finish = (): void => {
       if (this.#notice !== notice) return;
       this.#notice = undefined;
@@ -112,11 +113,11 @@ export class PromptPlayer {
     try {
       await clock.sleep(GREETING_AFTER_MS, stopped);
       if (other !== undefined) this.#call.apply({ kind: 'silenced' });
-      do {
-        notice.isInterrupted = false;
+      while (notice.isDue) {
+        notice.isDue = false;
         for (const file of files)
           await clock.sleep(await this.#playNoticeFile(legIds, file, stopped), stopped);
-      } while (this.#notice?.isInterrupted === true);
+      }
     } finally {
       finish();
     }

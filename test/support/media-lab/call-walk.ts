@@ -126,15 +126,19 @@ export class CallWalk {
 
   #problemsOf(line: Line, counterpart: Line): readonly string[] {
     const heard = line.heard();
-    const stream = this.#mustCall().state.tapStreams?.find(({ legId }) => legId === line.legId);
-    const copied = this.#receiver?.heard(stream?.source);
-    const isCopied = copied === undefined || copied === `${String(line.telephone?.hz)} Hz`;
-    if (!isCopied && !line.isHolding && !counterpart.isHolding)
-      return [`the copy of ${line.name} is ${copied}`];
     // It does not matter what the holding party hears.
     if (line.isHolding) return [];
     const expected = `${String(counterpart.isHolding ? MUSIC_HZ : counterpart.telephone?.hz)} Hz`;
-    return heard === expected ? [] : [`${line.name} hears ${heard} instead of ${expected}`];
+    if (heard !== expected) return [`${line.name} hears ${heard} instead of ${expected}`];
+    return counterpart.isHolding ? [] : this.#tapProblemsOf(line);
+  }
+
+  #tapProblemsOf({ name, legId, telephone }: Line): readonly string[] {
+    const stream = this.#mustCall().state.tapStreams?.find((one) => one.legId === legId);
+    const copied = this.#receiver?.heard(stream?.source);
+    return copied === undefined || copied === `${String(telephone?.hz)} Hz`
+      ? []
+      : [`the copy of ${name} is ${copied}`];
   }
 
   #talking(): readonly [Line, Line] {
