@@ -46,7 +46,7 @@ export const en = {
   'auditPage.unreachable': 'No answer from: {names}. What only they have seen could not be compared.',
   'auditPage.log': 'Log',
   'auditPage.head': 'Verified head',
-  'auditPage.size': '{size} entries',
+  'auditPage.size': 'Entries: {size}',
   'auditPage.cosigners': 'Co-signed by',
   'auditPage.noCosigner': 'No co-signature',
   'auditPage.node': 'Node {id}',
@@ -79,6 +79,11 @@ export const en = {
   'audit.unreadableEntry': 'Unreadable entry',
 
   'auditDetail.importedFrom': 'Imported: written outside the panel, and signed on import',
+  'auditDetail.credentialId': 'Approval key: {value}',
+  'auditDetail.parts': 'Recording parts: {value}',
+  'auditDetail.retentionClass': 'Retention class: {value}',
+  'auditDetail.calls': 'Calls: {value}',
+  'auditDetail.sha256': 'SHA-256: {value}',
   'auditDetail.callsKept': '{from} → {to}: calls preserved {kept}, dropped {lost}, {tookMs} ms',
 
   'alarm.auditUnwritable': 'Node {node} cannot write its audit log',
