@@ -266,10 +266,10 @@ module.exports = {
     },
     {
       name: 'server-imports-no-browser',
-      comment: 'The server imports only types from browser code.',
+      comment: 'The server imports only types and texts from browser code.',
       severity: 'error',
       from: { path: '^web-admin/', pathNot: BROWSER },
-      to: { path: BROWSER, dependencyTypesNot: TYPES_ONLY },
+      to: { path: BROWSER, pathNot: '^web-admin/ui/messages[.]ts$', dependencyTypesNot: TYPES_ONLY },
     },
     roomRule(
       'web-admin-layer',

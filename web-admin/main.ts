@@ -8,11 +8,13 @@
  */
 import { readFile } from 'node:fs/promises';
 import { AuditLog } from '../cluster/audit/audit-log.js';
+import { findFileText, replaceFile } from '../cluster/audit/durable-file.js';
 import { LocalLog } from '../cluster/audit/local-log.js';
 import type { AuditPeerContract } from '../cluster/audit/peer-contract.js';
 import { RealClock, type Clock } from '../cluster/base/clock.js';
 import { describeErrorChain, isOperatingError } from '../cluster/base/errors.js';
 import { createIdSource } from '../cluster/base/ids.js';
+import { serveRpc } from '../cluster/base/local-rpc.js';
 import { openLog, type Log } from '../cluster/base/log.js';
 import { systemRng, type Rng } from '../cluster/base/rng.js';
 import { openServiceNotify } from '../cluster/base/service-notify.js';
@@ -69,6 +71,7 @@ import { watchedServices } from './site-state/service-alarms.js';
 import { openLocalCommands } from './site-state/local-commands.js';
 import { MachineMonitor } from './site-state/host-facts.js';
 import { openPanelKeys, PublicKeys, retryUntilDone } from './auth/panel-keys.js';
+import { Operations } from './features/operations/operations.js';
 import { PromptStore } from './features/prompts/prompt-store.js';
 import { PromptFolder } from './features/prompts/prompt-folder.js';
 import { RecordingFolder } from './features/prompts/recording-folder.js';
@@ -379,6 +382,19 @@ async function main(): Promise<void> {
     testCallsTask({ ask, isOurs, wallMs: () => clock.wallMs(), log }),
     callRecordsTask({ records: upkeep, keepYears: site.records.keepYears, isOurs, clock }),
   ];
+  const files = panelFiles(node);
+  const operations = new Operations({
+    file: {
+      read: () => findFileText(files.operations),
+      write: (text) => replaceFile(files.operations, text),
+    },
+    store,
+    identity,
+    audit,
+    peers,
+    clock,
+    log: log.child({ part: 'operations' }),
+  });
   const server = buildServer(
     {
       status,
@@ -390,6 +406,7 @@ async function main(): Promise<void> {
       records,
       prompts,
       store,
+      operations,
       vaults,
       archives,
       credentials: () => certificate.get(),
@@ -407,6 +424,8 @@ async function main(): Promise<void> {
   await prompts.start();
   // The features add their tasks while the server loads.
   await server.ready();
+  await operations.open();
+  await serveRpc(files.socket, operations.commands);
   const tasks = startSchedule(scheduled, clock, log.child({ part: 'schedule' }));
   if (identity.isFirst)
     // The code is for the installer. It becomes invalid once the first account exists.
@@ -428,6 +447,7 @@ async function main(): Promise<void> {
   process.once('SIGTERM', () => {
     notify.stop();
     tasks.stop();
+    operations.stop();
     stop.abort();
     live.stop();
     vaults.stop();

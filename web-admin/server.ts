@@ -29,6 +29,7 @@ import { addApprovalRoutes } from './features/accounts/approval-routes.js';
 import { addAuditRoutes } from './features/audit/routes.js';
 import { addCallRoutes } from './features/calls/routes.js';
 import { addKeyRoutes } from './features/keys/routes.js';
+import { addOperationRoutes } from './features/operations/routes.js';
 import { addRetentionRoutes } from './features/retention/routes.js';
 import { addRecordingRoutes } from './features/recordings/routes.js';
 import { addConfigRoutes } from './features/config-versions/routes.js';
@@ -237,6 +238,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addAuditRoutes(routes, parts);
     addCallRoutes(routes, parts);
     addKeyRoutes(routes, parts);
+    addOperationRoutes(routes, parts);
     addRetentionRoutes(routes, parts);
     addRecordingRoutes(routes, parts);
     addSiteRoutes(routes, parts);

@@ -274,6 +274,26 @@ const AUDIT_LOG = [
 END`,
 ];
 
+/** Drills, promotions and other operations (ops/runner), their signed reports, and the drill schedule. */
+const OPERATIONS = [
+  `CREATE TABLE operations (
+  operation_id TEXT NOT NULL PRIMARY KEY,
+  kind TEXT NOT NULL,
+  state TEXT NOT NULL,
+  term INTEGER NOT NULL,
+  revision INTEGER NOT NULL,
+  record TEXT NOT NULL
+)`,
+  'CREATE INDEX operations_state ON operations (state)',
+  `CREATE TABLE operation_reports (
+  operation_id TEXT NOT NULL,
+  format TEXT NOT NULL,
+  base64 TEXT NOT NULL,
+  PRIMARY KEY (operation_id, format)
+)`,
+  'CREATE TABLE drill_schedules (kind TEXT NOT NULL PRIMARY KEY, schedule TEXT NOT NULL, since_wall_ms INTEGER NOT NULL)',
+];
+
 export const MIGRATIONS: readonly Migration[] = [
   {
     version: 1,
@@ -312,6 +332,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 5, statements: RECORDING_INDEX },
   { version: 6, statements: KEY_CUSTODY },
   { version: 7, statements: AUDIT_LOG },
+  { version: 8, statements: OPERATIONS },
 ];
 
 const SCHEMA_VERSION =

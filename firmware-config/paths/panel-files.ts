@@ -5,6 +5,10 @@ export interface PanelFiles {
   /** On disk, and private to the panel. */
   readonly folder: string;
   readonly runFolder: string;
+  /** Serves the `wardline` command. Only root and the panel can open it. */
+  readonly socket: string;
+  /** The drills and other operations that this node has run recently. */
+  readonly operations: string;
   /** Signs this node's session tokens. */
   readonly tokenKey: string;
   /** The key in use: the hospital's own if it has supplied one, otherwise the site's. */
@@ -42,6 +46,8 @@ export function panelFiles(node: NodeConfig): PanelFiles {
   return {
     folder,
     runFolder,
+    socket: `${runFolder}/admin.sock`,
+    operations: `${folder}/operations.json`,
     tokenKey: `${folder}/token-key.pem`,
     tlsKey: `${folder}/tls-key.pem`,
     tlsCertificate: `${folder}/tls-certificate.pem`,

@@ -3,7 +3,7 @@ import type { Clock } from '../../cluster/base/clock.js';
 import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
 import type { Log } from '../../cluster/base/log.js';
 import { runnerErrors } from './errors.js';
-import type { Failure, Operation, OperationLog, Step, StepContext, StepRecord } from './plan.js';
+import type { Failure, Operation, OperationLog, Plan, Step, StepContext, StepRecord } from './plan.js';
 
 export interface ExecutionOptions {
   readonly operations: OperationLog;
@@ -12,7 +12,13 @@ export interface ExecutionOptions {
 }
 
 function toFailure(error: unknown): Failure {
-  if (isOperatingError(error)) return { code: error.code, message: error.message, action: error.action };
+  if (isOperatingError(error)) {
+    const { code, message, action } = error;
+    const details = Object.entries(error.details).flatMap(([name, value]): [string, string][] =>
+      typeof value === 'string' || typeof value === 'number' ? [[name, String(value)]] : [],
+    );
+    return { code, message, action, details: Object.fromEntries(details) };
+  }
   return {
     code: 'INTERNAL',
     message: describeErrorChain(error),
@@ -23,14 +29,16 @@ function toFailure(error: unknown): Failure {
 export class Execution {
   readonly #options: ExecutionOptions;
   readonly #steps: readonly Step[];
+  readonly #isLocal: boolean;
   #operation: Operation;
   /** Interrupts the action that is running. */
   #interrupt: AbortController | undefined;
   #isAbandoned = false;
 
-  constructor(operation: Operation, steps: readonly Step[], options: ExecutionOptions) {
+  constructor(operation: Operation, plan: Plan, options: ExecutionOptions) {
     this.#operation = operation;
-    this.#steps = steps;
+    this.#steps = plan.steps(operation.params);
+    this.#isLocal = plan.isLocal === true;
     this.#options = options;
   }
 
@@ -86,6 +94,8 @@ export class Execution {
   }
 
   async #isSuperseded(): Promise<boolean> {
+    // No other node resumes a local plan, so it need not wait for a store that may be down.
+    if (this.#isLocal) return this.#isAbandoned;
     const { operationId, term } = this.#operation;
     const known = await this.#options.operations.find(operationId).catch(() => undefined);
     if (known !== undefined && known.term > term) this.abandon();

@@ -2,6 +2,7 @@
  * Plans and operations. A plan describes a multi-step procedure, such as a drill or a DR promotion. An operation is one
  * run of a plan, and is stored as plain JSON.
  */
+import type { AuditProof } from '../../cluster/audit/audit-types.js';
 
 export type Params = Readonly<Record<string, string>>;
 
@@ -18,7 +19,7 @@ export interface StepContext {
 }
 
 export interface Step {
-  /** Unique within the plan. The panel shows the text `step.<id>`; use `id:argument` to repeat a step per node. */
+  /** Unique within the plan. The panel shows the text `operationStep.<id>`; use `id:node` to repeat a step. */
   readonly id: string;
   /** For the check and the action together, and again for the undo. */
   readonly deadlineMs: number;
@@ -50,6 +51,8 @@ export interface Failure {
   readonly code: string;
   readonly message: string;
   readonly action: string;
+  /** The values in the message, for its translation. */
+  readonly details?: Params;
 }
 
 export interface StepRecord {
@@ -73,13 +76,15 @@ export interface Operation {
   readonly abortedBy?: string;
   /** The node that runs it. */
   readonly nodeId: string;
-  /** Increases each time another node resumes the operation. A record with a higher term always wins. */
+  /** Increases each time the operation is resumed, unless its plan is local. A record with a higher term always wins. */
   readonly term: number;
   /** Increases with each save, including the runner's heartbeats. */
   readonly revision: number;
   readonly startedWallMs: number;
   readonly endedWallMs?: number;
   readonly steps: readonly StepRecord[];
+  /** The audit entry that holds the digest of this record. It is added shortly after the operation has finished. */
+  readonly proof?: AuditProof;
 }
 
 export function isFinished({ state }: Operation): boolean {

@@ -43,6 +43,11 @@ export class Runner {
     await this.#tick();
   }
 
+  /** The operation that this node is running. */
+  get current(): Operation | undefined {
+    return this.#execution?.operation;
+  }
+
   stop(): void {
     this.#isStopped = true;
     this.#timer?.cancel();
@@ -70,7 +75,7 @@ export class Runner {
     const unfinished = await operations.findUnfinished();
     // A local operation of a dead node must not block the site forever.
     const blocks = (other: Operation): boolean =>
-      other.nodeId === nodeId || (plan.isUrgent !== true && !this.#isSilent(other));
+      plan.isUrgent !== true && (other.nodeId === nodeId || !this.#isSilent(other));
     const other = this.#execution?.operation ?? unfinished.find(blocks);
     if (other !== undefined)
       throw runnerErrors.OPERATION_IN_PROGRESS({ kind: other.kind, node: other.nodeId });
@@ -113,8 +118,8 @@ export class Runner {
 
   /** Resolves once the operation is saved. */
   async #execute(operation: Operation): Promise<void> {
-    const steps = this.#getPlan(operation.kind).steps(operation.params);
-    const execution = (this.#execution = new Execution(operation, steps, this.#options));
+    const plan = this.#getPlan(operation.kind);
+    const execution = (this.#execution = new Execution(operation, plan, this.#options));
     await execution.save();
     void execution.run().then((finished) => {
       this.#execution = undefined;
@@ -140,6 +145,8 @@ export class Runner {
   async #resumeUnfinished(): Promise<void> {
     const { operations, nodeId, clock } = this.#options;
     const unfinished = await operations.findUnfinished();
+    // `start` may have run in the meantime.
+    if (this.current !== undefined) return;
     this.#seen = new Map(
       unfinished.map(({ operationId, revision }) => {
         const seen = this.#seen.get(operationId);
@@ -150,8 +157,9 @@ export class Runner {
       const plan = this.#findPlan(operation.kind);
       const isOwn = operation.nodeId === nodeId;
       if (plan === undefined || (!isOwn && (plan.isLocal === true || !this.#isSilent(operation)))) continue;
-      const resumed = isOwn ? operation : { ...operation, nodeId, term: operation.term + 1 };
-      if (!isOwn && !(await operations.claim(resumed))) continue;
+      // A node claims even its own operation: another may have resumed it, and this node's replica may not show that yet.
+      const resumed = plan.isLocal === true ? operation : { ...operation, nodeId, term: operation.term + 1 };
+      if (resumed !== operation && !(await operations.claim(resumed))) continue;
       // `start` may have run in the meantime. A claimed operation is then resumed later, as this node's own.
       if (this.#execution === undefined && !this.#isStopped) await this.#execute(resumed);
       return;

@@ -5,6 +5,7 @@ import { CALLS_API } from '../features/calls/api.js';
 import type { PartOf } from './endpoint.js';
 import { STAFF_API } from '../features/agents/api.js';
 import { KEYS_API } from '../features/keys/api.js';
+import { OPERATIONS_API } from '../features/operations/api.js';
 import { RETENTION_API } from '../features/retention/api.js';
 import { PROMPTS_API } from '../features/prompts/api.js';
 import { RECORDING_STORAGE_API } from '../features/recording-storage/api.js';
@@ -21,6 +22,7 @@ export const CONTRACT = {
   ...SITE_API,
   ...CALLS_API,
   ...KEYS_API,
+  ...OPERATIONS_API,
   ...RETENTION_API,
   ...RECORDINGS_API,
   ...ROUTING_API,

@@ -26,6 +26,7 @@ import type { LiveMonitor, PeersPort } from '../site-state/live-monitor.js';
 import type { PanelStatus } from '../site-state/panel-status.js';
 import type { Archives, Vaults } from '../site-state/service-group.js';
 import type { StatusSourcePort } from '../site-state/status-source.js';
+import type { Operations } from '../features/operations/operations.js';
 import type { PromptsPort } from '../features/prompts/prompt-port.js';
 
 /** What main.ts provides to the features. */
@@ -40,6 +41,8 @@ export interface PanelDependencies {
   readonly prompts: PromptsPort;
   /** For a feature's own tables (cluster/store/migrations.ts). */
   readonly store: StorePort;
+  /** Runs drills, DR promotion and other plans. */
+  readonly operations: Operations;
   readonly vaults: Vaults;
   /** The recorders of all nodes. */
   readonly archives: Archives;

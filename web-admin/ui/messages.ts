@@ -20,6 +20,8 @@ import { en as loginEn } from '../features/login/messages.en.js';
 import { zh as loginZh } from '../features/login/messages.zh.js';
 import { en as nodesEn } from '../features/nodes/messages.en.js';
 import { zh as nodesZh } from '../features/nodes/messages.zh.js';
+import { en as operationsEn } from '../features/operations/messages.en.js';
+import { zh as operationsZh } from '../features/operations/messages.zh.js';
 import { en as overviewEn } from '../features/overview/messages.en.js';
 import { zh as overviewZh } from '../features/overview/messages.zh.js';
 import { en as promptsEn } from '../features/prompts/messages.en.js';
@@ -49,6 +51,7 @@ export const zh = {
   ...keysZh,
   ...loginZh,
   ...nodesZh,
+  ...operationsZh,
   ...overviewZh,
   ...promptsZh,
   ...retentionZh,
@@ -71,6 +74,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...keysEn,
   ...loginEn,
   ...nodesEn,
+  ...operationsEn,
   ...overviewEn,
   ...promptsEn,
   ...retentionEn,

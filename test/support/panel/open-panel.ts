@@ -19,6 +19,7 @@ import type { PasswordsPort } from '../../../web-admin/auth/passwords.js';
 import { SessionTokens } from '../../../web-admin/auth/session-tokens.js';
 import { LiveMonitor, type PeersPort } from '../../../web-admin/site-state/live-monitor.js';
 import type { NodeSnapshot } from '../../../web-admin/site-state/node-snapshot.js';
+import { Operations } from '../../../web-admin/features/operations/operations.js';
 import type { PromptsPort } from '../../../web-admin/features/prompts/prompt-port.js';
 import { PublicKeys } from '../../../web-admin/auth/panel-keys.js';
 import { buildServer, type PanelOptions } from '../../../web-admin/server.js';
@@ -79,6 +80,7 @@ export interface RecordedCommand {
 
 export interface OpenedPanel {
   readonly server: ReturnType<typeof buildServer>;
+  readonly operations: Operations;
   readonly identity: Identity;
   readonly live: LiveMonitor;
   readonly store: FakeIdentityStore;
@@ -323,11 +325,15 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
     log,
   });
   const [filters, records]: [CallFilter[], KnownCall[]] = [[], []];
+  const database = setup.database ?? new FakeStore();
+  const file = { read: async () => undefined, write: async () => undefined };
+  const operations = new Operations({ file, store: database, identity, audit, peers, clock, log });
   const server = buildServer(
     {
       status,
       identity,
       audit,
+      operations,
       live,
       commands,
       peers,
@@ -335,7 +341,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
       log,
       records: makeRecords(records, filters),
       prompts,
-      store: setup.database ?? new FakeStore(),
+      store: database,
       vaults,
       archives,
       credentials: async () => (credentials ??= createTestCa()(`admin.${nodeId}`)),
@@ -350,6 +356,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   );
   return {
     server,
+    operations,
     identity,
     live,
     store,

@@ -84,7 +84,7 @@ export const SITE_API = {
     bodyBytesMax: CONFIG_BYTES_MAX,
     body: Type.Object(
       {
-        service: Type.Enum(['calls', 'node']),
+        service: Type.Enum(['calls', 'node', 'admin']),
         method: text(40, 'Enter the method name.'),
         params: Type.Unsafe<Readonly<Record<string, unknown>>>({
           type: 'object',

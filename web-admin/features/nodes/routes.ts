@@ -29,6 +29,7 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
     'runTestCall',
     'routingDryRun',
   ]),
+  admin: new Set<MethodName<Contracts['admin']>>(['abortHere']),
   node: new Set<MethodName<Contracts['node']>>(['move', 'restart', 'confirm']),
 };
 

@@ -16,6 +16,12 @@ const FIXES: Readonly<Record<string, string>> = {
   'Paste a certificate in PEM format, or leave it empty.': '请粘贴 PEM 格式的证书，或留空。',
   'Enter a number of days from 1 to 36500.': '请填写 1 至 36500 之间的天数。',
 
+  // Operations.
+  'Use an ID from the list of operations.': '请使用操作列表中的 ID。',
+  'Use the kind of an operation, such as healthCheck.': '请填写操作类型，例如 healthCheck。',
+  'Give the parameters as an object of texts.': '请以对象形式给出参数，各值均为文本。',
+  'Use a short text.': '请填写简短的文本。',
+
   // General.
   'Remove it.': '请删除该项。',
   'Use true or false.': '请填写 true 或 false。',

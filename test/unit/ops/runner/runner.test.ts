@@ -150,11 +150,24 @@ spec('operation runner', (it) => {
     assert.is(await codeOf(b.start(REQUEST)), 'accepted');
   });
 
+  it('does not resume its own operation from an outdated record', async () => {
+    const site = new Site();
+    const killed = await site.open('a');
+    const operation = await killed.start(REQUEST);
+    killed.stop();
+    await site.operations.claim({ ...operation, nodeId: 'b', term: 2 });
+    site.operations.find = () => Promise.resolve(operation);
+    site.operations.findUnfinished = () => Promise.resolve([operation]);
+    await site.open('a');
+    assert.equal(await site.outcomes(), []);
+    assert.equal(site.effects, []);
+  });
+
   it('stops when another node has resumed its operation', async () => {
     const site = new Site();
-    const operation = await (await site.open('a', { isLocal: true })).start(REQUEST);
+    const operation = await (await site.open('a')).start(REQUEST);
     await site.clock.advance(STEP_MS / 2);
-    await site.operations.claim({ ...operation, nodeId: 'b', term: 2 });
+    await site.operations.claim({ ...operation, nodeId: 'b', term: 2, state: 'passed' });
     assert.equal(await site.outcomes(), []);
     assert.equal(site.effects, ['a one']);
   });

@@ -1,0 +1,97 @@
+/** What the commands that go through the local panel share: its socket, and following an operation. */
+import type { Command } from 'commander';
+import { RealClock } from '../../cluster/base/clock.js';
+import { isOperatingError } from '../../cluster/base/errors.js';
+import { socketClient, type Client, type Contract } from '../../cluster/contracts/contract.js';
+import { DEFAULTS } from '../../firmware-config/defaults/defaults.js';
+import type { DescribedOperation, OperationsContract, StepText } from '../runner/contract.js';
+import { isFinished } from '../runner/plan.js';
+
+export interface PanelOptions {
+  readonly socket: string;
+  readonly json?: true;
+}
+
+const DEADLINE_MS = 15_000;
+const POLL_INTERVAL_MS = 300;
+/** An operation may restart the panel. */
+const PANEL_RETURN_MS = 120_000;
+
+const MARKS: Readonly<Record<StepText['state'], string>> = {
+  pending: '',
+  running: '...',
+  done: 'ok',
+  failed: 'FAILED',
+  undone: 'undone',
+  undoFailed: 'NOT UNDONE',
+};
+
+/** Adds a command with the options `--json` and `--socket`. */
+export function addPanelCommand(parent: Command, usage: string, description: string): Command {
+  return parent
+    .command(usage)
+    .description(description)
+    .option('--json', 'print the result as JSON')
+    .option('--socket <file>', "the panel's local socket", `${DEFAULTS.paths.run}/admin/admin.sock`);
+}
+
+export function panelClient<C extends Contract>({ socket }: PanelOptions): Client<C> {
+  return socketClient<C>({ path: socket, deadlineMs: DEADLINE_MS, clock: new RealClock() });
+}
+
+/** The name under which a command appears among the participants of an operation. */
+export function consoleUser(): string {
+  return `${process.env['SUDO_USER'] ?? 'root'} (console)`;
+}
+
+function formatStep({ state, title, duration, findings, failure }: StepText): string {
+  const details = state === 'undone' ? [] : [...findings, failure].filter(Boolean);
+  const head = `${MARKS[state].padEnd(7)} ${title}${duration === '' ? '' : ` (${duration})`}`;
+  return [head, ...details.map((line) => `          ${line}`)].join('\n');
+}
+
+/**
+ * Prints the steps of an operation as they finish, or with `--json` its final record. Sets the exit code to 1 unless it
+ * passes. Ctrl-C aborts the operation; a second one only stops following it.
+ */
+export async function followOperation(operationId: string, options: PanelOptions): Promise<void> {
+  const panel = panelClient<OperationsContract>(options);
+  const clock = new RealClock();
+  const print = (line: string): void => {
+    if (options.json !== true) process.stdout.write(`${line}\n`);
+  };
+  process.once('SIGINT', () => {
+    process.stderr.write('Aborting. Press Ctrl-C again to leave without waiting.\n');
+    panel('abort', { operationId, by: consoleUser() }).catch((error: unknown) => {
+      process.stderr.write(`Not aborted: ${(error as Error).message}\n`);
+    });
+  });
+  const read = async (): Promise<DescribedOperation> => {
+    const endMs = clock.monotonicMs() + PANEL_RETURN_MS;
+    for (;;) {
+      try {
+        return await panel('operation', { operationId });
+      } catch (error) {
+        if (!isOperatingError(error) || !error.code.startsWith('RPC_') || clock.monotonicMs() > endMs)
+          throw error;
+        await clock.sleep(POLL_INTERVAL_MS);
+      }
+    }
+  };
+  const shown = new Map<string, StepText['state']>();
+  print(`${(await read()).title}, operation ${operationId}`);
+  for (;;) {
+    const { operation, title, steps } = await read();
+    for (const step of steps) {
+      if (step.state !== (shown.get(step.id) ?? 'pending')) print(formatStep(step));
+      shown.set(step.id, step.state);
+    }
+    if (isFinished(operation)) {
+      print(`${title}: ${operation.state}`);
+      if (options.json === true) process.stdout.write(`${JSON.stringify(operation, null, 2)}\n`);
+      if (operation.state !== 'passed') process.exitCode = 1;
+      return;
+    }
+    await clock.sleep(POLL_INTERVAL_MS);
+  }
+}
