@@ -121,8 +121,8 @@ export class Execution {
 
   async #runStep(step: Step): Promise<void> {
     const { clock } = this.#options;
-    // An abort may have arrived while the previous step was being saved.
-    if (this.#operation.state !== 'running') return;
+    // An abort or a stop may have arrived since the previous step.
+    if (this.#operation.state !== 'running' || this.#isAbandoned) return;
     const interrupt = (this.#interrupt = new AbortController());
     const startedMs = clock.monotonicMs();
     await this.#saveStep(step, { state: 'running', startedWallMs: Math.floor(clock.wallMs()) });
