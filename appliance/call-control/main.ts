@@ -21,7 +21,7 @@ import { socketClient } from '../../cluster/contracts/contract.js';
 import type { SipEngineContract } from '../../cluster/contracts/sip-engine.js';
 import { RedisLiveRecords } from '../../cluster/live-state/redis-live-records.js';
 import type { RelayRecords } from '../../cluster/live-state/relay-records.js';
-import { findSiteRole, isIsolated } from '../../cluster/site-role/site-role-monitor.js';
+import { findSiteRole, isDrServing, isIsolated } from '../../cluster/site-role/site-role-monitor.js';
 import { dispatchSettingsOf } from '../../firmware-config/derive/dispatch-settings.js';
 import { createPinningRule } from '../../firmware-config/derive/media-networks.js';
 import { panelFiles } from '../../firmware-config/paths/panel-files.js';
@@ -45,6 +45,7 @@ import { openPartner } from './replication/open-partner-link.js';
 import { openSrtpSync, openPartnerRecords } from './replication/open-srtp-sync.js';
 import { openRecorder } from './recording/open-recorder.js';
 import { openReconciler } from './failover/open-reconciler.js';
+import { openSiteRecovery } from './failover/open-site-recovery.js';
 import type { Reconciler } from './failover/reconciler.js';
 import {
   AddressOwnership,
@@ -189,8 +190,18 @@ function storedCallbacks({ control, takeover, store, clock, log }: StoredParts):
   });
 }
 
-function siteRoleChecks(file: string): Pick<CallControlOptions, 'isIsolated' | 'isFenced'> {
-  return { isIsolated: () => isIsolated(file), isFenced: () => findSiteRole(file) === 'fenced' };
+function siteRoleChecks({
+  node,
+  own,
+}: ApplianceConfigs): Pick<CallControlOptions, 'isDrSite' | 'isStandby' | 'isIsolated' | 'isFenced'> {
+  const file = siteRoleFile(node);
+  const isDrSite = own.location === 'dr';
+  return {
+    isDrSite,
+    isStandby: () => isDrSite && !isDrServing(file),
+    isIsolated: () => isIsolated(file),
+    isFenced: () => findSiteRole(file) === 'fenced',
+  };
 }
 
 function startCalls(control: CallControlParts, clock: SteadyClock): void {
@@ -285,6 +296,7 @@ async function main(): Promise<void> {
   const configs = await readApplianceConfigs(process.argv.slice(2));
   const { site, node, own } = configs;
   const [clock, rng] = [new SteadyClock(new RealClock()), systemRng()];
+  const startedMs = clock.monotonicMs();
   const log = openLog({ name: 'calls', node: own.id, level: node.logLevel });
   const secret = await readSecret(sipEngineFiles(node).controlSecret, clock, log);
   const secrets = await readTrunkSecrets(configs.telephony, log);
@@ -315,7 +327,6 @@ async function main(): Promise<void> {
   const control: CallControlParts = composeCallControl({
     ...(partner === undefined ? {} : { partner }),
     node: own.id,
-    isStandby: own.location === 'dr',
     telephony,
     routing,
     ports: site.ports,
@@ -325,6 +336,7 @@ async function main(): Promise<void> {
     rng,
     log,
     observer: records,
+    onLogin: store.records.login.bind(store.records),
     liveRecords,
     nextCallId: nextId,
     dispatch: dispatchSettingsOf(telephony, routing),
@@ -333,7 +345,7 @@ async function main(): Promise<void> {
     recorder: openRecorder(configs, clock),
     credentialsOf: (id) => secrets.get(id),
     onReplicas: (listeners) => void reconciler.onPartner(listeners),
-    ...siteRoleChecks(siteRoleFile(node)),
+    ...siteRoleChecks(configs),
     openToneParty: (hz) => ToneParty.open(own.address, hz, clock, rng),
   });
   await media.start();
@@ -388,11 +400,25 @@ async function main(): Promise<void> {
     log,
   });
   const selfTest = openSelfTest({ node: own.id, control, reconciler, media, liveRecords, clock, rng, log });
+  const siteRecovery = openSiteRecovery(configs, {
+    control,
+    store,
+    past,
+    ownership: generation,
+    settled: () => Promise.all([adopted, takeover.settled]),
+    startedMs,
+    clock,
+    log,
+  });
   // The previous process's calls must be loaded before changes of address ownership are applied to them.
   void Promise.all([past, takeover.restore()]).then(() => {
     generation.start();
+    // A node without a partner always holds its address, and no ownership record says so.
+    if (partner !== undefined) return;
+    control.registrar.setHeld(own.id, true);
+    stored.onHolder(own.id, true);
   });
-  for (const part of [runtimeConfig, reconciler, counters, selfTest]) void part.start();
+  for (const part of [runtimeConfig, reconciler, counters, selfTest, siteRecovery]) void part.start();
   void closeLeftOver({ past, adopted, control, takeover, liveRecords, records: store.records, clock });
 
   const rejectedMedia = new RejectedMediaMonitor({
@@ -412,11 +438,12 @@ async function main(): Promise<void> {
     runtimeConfig,
     reconciler,
     takeover,
+    siteRecovery,
     clock,
     log,
   });
 
-  const calls = [selfTest, stored, control, signalling, media, generation, partner];
+  const calls = [selfTest, siteRecovery, stored, control, signalling, media, generation, partner];
   stopOnSignal([notify, engine, runtimeConfig, reconciler, counters, recordings, ...calls], () =>
     Promise.all([liveRecords.close(), admin.close(), store.stop()]),
   );

@@ -158,6 +158,37 @@ export interface ControlRejectedMedia {
   readonly sinceWallMs: number;
 }
 
+/** What the promotion and failback plans need to know about call control on a DR node. */
+export interface ControlDrStatus {
+  /** Whether ordinary calls are accepted. Follows the site role file at once. */
+  readonly isServing: boolean;
+  /** The trunks to which this node is registered. On standby it becomes empty once the carriers have been told. */
+  readonly registeredTrunkIds: readonly string[];
+  /** The trunks with `drWay: registers` that have not accepted a registration yet. Empty on standby. */
+  readonly unregisteredTrunkIds: readonly string[];
+  /** Connected, ringing and queued calls. A failback waits for 0. */
+  readonly calls: number;
+  /** Ready agents whose phones are registered here. */
+  readonly seatsReady: number;
+  /** What was taken over from the store since the promotion; null until the store has been read. */
+  readonly recovered: {
+    readonly logins: number;
+    readonly callbacks: number;
+    readonly closedCdrs: number;
+  } | null;
+}
+
+/** The result of a test call to the hospital's ordinary number. */
+export interface ControlSiteTest {
+  readonly number: string;
+  readonly trunkId: string;
+  /** `ok`, or how far the call got: `notSent`, `notAnswered`, `notReturned`, `silentIn` or `silentOut`. */
+  readonly outcome: string;
+  /** The SIP status that ended the call. */
+  readonly status?: number;
+  readonly returnedMs?: number;
+}
+
 export interface ControlStatus {
   readonly calls: number;
   readonly opened: number;
@@ -169,6 +200,8 @@ export interface ControlStatus {
   /** Whether the partner has a replica of the SIP engine's dialog state; null if unknown. */
   readonly replicas?: { readonly isHeld: boolean; readonly sinceWallMs: number } | null;
   readonly isDraining?: boolean;
+  /** This is a DR node that has been promoted and serves the hospital. */
+  readonly isDrServing?: boolean;
   /** More ordinary calls are arriving than the node can serve. */
   readonly isOverloaded?: boolean;
   readonly rejectedMedia?: readonly ControlRejectedMedia[];

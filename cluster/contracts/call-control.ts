@@ -6,8 +6,10 @@ import type { ConfigVersion } from '../store/config/config-versions-port.js';
 import type { ControlConfig, ControlDirectory, ControlDryRun, RuleReason } from './call-control-config.js';
 import type {
   ControlCall,
+  ControlDrStatus,
   ControlEntry,
   ControlSeat,
+  ControlSiteTest,
   ControlSnapshot,
   ControlStatus,
   ControlTest,
@@ -113,6 +115,14 @@ export const CALL_CONTROL_CONTRACT = {
   testCalls: method({}).returns<{ readonly isOn: boolean; readonly tests: readonly ScheduledTest[] }>(),
   /** Places a test call and returns when it has ended. */
   runTestCall: method({ number: shortText, trunk: shortText }).returns<ScheduledTest>(),
+
+  /** For a DR node. The role itself is set by the node service (cluster/site-role). */
+  drStatus: method({}).returns<ControlDrStatus>(),
+  /**
+   * Calls the hospital's ordinary number over a trunk, by default the first that is up, and checks that the carrier
+   * delivers it to this site with audio both ways. Returns within 8 s. No seat rings here, and a fenced site rejects it.
+   */
+  runSiteTestCall: method({ trunk: optional(shortText) }).returns<ControlSiteTest>(),
 
   routing: method({}).returns<ControlConfig<Routing>>(),
   routingVersions: listVersions,

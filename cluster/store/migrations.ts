@@ -78,6 +78,15 @@ const QUEUE_ENTRIES = `CREATE TABLE queue_entries (
   changed_wall_ms INTEGER NOT NULL
 )`;
 
+/** One row per seat. The generation is always 0, because generations are not comparable between sites. */
+const SEAT_LOGINS = `CREATE TABLE seat_logins (
+  seat_id TEXT NOT NULL PRIMARY KEY,
+  generation INTEGER NOT NULL,
+  revision INTEGER NOT NULL,
+  agent_id TEXT,
+  not_ready_reason TEXT
+)`;
+
 const CONFIG_VERSIONS = `CREATE TABLE config_versions (
   kind TEXT NOT NULL,
   version INTEGER NOT NULL,
@@ -333,6 +342,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 6, statements: KEY_CUSTODY },
   { version: 7, statements: AUDIT_LOG },
   { version: 8, statements: OPERATIONS },
+  { version: 9, statements: [SEAT_LOGINS] },
 ];
 
 const SCHEMA_VERSION =

@@ -5,6 +5,7 @@
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
+import type { LoginRecord } from '../../../cluster/store/cdr/site-recovery-port.js';
 import { dispatchNodeOfSeat } from '../../../firmware-config/derive/dispatch-settings.js';
 import type { Telephony, TelephonyAgent, TelephonySeat } from '../../../firmware-config/schema/telephony.js';
 import { AgentCommands, type CommandOutcome } from './agent-commands.js';
@@ -16,6 +17,7 @@ import {
   type AgentEvent,
   type AgentState,
 } from './model/agent-state.js';
+import { loginOf, stateOfLogin, withLoginRevision } from './model/login.js';
 import type { FeatureCommand } from '../routing/model/feature-codes.js';
 import type { PinAttempts } from './model/pin-attempts.js';
 import type { RegisterAnswer, RegisterRequest } from '../ports/signalling-port.js';
@@ -38,6 +40,8 @@ export interface SeatListener {
    * @param attempts undefined to delete the record.
    */
   onPinAttempts(id: string, attempts: PinAttempts | undefined): void;
+  /** An agent has logged in or out, or has become ready or not ready. */
+  onLogin(login: LoginRecord): void;
   /** The partner has reported the state of a seat that it dispatches. */
   onMirrored(): void;
   /**
@@ -59,7 +63,7 @@ export interface SeatRegistryOptions {
    * True on the DR site, which also dispatches the hospital's seats for callers who reach no other node (continuity
    * rule 19e).
    */
-  readonly isStandby: boolean;
+  readonly isDrSite: boolean;
   readonly isPartnerUp: () => boolean;
   /** Whether the call is on this node. */
   readonly isOurCall: (callId: string) => boolean;
@@ -219,6 +223,33 @@ export class SeatRegistry {
     // Persist the seat in this node's own live state, because the partner's is not read again (rule 11).
     this.#persist(entry);
     this.#notifyAcd(entry);
+  }
+
+  /**
+   * Applies a login from the store, unless the seat has a newer one.
+   * @returns `later` while the seat is in a call or dispatched by the partner, or its phone is not registered.
+   */
+  restoreLogin(login: LoginRecord): 'loggedIn' | 'done' | 'later' {
+    const { clock, listener, log } = this.#options;
+    const { seatId, agentId, revision } = login;
+    const entry = this.#seats.get(seatId);
+    if (entry === undefined || revision <= loginOf(entry.state).revision) return 'done';
+    if (!this.#isOurs(entry) || this.isBusy(seatId) || entry.state.name === 'wrapUp') return 'later';
+    const hasMoved = [...this.#seats.values()].some(
+      ({ state }) => state.agentId === agentId && loginOf(state).revision > revision,
+    );
+    if (agentId !== null && (hasMoved || !this.#agents.has(agentId))) {
+      const logout = { seatId, agentId: null, notReadyReason: null, revision: revision + 1 };
+      listener.onLogin(logout);
+      return this.restoreLogin(logout);
+    }
+    if (agentId !== null && !isReachable(entry, clock.wallMs())) return 'later';
+    entry.state = stateOfLogin(login, clock.wallMs());
+    if (agentId !== null) this.#leaveOtherSeats(entry, agentId);
+    this.#persist(entry);
+    this.#notifyAcd(entry);
+    log.info({ seat: seatId, state: entry.state.name }, 'seat restored from the store');
+    return agentId === null ? 'done' : 'loggedIn';
   }
 
   /** Frees every seat that is in no call. Call this once all active calls are known. */
@@ -499,7 +530,7 @@ export class SeatRegistry {
   }
 
   #homeNodeIdOf(seat: TelephonySeat): string {
-    const isPrimarySiteSeat = this.#options.isStandby && !this.nodes.includes(seat.dispatchNode ?? '');
+    const isPrimarySiteSeat = this.#options.isDrSite && !this.nodes.includes(seat.dispatchNode ?? '');
     return dispatchNodeOfSeat(isPrimarySiteSeat ? { extension: seat.extension } : seat, this.nodes);
   }
 
@@ -516,7 +547,8 @@ export class SeatRegistry {
     const { wrapUpMs } = telephony;
     const { state, effects } = nextAgentState(entry.state, event, clock.wallMs(), { wrapUpMs });
     const hasChanged = entry.state !== state;
-    entry.state = state;
+    entry.state = withLoginRevision(entry.state, state, clock.wallMs());
+    if (entry.state !== state) this.#options.listener.onLogin(loginOf(entry.state));
     if (hasChanged) this.#persist(entry);
     for (const effect of effects) this.#run(entry, effect, event);
   }

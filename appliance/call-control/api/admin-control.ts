@@ -19,7 +19,7 @@ import type { TrunkRegistrar } from '../trunks/trunk-registration.js';
 
 export interface AdminControl {
   readonly acd: Pick<Acd, 'state'>;
-  readonly admission: Pick<Admission, 'drain' | 'isDraining'>;
+  readonly admission: Pick<Admission, 'drain' | 'isDraining' | 'isDrServing'>;
   readonly callbacks: Pick<CallbackService, 'giveUp'>;
   readonly calls: Pick<CallRegistry, 'opened' | 'states'>;
   readonly dialPlan: Pick<DialPlan, 'routing'>;
@@ -33,7 +33,7 @@ export interface AdminControl {
   readonly recording: Pick<CallRecording, 'alarms' | 'statusOf'>;
   readonly registrar: Pick<TrunkRegistrar, 'list'>;
   readonly seats: Pick<SeatRegistry, 'findSeat' | 'list' | 'nodes'>;
-  readonly tests: Pick<TestCalls, 'list' | 'run'>;
+  readonly tests: Pick<TestCalls, 'list' | 'run' | 'runToSite'>;
   readonly triggers: Pick<Triggers, 'trigger' | 'undo'>;
   readonly trunks: Pick<TrunkMonitor, 'list'>;
 }

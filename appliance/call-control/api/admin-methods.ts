@@ -9,6 +9,7 @@ import {
 import type { ControlDirectory } from '../../../cluster/contracts/call-control-config.js';
 import type {
   ControlCall,
+  ControlDrStatus,
   ControlStatus,
   ControlTrunk,
 } from '../../../cluster/contracts/call-control-status.js';
@@ -37,6 +38,7 @@ import type { TriggerInput } from '../routing/model/decide-trigger.js';
 import type { RoutingConfig } from '../routing/model/routing-types.js';
 import type { RuntimeConfig } from '../config/open-config.js';
 import type { Reconciler } from '../failover/reconciler.js';
+import type { SiteRecovery } from '../failover/site-recovery.js';
 import type { Takeover } from '../failover/takeover.js';
 
 export interface AdminParts {
@@ -48,6 +50,7 @@ export interface AdminParts {
   readonly reconciler: Pick<Reconciler, 'findings'>;
   readonly engine: Pick<DialogSyncMonitor, 'replicas'>;
   readonly takeover: Pick<Takeover, 'notes'>;
+  readonly siteRecovery: Pick<SiteRecovery, 'recovered'>;
   readonly rejectedMedia: Pick<RejectedMediaMonitor, 'list' | 'onFlows'>;
 }
 
@@ -155,18 +158,37 @@ async function withPinHash({ pin, ...change }: StaffChangeRequest): Promise<Staf
   return { ...change, agent: { ...change.agent, pinHash } };
 }
 
+function countReadySeats({ seats }: AdminControl): number {
+  return seats.list().filter(({ state, isReachable }) => state === 'ready' && isReachable).length;
+}
+
+function drStatusOf({ control, siteRecovery }: AdminParts): ControlDrStatus {
+  const trunkIdsWhere = (isRegistered: boolean): readonly string[] => {
+    const matching = control.registrar.list().filter((one) => one.isRegistered === isRegistered);
+    return [...new Set(matching.map(({ trunkId }) => trunkId))];
+  };
+  return {
+    isServing: control.admission.isDrServing,
+    registeredTrunkIds: trunkIdsWhere(true),
+    unregisteredTrunkIds: trunkIdsWhere(false),
+    calls: control.calls.states.length,
+    seatsReady: countReadySeats(control),
+    recovered: siteRecovery.recovered ?? null,
+  };
+}
+
 function statusOf(parts: AdminParts): Unserialised<ControlStatus> {
   const { control, media, store, liveRecords, runtimeConfig, reconciler, engine, takeover } = parts;
   return {
     calls: control.calls.states.length,
     opened: control.calls.opened,
     waiting: Object.keys(control.acd.state.entries).length,
-    seatsReady: control.seats.list().filter(({ state, isReachable }) => state === 'ready' && isReachable)
-      .length,
+    seatsReady: countReadySeats(control),
     isMediaReachable: media.isReachable && !media.isHung,
     isEngineConnected: control.engine.isConnected,
     replicas: engine.replicas,
     isDraining: control.admission.isDraining,
+    isDrServing: control.admission.isDrServing,
     isOverloaded: control.load.isOverloaded,
     partner: control.hasPartner ? control.partner.status : null,
     tests: control.tests.list(),
@@ -298,6 +320,9 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     },
     testCalls: () => ({ isOn: telephony.testCallsEverySeconds > 0, tests: control.tests.list() }),
     runTestCall: (params) => control.tests.run(params.number, params.trunk),
+    drStatus: () => drStatusOf(parts),
+    runSiteTestCall: ({ trunk }) =>
+      control.tests.runToSite(trunk ?? control.trunks.list().find(({ isUp }) => isUp === true)?.trunkId),
     undoEmergency: (params) => ({ isUndone: control.triggers.undo(callOf(params).callId) }),
     endCallback: (params) => ({ isEnded: control.callbacks.giveUp(params.call) }),
   };

@@ -59,6 +59,11 @@ export class CallbackCalls {
     return isCalled || entryId in acd.state.entries || callbacks.hasRecorded(entryId);
   }
 
+  /** Whether a caller with this number is queued or connected on this node. */
+  isOnTheLine(number: string): boolean {
+    return number !== '' && this.#findCaller(number) !== undefined;
+  }
+
   /** Counts the callback requests of these departments on both nodes. */
   countWaiting(departments: readonly string[]): number {
     const waiting = Object.values(this.#options.acd.state.entries).filter(

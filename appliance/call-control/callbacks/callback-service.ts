@@ -15,6 +15,7 @@
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { CallbackRecord } from '../../../cluster/store/cdr/cdr-port.js';
+import { ANY_HOME_NODE, type CutOffCall } from '../../../cluster/store/cdr/site-recovery-port.js';
 import type { CallState, CallbackRequest, QueuePosition, Target } from '../calls/model/call-types.js';
 import type { MediaPort } from '../ports/media-port.js';
 import { openCall } from '../calls/model/next-call-state.js';
@@ -127,8 +128,11 @@ export class CallbackService implements LegOwner {
 
   /** Whether the caller's number is known and may be called back. */
   canCallBack(state: CallState): boolean {
-    const number = numberOf(state);
-    return /^\+?\d{3,20}$/.test(number) && this.#options.mayCall(number, isUrgent(state));
+    return this.#isCallable(numberOf(state), isUrgent(state));
+  }
+
+  #isCallable(number: string, isEmergency: boolean): boolean {
+    return /^\+?\d{3,20}$/.test(number) && this.#options.mayCall(number, isEmergency);
   }
 
   /** Creates a callback request that keeps the caller's queue position. */
@@ -211,6 +215,40 @@ export class CallbackService implements LegOwner {
     this.keep(state, { ...known, priority: known.priority + LOST_PRIORITY, trigger }, 'lost');
   }
 
+  /**
+   * Creates a callback for a call that is known only from its CDR.
+   * @returns false if the call was in no department or its number cannot be called.
+   */
+  requestForCutOffCall(call: CutOffCall, via: Pick<Callback, 'trunkId' | 'homeNodeId'>): boolean {
+    const { callId: ofCallId, callbackNumber: number, department: departmentId, isEmergency } = call;
+    if (departmentId === null || !this.#isCallable(number, isEmergency)) return false;
+    const { nextCallId, clock } = this.#options;
+    const queuePosition = {
+      departmentId,
+      priority: call.priority + LOST_PRIORITY,
+      skills: [],
+      arrivedWallMs: call.openedWallMs,
+      trigger: isEmergency ? 'lost' : undefined,
+    };
+    this.#add(nextCallId(), queuePosition, {
+      ...via,
+      number,
+      reason: 'lost',
+      ofCallId,
+      attempts: 0,
+      dueWallMs: clock.wallMs(),
+    });
+    return true;
+  }
+
+  /** Leaves the waiting requests in the store for the primary site, on failback. */
+  giveBack(): void {
+    for (const kept of [...this.#pending.values()]) {
+      this.#leaveQueue(kept.entryId);
+      this.#record({ ...kept, callback: { ...kept.callback, homeNodeId: ANY_HOME_NODE } }, 'waiting');
+    }
+  }
+
   /** Restores a callback request from the previous process, or from the partner after its address has moved here. */
   restore(entry: QueueEntry): void {
     const { callback, callId: entryId, departmentId, priority, skills, arrivedWallMs, emergency } = entry;
@@ -238,11 +276,12 @@ export class CallbackService implements LegOwner {
   /**
    * Restores a callback request from the store after both nodes lost power. Live state is then gone and generations
    * have restarted, so the store would reject updates to the old record as stale. The request therefore continues under
-   * a new ID.
+   * a new ID. The same applies to a request of the other site.
+   * @param homeNodeId Home node of the service address that the request belongs to from now on.
    */
-  restoreFromStore(record: CallbackRecord): void {
+  restoreFromStore(record: CallbackRecord, homeNodeId = record.homeNodeId): void {
     const { entryId, callId: ofCallId, department: departmentId, priority, skills, trigger } = record;
-    const { number, trunkId, reason, homeNodeId, attempts, arrivedWallMs } = record;
+    const { number, trunkId, reason, attempts, arrivedWallMs } = record;
     const queuePosition = { departmentId, priority, skills, trigger, arrivedWallMs };
     this.#add(this.#options.nextCallId(), queuePosition, {
       number,

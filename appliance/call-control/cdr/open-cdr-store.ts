@@ -19,6 +19,8 @@ import {
 import { RefusedFile } from '../../../cluster/store/refused-file.js';
 import { RqliteCdrs } from '../../../cluster/store/cdr/rqlite-cdrs.js';
 import { RqliteCallbacks } from '../../../cluster/store/cdr/rqlite-callbacks.js';
+import { RqliteSiteRecovery } from '../../../cluster/store/cdr/rqlite-site-recovery.js';
+import type { SiteRecoveryPort } from '../../../cluster/store/cdr/site-recovery-port.js';
 import { RqliteConfigVersions } from '../../../cluster/store/config/rqlite-config-versions.js';
 import { RqliteClient } from '../../../cluster/store/rqlite-client.js';
 
@@ -38,6 +40,7 @@ export interface OpenRecordsOptions {
 export interface OpenedRecords {
   readonly records: OutboxCdrs;
   readonly callbacks: CallbackReadPort;
+  readonly recovery: SiteRecoveryPort;
   readonly past: CdrReadPort;
   readonly configVersions: ConfigVersionsPort;
   status(): { readonly backlog: Backlog; readonly journal: OutboxStatus };
@@ -77,6 +80,7 @@ export async function openRecords(options: OpenRecordsOptions): Promise<OpenedRe
   return {
     records,
     callbacks: new RqliteCallbacks(read),
+    recovery: new RqliteSiteRecovery(read),
     past: new RqliteCdrs(read),
     configVersions: new RqliteConfigVersions({ ...read, clock }),
     status: () => ({ backlog: writer.backlog(), journal: outbox.status() }),

@@ -113,6 +113,9 @@ interface Notice extends TestNotice {
   readonly isOfPartner: boolean;
 }
 
+type DialResult = Pick<TestCallStatus, 'status' | 'returnedMs'> & { readonly outcome: TestOutcome };
+
+const EXTERNAL_NUMBER = /^\+\d+$/;
 const OUT_HZ = 750;
 const BACK_HZ = 1150;
 const ANSWER_TIMEOUT_MS = 5000;
@@ -149,7 +152,7 @@ export class TestCalls {
     const isOverdue = ({ atWallMs = this.#startedWallMs }: TestCallStatus): boolean =>
       everyMs > 0 && clock.wallMs() - atWallMs > PERIODS_MAX * everyMs;
     const numbers = routing().numbers.filter(
-      ({ isEmergency, number }) => isEmergency && /^\+\d+$/.test(number),
+      ({ isEmergency, number }) => isEmergency && EXTERNAL_NUMBER.test(number),
     );
     return numbers.flatMap(({ number }) =>
       telephony.trunks.map(({ id: trunkId }) => {
@@ -171,10 +174,40 @@ export class TestCalls {
         problem: 'it is not configured for test calls',
         fix: 'Choose a number and a trunk from the list of test calls.',
       });
+    return this.#runAlone(() => this.#test(number, trunk));
+  }
+
+  /**
+   * Tests whether the carrier delivers ordinary calls to this site. An emergency number would not show that, because a
+   * fenced or standby site accepts it.
+   * @param trunkId Defaults to the first trunk.
+   * @throws CALLS_BAD_COMMAND for an unknown trunk, or CALLS_TEST_IN_PROGRESS if another test is running.
+   */
+  async runToSite(
+    trunkId: string | undefined,
+  ): Promise<DialResult & Pick<TestCallStatus, 'number' | 'trunkId'>> {
+    const { telephony, routing } = this.#options;
+    const trunk = telephony.trunks.find(({ id }) => trunkId === undefined || id === trunkId);
+    if (trunk === undefined)
+      throw applianceErrors.CALLS_BAD_COMMAND({
+        field: 'trunk',
+        problem: 'it is not configured',
+        fix: 'Use the ID of a configured trunk.',
+      });
+    const { numbers } = routing();
+    const ordinary = numbers.find(({ isEmergency, number }) => !isEmergency && EXTERNAL_NUMBER.test(number));
+    const number =
+      ordinary?.number ?? normaliseNumber(trunk.callerId, routing().numberPlan) ?? trunk.callerId;
+    const result = { number, trunkId: trunk.id, ...(await this.#runAlone(() => this.#dial(number, trunk))) };
+    this.#log[result.outcome === 'ok' ? 'info' : 'warn'](result, 'test call to this site');
+    return result;
+  }
+
+  async #runAlone<Result>(test: () => Promise<Result>): Promise<Result> {
     if (this.#isRunning) throw applianceErrors.CALLS_TEST_IN_PROGRESS({});
     this.#isRunning = true;
     try {
-      return await this.#test(number, trunk);
+      return await test();
     } finally {
       this.#isRunning = false;
     }
@@ -260,10 +293,7 @@ export class TestCalls {
     return result;
   }
 
-  async #dial(
-    number: string,
-    trunk: TelephonyTrunk,
-  ): Promise<Pick<TestCallStatus, 'status' | 'returnedMs'> & { readonly outcome: TestOutcome }> {
+  async #dial(number: string, trunk: TelephonyTrunk): Promise<DialResult> {
     const { clock, media, signalling, openParty, nextCallId, newMediaCallId, sendToPartner } = this.#options;
     const testId = nextCallId();
     const legId = `${testId}-0`;

@@ -34,6 +34,8 @@ export interface LeftCalls extends PastCalls {
   readonly outdated: PastCalls;
   /** Home node IDs of the addresses that this node has held throughout; undefined if ownership is unknown. */
   readonly homeNodeIds: ReadonlySet<string> | undefined;
+  /** Live state held nothing of an earlier process, so the machine has just booted. */
+  readonly wasEmpty: boolean;
 }
 
 export interface RestoreOptions {
@@ -121,6 +123,7 @@ export async function restoreLiveState(options: RestoreOptions): Promise<LeftCal
       return {
         homeNodeIds:
           holdings.length === 0 ? undefined : new Set(homeNodeIds.map(({ homeNodeId }) => homeNodeId)),
+        wasEmpty: seats.size === 0 && taken.size === 0,
         calls: calls.filter(({ callId }) => !gone.has(callId)),
         entries: new Map([...entries].filter((entry) => !isOutdated(entry))),
         outdated: {

@@ -18,7 +18,8 @@ import type { OverloadControl } from './overload-control.js';
 
 export interface AdmissionOptions {
   readonly node: string;
-  readonly isStandby: boolean;
+  readonly isDrSite: boolean;
+  readonly isStandby: () => boolean;
   readonly isFenced: () => boolean;
   readonly hasPartner: boolean;
   readonly partner: {
@@ -61,6 +62,11 @@ export class Admission {
     return this.#isDraining;
   }
 
+  /** Whether this is a DR node that has been promoted. */
+  get isDrServing(): boolean {
+    return this.#options.isDrSite && !this.#options.isStandby();
+  }
+
   /**
    * Starts or stops draining. A draining node rejects new non-emergency calls with 503, which sends the carrier or
    * phone to the other address (RFC 3261 21.5.4); existing calls continue. The setting survives a process restart but
@@ -96,10 +102,11 @@ export class Admission {
     const party = partyOf(incoming, peer);
     if (plan.kind === 'queue' && plan.queuePosition.trigger !== undefined) return undefined;
     if (party.kind === 'trunk' && callbackCalls.awaitsEmergency(party)) return undefined;
-    if (isStandby)
+    if (isStandby())
       return { reason: 'standby', status: 503, retryAfterSeconds: STANDBY_RETRY_SECONDS, needsCdr: false };
     // No Retry-After, because the carrier would also withhold emergency calls for that period (RFC 3261 21.5.4).
-    if (party.kind === 'trunk' && isFenced()) return { reason: 'fenced', status: 503, needsCdr: true };
+    if (peer.kind === 'trunk' && isFenced())
+      return { reason: 'fenced', status: 503, needsCdr: peer.trunk.drWay === 'manual' };
     // An outbound call may be a call for help, so it is accepted and gets our own SDP offer.
     if (incoming.isUnreadable === true && !(plan.kind === 'dial' && plan.isOutbound))
       return { reason: 'unsupportedBody', status: 415, needsCdr: true };

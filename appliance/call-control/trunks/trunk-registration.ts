@@ -30,6 +30,8 @@ export interface TrunkRegistrarOptions {
    * Never rejects.
    */
   readonly isIsolated: () => Promise<boolean>;
+  /** Whether this is a DR site on standby, which must not be registered (continuity rule 19e). */
+  readonly isStandby: () => boolean;
   readonly newCallId: () => string;
   readonly clock: Clock;
   readonly log: Log;
@@ -53,6 +55,8 @@ const EXPIRES_SECONDS_MAX = 86_400;
 const REFRESH_MS_MIN = 10_000;
 const RETRY_MS = 2000;
 const RETRY_MS_MAX = 120_000;
+/** After this many failures a registration is left to expire. */
+const UNREGISTER_ATTEMPTS_MAX = 3;
 /** The retry that answers a challenge uses the next CSeq. */
 const CSEQ_STEP = 2;
 
@@ -83,10 +87,11 @@ export class TrunkRegistrar {
         });
   }
 
-  /** Lists the registrations of the addresses that this node holds. */
+  /** Lists the registrations of the addresses that this node holds; on standby, only those not yet removed. */
   list(): readonly TrunkRegistration[] {
+    const isStandby = this.#options.isStandby();
     const held = [...this.#registrations.values()].flatMap(({ registration, isHeld }) =>
-      isHeld ? [registration] : [],
+      isHeld && (!isStandby || registration.isRegistered) ? [registration] : [],
     );
     return held.sort((one, other) => (one.homeNodeId < other.homeNodeId ? -1 : 1));
   }
@@ -98,6 +103,16 @@ export class TrunkRegistrar {
       entry.isHeld = isHeld;
       entry.timer?.cancel();
       if (isHeld) void this.#register(entry);
+    }
+  }
+
+  /** Registers at once, or unregisters on standby. Called when the site role has changed. */
+  refresh(): void {
+    for (const entry of this.#registrations.values()) {
+      if (!entry.isHeld) continue;
+      entry.timer?.cancel();
+      entry.failures = 0;
+      void this.#register(entry);
     }
   }
 
@@ -114,6 +129,8 @@ export class TrunkRegistrar {
     const trunk = trunks.find(({ id }) => id === trunkId);
     const address = addresses.get(homeNodeId);
     if (trunk === undefined || address === undefined || entry.isAsking) return;
+    const isLeaving = this.#options.isStandby();
+    if (isLeaving && !entry.registration.isRegistered) return;
     const { host, port, transport, user = trunkId } = trunk;
     const suffix = transport === 'udp' ? '' : `;transport=${transport}`;
     const ownPort = transport === 'tls' ? ports.sipTls : ports.sip;
@@ -129,12 +146,43 @@ export class TrunkRegistrar {
       aor: `sip:${user}@${host}`,
       contact: `sip:${user}@${address}:${String(ownPort)}${suffix}`,
       localAddress: address,
-      expiresSeconds: entry.expiresSeconds,
+      expiresSeconds: isLeaving ? 0 : entry.expiresSeconds,
       credentials: credentialsOf(trunkId),
       sipCallId: entry.sipCallId,
       cseq: entry.cseq,
     });
     entry.isAsking = false;
+    if (isLeaving) this.#onUnregisterResponse(entry, status);
+    else this.#onRegisterResponse(entry, status, expiresSeconds);
+    // The site role changed while the request was under way.
+    if (isLeaving !== this.#options.isStandby()) this.refresh();
+  }
+
+  #onUnregisterResponse(entry: RegistrationState, status: number): void {
+    const { clock, log } = this.#options;
+    entry.failures += 1;
+    if (status !== 200 && entry.failures < UNREGISTER_ATTEMPTS_MAX && entry.isHeld) {
+      entry.timer = clock.schedule(RETRY_MS, () => void this.#register(entry));
+      return;
+    }
+    const { trunkId, homeNodeId } = entry.registration;
+    entry.registration = {
+      trunkId,
+      homeNodeId,
+      isRegistered: false,
+      lastStatus: 0,
+      sinceWallMs: clock.wallMs(),
+    };
+    if (status === 200) log.info({ trunkId }, 'unregistered from the carrier');
+    else
+      log.error(
+        { trunkId, status },
+        'failed to unregister; the carrier may send calls here until the registration expires',
+      );
+  }
+
+  #onRegisterResponse(entry: RegistrationState, status: number, expiresSeconds: number): void {
+    const { clock } = this.#options;
     if (status === 423 && expiresSeconds > entry.expiresSeconds && expiresSeconds <= EXPIRES_SECONDS_MAX) {
       entry.expiresSeconds = expiresSeconds;
       if (entry.isHeld) void this.#register(entry);

@@ -93,6 +93,7 @@ export function wireInbound(
     node,
     serviceAddresses,
     telephony,
+    isDrSite,
     isStandby,
     isFenced,
     media,
@@ -105,6 +106,7 @@ export function wireInbound(
   const load = new OverloadControl(clock, () => media.readSlownessMs());
   const admission = new Admission({
     node,
+    isDrSite,
     isStandby,
     isFenced,
     hasPartner,

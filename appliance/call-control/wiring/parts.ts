@@ -3,6 +3,7 @@ import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
+import type { LoginRecord } from '../../../cluster/store/cdr/site-recovery-port.js';
 import type { Telephony } from '../../../firmware-config/schema/telephony.js';
 import type { AcdBridge } from '../acd/acd-bridge.js';
 import type { Acd } from '../acd/acd.js';
@@ -42,8 +43,9 @@ import type { TrunkSelector } from '../trunks/trunk-selector.js';
 
 export interface CallControlOptions {
   readonly node: string;
-  /** True on a DR site that has not been promoted and therefore serves only emergencies (continuity rule 19e). */
-  readonly isStandby: boolean;
+  readonly isDrSite: boolean;
+  /** Whether this is a DR site that is not promoted and therefore serves only emergencies (continuity rule 19e). */
+  readonly isStandby: () => boolean;
   /** Undefined if this node has no partner. */
   readonly partner?: { readonly id: string; readonly link: PartnerLink };
   /** Service addresses of both nodes, keyed by home node ID. */
@@ -56,6 +58,8 @@ export interface CallControlOptions {
   readonly prompts: PromptResolver;
   readonly recorder: RecorderAccess;
   readonly observer: CallObserver;
+  /** Writes an agent's login to the store, without waiting. */
+  readonly onLogin: (login: LoginRecord) => void;
   readonly liveRecords: Pick<LiveRecordsPort, 'put' | 'remove'>;
   readonly nextCallId: () => string;
   readonly ports: TrunkRegistrarOptions['ports'];

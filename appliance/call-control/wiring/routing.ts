@@ -20,7 +20,7 @@ export function wireSeats(
   later: Later,
 ): Pick<Parts, 'acd' | 'seats'> {
   const { calls, legs } = parts;
-  const { node, telephony, isStandby, observer, liveRecords, clock, log } = options;
+  const { node, telephony, isDrSite, observer, liveRecords, clock, log } = options;
   const acd = new Acd({
     node,
     settings: options.dispatch,
@@ -45,7 +45,7 @@ export function wireSeats(
     telephony,
     node,
     partner: options.partner?.id,
-    isStandby,
+    isDrSite,
     isPartnerUp: () => later().partner.isUp,
     isOurCall: (callId) => calls.sessions.has(callId),
     listener: {
@@ -63,6 +63,7 @@ export function wireSeats(
         if (attempts === undefined) liveRecords.remove('pinAttempts', id);
         else liveRecords.put('pinAttempts', id, attempts);
       },
+      onLogin: options.onLogin,
       onMirrored: () => {
         later().blf.scheduleUpdate();
       },
@@ -147,7 +148,7 @@ export function wireTrunks(
   const { calls } = parts;
   const { node, serviceAddresses, telephony, credentialsOf, signalling, clock, rng, log } = options;
   const registrar = new TrunkRegistrar({
-    trunks: telephony.trunks,
+    trunks: telephony.trunks.filter(({ drWay }) => !options.isDrSite || drWay === 'registers'),
     addresses: serviceAddresses,
     ports: options.ports,
     credentialsOf,
@@ -155,6 +156,7 @@ export function wireTrunks(
     clock,
     log,
     isIsolated: options.isIsolated,
+    isStandby: options.isStandby,
     newCallId: () => `${Buffer.from(rng.bytes(12)).toString('hex')}@${node}`,
   });
   const trunks = new TrunkMonitor({ trunks: telephony.trunks, signalling, clock, log });

@@ -20,6 +20,7 @@ import type {
 } from './cdr-port.js';
 import type { AuditEntry } from '../identity/identity-port.js';
 import type { Keep, OutboxPort } from '../outbox-port.js';
+import type { LoginRecord } from './site-recovery-port.js';
 import type { CallEntries, CallEntryKind, CallRow, StepRow } from './plan-call-statements.js';
 
 export interface OutboxCdrsOptions {
@@ -116,6 +117,16 @@ export class OutboxCdrs implements CdrPort {
   callback(entry: CallbackRecord): void {
     const { node } = this.#options;
     this.#put('callback', { ...entry, node, revision: this.#stamp(), changedWallMs: this.#wallMs() });
+  }
+
+  login(login: LoginRecord): void {
+    this.#put('login', login);
+  }
+
+  /** Closes the CDR of a call that was cut off when another site was lost, with an estimated end time. */
+  closeCutOff(callId: string, endedWallMs: number): void {
+    const step = this.#newStep(callId, { kind: 'ended', detail: { reason: 'siteLost' } });
+    this.#put('call-cut-off', { step, endedWallMs: Math.floor(endedWallMs) });
   }
 
   /** Writes an audit entry that concerns no single call. */

@@ -4,6 +4,7 @@
  * steps and triggers are inserted once, and an older disposition never replaces a newer one.
  */
 import type { CallbackRecord, TriggerRecord } from './cdr-port.js';
+import type { LoginRecord } from './site-recovery-port.js';
 import type { AuditEntry } from '../identity/identity-port.js';
 import type { OutboxEntry } from '../journal-line.js';
 import { auditStatement } from '../identity/plan-panel-statements.js';
@@ -64,6 +65,9 @@ export interface CallEntries {
     readonly revision: number;
     readonly changedWallMs: number;
   };
+  readonly login: LoginRecord;
+  /** Closes the CDR of a call of a lost site. `step` is its last step. */
+  readonly 'call-cut-off': { readonly step: StepRow; readonly endedWallMs: number };
   /** An event that affects many calls, such as a takeover. */
   readonly audit: AuditEntry;
 }
@@ -164,6 +168,11 @@ function stepStatement({ call_id, step_no, wall_ms, kind, node, detail }: StepRo
   return insert('call_steps', values, 'DO NOTHING');
 }
 
+/** The revision is unchanged, so that a node that returns with its journal can still correct the row. */
+const END_CUT_OFF = `UPDATE calls SET end_reason = 'siteLost', ended_wall_ms = MAX(?, opened_wall_ms),
+  waited_ms = MAX(0, COALESCE(answered_wall_ms, ?) - opened_wall_ms),
+  talked_ms = MAX(0, COALESCE(? - answered_wall_ms, 0)) WHERE call_id = ? AND ended_wall_ms IS NULL`;
+
 type Plans = {
   readonly [Kind in CallEntryKind]: (data: CallEntries[Kind]) => readonly Statement[];
 };
@@ -237,6 +246,19 @@ const PLANS: Plans = {
       trigger_name: entry.trigger ?? null,
       changed_wall_ms: entry.changedWallMs,
     }),
+  ],
+  login: ({ seatId, agentId, notReadyReason, revision }) => [
+    upsert('seat_logins', 'seat_id', {
+      seat_id: seatId,
+      generation: 0,
+      revision,
+      agent_id: agentId,
+      not_ready_reason: notReadyReason,
+    }),
+  ],
+  'call-cut-off': ({ step, endedWallMs }) => [
+    [END_CUT_OFF, endedWallMs, endedWallMs, endedWallMs, step.call_id],
+    stepStatement(step),
   ],
   audit: (entry) => [auditStatement(entry)],
 };

@@ -15,6 +15,8 @@ import { PromptResolver } from '../../../appliance/call-control/prompts/prompt-r
 import type { FakeClock } from '../../../cluster/base/clock.js';
 import { openLog } from '../../../cluster/base/log.js';
 import { seededRng } from '../../../cluster/base/rng.js';
+import type { LoginRecord } from '../../../cluster/store/cdr/site-recovery-port.js';
+import type { CallbackUpdate } from '../../../appliance/call-control/cdr/call-observer.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
 import { dispatchSettingsOf } from '../../../firmware-config/derive/dispatch-settings.js';
 import { parseSite } from '../../../firmware-config/load/parse-site.js';
@@ -27,6 +29,7 @@ const SERVICE_ADDRESSES = new Map([
   ['a', '10.77.0.11'],
   ['b', '10.77.0.12'],
 ]);
+const DR_ADDRESSES = new Map([['d', '10.78.0.11']]);
 const CARRIER = { address: '10.77.0.20', port: 5060, protocol: 'udp' };
 
 export class FakeCallNode {
@@ -60,36 +63,43 @@ export class FakeCallNode {
   hangsUpBeforeAnswer = false;
   /** The dialog that incoming INVITEs ask to replace. */
   replaced: ReplacedDialog | undefined;
+  /** The logins and callback records written to the store, in order. */
+  readonly logins: LoginRecord[] = [];
+  readonly callbackRecords: CallbackUpdate[] = [];
+  /** True for the DR node d until a test promotes it. */
+  isStandby: boolean;
+  isFenced = false;
   readonly #id: string;
   readonly #clock: FakeClock;
   #partner: FakeCallNode | undefined;
   #calls = 0;
 
   /** @param liveRecords Live state left by the previous process. */
-  constructor(id: 'a' | 'b', clock: FakeClock, liveRecords = new FakeLiveRecords()) {
+  constructor(id: 'a' | 'b' | 'd', clock: FakeClock, liveRecords = new FakeLiveRecords()) {
     this.#id = id;
     this.#clock = clock;
+    this.isStandby = id === 'd';
     this.liveRecords = liveRecords;
     const { telephony, routing } = configs;
     const partner = id === 'a' ? 'b' : 'a';
     const isLinked = (): boolean => this.#partner !== undefined;
+    const link = {
+      get isUp() {
+        return isLinked();
+      },
+      send: (message: PartnerMessage) => this.#send(message),
+    };
     this.control = composeCallControl({
       node: id,
-      isStandby: false,
-      serviceAddresses: SERVICE_ADDRESSES,
+      isDrSite: id === 'd',
+      isStandby: () => this.isStandby,
+      onLogin: (login) => void this.logins.push(login),
+      serviceAddresses: id === 'd' ? DR_ADDRESSES : SERVICE_ADDRESSES,
       telephony,
       routing,
       liveRecords,
       clock,
-      partner: {
-        id: partner,
-        link: {
-          get isUp() {
-            return isLinked();
-          },
-          send: (message) => this.#send(message),
-        },
-      },
+      ...(id === 'd' ? {} : { partner: { id: partner, link } }),
       dispatch: dispatchSettingsOf(telephony, routing),
       media: this.#media(),
       ports: { sip: 5060, sipTls: 5061 },
@@ -104,12 +114,12 @@ export class FakeCallNode {
         onTrigger: (callId) => `trigger of ${callId}`,
         onUndone: (triggerId) => void this.undone.push(triggerId),
         onDisposition: () => undefined,
-        onCallback: () => undefined,
+        onCallback: (record) => void this.callbackRecords.push(record),
       },
       nextCallId: () => `${id}${String((this.#calls += 1))}`,
       credentialsOf: (trunkId) => ({ username: trunkId, password: 'secret' }),
       isIsolated: () => Promise.resolve(false),
-      isFenced: () => false,
+      isFenced: () => this.isFenced,
       onReplicas: () => undefined,
       openToneParty: () => Promise.reject(new Error('test calls are not supported by this fake')),
       rng: seededRng(id),
@@ -186,7 +196,7 @@ export class FakeCallNode {
       to: dialled,
       claimedNumber: from,
       source: CARRIER,
-      localAddress: SERVICE_ADDRESSES.get(homeNodeId) ?? '',
+      localAddress: SERVICE_ADDRESSES.get(homeNodeId) ?? DR_ADDRESSES.get(homeNodeId) ?? '',
       sdp,
       waitedMs: 0,
       listeningPort: 5060,

@@ -85,7 +85,8 @@ export const en: Record<keyof typeof zh, string> = {
   'end.mediaFailed': 'Media failure',
   'end.closedByOperator': 'Ended by operator',
   'end.internalError': 'Internal error',
-  'end.processDied': 'Service failure',
+  'end.processDied': 'Service failure (end time estimated)',
+  'end.siteLost': 'Site outage (end time estimated)',
   'end.notRecorded': 'End not recorded',
 
   'step.adopted': 'Taken over by another process',

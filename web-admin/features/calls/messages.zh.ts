@@ -79,7 +79,8 @@ export const zh = {
   'end.mediaFailed': '媒体故障',
   'end.closedByOperator': '人工强拆',
   'end.internalError': '内部错误',
-  'end.processDied': '服务异常中断',
+  'end.processDied': '服务异常中断（结束时间为估算）',
+  'end.siteLost': '站点故障（结束时间为估算）',
   'end.notRecorded': '无结束记录',
 
   'step.adopted': '由另一进程接管',

@@ -37,6 +37,8 @@ export interface AgentState {
   readonly wrapUpUntilWallMs: number | undefined;
   /** The last queue call without a disposition. One can still be entered after the wrap-up time has expired. */
   readonly pendingDispositionCallId: string | undefined;
+  /** The revision of the seat's login in the store (login.ts). Absent if it has never changed. */
+  readonly loginRevision?: number;
 }
 
 export type AgentEvent =

@@ -24,10 +24,10 @@ const SEAT_OF_A = 'seat-8005';
 function openRegistry(
   noted: string[] = [],
   log = openLog({ name: 'test', level: 'silent' }),
-  topology: Pick<SeatRegistryOptions, 'node' | 'partner' | 'isStandby'> = {
+  topology: Pick<SeatRegistryOptions, 'node' | 'partner' | 'isDrSite'> = {
     node: 'b',
     partner: 'a',
-    isStandby: false,
+    isDrSite: false,
   },
 ) {
   const clock = new FakeClock();
@@ -45,6 +45,7 @@ function openRegistry(
       onSeats: () => undefined,
       onPersist: (seatId, seat) => kept.set(seatId, seat),
       onPinAttempts: () => undefined,
+      onLogin: () => undefined,
       onMirrored: () => undefined,
       onPhoneStateUncertain: (seatId) => doubted.push(seatId),
       onDisposition: (callId, code) => noted.push(`${callId} ${code ?? 'none'}`),
@@ -61,15 +62,15 @@ function openRegistry(
 
 spec('seats at the DR site', (it) => {
   it('are all dispatched by the DR node, including those assigned to a primary-site node', async () => {
-    const { registry } = openRegistry([], undefined, { node: 'd', partner: undefined, isStandby: true });
+    const { registry } = openRegistry([], undefined, { node: 'd', partner: undefined, isDrSite: true });
     const login = { kind: 'login', agentId: '1006', pin: examplePin('1006') } as const;
     assert.is(await registry.command(SEAT, login), 'loginOk');
     assert.ok(registry.areAllOurs);
   });
 
   it('are divided between the nodes when it has two', () => {
-    const d = openRegistry([], undefined, { node: 'd', partner: 'e', isStandby: true }).registry;
-    const e = openRegistry([], undefined, { node: 'e', partner: 'd', isStandby: true }).registry;
+    const d = openRegistry([], undefined, { node: 'd', partner: 'e', isDrSite: true }).registry;
+    const e = openRegistry([], undefined, { node: 'e', partner: 'd', isDrSite: true }).registry;
     for (const { id } of telephony.seats) assert.is(d.dispatches(id), !e.dispatches(id), id);
   });
 });

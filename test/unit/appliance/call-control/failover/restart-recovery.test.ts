@@ -107,7 +107,7 @@ spec('closeLeftOver', (it) => {
       clock,
       adopted: Promise.resolve(),
       takeover: { untilHandedOff: () => Promise.resolve() },
-      past: Promise.resolve({ ...CLOSED, homeNodeIds: new Set<string>(), outdated }),
+      past: Promise.resolve({ wasEmpty: false, ...CLOSED, homeNodeIds: new Set<string>(), outdated }),
       control: {
         calls: { states: [] },
         acd: { state: { node: 'a', entries } },

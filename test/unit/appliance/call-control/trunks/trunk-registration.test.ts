@@ -20,6 +20,7 @@ class Bench {
   readonly registrar: TrunkRegistrar;
   answer = { status: 200, expiresSeconds: 120 };
   isIsolated = false;
+  isStandby = false;
 
   constructor(transport: (typeof telephony.trunks)[number]['transport'] = 'udp') {
     this.registrar = new TrunkRegistrar({
@@ -29,6 +30,7 @@ class Bench {
       newCallId: () => 'id',
       credentialsOf: () => undefined,
       isIsolated: () => Promise.resolve(this.isIsolated),
+      isStandby: () => this.isStandby,
       addresses: new Map([
         ['a', '10.77.0.11'],
         ['b', '10.77.0.12'],

@@ -34,7 +34,11 @@ const STEPS: readonly StepCase[] = [
   [{ trunk: 'main', number: '' }, '中继 main · 隐藏号码', 'trunk main · Anonymous'],
   [{ trigger: 'text 胸痛' }, '命中关键词 胸痛', 'Matched keyword 胸痛'],
   [{ trigger: 'hotKey' }, '坐席转为急救', 'Escalated by agent'],
-  [{ reason: 'processDied', foundWallMs: '1800000000000' }, '服务异常中断', 'Service failure'],
+  [
+    { reason: 'processDied', foundWallMs: '1800000000000' },
+    '服务异常中断（结束时间为估算）',
+    'Service failure (end time estimated)',
+  ],
   [{}, '', ''],
 ];
 

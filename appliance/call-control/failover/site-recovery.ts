@@ -1,0 +1,218 @@
+/**
+ * Follows the site role, and continues from the store what live state cannot know (continuity rule 19e). No call waits
+ * for it.
+ *
+ * - Promotion: the DR site registers its trunks, restores logins, takes the primary site's callback requests, and calls
+ *   back the callers whose CDRs are still open.
+ * - Failback: the DR site unregisters and gives its callback requests back. The primary site takes them and restores
+ *   the logins.
+ * - Power cut of a whole site: each node restores logins and calls back the callers that it had.
+ */
+import type { Clock } from '../../../cluster/base/clock.js';
+import type { Log } from '../../../cluster/base/log.js';
+import type { OutboxCdrs } from '../../../cluster/store/cdr/outbox-cdrs.js';
+import {
+  ANY_HOME_NODE,
+  type CutOffCall,
+  type LoginRecord,
+  type SiteRecoveryPort,
+} from '../../../cluster/store/cdr/site-recovery-port.js';
+import type { SeatRegistry } from '../agents/seat-registry.js';
+import type { CallbackCalls } from '../callbacks/callback-calls.js';
+import type { CallbackService } from '../callbacks/callback-service.js';
+import type { TrunkMonitor } from '../trunks/trunk-monitor.js';
+import type { TrunkRegistrar } from '../trunks/trunk-registration.js';
+
+export interface SiteRecoveryOptions {
+  readonly node: string;
+  /** The nodes whose work this site takes over: the primary site's on a DR node, otherwise none. */
+  readonly lostNodeIds: readonly string[];
+  /** Whether this site serves the hospital: a promoted DR site, or a primary site that is neither isolated nor fenced. */
+  readonly isInService: () => boolean;
+  /** Whether this node has just booted and no partner kept its calls. */
+  readonly wasSiteOff: () => Promise<boolean>;
+  readonly control: {
+    readonly seats: Pick<SeatRegistry, 'isHolder' | 'nodes' | 'restoreLogin'>;
+    readonly callbacks: Pick<CallbackService, 'giveBack' | 'requestForCutOffCall' | 'restoreFromStore'>;
+    readonly callbackCalls: Pick<CallbackCalls, 'isOnTheLine'>;
+    readonly registrar: Pick<TrunkRegistrar, 'refresh'>;
+    readonly trunks: Pick<TrunkMonitor, 'list'>;
+  };
+  readonly store: SiteRecoveryPort;
+  readonly records: Pick<OutboxCdrs, 'closeCutOff'>;
+  /** Age in milliseconds of this node's oldest record that has not reached the store; 0 if there is none. */
+  readonly oldestUnwrittenMs: () => number;
+  /** Resolves once live state has been read and the adopted calls have resumed. */
+  readonly settled: () => Promise<unknown>;
+  /** When this process started, on the monotonic clock. */
+  readonly startedMs: number;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+interface Recovered {
+  logins: number;
+  callbacks: number;
+  closedCdrs: number;
+}
+
+const POLL_INTERVAL_MS = 250;
+const READ_INTERVAL_MS = 2000;
+/** After a change of role the store is read repeatedly, because the other site's last writes may still arrive. */
+const READ_WINDOW_MS = 30_000;
+/** An older open CDR belongs to no call that this outage cut off. */
+const CALLBACK_AGE_MS_MAX = 24 * 3_600_000;
+
+export class SiteRecovery {
+  readonly #options: SiteRecoveryOptions;
+  readonly #stopping = new AbortController();
+  /** Logins that wait for their phones, keyed by seat ID. */
+  readonly #logins = new Map<string, LoginRecord>();
+  /** IDs of the calls and callback requests already taken over. The store shows that only after a delay. */
+  readonly #taken = new Set<string>();
+  #isInService: boolean;
+  #isReadDue = true;
+  #hasRoleChanged = false;
+  #readUntilMs = 0;
+  #recovered: Recovered | undefined;
+
+  constructor(options: SiteRecoveryOptions) {
+    this.#options = options;
+    this.#isInService = options.isInService();
+  }
+
+  /** What has been taken over since this site came into service; undefined until the store has been read. */
+  get recovered(): Readonly<Recovered> | undefined {
+    return this.#recovered;
+  }
+
+  start(): void {
+    void this.#repeat(POLL_INTERVAL_MS, () => {
+      this.#followRole();
+      this.#restoreLogins();
+    });
+    void this.#readLoop();
+  }
+
+  stop(): void {
+    this.#stopping.abort();
+  }
+
+  async #repeat(intervalMs: number, act: () => void | Promise<void>): Promise<void> {
+    const { clock, log } = this.#options;
+    const { signal } = this.#stopping;
+    while (!signal.aborted) {
+      try {
+        await clock.sleep(intervalMs, signal);
+        await act();
+      } catch (error) {
+        log.debug({ err: error }, 'failed to recover from the store; retrying');
+      }
+    }
+  }
+
+  #followRole(): void {
+    const { isInService, lostNodeIds, control, log } = this.#options;
+    if (isInService() === this.#isInService) return;
+    this.#isInService = !this.#isInService;
+    this.#isReadDue = true;
+    this.#hasRoleChanged = true;
+    this.#recovered = undefined;
+    this.#logins.clear();
+    // The other site may have replaced this site's registration at the carrier.
+    control.registrar.refresh();
+    if (lostNodeIds.length === 0) return;
+    log.warn(
+      {},
+      this.#isInService ? 'promoted: accepting all calls' : 'on standby: accepting only emergency calls',
+    );
+    if (!this.#isInService) control.callbacks.giveBack();
+  }
+
+  #restoreLogins(): void {
+    for (const login of this.#logins.values()) {
+      const outcome = this.#options.control.seats.restoreLogin(login);
+      if (outcome !== 'later') this.#logins.delete(login.seatId);
+      if (outcome === 'loggedIn' && this.#recovered !== undefined) this.#recovered.logins += 1;
+    }
+  }
+
+  async #readLoop(): Promise<void> {
+    const { settled, oldestUnwrittenMs, clock } = this.#options;
+    await settled();
+    const settledMs = clock.monotonicMs();
+    let nextReadMs = 0;
+    await this.#repeat(POLL_INTERVAL_MS, async () => {
+      const nowMs = clock.monotonicMs();
+      if (!this.#isInService || nowMs < nextReadMs) return;
+      if (!this.#isReadDue && nowMs > this.#readUntilMs) return;
+      // The previous process's records must be in the store first; they may show the work as done.
+      if (oldestUnwrittenMs() > nowMs - settledMs) return;
+      nextReadMs = nowMs + READ_INTERVAL_MS;
+      await this.#read();
+    });
+  }
+
+  async #read(): Promise<void> {
+    const { store, control, lostNodeIds, node, clock, log } = this.#options;
+    // One node of the site takes the calls over: the holder of its first address.
+    const [firstNodeId = node] = control.seats.nodes;
+    const isFirst = control.seats.isHolder(firstNodeId);
+    const isLossOurs = isFirst && lostNodeIds.length > 0;
+    const [logins, requests, open, lostWallMs, orphans] = await Promise.all([
+      store.findLogins(),
+      isFirst ? store.findCallbacksOf([...lostNodeIds, ANY_HOME_NODE]) : [],
+      isLossOurs ? store.findOpenCalls(lostNodeIds) : [],
+      isLossOurs ? store.findLastWriteWallMs(lostNodeIds) : 0,
+      this.#findOrphans(),
+    ]);
+    if (!this.#isInService) return;
+    if (this.#isReadDue && this.#hasRoleChanged) this.#readUntilMs = clock.monotonicMs() + READ_WINDOW_MS;
+    this.#isReadDue = false;
+    const recovered = (this.#recovered ??= { logins: 0, callbacks: 0, closedCdrs: 0 });
+    const before = recovered.callbacks + recovered.closedCdrs;
+    const homeNodeId = control.seats.nodes.find((id) => control.seats.isHolder(id)) ?? node;
+    const newRequests = requests.filter(({ entryId }) => this.#take(entryId));
+    const newOpen = open.filter(({ callId }) => this.#take(callId));
+    const cutOff = [...newOpen, ...orphans.filter(({ callId }) => this.#take(callId))];
+    // Emergencies are queued first, because a free agent is offered the first entry at once.
+    for (const isEmergency of [true, false]) {
+      for (const request of newRequests)
+        if ((request.trigger !== undefined) === isEmergency)
+          control.callbacks.restoreFromStore(request, homeNodeId);
+      for (const call of cutOff)
+        if (call.isEmergency === isEmergency && this.#callBack(call, homeNodeId)) recovered.callbacks += 1;
+    }
+    // The CDRs are closed after their callbacks are recorded, so that a crash in between loses no callback.
+    for (const { callId } of newOpen) this.#options.records.closeCutOff(callId, lostWallMs);
+    recovered.callbacks += newRequests.length;
+    recovered.closedCdrs += newOpen.length;
+    for (const login of logins) this.#logins.set(login.seatId, login);
+    this.#restoreLogins();
+    if (recovered.callbacks + recovered.closedCdrs > before)
+      log.warn({ ...recovered }, 'took over calls from the store');
+  }
+
+  /** Finds the calls that this node had when the site lost power. Restart recovery has closed their CDRs. */
+  async #findOrphans(): Promise<readonly CutOffCall[]> {
+    const { store, wasSiteOff, node, clock } = this.#options;
+    if (!this.#isReadDue || !(await wasSiteOff())) return [];
+    const startedWallMs = clock.wallMs() - (clock.monotonicMs() - this.#options.startedMs);
+    return store.findOrphans(node, clock.wallMs() - CALLBACK_AGE_MS_MAX, startedWallMs);
+  }
+
+  /** Returns true the first time that it is called with an ID. */
+  #take(id: string): boolean {
+    return !this.#taken.has(id) && this.#taken.add(id).has(id);
+  }
+
+  #callBack(call: CutOffCall, homeNodeId: string): boolean {
+    const { control, clock } = this.#options;
+    const isOld = clock.wallMs() - call.openedWallMs > CALLBACK_AGE_MS_MAX;
+    if (isOld || control.callbackCalls.isOnTheLine(call.callbackNumber)) return false;
+    // A CDR does not name its trunk.
+    const trunks = control.trunks.list();
+    const trunkId = (trunks.find(({ isUp }) => isUp === true) ?? trunks[0])?.trunkId ?? '';
+    return control.callbacks.requestForCutOffCall(call, { trunkId, homeNodeId });
+  }
+}

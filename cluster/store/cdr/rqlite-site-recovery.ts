@@ -1,0 +1,74 @@
+/** Reads logins and cut-off calls from the leader, because a lagging replica could cause a duplicate callback. */
+import type { Row, Statement } from '../store-port.js';
+import type { CallbackRecord } from './cdr-port.js';
+import { RqliteCallbacks, type RqliteCallbacksOptions } from './rqlite-callbacks.js';
+import type { CutOffCall, LoginRecord, SiteRecoveryPort } from './site-recovery-port.js';
+
+const OF_NODES = 'node IN (SELECT value FROM json_each(?))';
+const CUT_OFF = `SELECT call_id, direction, caller, department, priority, is_emergency, opened_wall_ms,
+  call_id IN (SELECT call_id FROM queue_entries WHERE reason = 'lost') AS has_callback FROM calls`;
+/** A revision is the wall-clock time of the write (outbox-cdrs.ts). */
+const LAST_WRITE = `SELECT MAX(revision) AS wall_ms FROM
+  (SELECT revision FROM calls WHERE ${OF_NODES} ORDER BY opened_wall_ms DESC LIMIT 1000)`;
+
+function textOrNull(value: unknown): string | null {
+  return typeof value === 'string' ? value : null;
+}
+
+function cutOffCallOf(row: Row): CutOffCall {
+  return {
+    callId: String(row['call_id']),
+    callbackNumber: row['direction'] === 'inbound' && !row['has_callback'] ? String(row['caller']) : '',
+    department: textOrNull(row['department']),
+    priority: Number(row['priority']),
+    isEmergency: row['is_emergency'] === 1,
+    openedWallMs: Number(row['opened_wall_ms']),
+  };
+}
+
+export class RqliteSiteRecovery implements SiteRecoveryPort {
+  readonly #options: RqliteCallbacksOptions;
+
+  constructor(options: RqliteCallbacksOptions) {
+    this.#options = options;
+  }
+
+  async findLogins(): Promise<readonly LoginRecord[]> {
+    return (await this.#query(['SELECT * FROM seat_logins ORDER BY revision'])).map((row) => ({
+      seatId: String(row['seat_id']),
+      agentId: textOrNull(row['agent_id']),
+      notReadyReason: textOrNull(row['not_ready_reason']),
+      revision: Number(row['revision']),
+    }));
+  }
+
+  async findCallbacksOf(homeNodeIds: readonly string[]): Promise<readonly CallbackRecord[]> {
+    const callbacks = new RqliteCallbacks(this.#options);
+    const found = homeNodeIds.map((id) => callbacks.findCallbacks(id, Number.MAX_SAFE_INTEGER));
+    return (await Promise.all(found)).flat();
+  }
+
+  async findOpenCalls(nodeIds: readonly string[]): Promise<readonly CutOffCall[]> {
+    const where = `ended_wall_ms IS NULL AND revision > 0 AND ${OF_NODES} ORDER BY opened_wall_ms`;
+    return (await this.#query([`${CUT_OFF} WHERE ${where}`, JSON.stringify(nodeIds)])).map(cutOffCallOf);
+  }
+
+  async findLastWriteWallMs(nodeIds: readonly string[]): Promise<number> {
+    const [row] = await this.#query([LAST_WRITE, JSON.stringify(nodeIds)]);
+    return Number(row?.['wall_ms'] ?? 0);
+  }
+
+  async findOrphans(
+    nodeId: string,
+    openedWallMs: number,
+    closedWallMs: number,
+  ): Promise<readonly CutOffCall[]> {
+    const where = "opened_wall_ms >= ? AND revision >= ? AND node = ? AND end_reason = 'processDied'";
+    const values = [Math.floor(openedWallMs), Math.floor(closedWallMs), nodeId];
+    return (await this.#query([`${CUT_OFF} WHERE ${where}`, ...values])).map(cutOffCallOf);
+  }
+
+  #query(statement: Statement): Promise<readonly Row[]> {
+    return this.#options.store.query(statement, 'weak', this.#options.deadlineMs);
+  }
+}
