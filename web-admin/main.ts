@@ -58,6 +58,7 @@ import { webAuthnPasskeys } from './auth/passkeys.js';
 import { argon2Passwords } from './auth/passwords.js';
 import { SessionTokens } from './auth/session-tokens.js';
 import { HttpsPeers } from './site-state/https-peers.js';
+import { mayTestEmergencyNumbers, taskAddressesOf } from './site-state/model/serving-site.js';
 import { LiveMonitor } from './site-state/live-monitor.js';
 import { ClusterCertificate } from './site-state/cluster-certificate.js';
 import {
@@ -372,14 +373,14 @@ async function main(): Promise<void> {
   const audit = openAudit(parts, { local, store, peers, vaults, certificate });
   live.addAlarms(() => audit.alarms());
   const records = new RqliteCdrs({ store, deadlineMs: RECORDS_TIMEOUT_MS });
-  // Only the primary site runs these tasks. A partitioned DR site sees no other node, and the carrier would deliver its
+  // Only the serving site runs these tasks. A partitioned DR site sees no other node, and the carrier would deliver its
   // test calls to the primary site as real emergencies.
-  const isOurs = (): boolean =>
-    own.location === 'site' && findTaskRunner(live.siteSnapshot().addresses) === own.id;
+  const isOurs = (): boolean => findTaskRunner(taskAddressesOf(live.siteSnapshot())) === own.id;
+  const areTestsOurs = (): boolean => isOurs() && mayTestEmergencyNumbers(live.siteSnapshot().nodes);
   const ask: TestCallsTaskOptions['ask'] = (method, ...args) => commands.ask('calls', method, ...args);
   const upkeep = new RqliteRecordUpkeep({ store, node: own.id, deadlineMs: RECORDS_TIMEOUT_MS });
   const scheduled: Task[] = [
-    testCallsTask({ ask, isOurs, wallMs: () => clock.wallMs(), log }),
+    testCallsTask({ ask, isOurs: areTestsOurs, wallMs: () => clock.wallMs(), log }),
     callRecordsTask({ records: upkeep, keepYears: site.records.keepYears, isOurs, clock }),
   ];
   const files = panelFiles(node);

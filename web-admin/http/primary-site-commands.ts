@@ -1,9 +1,11 @@
 /**
  * Calls, seats and test calls belong to the primary site, but the panel's host name may resolve to the DR site. The DR
- * site therefore forwards these commands to call control at the primary site as long as a node there responds.
+ * site therefore forwards these commands to call control at the primary site as long as a node there responds. While the
+ * DR site is promoted, the direction is reversed.
  */
 import type { CallControlContract } from '../../cluster/contracts/call-control.js';
 import type { ArgsOf, MethodName, ResultOf } from '../../cluster/contracts/contract.js';
+import { servingNodesOf } from '../site-state/model/serving-site.js';
 import type { SiteSnapshot, SnapshotNode } from '../site-state/site-snapshot.js';
 import type { RouteParts } from './route-registry.js';
 
@@ -15,14 +17,13 @@ export function decideExecutingNode(
   { nodes }: Pick<SiteSnapshot, 'nodes'>,
   asked: string,
 ): SnapshotNode | undefined {
-  const isHere = nodes.some(({ nodeId, location }) => nodeId === asked && location === 'site');
-  return isHere
-    ? undefined
-    : nodes.find(({ location, isControlReachable }) => location === 'site' && isControlReachable);
+  const serving = servingNodesOf(nodes);
+  const isHere = serving.some(({ nodeId }) => nodeId === asked);
+  return isHere ? undefined : serving.find(({ isControlReachable }) => isControlReachable);
 }
 
 /**
- * Sends a command to call control at the primary site, or to the local one if none is reachable there.
+ * Sends a command to call control at the serving site, or to the local one if none is reachable there.
  * @throws Call control's error, or PANEL_NODE_UNAVAILABLE.
  */
 export function commandPrimarySite<Name extends MethodName<CallControlContract>>(

@@ -15,6 +15,7 @@ import { isInScope, type CallerScope } from '../auth/model/roles.js';
 import type { DaemonStatus } from './status-source.js';
 import type { Directory } from './directory.js';
 import { handlersOf, isAtSeat } from './model/own-seat.js';
+import { servingNodesOf } from './model/serving-site.js';
 import { decideAlarms, findNodeWithoutPanel } from './decide-alarms.js';
 import type { NodeSnapshot } from './node-snapshot.js';
 import {
@@ -134,6 +135,7 @@ function nodeOf(
     aloneSinceWallMs: status?.partner?.isLinked === false ? status.partner.sinceWallMs : null,
     unheldSinceWallMs: status?.replicas?.isHeld === false ? status.replicas.sinceWallMs : null,
     isolatedSinceWallMs: fresh?.isolatedSinceWallMs ?? null,
+    isDrServing: status?.isDrServing ?? false,
     isFenced: fresh?.isFenced ?? false,
     clockAheadMs: seen === undefined || known === undefined ? null : known.atWallMs - seen.seenWallMs,
     isDraining: status?.isDraining ?? false,
@@ -279,21 +281,19 @@ function callbacksOf(node: string, queued: Iterable<Queued>): readonly SnapshotC
 type SeatLists = readonly (readonly [node: string, seats: readonly ControlSeat[]])[];
 
 /**
- * Drops the DR site's entries for seats that the primary site dispatches. The DR site claims all seats, for callers who
- * cannot reach the primary site, so its view counts only when that site is down.
+ * Drops the other site's entries for seats that the serving site dispatches. Each site claims all seats, so the view of
+ * a standby or fenced site counts only when the serving site is down.
  */
-function withoutDrSeats(lists: SeatLists, site: SiteConfig): SeatLists {
-  const primaryNodeIds = new Set(
-    site.nodes.filter(({ location }) => location === 'site').map(({ id }) => id),
-  );
-  const primarySeatIds = new Set(
+function withoutStandbySeats(lists: SeatLists, nodes: readonly SnapshotNode[]): SeatLists {
+  const servingNodeIds = new Set(servingNodesOf(nodes).map(({ nodeId }) => nodeId));
+  const servingSeatIds = new Set(
     lists
-      .flatMap(([node, seats]) => (primaryNodeIds.has(node) ? seats : []))
-      .flatMap(({ seatId, dispatchNode = '' }) => (primaryNodeIds.has(dispatchNode) ? seatId : [])),
+      .flatMap(([node, seats]) => (servingNodeIds.has(node) ? seats : []))
+      .flatMap(({ seatId, dispatchNode = '' }) => (servingNodeIds.has(dispatchNode) ? seatId : [])),
   );
   return lists.map(([node, seats]) => [
     node,
-    primaryNodeIds.has(node) ? seats : seats.filter(({ seatId }) => !primarySeatIds.has(seatId)),
+    servingNodeIds.has(node) ? seats : seats.filter(({ seatId }) => !servingSeatIds.has(seatId)),
   ]);
 }
 
@@ -301,10 +301,14 @@ function withoutDrSeats(lists: SeatLists, site: SiteConfig): SeatLists {
  * Merges the nodes' seat lists. Both nodes know every phone; the report of the dispatching node wins while that node
  * responds.
  */
-function mergeSeats(lists: SeatLists, { site, seatsBefore, nowWallMs }: SnapshotInput): SnapshotSeat[] {
+function mergeSeats(
+  lists: SeatLists,
+  nodes: readonly SnapshotNode[],
+  { seatsBefore, nowWallMs }: SnapshotInput,
+): SnapshotSeat[] {
   const unavailableSince = new Map(seatsBefore.map((seat) => [seat.seatId, seat.unavailableSinceWallMs]));
   const merged = new Map<string, SnapshotSeat>();
-  for (const [node, seats] of withoutDrSeats(lists, site))
+  for (const [node, seats] of withoutStandbySeats(lists, nodes))
     for (const { seatId, extension, agentId, reason, ...seat } of seats) {
       if (merged.has(seatId) && seat.dispatchNode !== node) continue;
       const { state, departmentIds, takesEmergencies, isReachable, dispatchNode } = seat;
@@ -388,8 +392,7 @@ function capacityOf({ site, trunkLines }: SnapshotInput, nodes: readonly Snapsho
     { bound: 'trunkLines', aloneCalls: trunkLines ?? Infinity },
   ] as const;
   const narrowest = bounds.reduce((least, one) => (one.aloneCalls < least.aloneCalls ? one : least));
-  const pair = nodes.filter(({ location }) => location === 'site');
-  return { ...narrowest, nowCalls: pair.reduce((sum, { calls }) => sum + calls, 0) };
+  return { ...narrowest, nowCalls: servingNodesOf(nodes).reduce((sum, { calls }) => sum + calls, 0) };
 }
 
 /**
@@ -435,6 +438,7 @@ export function describeSite(input: SnapshotInput): SiteSnapshot {
   });
   const seats = mergeSeats(
     controls.map(([id, control]) => [id, control.seats]),
+    nodes,
     input,
   );
   const trunks = controls.flatMap(([id, control]) =>

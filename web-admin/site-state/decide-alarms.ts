@@ -1,4 +1,5 @@
 /** Derives the active alarms, most severe first. The pages have a description and a next action for each code. Pure. */
+import { servingNodesOf } from './model/serving-site.js';
 import type {
   Alarm,
   SnapshotAddress,
@@ -17,6 +18,8 @@ type AlarmCode =
   | 'phonesUnreachable'
   | 'addressUnassigned'
   | 'primarySiteDown'
+  | 'drServing'
+  | 'drServingAlone'
   | 'nodeOffline'
   | 'drOffline'
   | 'panelUnreachable'
@@ -192,11 +195,12 @@ function findSilentLocation(nodes: readonly SnapshotNode[], wanted: string): rea
   return there.every(({ state }) => state === 'silent') ? there : [];
 }
 
-/** Returns the alarm that the DR site raises when the primary site is down or unreachable. */
-function primarySiteAlarms(silent: readonly SnapshotNode[]): readonly Alarm[] {
+/** Returns the alarm for a primary site that is down, unreachable or replaced by the DR site. */
+function primarySiteAlarms(silent: readonly SnapshotNode[], isDrServing: boolean): readonly Alarm[] {
   const seen = silent.map(({ seenWallMs }) => seenWallMs).filter((one) => one !== null);
   const sinceWallMs = seen.length === 0 ? undefined : Math.max(...seen);
-  return silent.length === 0 ? [] : [alarm('primarySiteDown', 'critical', {}, sinceWallMs)];
+  if (silent.length === 0) return isDrServing ? [alarm('drServing', 'warning', {})] : [];
+  return [alarm(isDrServing ? 'drServingAlone' : 'primarySiteDown', 'critical', {}, sinceWallMs)];
 }
 
 function siteRoleAlarms(
@@ -395,8 +399,8 @@ function emergencyAlarms({
       hasLasted(emergency.sinceWallMs, nowWallMs, EMERGENCY_MS_MAX),
   );
   const since = waiting.map(({ emergency }) => emergency?.sinceWallMs ?? nowWallMs);
-  // Agent logins are unknown unless call control at the primary site is reachable.
-  const isKnown = nodes.some(({ location, isControlReachable }) => location === 'site' && isControlReachable);
+  // Agent logins are unknown unless call control at the serving site is reachable.
+  const isKnown = servingNodesOf(nodes).some(({ isControlReachable }) => isControlReachable);
   const unstaffed = emergencyDepartmentIds.filter(
     (id) => !seats.some(({ agentId, departmentIds }) => agentId !== null && departmentIds.includes(id)),
   );
@@ -448,8 +452,9 @@ export function decideAlarms(input: AlarmInput): readonly Alarm[] {
   const [primarySite, drSite] = [findSilentLocation(nodes, 'site'), findSilentLocation(nodes, 'dr')];
   const covered = new Set([...primarySite, ...drSite].map(({ nodeId }) => nodeId));
   const others = nodes.filter(({ nodeId }) => !covered.has(nodeId));
+  const isDrServing = nodes.some((node) => node.isDrServing);
   const all = [
-    ...primarySiteAlarms(primarySite),
+    ...primarySiteAlarms(primarySite, isDrServing),
     ...emergencyAlarms(input),
     ...unreachedCallerAlarms(calls),
     ...phoneAlarms(input),
@@ -458,7 +463,8 @@ export function decideAlarms(input: AlarmInput): readonly Alarm[] {
     ...others.flatMap((node) => clockAlarms(node, input.node)),
     ...drSite.map(({ nodeId, seenWallMs }) => alarm('drOffline', 'warning', { node: nodeId }, seenWallMs)),
     ...takeoverAlarms(takeovers, nowWallMs),
-    ...storeAlarms(nodes, nowWallMs),
+    // A promoted DR site has its own store, in which the primary site has no vote.
+    ...storeAlarms(isDrServing ? servingNodesOf(nodes) : nodes, nowWallMs),
     ...trunkAlarms(trunks),
     ...registrationAlarms(trunks, nowWallMs),
     ...trunkCapacityAlarms(trunks, nowWallMs),

@@ -18,6 +18,12 @@ export function LinkStrip(): ReactNode {
       </div>
     );
   if (snapshot === undefined) return null;
+  if (snapshot.nodes.some(({ isDrServing }) => isDrServing))
+    return (
+      <div className="strip strip-warn" role="status">
+        {t('link.drServing')}
+      </div>
+    );
   const isPrimarySiteDown = snapshot.alarms.some(({ code }) => code === 'primarySiteDown');
   // A primary site outage is shown for as long as it lasts, and a change of node for a few minutes.
   if (!isPrimarySiteDown && servedBefore === undefined) return null;

@@ -33,6 +33,7 @@ export const en: Record<keyof typeof zh, string> = {
     'Connection lost at {time}. The data shown is out of date. Reconnecting; calls do not depend on this page.',
   'link.nothing': 'No node has been reachable since {time}. Reconnecting automatically.',
   'link.moved': 'This page switched from node {before} to node {now}. The data shown is live.',
+  'link.drServing': 'The DR site is serving the hospital. Agents use the DR line on their phones.',
   'link.movedToDr':
     'All on-premises nodes are unreachable. This page now shows data from the DR site (node {now}).',
 

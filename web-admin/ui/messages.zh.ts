@@ -27,6 +27,7 @@ export const zh = {
   'link.lost': '连接已于 {time} 中断，当前显示的不是实时数据。正在自动重连，通话不依赖本页面。',
   'link.nothing': '自 {time} 起无法连接任何节点，正在自动重连。',
   'link.moved': '页面已从节点 {before} 切换到节点 {now}，数据为实时数据。',
+  'link.drServing': '灾备站点已接管业务，请坐席使用话机上的灾备线路。',
   'link.movedToDr': '院内节点均无法连接，当前数据由灾备站点（节点 {now}）提供。',
 
   'unsaved.nodes': '暂时无法保存更改：节点 {nodes} 离线。通话、登录、审批和节点操作不受影响。',

@@ -68,6 +68,7 @@ function exampleNode(nodeId: string, location: string, serviceAddress: string): 
     aloneSinceWallMs: null,
     unheldSinceWallMs: null,
     isolatedSinceWallMs: null,
+    isDrServing: false,
     isFenced: false,
     isDraining: false,
     isOverloaded: false,

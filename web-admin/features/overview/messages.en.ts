@@ -65,7 +65,12 @@ export const en: Record<keyof typeof zh, string> = {
     'If it is restarting, no action is needed. Otherwise run systemctl status wardline-admin on the node and check its clock.',
   'alarm.primarySiteDown': 'All on-premises nodes are unreachable: power failure or WAN outage',
   'alarm.primarySiteDown.next':
-    'Ask the hospital whether its phones work. If they do, only the WAN link needs repair. If not, restore power immediately; until then the DR site answers emergency calls only.',
+    'Ask the hospital whether its phones work. If they do, only the WAN link needs repair. If not, restore power immediately; until then, or until it is promoted, the DR site answers emergency calls only.',
+  'alarm.drServingAlone': 'The DR site is serving the hospital; all on-premises nodes are unreachable',
+  'alarm.drServingAlone.next':
+    'Agents use the DR line on their phones. Restore the on-premises nodes, then fail back.',
+  'alarm.drServing': 'The DR site is serving the hospital',
+  'alarm.drServing.next': 'Fail back once the on-premises nodes are healthy.',
   'alarm.nodeOffline': 'Node {node} is offline',
   'alarm.nodeOffline.next':
     'Check its power and network cabling. Its service address fails over to the partner.',

@@ -61,7 +61,11 @@ export const zh = {
     '如正在重启，稍后会自动恢复。否则请在该节点执行 systemctl status wardline-admin，并检查系统时间。',
   'alarm.primarySiteDown': '院内节点全部离线：机房断电或广域网中断',
   'alarm.primarySiteDown.next':
-    '请先确认院内电话是否可用。如可用，只需修复广域网线路；如不可用，请立即恢复机房供电，在此之前灾备站点仅受理急救来电。',
+    '请先确认院内电话是否可用。如可用，只需修复广域网线路；如不可用，请立即恢复机房供电，在供电恢复或灾备站点接管之前，灾备站点仅受理急救来电。',
+  'alarm.drServingAlone': '灾备站点已接管业务，院内节点全部离线',
+  'alarm.drServingAlone.next': '请坐席使用话机上的灾备线路。恢复院内节点后执行回切。',
+  'alarm.drServing': '灾备站点已接管业务',
+  'alarm.drServing.next': '院内节点恢复正常后，请执行回切。',
   'alarm.nodeOffline': '节点 {node} 离线',
   'alarm.nodeOffline.next': '请检查该节点的电源和网线。其虚拟IP由对端节点接管。',
   'alarm.callsDown': '节点 {node} 的呼叫控制服务无响应',

@@ -1,0 +1,27 @@
+/** Decides which site serves the hospital, and which of its nodes runs the scheduled tasks. Pure. */
+import type { SiteSnapshot, SnapshotNode } from '../site-snapshot.js';
+
+/** Returns the DR site's nodes while it is promoted, otherwise the primary site's. */
+export function servingNodesOf(nodes: readonly SnapshotNode[]): readonly SnapshotNode[] {
+  const serving = nodes.some(({ isDrServing }) => isDrServing) ? 'dr' : 'site';
+  return nodes.filter(({ location }) => location === serving);
+}
+
+/**
+ * Returns the service addresses whose holders may run scheduled tasks. A fenced node runs none, even while it cannot
+ * reach the DR site.
+ */
+export function taskAddressesOf({ node, nodes, addresses }: SiteSnapshot): SiteSnapshot['addresses'] {
+  if (nodes.some(({ nodeId, isFenced }) => nodeId === node && isFenced)) return [];
+  const serving = servingNodesOf(nodes);
+  return addresses.filter(({ homeNodeId }) => serving.some(({ nodeId }) => nodeId === homeNodeId));
+}
+
+/**
+ * Whether a test call to an emergency number would come back to the serving site. A fenced primary site accepts
+ * emergency calls, so it would ring its seats for the DR site's test.
+ */
+export function mayTestEmergencyNumbers(nodes: readonly SnapshotNode[]): boolean {
+  const isDrServing = nodes.some((node) => node.isDrServing);
+  return !isDrServing || nodes.every(({ location, state }) => location !== 'site' || state === 'silent');
+}
