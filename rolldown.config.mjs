@@ -15,6 +15,7 @@ const PROGRAMS = {
   recorder: 'appliance/recorder/main',
   vault: 'appliance/key-vault/main',
   node: 'cluster/main',
+  'raft-guard': 'cluster/store/raft-guard-main',
   admin: 'web-admin/main',
   wardline: 'ops/cli/main',
 };

@@ -23,6 +23,7 @@ import { restartFolder } from '../firmware-config/paths/restart-commands.js';
 import { siteRoleFile } from '../firmware-config/paths/site-role-file.js';
 import { RESTARTABLE } from '../firmware-config/schema/restartable.js';
 import { planServices } from '../firmware-config/services/plan-services.js';
+import { storeLogin } from '../firmware-config/paths/store-files.js';
 import { vrrpFiles, vrrpInstance } from '../firmware-config/paths/vrrp-files.js';
 import { clusterErrors } from './errors.js';
 import {
@@ -54,7 +55,7 @@ import { VrrpListener } from './ownership/vrrp-listener.js';
 import { VrrpNotify } from './ownership/vrrp-notify.js';
 import { serveDrQueries, queryDrSite } from './site-role/dr-query.js';
 import { SiteRoleMonitor } from './site-role/site-role-monitor.js';
-import { RqliteClient } from './store/rqlite-client.js';
+import { openStoreNode } from './store/open-store.js';
 
 const HEALTH_INTERVAL_MS = 1000;
 /** Each attempt waits up to 5 s. */
@@ -238,7 +239,7 @@ function openReadiness(
 /** @param live Connection to this node's own Redis. */
 function openHealthMonitor(context: NodeContext, live: RedisConnection): HealthMonitor {
   const { site, node, own, clock } = context;
-  const store = new RqliteClient({ host: own.address, port: site.ports.rqliteHttp, clock });
+  const store = openStoreNode(own, { site, login: storeLogin(node, 'node'), clock });
   const hasPartner = findPartner(site, own.id) !== undefined;
   const probes: DaemonProbe[] = [
     redisOwnProbe(live),
@@ -253,10 +254,10 @@ function openHealthMonitor(context: NodeContext, live: RedisConnection): HealthM
 }
 
 /** Monitors the witness nodes, which have no panel to report their own health. */
-function openVoterMonitor({ site, clock }: NodeContext): HealthMonitor {
+function openVoterMonitor({ site, node, clock }: NodeContext): HealthMonitor {
   const witnesses = site.nodes.filter(({ role }) => role === 'witness');
   const probes = witnesses.map(({ id, address }) => {
-    const store = new RqliteClient({ host: address, port: site.ports.rqliteHttp, clock });
+    const store = openStoreNode({ id, address }, { site, login: storeLogin(node, 'node'), clock });
     return { ...rqliteProbe(store), name: id };
   });
   return new HealthMonitor(probes, clock);

@@ -24,7 +24,7 @@ import { readCredentials, type Credentials } from '../cluster/pki/credentials.js
 import { mtlsClient } from '../cluster/pki/mtls-rpc.js';
 import { isIsolated } from '../cluster/site-role/site-role-monitor.js';
 import { BatchingWriter } from '../cluster/store/batching-writer.js';
-import { FailoverStore } from '../cluster/store/failover-store.js';
+import type { FailoverStore } from '../cluster/store/failover-store.js';
 import { DiskJournalFiles } from '../cluster/store/journal-files.js';
 import { applyMigrations } from '../cluster/store/migrations.js';
 import { Outbox } from '../cluster/store/outbox.js';
@@ -33,11 +33,12 @@ import { planPanelStatements } from '../cluster/store/identity/plan-panel-statem
 import { RefusedFile } from '../cluster/store/refused-file.js';
 import { RqliteCdrs } from '../cluster/store/cdr/rqlite-cdrs.js';
 import { RqliteConfigVersions } from '../cluster/store/config/rqlite-config-versions.js';
-import { RqliteClient } from '../cluster/store/rqlite-client.js';
+import { openStore } from '../cluster/store/open-store.js';
 import { RqliteIdentity } from '../cluster/store/identity/rqlite-identity.js';
 import { RqliteRecordUpkeep } from '../cluster/store/cdr/rqlite-cdr-upkeep.js';
 import { vaultsOf } from '../firmware-config/derive/vaults.js';
 import { pkiFiles } from '../firmware-config/paths/recording-files.js';
+import { storeLogin } from '../firmware-config/paths/store-files.js';
 import { panelFiles } from '../firmware-config/paths/panel-files.js';
 import { readConfigs, type Configs } from '../firmware-config/load/read-config.js';
 import { siteRoleFile } from '../firmware-config/paths/site-role-file.js';
@@ -91,17 +92,6 @@ interface Parts extends Configs {
   readonly rng: Rng;
   readonly log: Log;
   readonly hasDemoLogin: boolean;
-}
-
-function openStore({ site, node, own, clock }: Parts): FailoverStore {
-  const others = site.nodes.filter(({ id }) => id !== own.id).map(({ address }) => address);
-  const clientOf = (host: string): RqliteClient =>
-    new RqliteClient({ host, port: site.ports.rqliteHttp, clock });
-  return new FailoverStore({
-    stores: [clientOf(own.address), ...others.map(clientOf)],
-    isClosed: () => isIsolated(siteRoleFile(node)),
-    clock,
-  });
 }
 
 async function openJournal({ node, clock, rng, log }: Parts, store: FailoverStore): Promise<Outbox> {
@@ -344,7 +334,7 @@ async function main(): Promise<void> {
   if (hasDemoLogin) log.warn('demo login is enabled: any client that reaches the panel can log in');
   const stop = new AbortController();
 
-  const store = openStore(parts);
+  const store = openStore(own, { site, login: storeLogin(node, 'admin'), isClosed: () => isIsolated(siteRoleFile(node)), clock });
   const local = await LocalLog.open({ folder: panelFiles(node).auditLog, node: own.id, clock, rng, log });
   const { identity, tls, firstCode } = await openIdentity(parts, store, local, stop.signal);
   const { cache, tokens } = identity.options;

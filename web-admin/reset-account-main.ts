@@ -10,9 +10,10 @@ import { systemRng } from '../cluster/base/rng.js';
 import type { OutboxEntry } from '../cluster/store/journal-line.js';
 import { OutboxIdentity } from '../cluster/store/identity/outbox-identity.js';
 import { planPanelStatements } from '../cluster/store/identity/plan-panel-statements.js';
-import { RqliteClient } from '../cluster/store/rqlite-client.js';
+import { openStoreNode } from '../cluster/store/open-store.js';
 import { RqliteIdentity } from '../cluster/store/identity/rqlite-identity.js';
 import { readConfigs } from '../firmware-config/load/read-config.js';
+import { storeLogin } from '../firmware-config/paths/store-files.js';
 import { argon2Passwords } from './auth/passwords.js';
 import { resetAccount } from './auth/reset-account.js';
 
@@ -25,9 +26,9 @@ async function main(): Promise<number> {
     process.stderr.write('usage: reset-account-main.js SITE.json NODE.json NAME\n');
     return 2;
   }
-  const { site, own } = await readConfigs(['--site', sitePath, '--node', nodePath]);
+  const { site, node, own } = await readConfigs(['--site', sitePath, '--node', nodePath]);
   const [clock, rng] = [new RealClock(), systemRng()];
-  const store = new RqliteClient({ host: own.address, port: site.ports.rqliteHttp, clock });
+  const store = openStoreNode(own, { site, login: storeLogin(node, 'admin'), clock });
   const entries: OutboxEntry[] = [];
   const password = Buffer.from(rng.bytes(PASSWORD_BYTES)).toString('base64url');
   const account = await resetAccount(name, password, {

@@ -32,6 +32,8 @@ import {
   relayLoopbackOf,
   serviceAddressesOf,
 } from '../../firmware-config/derive/site-nodes.js';
+import { openStore } from '../../cluster/store/open-store.js';
+import { storeLogin } from '../../firmware-config/paths/store-files.js';
 import { siteRoleFile } from '../../firmware-config/paths/site-role-file.js';
 import { makeLiveStatePassword } from '../../firmware-config/secrets/telephony-secrets.js';
 import { sipEngineFiles } from '../../firmware-config/paths/sip-engine-files.js';
@@ -252,16 +254,13 @@ async function openDurable(
   onChange: OpenConfigOptions['onChange'],
 ): Promise<{ readonly store: OpenedRecords; readonly runtimeConfig: RuntimeConfig }> {
   const folder = `${node.paths.data}/calls`;
-  const others = site.nodes.filter(({ id }) => id !== own.id).map(({ address }) => address);
   const store = await openRecords({
     node: own.id,
     folder,
     clock,
     rng,
     log,
-    storeHosts: [own.address, ...others],
-    storePort: site.ports.rqliteHttp,
-    isStoreClosed: () => isIsolated(siteRoleFile(node)),
+    store: openStore(own, { site, login: storeLogin(node, 'calls'), isClosed: () => isIsolated(siteRoleFile(node)), clock }),
   });
   const given = { telephony, routing };
   const { configVersions, past } = store;

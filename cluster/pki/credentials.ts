@@ -7,7 +7,7 @@ import { readFile } from 'node:fs/promises';
 import { pkiErrors } from './errors.js';
 
 export interface ServiceName {
-  /** `admin`, `recorder` or `vault`. */
+  /** Such as `admin`, `recorder` or `vault`. */
   readonly service: string;
   /** A node ID, or the ID of a vault host. */
   readonly hostId: string;

@@ -1,13 +1,16 @@
 /**
- * HTTP client for one rqlited. This is the only file that imports the rqlite-js package.
+ * HTTPS client for one rqlited. This is the only file that imports the rqlite-js package.
  *
  * Only the package's inherited `fetch` is used. Its query and execute methods drop most options and resend a POST after
  * a connection reset, which writes twice (measured). Retries are left to code that knows whether a statement is
  * idempotent.
  */
+import { Agent } from 'node:https';
+import { createSecureContext } from 'node:tls';
 import { DataApiClient } from 'rqlite-js';
 import type { Clock } from '../base/clock.js';
 import { clusterErrors } from '../errors.js';
+import { expiresWallMsOf, type Credentials } from '../pki/credentials.js';
 import { refusalOf } from './refusal.js';
 import type { ReadLevel, Row, Statement, StorePort } from './store-port.js';
 
@@ -21,9 +24,25 @@ export interface RaftStatus {
   readonly appliedIndex: number;
 }
 
+export interface StoreCredentials {
+  readonly tls: Credentials;
+  readonly username: string;
+  readonly password: string;
+}
+
+interface StoreAccess {
+  /** The name that the server's certificate must have. */
+  readonly serverName: string;
+  /** Called for the first request and after a failed one, so that new files take effect without a restart. */
+  readonly readCredentials: () => Promise<StoreCredentials>;
+}
+
+/** Processes use open-store.ts instead of these options. */
 export interface RqliteClientOptions {
   readonly host: string;
   readonly port: number;
+  /** `plain` is only for a private rqlited on loopback. */
+  readonly access: StoreAccess | 'plain';
   readonly clock: Clock;
 }
 
@@ -40,6 +59,8 @@ function textOf(value: unknown): string {
 /** Anchored at the start, because an error about a column may contain the same words. */
 const WITHOUT_LEADER = /^(not leader|leadership lost|leader not found|not current|timeout)/i;
 const STATEMENT_CHARACTERS_MAX = 100;
+/** rqlited never closes an idle connection, but a firewall on the way may forget it. */
+const IDLE_MS = 30_000;
 
 /** Truncates a statement to a length that still identifies it. */
 function shortened(sql: string): string {
@@ -56,11 +77,11 @@ interface Request {
 
 export class RqliteClient implements StorePort {
   readonly #options: RqliteClientOptions;
-  readonly #client: DataApiClient;
+  #connection: { readonly client: DataApiClient; readonly credentials: string } | undefined;
+  #shouldReadCredentials = true;
 
   constructor(options: RqliteClientOptions) {
     this.#options = options;
-    this.#client = new DataApiClient(`http://${options.host}:${String(options.port)}`);
   }
 
   async execute(statements: readonly Statement[], deadlineMs: number): Promise<void> {
@@ -144,10 +165,38 @@ export class RqliteClient implements StorePort {
     return refusalOf(shortened(statement?.[0] ?? '(any)'), problem);
   }
 
+  /** Returns the client, which keeps its connections for as long as the credentials stay the same. */
+  async #connect(): Promise<DataApiClient> {
+    const { host, port, access, clock } = this.#options;
+    const address = `${host}:${String(port)}`;
+    if (access === 'plain') return new DataApiClient(`http://${address}`);
+    if (this.#connection !== undefined && !this.#shouldReadCredentials) return this.#connection.client;
+    const { tls, username, password } = await access.readCredentials();
+    const expiresWallMs = expiresWallMsOf(tls);
+    if (expiresWallMs < clock.wallMs()) {
+      const date = new Date(expiresWallMs).toISOString();
+      throw new Error(`the cluster certificate of "${username}" expired at ${date}; renew it with "wardline ca issue"`);
+    }
+    const credentials = JSON.stringify([tls, password]);
+    if (this.#connection?.credentials !== credentials) {
+      const httpsAgent = new Agent({
+        secureContext: createSecureContext(tls),
+        servername: access.serverName,
+        keepAlive: true,
+        timeout: IDLE_MS,
+        noDelay: true,
+      });
+      const authentication = { username, password };
+      this.#connection = { client: new DataApiClient(`https://${address}`, { authentication, httpsAgent }), credentials };
+    }
+    this.#shouldReadCredentials = false;
+    return this.#connection.client;
+  }
+
   async #request(request: Request): Promise<unknown> {
     const { clock } = this.#options;
     const { method, path, query, body, deadlineMs } = request;
-    const sent = this.#client.fetch({
+    const sent = this.#connect().then((client) => client.fetch({
       uri: path,
       httpMethod: method,
       ...(body === undefined ? {} : { body }),
@@ -155,13 +204,14 @@ export class RqliteClient implements StorePort {
       timeout: deadlineMs,
       retries: 0,
       maxRedirects: 0,
-    });
+    }));
     const over = new AbortController();
     // The package's timeout restarts with every byte received, so enforce an overall deadline here.
     const tooLate = clock.sleep(deadlineMs, over.signal).then(() => {
       throw this.#unavailable(`no answer within ${String(deadlineMs)} ms`);
     });
     const explained = sent.catch((error: unknown) => {
+      this.#shouldReadCredentials = true;
       throw this.#explain(error);
     });
     try {
@@ -171,21 +221,23 @@ export class RqliteClient implements StorePort {
     }
   }
 
+  /** The package's error is not kept as the cause, because it contains the password and the request. */
   #explain(error: unknown): Error {
     const response = fieldsOf(fieldsOf(error)['response']);
     const text = textOf(response['data']);
-    if (response['status'] === 503 && /leader/i.test(text)) return this.#noLeader(error);
+    if (response['status'] === 503 && /leader/i.test(text)) return this.#noLeader(new Error(text));
+    if (response['status'] === 401)
+      return this.#unavailable('the password or the permission was refused; issue the files of all nodes from one CA with "wardline ca issue"');
     const problem = text === '' ? (error instanceof Error ? error.message : String(error)) : text.trim();
     // Status 400 rejects the whole request rather than one statement, for example for a parameter that is not an SQL
     // value or a body that is not a list.
-    if (response['status'] === 400)
-      return clusterErrors.STORE_REFUSED({ statement: '(any)', problem }, error);
-    return this.#unavailable(problem, error);
+    if (response['status'] === 400) return clusterErrors.STORE_REFUSED({ statement: '(any)', problem });
+    return this.#unavailable(problem);
   }
 
-  #unavailable(problem: string, cause?: unknown): Error {
+  #unavailable(problem: string): Error {
     const { host, port } = this.#options;
-    return clusterErrors.STORE_UNAVAILABLE({ host, port, problem }, cause);
+    return clusterErrors.STORE_UNAVAILABLE({ host, port, problem });
   }
 
   #noLeader(cause?: unknown): Error {

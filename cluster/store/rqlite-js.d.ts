@@ -10,8 +10,13 @@ declare module 'rqlite-js' {
     readonly retries: number;
     readonly maxRedirects?: number;
   }
+  interface ClientOptions {
+    readonly authentication: { readonly username: string; readonly password: string };
+    /** An `Agent` of node:https. */
+    readonly httpsAgent: object;
+  }
   export class DataApiClient {
-    constructor(host: string, options?: { readonly activeHostRoundRobin?: boolean });
+    constructor(host: string, options?: ClientOptions);
     fetch(options: FetchOptions): Promise<{ readonly body: unknown; readonly status: number }>;
   }
 }

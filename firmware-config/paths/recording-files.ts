@@ -1,7 +1,7 @@
 /** Paths of the cluster certificates, the recorder and the key vault on a host. Pure. */
 import type { NodeConfig } from '../schema/node.js';
 
-export type PkiService = 'admin' | 'recorder' | 'vault';
+export type PkiService = 'admin' | 'calls' | 'node' | 'operator' | 'raft' | 'recorder' | 'store' | 'vault';
 
 export function pkiFolder(node: NodeConfig): string {
   return `${node.paths.config}/pki`;

@@ -105,10 +105,10 @@ async function main(): Promise<number> {
     process.stderr.write(
       'warning: could not determine whether the clock is synchronised; check it with "chronyc tracking"\n',
     );
-  const { cert } = pkiFiles(node, own.role === 'vault' ? 'vault' : 'recorder');
-  if (own.role !== 'witness' && !existsSync(cert))
+  const { cert } = pkiFiles(node, own.role === 'vault' ? 'vault' : 'store');
+  if (!existsSync(cert))
     process.stderr.write(
-      `warning: ${cert} does not exist, so calls cannot be recorded; create it with "wardline ca issue ${own.id}"\n`,
+      `warning: ${cert} does not exist, so the store and call recording cannot work; create it with "wardline ca issue ${own.id}"\n`,
     );
   // Only a warning: a config that worked before must not stop an upgrade halfway.
   const warnings =

@@ -1,9 +1,11 @@
-/** Issues the cluster certificates of one host. */
+/** Issues the cluster certificates and store passwords of one host. */
 import { getHost, type Site } from '../derive/site-nodes.js';
 import { findVault } from '../derive/vaults.js';
 import type { PkiService } from '../paths/recording-files.js';
-import { issueCertificate } from '../secrets/cluster-ca.js';
+import type { StoreUser } from '../paths/store-files.js';
+import { deriveRaftCa, issueCertificate, RAFT_NAME } from '../secrets/cluster-ca.js';
 import type { DerivedCertificate } from '../secrets/deterministic-certificate.js';
+import { deriveStorePassword, renderStoreUsers } from '../secrets/store-users.js';
 import type { RenderedFile } from './render-node.js';
 
 export interface PkiRequest {
@@ -20,16 +22,25 @@ export interface PkiRequest {
  * @throws CONFIG_INVALID when the site has no such host
  */
 export function renderPki({ site, hostId, ca, folder, nowWallMs }: PkiRequest): readonly RenderedFile[] {
-  const services: PkiService[] = getHost(site, hostId).role === 'full' ? ['admin', 'recorder'] : [];
-  if (findVault(site, hostId) !== undefined) services.push('vault');
-  return [
+  const { role } = getHost(site, hostId);
+  const secret = (name: string, content: string): RenderedFile => ({ path: `${folder}/${name}`, content, isSecret: true });
+  const issue = (service: PkiService, issuer = ca, name = `${service}.${hostId}`): RenderedFile[] => {
+    const { certificate, key } = issueCertificate(issuer, name, nowWallMs);
+    return [{ path: `${folder}/${service}.pem`, content: certificate }, secret(`${service}-key.pem`, key)];
+  };
+  const common = [
     { path: `${folder}/ca.pem`, content: ca.certificate },
-    ...services.flatMap((service) => {
-      const { certificate, key } = issueCertificate(ca, `${service}.${hostId}`, nowWallMs);
-      return [
-        { path: `${folder}/${service}.pem`, content: certificate },
-        { path: `${folder}/${service}-key.pem`, content: key, isSecret: true },
-      ];
-    }),
+    ...(findVault(site, hostId) === undefined ? [] : issue('vault')),
+  ];
+  if (role === 'vault') return common;
+  const raftCa = deriveRaftCa(ca);
+  const users: StoreUser[] = role === 'full' ? ['operator', 'calls', 'admin', 'recorder', 'node'] : ['operator'];
+  return [
+    ...common,
+    ...issue('store'),
+    { path: `${folder}/raft-ca.pem`, content: raftCa.certificate },
+    ...issue('raft', raftCa, RAFT_NAME),
+    secret('store-users.json', renderStoreUsers(ca)),
+    ...users.flatMap((user) => [...issue(user), secret(`${user}-store-password`, deriveStorePassword(ca, user))]),
   ];
 }

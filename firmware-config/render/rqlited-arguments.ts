@@ -1,9 +1,41 @@
-/** Command-line arguments for rqlited. Pure. */
+/** Command-line arguments for rqlited and its Raft guard. Pure. */
 import { getNode, type Site } from '../derive/site-nodes.js';
+import { rqlitedFiles } from '../paths/store-files.js';
 import type { NodeConfig } from '../schema/node.js';
+import { RAFT_NAME } from '../secrets/cluster-ca.js';
+import { JOIN_USER } from '../secrets/store-users.js';
 
 /** The heartbeat flag was renamed in rqlite 10 (see rqlite's documentation of its flags). */
 const HEARTBEAT_RENAMED_IN = 10;
+
+/** Where rqlited listens behind its guard. It differs between nodes, so that tests can run several on one host. */
+function raftLoopback(site: Site, node: NodeConfig): string {
+  return `127.0.1.${String(site.nodes.findIndex(({ id }) => id === node.nodeId) + 101)}`;
+}
+
+/** Returns the arguments for cluster/store/raft-guard-main.ts. */
+export function raftGuardArguments(site: Site, node: NodeConfig): readonly string[] {
+  const { ca, cert, key } = rqlitedFiles(node).raft;
+  const { address } = getNode(site, node.nodeId);
+  return [address, raftLoopback(site, node), String(site.ports.rqliteRaft), ca, cert, key];
+}
+
+/** Requires mutual TLS on both ports, and a password for every request (docs/adr/0054). */
+function securityArguments(node: NodeConfig): readonly string[] {
+  const { http, raft, users } = rqlitedFiles(node);
+  return [
+    ['-http-ca-cert', http.ca],
+    ['-http-cert', http.cert],
+    ['-http-key', http.key],
+    ['-http-verify-client'],
+    ['-node-ca-cert', raft.ca],
+    ['-node-cert', raft.cert],
+    ['-node-key', raft.key],
+    ['-node-verify-client'],
+    ['-node-verify-server-name', RAFT_NAME],
+    ['-auth', users],
+  ].flat();
+}
 
 export function rqlitedArguments(site: Site, node: NodeConfig): readonly string[] {
   const { rqliteHttp, rqliteRaft } = site.ports;
@@ -17,6 +49,8 @@ export function rqlitedArguments(site: Site, node: NodeConfig): readonly string[
     '-http-addr',
     `${address}:${String(rqliteHttp)}`,
     '-raft-addr',
+    `${raftLoopback(site, node)}:${String(rqliteRaft)}`,
+    '-raft-adv-addr',
     `${address}:${String(rqliteRaft)}`,
     // The timers must be equal on every voter, including DR. A voter with longer timers delays the replacement of a
     // failed leader (measured: 2.6-4.1 s).
@@ -26,6 +60,9 @@ export function rqlitedArguments(site: Site, node: NodeConfig): readonly string[
     `${String(site.raft.electionTimeoutMs)}ms`,
     '-raft-leader-lease-timeout',
     `${String(site.raft.leaderLeaseMs)}ms`,
+    ...securityArguments(node),
+    '-join-as',
+    JOIN_USER,
     '-bootstrap-expect',
     String(voters.length),
     '-join',

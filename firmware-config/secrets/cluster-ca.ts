@@ -2,7 +2,7 @@
  * The cluster CA, which issues the certificates for mTLS between hosts (cluster/pki). All keys are ECDSA P-256. The
  * CA's key is random and is not needed on a running node, so no service can issue certificates.
  */
-import { generateKeyPairSync, randomBytes, sign, X509Certificate } from 'node:crypto';
+import { createECDH, createPrivateKey, createPublicKey, generateKeyPairSync, hkdfSync, randomBytes, sign, X509Certificate, type KeyObject } from 'node:crypto';
 import { certificatePem, commonName, der, NO_EXPIRY, SEQUENCE } from './der.js';
 import type { DerivedCertificate } from './deterministic-certificate.js';
 
@@ -35,10 +35,13 @@ interface CertificateFields {
   readonly extensions: Buffer;
   /** If absent, the certificate is self-signed. */
   readonly issuer?: DerivedCertificate;
+  /** If absent, a new key is generated. */
+  readonly key?: KeyObject;
 }
 
-function createCertificate({ name, validity, extensions, issuer }: CertificateFields): DerivedCertificate {
-  const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'prime256v1' });
+function createCertificate({ name, validity, extensions, issuer, key }: CertificateFields): DerivedCertificate {
+  const privateKey = key ?? generateKeyPairSync('ec', { namedCurve: 'prime256v1' }).privateKey;
+  const publicKey = createPublicKey(privateKey);
   const issuerName =
     issuer === undefined ? name : new X509Certificate(issuer.certificate).subject.replace('CN=', '');
   const signed = der(
@@ -69,9 +72,42 @@ export function createClusterCa(siteId: string): DerivedCertificate {
   });
 }
 
+/** Derives 32 secret bytes that only the holder of the CA's key can compute. */
+export function deriveFromCa(ca: DerivedCertificate, purpose: string): Buffer {
+  const { d = '' } = createPrivateKey(ca.key).export({ format: 'jwk' });
+  return Buffer.from(hkdfSync('sha256', Buffer.from(d, 'base64url'), '', `wardline ${purpose}`, 32));
+}
+
+/**
+ * Derives the CA for Raft. rqlited lets every certificate of its CA speak Raft, whatever its name, so the cluster CA
+ * itself would admit a recorder or a vault host. Each call returns another certificate for the same name and key.
+ */
+export function deriveRaftCa(ca: DerivedCertificate): DerivedCertificate {
+  const secret = deriveFromCa(ca, 'Raft CA');
+  const curve = createECDH('prime256v1');
+  curve.setPrivateKey(secret);
+  const point = curve.getPublicKey();
+  const jwk = {
+    kty: 'EC',
+    crv: 'P-256',
+    d: secret.toString('base64url'),
+    x: point.subarray(1, 33).toString('base64url'),
+    y: point.subarray(33).toString('base64url'),
+  };
+  return createCertificate({
+    name: 'Wardline Raft CA',
+    validity: NO_EXPIRY,
+    extensions: CA_EXTENSIONS,
+    key: createPrivateKey({ key: jwk, format: 'jwk' }),
+  });
+}
+
+/** rqlited expects one name in the certificates of all its peers. */
+export const RAFT_NAME = 'raft';
+
 /**
  * Issues a certificate that is valid from a day before `nowWallMs`, to tolerate clock differences, for 825 days.
- * @param name `<service>.<host ID>`
+ * @param name `<service>.<host ID>`, or `RAFT_NAME`.
  */
 export function issueCertificate(
   ca: DerivedCertificate,

@@ -1,21 +1,15 @@
 /** Plans the recorder and the key vault. Each has its own user, and its folder is closed to all others. Pure. */
-import { pkiFiles, recorderFiles, vaultFiles, type PkiService } from '../paths/recording-files.js';
+import { pkiFiles, recorderFiles, vaultFiles } from '../paths/recording-files.js';
 import type { NodeConfig } from '../schema/node.js';
 import { CALLS_USER } from './plan-telephony.js';
-import { COMMON, NICENESS, ourCommand, OUT_OF_MEMORY, WATCHDOG_SECONDS } from './service-defaults.js';
-import type { Command, ServiceSpec } from './service-spec.js';
+import { COMMON, grantSecrets, grantStoreLogin, NICENESS, ourCommand, OUT_OF_MEMORY, WATCHDOG_SECONDS } from './service-defaults.js';
+import type { ServiceSpec } from './service-spec.js';
 
 const RECORDER_USER = 'wardline-recorder';
 const VAULT_USER = 'wardline-vault';
 
 /** The recorder's heap is small and turns over fast. By default V8 marks all of it every second at 100 calls. */
 const FEWER_MAJOR_COLLECTIONS = '--heap-growing-percent=200';
-
-/** Lets a service read its cluster key. A missing key must not block the start, because the service reports it. */
-export function grantClusterKey(node: NodeConfig, service: PkiService, user: string): Command {
-  const script = '[ ! -e "$1" ] || { chown "root:$2" "$1" && chmod 640 "$1"; }';
-  return ['sh', '-c', script, 'sh', pkiFiles(node, service).key, user];
-}
 
 export function planRecorder(node: NodeConfig): ServiceSpec {
   const { folder, runFolder } = recorderFiles(node);
@@ -25,7 +19,7 @@ export function planRecorder(node: NodeConfig): ServiceSpec {
     name: 'recorder',
     description: 'call recorder',
     command: [program, FEWER_MAJOR_COLLECTIONS, ...words],
-    prepare: [grantClusterKey(node, 'recorder', RECORDER_USER)],
+    prepare: [grantStoreLogin(node, 'recorder', RECORDER_USER)],
     user: RECORDER_USER,
     group: RECORDER_USER,
     needs: ['nodejs'],
@@ -50,7 +44,7 @@ export function planVault(node: NodeConfig): ServiceSpec {
     name: 'vault',
     description: 'key vault for recordings',
     command: ourCommand(node, 'vault'),
-    prepare: [grantClusterKey(node, 'vault', VAULT_USER)],
+    prepare: [grantSecrets(VAULT_USER, pkiFiles(node, 'vault').key)],
     user: VAULT_USER,
     group: VAULT_USER,
     needs: ['nodejs'],

@@ -1,20 +1,21 @@
 /**
  * Plans the processes that a node runs, in start order. Pure.
  *
- * - Full node: redis-own, rqlited, rtpengine, sip-engine, calls, recorder, node, admin. With a partner it also runs
+ * - Full node: redis-own, raft-guard, rqlited, rtpengine, sip-engine, calls, recorder, node, admin. With a partner it also runs
  *   redis-partner and keepalived. One node of a location runs the vault, unless that has a separate host.
- * - Witness: rqlited.
+ * - Witness: raft-guard, rqlited.
  * - Vault host: vault.
  */
 import { findPartner, getHost, getNode, type Site } from '../derive/site-nodes.js';
 import { findVault } from '../derive/vaults.js';
-import { rqlitedArguments } from '../render/rqlited-arguments.js';
+import { raftGuardArguments, rqlitedArguments } from '../render/rqlited-arguments.js';
 import type { NodeConfig } from '../schema/node.js';
 import { liveStateFiles } from '../paths/live-state-files.js';
 import { vrrpFiles, vrrpInstance } from '../paths/vrrp-files.js';
 import { panelFiles } from '../paths/panel-files.js';
 import { restartFolder } from '../paths/restart-commands.js';
-import { grantClusterKey, planRecorder, planVault } from './plan-recording.js';
+import { rqlitedFiles } from '../paths/store-files.js';
+import { planRecorder, planVault } from './plan-recording.js';
 import { planCalls, planSipEngine } from './plan-telephony.js';
 import { REALTIME } from './realtime.js';
 import { rejectDuplicateNode } from './reject-duplicate-node.js';
@@ -22,6 +23,8 @@ import {
   ADMIN_USER,
   COMMON,
   grantRead,
+  grantSecrets,
+  grantStoreLogin,
   NICENESS,
   ourCommand,
   OUT_OF_MEMORY,
@@ -51,13 +54,33 @@ function planRedis(node: NodeConfig, which: 'own' | 'partner', hasPartner: boole
   };
 }
 
+function planRaftGuard(site: Site, node: NodeConfig): ServiceSpec {
+  const program = `${node.paths.wardline}/artefacts/programs/raft-guard.js`;
+  return {
+    ...COMMON,
+    name: 'raft-guard',
+    description: "mutual TLS for the store's Raft port",
+    command: [node.paths.node, program, ...raftGuardArguments(site, node)],
+    prepare: [grantSecrets('rqlite', rqlitedFiles(node).raft.key)],
+    user: 'rqlite',
+    group: 'rqlite',
+    needs: ['nodejs'],
+    niceness: NICENESS.store,
+    outOfMemoryScore: OUT_OF_MEMORY.store,
+    readiness: 'started',
+    openFilesMax: 65_535,
+  };
+}
+
 function planRqlited(site: Site, node: NodeConfig): ServiceSpec {
   const directory = `${node.paths.data}/rqlite`;
+  const { http, raft, users } = rqlitedFiles(node);
   return {
     ...COMMON,
     name: 'rqlited',
     description: 'durable state, replicated by Raft',
     command: [node.paths.rqlited, ...rqlitedArguments(site, node)],
+    prepare: [grantSecrets('rqlite', http.key, raft.key, users)],
     user: 'rqlite',
     group: 'rqlite',
     needs: ['interfaces'],
@@ -204,6 +227,7 @@ function planNodeService(node: NodeConfig, hasPartner: boolean): ServiceSpec {
     command: ourCommand(node, 'node'),
     prepare: [
       ...grantRead(NODE_USER, liveStateFiles(node).passwordOfNode),
+      grantStoreLogin(node, 'node', NODE_USER),
       ...(hasPartner ? makeNotifyFifo(node) : []),
     ],
     user: NODE_USER,
@@ -262,7 +286,7 @@ function planAdmin(site: Site, node: NodeConfig): ServiceSpec {
     prepare: [
       ...installCertificate(node),
       installFirstCodeKey(node),
-      grantClusterKey(node, 'admin', ADMIN_USER),
+      grantStoreLogin(node, 'admin', ADMIN_USER),
     ],
     user: ADMIN_USER,
     group: ADMIN_USER,
@@ -284,12 +308,13 @@ function planAdmin(site: Site, node: NodeConfig): ServiceSpec {
 /** @throws CONFIG_INVALID when the site has no such node */
 export function planServices(site: Site, node: NodeConfig): readonly ServiceSpec[] {
   const { role } = getHost(site, node.nodeId);
-  if (role === 'witness') return [planRqlited(site, node)];
+  if (role === 'witness') return [planRaftGuard(site, node), planRqlited(site, node)];
   if (role === 'vault') return [planVault(node)];
   const hasPartner = findPartner(site, node.nodeId) !== undefined;
   return [
     planRedis(node, 'own', hasPartner),
     ...(hasPartner ? [planRedis(node, 'partner', hasPartner)] : []),
+    planRaftGuard(site, node),
     planRqlited(site, node),
     planRtpengine(node, hasPartner),
     planSipEngine(site, node),

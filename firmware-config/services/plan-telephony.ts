@@ -7,6 +7,7 @@ import {
   ADMIN_USER,
   COMMON,
   grantRead,
+  grantStoreLogin,
   NICENESS,
   ourCommand,
   ourProgram,
@@ -89,7 +90,7 @@ export function planCalls(site: Site, node: NodeConfig): ServiceSpec {
     // Business hours use this time zone.
     environment: { TZ: site.timeZone },
     command: [...ourCommand(node, 'calls'), '--telephony', telephony, '--routing', routing],
-    prepare: grantRead(CALLS_USER, telephony),
+    prepare: [...grantRead(CALLS_USER, telephony), grantStoreLogin(node, 'calls', CALLS_USER)],
     user: CALLS_USER,
     group: CALLS_USER,
     // Call control reads the interfaces to learn which service addresses are on this node.

@@ -1,4 +1,5 @@
 /** Settings shared by the services of a node. Pure. */
+import { storeLogin, type StoreUser } from '../paths/store-files.js';
 import type { NodeConfig } from '../schema/node.js';
 import type { Command, ServiceSpec } from './service-spec.js';
 
@@ -72,6 +73,18 @@ export function grantRead(group: string, ...files: readonly string[]): Command[]
     ['chown', `root:${group}`, ...files],
     ['chmod', '640', ...files],
   ];
+}
+
+/** Like `grantRead`, for files of the pki folder. A missing file must not block the start: the service reports it. */
+export function grantSecrets(group: string, ...files: readonly string[]): Command {
+  const script = 'for file; do [ ! -e "$file" ] || { chown "root:$0" "$file" && chmod 640 "$file"; } || exit; done';
+  return ['sh', '-c', script, group, ...files];
+}
+
+/** Lets a service read its cluster key and its password for the store. */
+export function grantStoreLogin(node: NodeConfig, user: StoreUser, group: string): Command {
+  const { key, password } = storeLogin(node, user);
+  return grantSecrets(group, key, password);
 }
 
 /**

@@ -46,14 +46,14 @@ async function issue(hostId: string, options: CaOptions & { readonly out?: strin
   await writeRendered(files, '');
   process.stdout.write(
     `${files.map(({ path }) => path).join('\n')}\n` +
-      `These files belong in /etc/wardline/pki on ${hostId}. Restart its recorder, vault and panel afterwards.\n`,
+      `These files belong in /etc/wardline/pki on ${hostId}. Restart its services afterwards.\n`,
   );
 }
 
 export function addCaCommands(program: Command): void {
   const group = program
     .command('ca')
-    .description('the cluster CA, for mTLS between recorders, vaults and panels');
+    .description('the cluster CA, for mTLS between the hosts of the site');
   const add = (name: string, description: string): Command =>
     group
       .command(name)
@@ -61,7 +61,7 @@ export function addCaCommands(program: Command): void {
       .option('--site <file>', 'the site config', 'site.json')
       .option('--ca <folder>', "the folder of the CA's certificate and key", 'ca');
   add('init', 'create the CA, once for the site').action(init);
-  add('issue <host>', 'issue or renew the certificates of a node or vault host, valid for 825 days')
+  add('issue <host>', 'issue or renew the certificates of a node, witness or vault host, valid for 825 days')
     .option('--out <folder>', 'where to write them (default: pki-<host>)')
     .action(issue);
 }

@@ -7,11 +7,13 @@ import { Command } from 'commander';
 import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
 import { addAuditCommands } from './audit.js';
 import { addCaCommands } from './ca.js';
+import { addStoreCommands } from './store.js';
 import { addVaultCommands } from './vault.js';
 
 const program = new Command('wardline').description('Administers a Wardline site.').showHelpAfterError();
 addAuditCommands(program);
 addCaCommands(program);
+addStoreCommands(program);
 addVaultCommands(program);
 
 try {

@@ -16,7 +16,6 @@ import {
   findLeader,
   isEverythingInSync,
   makeTestBox,
-  NODE_ADDRESSES,
   partnerOf,
   SERVICE_ADDRESSES,
   until,
@@ -77,7 +76,7 @@ async function killLeader(box: Box, context: BenchContext): Promise<void> {
   const victim = await ensureSiteLeader(box);
   await until('everything is in sync', () => isEverythingInSync(box), 15_000);
   const ping = new PingMonitor(box, SERVICE_ADDRESSES[victim]);
-  const writer = new StoreWriter(box, NODE_ADDRESSES[partnerOf(victim)] ?? '');
+  const writer = await StoreWriter.start(box, partnerOf(victim));
   try {
     await until(
       'the store acknowledges the first writes',

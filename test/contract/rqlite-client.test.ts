@@ -19,7 +19,7 @@ async function startServer(t: TestContext, listener: RequestListener): Promise<R
     server.closeAllConnections();
     server.close();
   });
-  return new RqliteClient({ host: HOST, port: (server.address() as AddressInfo).port, clock });
+  return new RqliteClient({ host: HOST, port: (server.address() as AddressInfo).port, access: 'plain', clock });
 }
 
 spec('rqlite client', { deadlineMs: 30_000 }, (it) => {
@@ -60,7 +60,7 @@ spec('rqlite client', { deadlineMs: 30_000 }, (it) => {
       });
     });
     await assertRejects(trickling.query(['SELECT 1'], 'none', 300), /no answer/);
-    const nobody = new RqliteClient({ host: HOST, port: 1, clock });
+    const nobody = new RqliteClient({ host: HOST, port: 1, access: 'plain', clock });
     await assertRejects(nobody.raftStatus(500), /ECONNREFUSED/);
   });
 

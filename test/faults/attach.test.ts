@@ -5,14 +5,11 @@ import { RealClock } from '../../cluster/base/clock.js';
 import { systemRng } from '../../cluster/base/rng.js';
 import { encodeMuLaw, findTone, SAMPLES, STEP_HZ } from '../../cluster/base/tone.js';
 import { examplePassword, examplePin } from '../../firmware-config/defaults/example-telephony.js';
-import { exampleSite } from '../../firmware-config/defaults/example-site.js';
-import { parseSite } from '../../firmware-config/load/parse-site.js';
-import { getSpace, planBox } from '../../ops/lab/box-plan.js';
-import { inNamespace, run } from '../../ops/lab/shell.js';
+import { run } from '../../ops/lab/shell.js';
 import { UaFarm } from '../../ops/softphone/ua-farm.js';
 import type { CallReport } from '../../ops/softphone/ua-call.js';
 import { WAV_RATE } from '../../ops/prompts/wav.js';
-import { findClosedRecords, queryStore, type Rows } from '../support/box/store-query.js';
+import { findClosedRecords, type Rows } from '../support/box/store-query.js';
 import { openOffice } from '../support/box/office-lan.js';
 import { projectRoot } from '../support/project-files.js';
 import { RunningProgram } from '../support/running-program.js';
@@ -219,9 +216,11 @@ spec('a third-party softphone on an attached LAN', { deadlineMs: 120_000 }, (it,
   });
 
   it('leaves one closed CDR for every call', async () => {
-    const client = getSpace(planBox(box, parseSite(exampleSite())), 'a').namespace;
-    const query = (sql: string): Promise<Rows> =>
-      queryStore((words) => run(inNamespace(client, words), { clock }), sql, 'a');
+    const query = async (sql: string): Promise<Rows> => {
+      const words = ['wardline', '--box', box, 'a', 'store', 'query', sql];
+      const lines = (await run([process.execPath, LAB, ...words], { clock })).split('\n').filter(Boolean);
+      return lines.map((line): unknown[] => Object.values(JSON.parse(line) as object));
+    };
     const rows = await findClosedRecords(query, '', calls);
     for (const [caller, reason] of rows) assert.equal([caller, reason], ['seat-8008', 'completed']);
   });

@@ -1,7 +1,7 @@
 /** Browser tests of accounts, passkeys, two-person approvals and settings. They use real nodes but place no calls. */
 import type { CDPSession } from 'playwright-core';
 import type { ApprovalRecord } from '../../cluster/store/identity/identity-port.js';
-import { isStoreReady, makeTestBox, NODE_ADDRESSES, SERVICE_ADDRESSES } from '../support/box/test-box.js';
+import { isStoreReady, makeTestBox, NODE_ADDRESSES, requestStore, SERVICE_ADDRESSES } from '../support/box/test-box.js';
 import { HOST_NAME, PanelBrowser, PASSWORD, readFirstCode } from '../support/browser/panel-browser.js';
 import { assert, spec } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
@@ -276,9 +276,8 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
       record.requestedWallMs,
       JSON.stringify(record),
     ];
-    const url = `http://${NODE_ADDRESSES['a'] ?? ''}:4001/db/execute`;
-    const args = ['curl', '-s', '-H', 'Content-Type: application/json', '-d', JSON.stringify([statement])];
-    assert.match(await box.runIn('a', [...args, url]), /rows_affected/);
+    const request = { path: 'db/execute', body: [statement], user: 'admin' } as const;
+    assert.match(await requestStore(box, 'a', request), /rows_affected/);
     const card = cardOf(first(), '昨夜的申请');
     await card.getByRole('button', { name: /同\s*意/ }).waitFor({ timeout: LEFT_MS });
     await card.getByText('已过期').waitFor({ timeout: LEFT_MS + AT_ONCE_MS });

@@ -16,7 +16,6 @@ import {
   findLeader,
   isEverythingInSync,
   makeTestBox,
-  NODE_ADDRESSES,
   SERVICE_ADDRESSES,
 } from '../support/box/test-box.js';
 import { logArchive } from '../support/daemon-logs.js';
@@ -91,7 +90,7 @@ spec('component failures', { deadlineMs: 90_000 }, (it, before) => {
     const fromMs = clock.wallMs();
     await box.fillDisk('a');
     assert.is((await box.inspect('a')).disk?.usedPercent, 100);
-    const writer = new StoreWriter(box, NODE_ADDRESSES['b'] ?? '');
+    const writer = await StoreWriter.start(box, 'b');
     t.defer(() => {
       writer.stop();
     });

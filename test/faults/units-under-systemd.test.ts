@@ -8,6 +8,9 @@ import { liveStateFiles } from '../../firmware-config/paths/live-state-files.js'
 import { parseNode } from '../../firmware-config/load/parse-node.js';
 import { parseSite } from '../../firmware-config/load/parse-site.js';
 import { renderNode, type RenderedFile } from '../../firmware-config/render/render-node.js';
+import { pkiFolder } from '../../firmware-config/paths/recording-files.js';
+import { renderPki } from '../../firmware-config/render/render-pki.js';
+import { createClusterCa } from '../../firmware-config/secrets/cluster-ca.js';
 import { renderSystem } from '../../firmware-config/render/render-system.js';
 import {
   renderRevivalUnits,
@@ -60,6 +63,7 @@ function renderFragile(): readonly RenderedFile[] {
 
 const files = [
   ...renderNode(site, node, parseExampleCalls(site)),
+  ...renderPki({ site, hostId: 'a', ca: createClusterCa('test'), folder: pkiFolder(node), nowWallMs: clock.wallMs() }),
   // Leave the host's kernel settings unchanged.
   ...renderSystem(site, node, parseExampleCalls(site).telephony).filter(
     ({ path }) => !/\/sysctl\.d\/|revival/.test(path),

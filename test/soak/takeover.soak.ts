@@ -37,7 +37,7 @@ const RECORD_KEYS = ['records/call', 'records/queueEntry'] as const;
 
 async function countRecords(box: Box): Promise<{ readonly all: number; readonly open: number }> {
   const sql = "SELECT count(*), count(*) - count(ended_wall_ms) FROM calls WHERE caller LIKE '%1390%'";
-  const [row = []] = await queryStore((words) => box.runIn('b', words), sql, 'b');
+  const [row = []] = await queryStore(box, sql, 'b');
   return { all: Number(row[0]), open: Number(row[1]) };
 }
 

@@ -6,7 +6,6 @@ import { BatchingWriter, type Backlog } from '../../../cluster/store/batching-wr
 import type { CdrReadPort } from '../../../cluster/store/cdr/cdr-read-port.js';
 import type { CallbackReadPort } from '../../../cluster/store/cdr/callback-read-port.js';
 import type { ConfigVersionsPort } from '../../../cluster/store/config/config-versions-port.js';
-import { FailoverStore } from '../../../cluster/store/failover-store.js';
 import { DiskJournalFiles } from '../../../cluster/store/journal-files.js';
 import { applyMigrations } from '../../../cluster/store/migrations.js';
 import { Outbox } from '../../../cluster/store/outbox.js';
@@ -22,16 +21,12 @@ import { RqliteCallbacks } from '../../../cluster/store/cdr/rqlite-callbacks.js'
 import { RqliteSiteRecovery } from '../../../cluster/store/cdr/rqlite-site-recovery.js';
 import type { SiteRecoveryPort } from '../../../cluster/store/cdr/site-recovery-port.js';
 import { RqliteConfigVersions } from '../../../cluster/store/config/rqlite-config-versions.js';
-import { RqliteClient } from '../../../cluster/store/rqlite-client.js';
+import type { StorePort } from '../../../cluster/store/store-port.js';
 
 export interface OpenRecordsOptions {
   readonly node: string;
   readonly folder: string;
-  /** The nodes that run the store, this one first. */
-  readonly storeHosts: readonly [string, ...string[]];
-  readonly storePort: number;
-  /** Whether writes to the store are currently forbidden; everything then stays in the journal. */
-  readonly isStoreClosed: () => Promise<boolean>;
+  readonly store: StorePort;
   readonly clock: Clock;
   readonly rng: Rng;
   readonly log: Log;
@@ -54,12 +49,9 @@ const BATCH_DELAY_MS = 500;
 
 /** Opens the CDR pipeline. Waits for the local disk but never for the store. */
 export async function openRecords(options: OpenRecordsOptions): Promise<OpenedRecords> {
-  const { node, folder, storeHosts, storePort: port, clock, rng, log } = options;
+  const { node, folder, store, clock, rng, log } = options;
   const files = new DiskJournalFiles(folder);
   const outbox = await Outbox.open({ files, clock, log });
-  const [own, ...others] = storeHosts.map((host) => new RqliteClient({ host, port, clock }));
-  const stores = [own as RqliteClient, ...others] as const;
-  const store = new FailoverStore({ stores, clock, isClosed: options.isStoreClosed });
   const read = { store, deadlineMs: QUERY_TIMEOUT_MS };
   const writer = new BatchingWriter({
     outbox,

@@ -2,11 +2,11 @@
 import type { ReplicationContract } from '../../../cluster/contracts/recorder-replication.js';
 import { mtlsClient } from '../../../cluster/pki/mtls-rpc.js';
 import { isIsolated } from '../../../cluster/site-role/site-role-monitor.js';
-import { FailoverStore } from '../../../cluster/store/failover-store.js';
-import { RqliteClient } from '../../../cluster/store/rqlite-client.js';
+import { openStore } from '../../../cluster/store/open-store.js';
 import { getNode, type Site } from '../../../firmware-config/derive/site-nodes.js';
 import { recorderFiles } from '../../../firmware-config/paths/recording-files.js';
 import { siteRoleFile } from '../../../firmware-config/paths/site-role-file.js';
+import { storeLogin } from '../../../firmware-config/paths/store-files.js';
 import type { NodeConfig } from '../../../firmware-config/schema/node.js';
 import type { SiteNode } from '../../../firmware-config/schema/site.js';
 import type { Peer } from './copy-call.js';
@@ -45,15 +45,14 @@ export function openArchive(options: OpenArchiveOptions): Promise<Archive> {
             deadlineMs: isNear(other) ? LAN_DEADLINE_MS : WAN_DEADLINE_MS,
           }),
   });
-  const storeOf = ({ address }: SiteNode): RqliteClient =>
-    new RqliteClient({ host: address, port: site.ports.rqliteHttp, clock });
   const { folder } = recorderFiles(node);
   return startArchive({
     folder,
     nodeId: own.id,
     peers: others.filter(({ role }) => role === 'full').map(peerOf),
-    store: new FailoverStore({
-      stores: [storeOf(own), ...others.map(storeOf)],
+    store: openStore(own, {
+ site,
+ login: storeLogin(node, 'recorder'),
       isClosed: () => isIsolated(siteRoleFile(node)),
       clock,
     }),

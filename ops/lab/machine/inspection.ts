@@ -8,9 +8,10 @@ import { socketClient } from '../../../cluster/contracts/contract.js';
 import type { NodeServiceContract } from '../../../cluster/contracts/node-service.js';
 import type { OwnershipStatus } from '../../../cluster/ownership/ownership.js';
 import { parseVrrpLine } from '../../../cluster/ownership/vrrp-notify.js';
-import type { RaftStatus } from '../../../cluster/store/rqlite-client.js';
+import type { RaftStatus, RqliteClient } from '../../../cluster/store/rqlite-client.js';
 import { findPartner, getHost } from '../../../firmware-config/derive/site-nodes.js';
 import { makeLiveStatePassword } from '../../../firmware-config/secrets/telephony-secrets.js';
+import { storeLogin } from '../../../firmware-config/paths/store-files.js';
 import { vrrpFiles, vrrpInstance } from '../../../firmware-config/paths/vrrp-files.js';
 import { findAddresses } from './inspect.js';
 import type { MachineConfigs } from './machine-layout.js';
@@ -79,12 +80,15 @@ async function inspectServiceAddresses(options: InspectionOptions): Promise<Insp
   });
 }
 
+/** A machine's supervisor inspects only that machine, so it keeps one connection. */
+let store: RqliteClient | undefined;
+
 async function inspectRaft({ configs, clock }: InspectionOptions): Promise<RaftStatus> {
   // Imported on first use, because the rqlite package would slow down every boot.
-  const { RqliteClient } = await import('../../../cluster/store/rqlite-client.js');
-  const { address } = getHost(configs.site, configs.node.nodeId);
-  const port = configs.site.ports.rqliteHttp;
-  return new RqliteClient({ host: address, port, clock }).raftStatus(PART_DEADLINE_MS);
+  const { openStoreNode } = await import('../../../cluster/store/open-store.js');
+  const { site, node } = configs;
+  store ??= openStoreNode(getHost(site, node.nodeId), { site, login: storeLogin(node, 'operator'), clock });
+  return store.raftStatus(PART_DEADLINE_MS);
 }
 
 async function inspectDisk(folder: string): Promise<MachineInspection['disk']> {

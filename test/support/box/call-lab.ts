@@ -172,7 +172,7 @@ export class CallLab {
 
   /** Queries the store with strong consistency. */
   query(sql: string, node: SiteNodeId = 'a'): Promise<Rows> {
-    return queryStore((words) => this.#box.runIn(node, words), sql, node);
+    return queryStore(this.#box, sql, node);
   }
 
   /** See `findClosedRecords`. */

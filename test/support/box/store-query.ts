@@ -1,11 +1,10 @@
-/** Queries the CDRs in a lab site's store from a node, because the firewall admits no other host. */
+/** Queries the CDRs in a lab site's store from a node, because no other host has a certificate. */
+import type { Box } from '../../../ops/lab/box.js';
 import { assert } from '../assert.js';
 import { notYet, waitFor } from '../wait.js';
-import { NODE_ADDRESSES, type SiteNodeId } from './test-box.js';
+import { requestStore, type SiteNodeId } from './test-box.js';
 
 export type Rows = readonly (readonly unknown[])[];
-/** Runs a program on a node and returns its standard output. */
-export type RunAtClient = (args: readonly string[]) => Promise<string>;
 
 /**
  * Timeout for a CDR to appear. A write sent to a failed store node is retried after 3 s and may then run into an
@@ -14,10 +13,9 @@ export type RunAtClient = (args: readonly string[]) => Promise<string>;
 const WRITE_TIMEOUT_MS = 15_000;
 
 /** Runs a query through `node` with strong consistency and returns the rows. */
-export async function queryStore(run: RunAtClient, sql: string, node: SiteNodeId): Promise<Rows> {
-  const url = `http://${NODE_ADDRESSES[node] ?? ''}:4001/db/query?level=strong`;
-  const json = ['-H', 'Content-Type: application/json', '-d', JSON.stringify([sql])];
-  const { results, error } = JSON.parse(await run(['curl', '-s', '-m', '5', ...json, url])) as {
+export async function queryStore(box: Box, sql: string, node: SiteNodeId): Promise<Rows> {
+  const response = await requestStore(box, node, { path: 'db/query?level=strong', body: [sql] });
+  const { results, error } = JSON.parse(response) as {
     results: readonly { readonly values?: Rows; readonly error?: string }[];
     error?: string;
   };

@@ -1,19 +1,19 @@
 /**
  * Writes a row through one rqlited every 20 ms and prints "ack N" for each acknowledged write. Writes do not wait for
- * each other, so one that hangs on a failed leader does not hide later ones. Runs in a namespace of a lab site.
- *
- * Arguments: address, port.
+ * each other, so one that hangs on a failed leader does not hide later ones. Runs as root on a lab node.
  */
 import { RealClock } from '../../../cluster/base/clock.js';
-import { RqliteClient } from '../../../cluster/store/rqlite-client.js';
+import { openStoreNode } from '../../../cluster/store/open-store.js';
+import { readConfigs } from '../../../firmware-config/load/read-config.js';
+import { storeLogin } from '../../../firmware-config/paths/store-files.js';
 
 const ATTEMPT_MS_MAX = 1000;
 const INTERVAL_MS = 20;
 
 const clock = new RealClock();
-const [host = '', port = ''] = process.argv.slice(2);
-const store = new RqliteClient({ host, port: Number(port), clock });
-const writer = `${host}:${String(process.pid)}`;
+const { site, node, own } = await readConfigs(['--site', '/etc/wardline/site.json', '--node', '/etc/wardline/node.json']);
+const store = openStoreNode(own, { site, login: storeLogin(node, 'calls'), clock });
+const writer = `${own.address}:${String(process.pid)}`;
 const TABLE =
   'CREATE TABLE IF NOT EXISTS bench_row (writer TEXT, number INTEGER, PRIMARY KEY (writer, number))';
 

@@ -3,11 +3,13 @@ import { RealClock } from '../../../cluster/base/clock.js';
 import { systemRng } from '../../../cluster/base/rng.js';
 import { exampleSite, labSite } from '../../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../../firmware-config/load/parse-site.js';
+import type { StoreUser } from '../../../firmware-config/paths/store-files.js';
 import type { CallConfigs } from '../../../firmware-config/render/render-node.js';
 import { makeLiveStatePassword } from '../../../firmware-config/secrets/telephony-secrets.js';
 import { Box } from '../../../ops/lab/box.js';
 import { findRqlited } from '../../../ops/lab/find-rqlited.js';
 import type { MachineInspection } from '../../../ops/lab/machine/inspection.js';
+import { diesWithParent, run } from '../../../ops/lab/shell.js';
 import { logArchive } from '../daemon-logs.js';
 import { parseExampleCalls } from '../example-calls.js';
 import { projectRoot } from '../project-files.js';
@@ -147,18 +149,35 @@ export async function isEverythingInSync(box: Box): Promise<boolean> {
   return [...seen, ...ready].every(Boolean);
 }
 
-/** Returns the ID of the node with this address. Only nodes can reach the store through the firewall. */
-export function nodeAt(nodeAddress: string): string {
+/** Returns the ID of the node with this address. */
+function nodeAt(nodeAddress: string): string {
   return Object.keys(NODE_ADDRESSES).find((id) => NODE_ADDRESSES[id] === nodeAddress) ?? '';
+}
+
+/**
+ * Sends a request to a node's store with curl, as root on that node.
+ * @param request.body Sent as JSON with POST.
+ * @returns The response body, whatever the status.
+ */
+export async function requestStore(
+  box: Box,
+  nodeId: string,
+  request: { readonly path: string; readonly body?: unknown; readonly user?: StoreUser },
+): Promise<string> {
+  const { path, body, user = 'operator' } = request;
+  const script =
+    'cd /etc/wardline/pki && exec curl -sS -m 5 --noproxy "*" --cacert ca.pem --cert $0.pem --key $0-key.pem ' +
+    '-u "$0:$(cat $0-store-password)" "$@"';
+  const json = body === undefined ? [] : ['-H', 'Content-Type: application/json', '-d', JSON.stringify(body)];
+  const target = ['--connect-to', `::${NODE_ADDRESSES[nodeId] ?? ''}:`, `https://store.${nodeId}:4001/${path}`];
+  return run(diesWithParent(await box.commandOn(nodeId, ['sh', '-c', script, user, ...json, ...target])), { clock });
 }
 
 /** Uses readyz?sync to check that the node has a leader and has applied everything committed before the request. */
 export async function isStoreReady(box: Box, nodeAddress: string): Promise<boolean> {
-  const url = `http://${nodeAddress}:4001/readyz?sync&timeout=1s`;
-  const code = await box
-    .runIn(nodeAt(nodeAddress), ['curl', '-s', '-m', '2', '-o', '/dev/null', '-w', '%{http_code}', url])
-    .catch(() => '');
-  return code === '200';
+  const path = 'readyz?sync&timeout=1s';
+  const text = await requestStore(box, nodeAt(nodeAddress), { path }).catch(() => '');
+  return text.includes('[+]sync ok');
 }
 
 /** Returns the store leader as seen by the first site node that is powered on. */

@@ -17,7 +17,7 @@ const TURN_MS = 4;
 const [folder = '', port = '', first = '', mode = ''] = process.argv.slice(2);
 const clock = new RealClock();
 const log = openLog({ name: 'call-writer', level: 'silent' });
-const store = new RqliteClient({ host: '127.0.0.1', port: Number(port), clock });
+const store = new RqliteClient({ host: '127.0.0.1', port: Number(port), access: 'plain', clock });
 const { outbox, writer, records } = await openCdrs({ folder, store, clock, log, rng: systemRng() });
 
 function report(line: string): void {

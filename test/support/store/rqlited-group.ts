@@ -22,7 +22,7 @@ export class Rqlited {
 
   constructor(t: TestContext, id: string, port: number, more: readonly string[] = []) {
     this.port = port;
-    this.client = new RqliteClient({ host: HOST, port, clock });
+    this.client = new RqliteClient({ host: HOST, port, access: 'plain', clock });
     const addresses = ['-http-addr', `${HOST}:${String(port)}`, '-raft-addr', `${HOST}:${String(port + 1)}`];
     this.#arguments = ['-node-id', id, ...addresses, ...more, makeFolder(t)];
     t.defer(() => this.kill());

@@ -145,7 +145,7 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.vault.unreachable.next':
     'Recording continues. Check the vault host, its wardline-vault service and its cluster certificate.',
   'alarm.clusterCertificateMissing':
-    'The panel on node {node} has no cluster certificate: it cannot reach the recorders and key vaults',
+    'The panel on node {node} has no cluster certificate: it cannot reach the store, the recorders and the key vaults',
   'alarm.clusterCertificateMissing.next':
     'Issue the node’s certificates with “wardline ca issue” and copy them into its pki folder.',
   'alarm.clusterCertificateExpiring':

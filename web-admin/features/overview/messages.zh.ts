@@ -118,7 +118,7 @@ export const zh = {
   'alarm.recorder.unreachable.next': '通话不受影响。请检查该节点的 wardline-recorder 服务、日志和集群证书。',
   'alarm.vault.unreachable': '密钥库 {node} 无响应，无法通过它回放录音',
   'alarm.vault.unreachable.next': '录音不受影响。请检查密钥库主机、wardline-vault 服务和集群证书。',
-  'alarm.clusterCertificateMissing': '节点 {node} 的管理后台缺少集群证书，无法连接录音服务和密钥库',
+  'alarm.clusterCertificateMissing': '节点 {node} 的管理后台缺少集群证书，无法连接数据库、录音服务和密钥库',
   'alarm.clusterCertificateMissing.next': '请用“wardline ca issue”签发该节点的证书，并复制到其 pki 目录。',
   'alarm.clusterCertificateExpiring': '节点 {node} 管理后台的集群证书将在 {days} 天后过期',
   'alarm.clusterCertificateExpiring.next':

@@ -1,0 +1,67 @@
+/** Opens the store for a process. Nothing is read or connected until the first request, so opening never fails. */
+import { readFile } from 'node:fs/promises';
+import type { SiteNode } from '../../firmware-config/schema/site.js';
+import type { Clock } from '../base/clock.js';
+import { formatServiceName, readCredentials, type Credentials } from '../pki/credentials.js';
+import { pkiErrors } from '../pki/errors.js';
+import { FailoverStore } from './failover-store.js';
+import { RqliteClient, type StoreCredentials } from './rqlite-client.js';
+
+/** A user name and the paths of its files, as returned by `storeLogin`. */
+export interface StoreLogin extends Credentials {
+  readonly user: string;
+  readonly password: string;
+}
+
+export interface OpenStoreOptions {
+  readonly site: {
+    readonly nodes: readonly Pick<SiteNode, 'id' | 'address' | 'location'>[];
+    readonly ports: { readonly rqliteHttp: number };
+  };
+  readonly login: StoreLogin;
+  readonly clock: Clock;
+}
+
+/** @throws PKI_UNREADABLE */
+async function readLogin(login: StoreLogin): Promise<StoreCredentials> {
+  const tls = await readCredentials(login);
+  const password = await readFile(login.password, 'utf8').catch((error: unknown) => {
+    throw pkiErrors.PKI_UNREADABLE({ path: login.password, problem: (error as Error).message }, error);
+  });
+  return { tls, username: login.user, password: password.trim() };
+}
+
+/** Opens the rqlited of one node. */
+export function openStoreNode(
+  { id, address }: Pick<SiteNode, 'id' | 'address'>,
+  { site, login, clock }: OpenStoreOptions,
+): RqliteClient {
+  return new RqliteClient({
+    host: address,
+    port: site.ports.rqliteHttp,
+    access: {
+      serverName: formatServiceName({ service: 'store', hostId: id }),
+      readCredentials: () => readLogin(login),
+    },
+    clock,
+  });
+}
+
+/**
+ * Opens the store through this node's rqlited, with the other nodes as fallbacks, nearest first.
+ * @param options.isClosed Whether writes are currently forbidden (cluster/site-role).
+ */
+export function openStore(
+  own: Pick<SiteNode, 'id' | 'address' | 'location'>,
+  options: OpenStoreOptions & { readonly isClosed: () => Promise<boolean> },
+): FailoverStore {
+  const { site, clock, isClosed } = options;
+  const others = site.nodes
+    .filter(({ id }) => id !== own.id)
+    .toSorted((a, b) => Number(b.location === own.location) - Number(a.location === own.location));
+  return new FailoverStore({
+    stores: [openStoreNode(own, options), ...others.map((other) => openStoreNode(other, options))],
+    isClosed,
+    clock,
+  });
+}

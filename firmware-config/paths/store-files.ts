@@ -1,0 +1,29 @@
+/** Paths of the files that protect the store. `wardline ca issue` creates them (render/render-pki.ts). Pure. */
+import type { NodeConfig } from '../schema/node.js';
+import { pkiFiles, pkiFolder } from './recording-files.js';
+
+/** The clients of the store. `operator` is root on a node. */
+export type StoreUser = 'calls' | 'admin' | 'recorder' | 'node' | 'operator';
+
+/** The user name, and the files with which that user opens the store (cluster/store/open-store.ts). */
+export function storeLogin(
+  node: NodeConfig,
+  user: StoreUser,
+): Readonly<Record<'user' | 'ca' | 'cert' | 'key' | 'password', string>> {
+  return { user, ...pkiFiles(node, user), password: `${pkiFolder(node)}/${user}-store-password` };
+}
+
+type TlsFiles = ReturnType<typeof pkiFiles>;
+
+export function rqlitedFiles(node: NodeConfig): {
+  readonly http: TlsFiles;
+  readonly raft: TlsFiles;
+  readonly users: string;
+} {
+  const folder = pkiFolder(node);
+  return {
+    http: pkiFiles(node, 'store'),
+    raft: { ...pkiFiles(node, 'raft'), ca: `${folder}/raft-ca.pem` },
+    users: `${folder}/store-users.json`,
+  };
+}
