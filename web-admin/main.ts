@@ -334,7 +334,12 @@ async function main(): Promise<void> {
   if (hasDemoLogin) log.warn('demo login is enabled: any client that reaches the panel can log in');
   const stop = new AbortController();
 
-  const store = openStore(own, { site, login: storeLogin(node, 'admin'), isClosed: () => isIsolated(siteRoleFile(node)), clock });
+  const store = openStore(own, {
+    site,
+    login: storeLogin(node, 'admin'),
+    isClosed: () => isIsolated(siteRoleFile(node)),
+    clock,
+  });
   const local = await LocalLog.open({ folder: panelFiles(node).auditLog, node: own.id, clock, rng, log });
   const { identity, tls, firstCode } = await openIdentity(parts, store, local, stop.signal);
   const { cache, tokens } = identity.options;

@@ -260,7 +260,12 @@ async function openDurable(
     clock,
     rng,
     log,
-    store: openStore(own, { site, login: storeLogin(node, 'calls'), isClosed: () => isIsolated(siteRoleFile(node)), clock }),
+    store: openStore(own, {
+      site,
+      login: storeLogin(node, 'calls'),
+      isClosed: () => isIsolated(siteRoleFile(node)),
+      clock,
+    }),
   });
   const given = { telephony, routing };
   const { configVersions, past } = store;

@@ -175,7 +175,9 @@ export class RqliteClient implements StorePort {
     const expiresWallMs = expiresWallMsOf(tls);
     if (expiresWallMs < clock.wallMs()) {
       const date = new Date(expiresWallMs).toISOString();
-      throw new Error(`the cluster certificate of "${username}" expired at ${date}; renew it with "wardline ca issue"`);
+      throw new Error(
+        `the cluster certificate of "${username}" expired at ${date}; renew it with "wardline ca issue"`,
+      );
     }
     const credentials = JSON.stringify([tls, password]);
     if (this.#connection?.credentials !== credentials) {
@@ -187,7 +189,10 @@ export class RqliteClient implements StorePort {
         noDelay: true,
       });
       const authentication = { username, password };
-      this.#connection = { client: new DataApiClient(`https://${address}`, { authentication, httpsAgent }), credentials };
+      this.#connection = {
+        client: new DataApiClient(`https://${address}`, { authentication, httpsAgent }),
+        credentials,
+      };
     }
     this.#shouldReadCredentials = false;
     return this.#connection.client;
@@ -196,15 +201,17 @@ export class RqliteClient implements StorePort {
   async #request(request: Request): Promise<unknown> {
     const { clock } = this.#options;
     const { method, path, query, body, deadlineMs } = request;
-    const sent = this.#connect().then((client) => client.fetch({
-      uri: path,
-      httpMethod: method,
-      ...(body === undefined ? {} : { body }),
-      ...(query === undefined ? {} : { query }),
-      timeout: deadlineMs,
-      retries: 0,
-      maxRedirects: 0,
-    }));
+    const sent = this.#connect().then((client) =>
+      client.fetch({
+        uri: path,
+        httpMethod: method,
+        ...(body === undefined ? {} : { body }),
+        ...(query === undefined ? {} : { query }),
+        timeout: deadlineMs,
+        retries: 0,
+        maxRedirects: 0,
+      }),
+    );
     const over = new AbortController();
     // The package's timeout restarts with every byte received, so enforce an overall deadline here.
     const tooLate = clock.sleep(deadlineMs, over.signal).then(() => {
@@ -227,7 +234,9 @@ export class RqliteClient implements StorePort {
     const text = textOf(response['data']);
     if (response['status'] === 503 && /leader/i.test(text)) return this.#noLeader(new Error(text));
     if (response['status'] === 401)
-      return this.#unavailable('the password or the permission was refused; issue the files of all nodes from one CA with "wardline ca issue"');
+      return this.#unavailable(
+        'the password or the permission was refused; issue the files of all nodes from one CA with "wardline ca issue"',
+      );
     const problem = text === '' ? (error instanceof Error ? error.message : String(error)) : text.trim();
     // Status 400 rejects the whole request rather than one statement, for example for a parameter that is not an SQL
     // value or a body that is not a list.

@@ -23,7 +23,11 @@ export interface PkiRequest {
  */
 export function renderPki({ site, hostId, ca, folder, nowWallMs }: PkiRequest): readonly RenderedFile[] {
   const { role } = getHost(site, hostId);
-  const secret = (name: string, content: string): RenderedFile => ({ path: `${folder}/${name}`, content, isSecret: true });
+  const secret = (name: string, content: string): RenderedFile => ({
+    path: `${folder}/${name}`,
+    content,
+    isSecret: true,
+  });
   const issue = (service: PkiService, issuer = ca, name = `${service}.${hostId}`): RenderedFile[] => {
     const { certificate, key } = issueCertificate(issuer, name, nowWallMs);
     return [{ path: `${folder}/${service}.pem`, content: certificate }, secret(`${service}-key.pem`, key)];
@@ -34,13 +38,17 @@ export function renderPki({ site, hostId, ca, folder, nowWallMs }: PkiRequest): 
   ];
   if (role === 'vault') return common;
   const raftCa = deriveRaftCa(ca);
-  const users: StoreUser[] = role === 'full' ? ['operator', 'calls', 'admin', 'recorder', 'node'] : ['operator'];
+  const users: StoreUser[] =
+    role === 'full' ? ['operator', 'calls', 'admin', 'recorder', 'node'] : ['operator'];
   return [
     ...common,
     ...issue('store'),
     { path: `${folder}/raft-ca.pem`, content: raftCa.certificate },
     ...issue('raft', raftCa, RAFT_NAME),
     secret('store-users.json', renderStoreUsers(ca)),
-    ...users.flatMap((user) => [...issue(user), secret(`${user}-store-password`, deriveStorePassword(ca, user))]),
+    ...users.flatMap((user) => [
+      ...issue(user),
+      secret(`${user}-store-password`, deriveStorePassword(ca, user)),
+    ]),
   ];
 }

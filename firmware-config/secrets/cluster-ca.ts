@@ -2,7 +2,17 @@
  * The cluster CA, which issues the certificates for mTLS between hosts (cluster/pki). All keys are ECDSA P-256. The
  * CA's key is random and is not needed on a running node, so no service can issue certificates.
  */
-import { createECDH, createPrivateKey, createPublicKey, generateKeyPairSync, hkdfSync, randomBytes, sign, X509Certificate, type KeyObject } from 'node:crypto';
+import {
+  createECDH,
+  createPrivateKey,
+  createPublicKey,
+  generateKeyPairSync,
+  hkdfSync,
+  randomBytes,
+  sign,
+  X509Certificate,
+  type KeyObject,
+} from 'node:crypto';
 import { certificatePem, commonName, der, NO_EXPIRY, SEQUENCE } from './der.js';
 import type { DerivedCertificate } from './deterministic-certificate.js';
 
@@ -39,7 +49,13 @@ interface CertificateFields {
   readonly key?: KeyObject;
 }
 
-function createCertificate({ name, validity, extensions, issuer, key }: CertificateFields): DerivedCertificate {
+function createCertificate({
+  name,
+  validity,
+  extensions,
+  issuer,
+  key,
+}: CertificateFields): DerivedCertificate {
   const privateKey = key ?? generateKeyPairSync('ec', { namedCurve: 'prime256v1' }).privateKey;
   const publicKey = createPublicKey(privateKey);
   const issuerName =

@@ -2,7 +2,15 @@
 import { pkiFiles, recorderFiles, vaultFiles } from '../paths/recording-files.js';
 import type { NodeConfig } from '../schema/node.js';
 import { CALLS_USER } from './plan-telephony.js';
-import { COMMON, grantSecrets, grantStoreLogin, NICENESS, ourCommand, OUT_OF_MEMORY, WATCHDOG_SECONDS } from './service-defaults.js';
+import {
+  COMMON,
+  grantSecrets,
+  grantStoreLogin,
+  NICENESS,
+  ourCommand,
+  OUT_OF_MEMORY,
+  WATCHDOG_SECONDS,
+} from './service-defaults.js';
 import type { ServiceSpec } from './service-spec.js';
 
 const RECORDER_USER = 'wardline-recorder';

@@ -77,7 +77,8 @@ export function grantRead(group: string, ...files: readonly string[]): Command[]
 
 /** Like `grantRead`, for files of the pki folder. A missing file must not block the start: the service reports it. */
 export function grantSecrets(group: string, ...files: readonly string[]): Command {
-  const script = 'for file; do [ ! -e "$file" ] || { chown "root:$0" "$file" && chmod 640 "$file"; } || exit; done';
+  const script =
+    'for file; do [ ! -e "$file" ] || { chown "root:$0" "$file" && chmod 640 "$file"; } || exit; done';
   return ['sh', '-c', script, group, ...files];
 }
 

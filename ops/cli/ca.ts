@@ -51,9 +51,7 @@ async function issue(hostId: string, options: CaOptions & { readonly out?: strin
 }
 
 export function addCaCommands(program: Command): void {
-  const group = program
-    .command('ca')
-    .description('the cluster CA, for mTLS between the hosts of the site');
+  const group = program.command('ca').description('the cluster CA, for mTLS between the hosts of the site');
   const add = (name: string, description: string): Command =>
     group
       .command(name)

@@ -19,7 +19,12 @@ async function startServer(t: TestContext, listener: RequestListener): Promise<R
     server.closeAllConnections();
     server.close();
   });
-  return new RqliteClient({ host: HOST, port: (server.address() as AddressInfo).port, access: 'plain', clock });
+  return new RqliteClient({
+    host: HOST,
+    port: (server.address() as AddressInfo).port,
+    access: 'plain',
+    clock,
+  });
 }
 
 spec('rqlite client', { deadlineMs: 30_000 }, (it) => {

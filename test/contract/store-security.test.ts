@@ -129,7 +129,9 @@ spec('store security', { deadlineMs: 30_000 }, (it, before) => {
     const port = await findFreePortRange(2);
     site = {
       ...example,
-      nodes: example.nodes.slice(0, 2).map((one, index) => ({ ...one, address: `127.0.0.${String(index + 1)}` })),
+      nodes: example.nodes
+        .slice(0, 2)
+        .map((one, index) => ({ ...one, address: `127.0.0.${String(index + 1)}` })),
       ports: { ...example.ports, rqliteHttp: port, rqliteRaft: port + 1 },
     };
     const [a, b] = [makeNode(t, 'a'), makeNode(t, 'b')];
@@ -139,26 +141,30 @@ spec('store security', { deadlineMs: 30_000 }, (it, before) => {
       start(t, RQLITED, ['-join-interval', '100ms', ...rqlitedArguments(site, node)]).stderr.resume();
     }
     const probes = [a, b].map((node) => open(storeLogin(node, 'node'), node.nodeId));
-    for (const probe of probes) await waitFor('the store is ready', () => probe.isReady(500), { deadlineMs: 20_000 });
+    for (const probe of probes)
+      await waitFor('the store is ready', () => probe.isReady(500), { deadlineMs: 20_000 });
     follower = (await probes[0]?.raftStatus(DEADLINE_MS))?.leaderId === 'a' ? b : a;
     await open(storeLogin(follower, 'calls')).execute([['CREATE TABLE note (text TEXT)']], DEADLINE_MS);
   });
 
   it('refuses every request without a cluster certificate, even with a valid password', async () => {
-    for (const tls of [{}, createTestCa()('admin.a')]) assert.is(await findAllowed(tls, await authOf('admin')), '');
+    for (const tls of [{}, createTestCa()('admin.a')])
+      assert.is(await findAllowed(tls, await authOf('admin')), '');
     const url = `http://${getNode(site, follower.nodeId).address}:${String(site.ports.rqliteHttp)}/db/backup`;
     assert.is((await fetch(url)).status, 400);
   });
 
   it('refuses every request with a cluster certificate but without a valid password', async () => {
     const tls = await readCredentials(pkiFiles(follower, 'recorder'));
-    for (const auth of [undefined, 'admin:', 'admin:wrong', '*:']) assert.is(await findAllowed(tls, auth), '');
+    for (const auth of [undefined, 'admin:', 'admin:wrong', '*:'])
+      assert.is(await findAllowed(tls, auth), '');
   });
 
   it('grants each service only its own kinds of request', async () => {
     const allowed = async (user: StoreUser): Promise<string> =>
       findAllowed(await readCredentials(pkiFiles(follower, user)), await authOf(user));
-    for (const user of ['calls', 'admin', 'recorder'] as const) assert.is(await allowed(user), 'query execute request');
+    for (const user of ['calls', 'admin', 'recorder'] as const)
+      assert.is(await allowed(user), 'query execute request');
     assert.is(await allowed('node'), 'status nodes readyz vars cmdline');
     assert.is(await allowed('operator'), 'query backup status nodes readyz vars cmdline');
   });
@@ -181,14 +187,32 @@ spec('store security', { deadlineMs: 30_000 }, (it, before) => {
 
   it('cannot be joined without the Raft certificate and the password', async (t) => {
     const { raft, users } = rqlitedFiles(follower);
-    const using = ({ cert, key }: Credentials): string[] => ['-node-no-verify', '-node-cert', cert, '-node-key', key];
+    const using = ({ cert, key }: Credentials): string[] => [
+      '-node-no-verify',
+      '-node-cert',
+      cert,
+      '-node-key',
+      key,
+    ];
     const password = ['-auth', users, '-join-as', 'join'];
     const port = String(site.ports.rqliteRaft);
-    const join = ['-join-attempts', '1', '-join-interval', '1ms', '-join', `127.0.0.1:${port},127.0.0.2:${port}`];
+    const join = [
+      '-join-attempts',
+      '1',
+      '-join-interval',
+      '1ms',
+      '-join',
+      `127.0.0.1:${port},127.0.0.2:${port}`,
+    ];
     const intruders = [password, [...password, ...using(pkiFiles(follower, 'recorder'))], using(raft)];
     const logs = intruders.map((flags, index) => {
       const host = `127.0.0.${String(index + 3)}`;
-      const addresses = ['-http-addr', `${host}:${String(site.ports.rqliteHttp)}`, '-raft-addr', `${host}:${port}`];
+      const addresses = [
+        '-http-addr',
+        `${host}:${String(site.ports.rqliteHttp)}`,
+        '-raft-addr',
+        `${host}:${port}`,
+      ];
       return text(start(t, RQLITED, [...addresses, ...join, ...flags, makeFolder(t)]).stderr);
     });
     const [plain = '', recorder = '', anonymous = ''] = await Promise.all(logs);

@@ -30,6 +30,7 @@ const paths = {
 const EXPOSURE_MAX: Readonly<Record<string, number>> = {
   'redis-own': 15,
   'redis-partner': 15,
+  'raft-guard': 15,
   rqlited: 15,
   admin: 15,
   'sip-engine': 15,

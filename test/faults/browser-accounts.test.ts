@@ -1,7 +1,13 @@
 /** Browser tests of accounts, passkeys, two-person approvals and settings. They use real nodes but place no calls. */
 import type { CDPSession } from 'playwright-core';
 import type { ApprovalRecord } from '../../cluster/store/identity/identity-port.js';
-import { isStoreReady, makeTestBox, NODE_ADDRESSES, requestStore, SERVICE_ADDRESSES } from '../support/box/test-box.js';
+import {
+  isStoreReady,
+  makeTestBox,
+  NODE_ADDRESSES,
+  requestStore,
+  SERVICE_ADDRESSES,
+} from '../support/box/test-box.js';
 import { HOST_NAME, PanelBrowser, PASSWORD, readFirstCode } from '../support/browser/panel-browser.js';
 import { assert, spec } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';

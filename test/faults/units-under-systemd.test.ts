@@ -63,7 +63,13 @@ function renderFragile(): readonly RenderedFile[] {
 
 const files = [
   ...renderNode(site, node, parseExampleCalls(site)),
-  ...renderPki({ site, hostId: 'a', ca: createClusterCa('test'), folder: pkiFolder(node), nowWallMs: clock.wallMs() }),
+  ...renderPki({
+    site,
+    hostId: 'a',
+    ca: createClusterCa('test'),
+    folder: pkiFolder(node),
+    nowWallMs: clock.wallMs(),
+  }),
   // Leave the host's kernel settings unchanged.
   ...renderSystem(site, node, parseExampleCalls(site).telephony).filter(
     ({ path }) => !/\/sysctl\.d\/|revival/.test(path),

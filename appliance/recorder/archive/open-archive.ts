@@ -51,8 +51,8 @@ export function openArchive(options: OpenArchiveOptions): Promise<Archive> {
     nodeId: own.id,
     peers: others.filter(({ role }) => role === 'full').map(peerOf),
     store: openStore(own, {
- site,
- login: storeLogin(node, 'recorder'),
+      site,
+      login: storeLogin(node, 'recorder'),
       isClosed: () => isIsolated(siteRoleFile(node)),
       clock,
     }),

@@ -11,7 +11,12 @@ const ATTEMPT_MS_MAX = 1000;
 const INTERVAL_MS = 20;
 
 const clock = new RealClock();
-const { site, node, own } = await readConfigs(['--site', '/etc/wardline/site.json', '--node', '/etc/wardline/node.json']);
+const { site, node, own } = await readConfigs([
+  '--site',
+  '/etc/wardline/site.json',
+  '--node',
+  '/etc/wardline/node.json',
+]);
 const store = openStoreNode(own, { site, login: storeLogin(node, 'calls'), clock });
 const writer = `${own.address}:${String(process.pid)}`;
 const TABLE =

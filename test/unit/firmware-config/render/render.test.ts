@@ -94,6 +94,7 @@ spec('rendered configuration', (it) => {
     const engines = [
       'redis-own',
       'redis-partner',
+      'raft-guard',
       'rqlited',
       'rtpengine',
       'sip-engine',
@@ -104,6 +105,7 @@ spec('rendered configuration', (it) => {
     assert.equal(names('a'), [...engines, 'node', 'vault', 'admin']);
     assert.equal(names('d'), [
       'redis-own',
+      'raft-guard',
       'rqlited',
       'rtpengine',
       'sip-engine',
@@ -131,7 +133,7 @@ spec('rendered configuration', (it) => {
   it('a witness only votes', () => {
     assert.equal(
       planServices(wide, node('w')).map((service) => service.name),
-      ['rqlited'],
+      ['raft-guard', 'rqlited'],
     );
   });
 
