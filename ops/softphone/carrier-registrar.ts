@@ -2,8 +2,9 @@
  * Registrar of a simulated carrier. It challenges every REGISTER without credentials and records the source of each
  * registration.
  */
+import type { Clock } from '../../cluster/base/clock.js';
 import { isValidAuthorization, type Challenge, type Credentials } from './digest.js';
-import { headerOf, type HeaderLines, type SipMessage } from './sip-text.js';
+import { endpointOf, headerOf, type HeaderLines, type SipMessage } from './sip-text.js';
 import type { HostPort } from './sip-wire.js';
 
 export interface CarrierRegistration {
@@ -22,13 +23,23 @@ export class CarrierRegistrar {
   readonly #credentials: Credentials;
   readonly #expiresSeconds: number;
   readonly #challenge: Challenge;
+  readonly #clock: Clock;
+  /** When each contact expires, in the order of their last refresh. */
+  readonly #bindings = new Map<string, number>();
   readonly registrations: CarrierRegistration[] = [];
 
-  constructor(credentials: Credentials, expiresSeconds: number, nonce: string) {
+  constructor(credentials: Credentials, expiresSeconds: number, nonce: string, clock: Clock) {
+    this.#clock = clock;
     this.#credentials = credentials;
     this.#expiresSeconds = expiresSeconds;
     const plain = { realm: 'carrier', opaque: undefined, hasQop: true, isStale: false } as const;
     this.#challenge = { ...plain, nonce, algorithm: 'MD5' };
+  }
+
+  /** The addresses of the unexpired registrations, the most recently refreshed first. */
+  get contacts(): readonly HostPort[] {
+    const live = [...this.#bindings].filter(([, untilMs]) => untilMs > this.#clock.monotonicMs());
+    return live.flatMap(([contact]) => endpointOf(contact) ?? []).reverse();
   }
 
   answer(request: SipMessage, from: HostPort): Answer {
@@ -41,6 +52,9 @@ export class CarrierRegistrar {
     if (!isValidAuthorization(given, this.#challenge, this.#credentials, request.method))
       return { status: 403, headers: [] };
     const contact = /<([^>]+)>/.exec(headerOf(request, 'contact'))?.[1] ?? '';
+    this.#bindings.delete(contact);
+    if (headerOf(request, 'expires') === '0') return { status: 200, headers: [] };
+    this.#bindings.set(contact, this.#clock.monotonicMs() + this.#expiresSeconds * 1000);
     const [cseq, sipCallId] = [headerOf(request, 'cseq'), headerOf(request, 'call-id')];
     this.registrations.push({ contact, from, cseq, sipCallId });
     return { status: 200, headers: [['Contact', `<${contact}>;expires=${String(this.#expiresSeconds)}`]] };

@@ -146,6 +146,7 @@ function agentOptions({ agent: name, user = name, password, ...command }: OpenUa
     instance: undefined,
     regId: 1,
     backup: undefined,
+    fallbacks: undefined,
     policy: { kind: 'ring' } as const,
   };
   const credentials = password === undefined ? undefined : { username: user, password };

@@ -1,7 +1,8 @@
 /** One call of a user agent: its progress, its dialog and its media. */
 import type { Timer } from '../../cluster/base/clock.js';
 import type { RtpReport, RtpStream } from './rtp-stream.js';
-import { DialogExchange, SDP_HEADER } from './dialog-exchange.js';
+import { DialogExchange, SDP_HEADER, type ExchangeRequest } from './dialog-exchange.js';
+import { FAILOVER_MS } from './server-list.js';
 import { branchOf, headerOf, userIn, type HeaderLines, type SipMessage } from './sip-text.js';
 import type { HostPort } from './sip-wire.js';
 import { UaDialog, type ReplacedDialog } from './ua-dialog.js';
@@ -198,11 +199,34 @@ export class UaCall {
       method: 'INVITE',
       headers: [...this.#agent.capabilityHeaders, ...headers, ...(isDelayedOffer ? [] : SDP_HEADER)],
       body: isDelayedOffer ? '' : this.#media.offer(),
-      onResponse: (response: SipMessage) => {
-        this.#onInviteResponse(response);
-      },
     };
-    this.#exchange.request(request, () => !this.#isCancelled);
+    this.#sendInvite(request, to, this.#agent.serversFor(to));
+  }
+
+  /** Sends the INVITE to the first server, and to the next after a 503 or if there is no response (RFC 3263 4.3). */
+  #sendInvite(request: ExchangeRequest, to: string, [server, ...others]: readonly HostPort[]): void {
+    const { target, peer } = this.#agent.resolveTarget(to, server);
+    this.#exchange.dialog.retarget(target);
+    this.#exchange.peer = peer;
+    const mayFailOver = (): boolean => others.length > 0 && !this.#isCancelled;
+    let isAbandoned = false;
+    const onResponse = (response: SipMessage): void => {
+      if (isAbandoned) return;
+      if (others.length > 0 && !this.isOver) this.#timer?.cancel();
+      if (response.status === 503 && mayFailOver()) this.#sendInvite(request, to, others);
+      else this.#onInviteResponse(response);
+    };
+    this.#exchange.request({ ...request, onResponse }, () => !this.#isCancelled && !isAbandoned);
+    if (others.length === 0) return;
+    const branch = this.#exchange.inviteBranch;
+    this.#later(FAILOVER_MS, () => {
+      // A new branch means that the server has responded with a challenge.
+      if (!mayFailOver() || branch !== this.#exchange.inviteBranch) return;
+      isAbandoned = true;
+      this.#agent.transactions.abandon(branch);
+      this.#agent.servers.onSilent(peer);
+      this.#sendInvite(request, to, others);
+    });
   }
 
   #begin(dialog: UaDialog, peer: HostPort): void {

@@ -21,6 +21,11 @@ export interface OpenUaCommand {
   readonly server: HostPort;
   /** A second registrar to register with at the same time. */
   readonly backup?: HostPort;
+  /**
+   * Further servers. The user agent registers with all of them, and a call goes to the next one after a 503 or a
+   * timeout. A carrier that has this list, even an empty one, first tries the contacts that are registered with it.
+   */
+  readonly fallbacks?: readonly HostPort[];
   readonly password?: string;
   /** UUID of the device, for +sip.instance (RFC 5626). */
   readonly instance?: string;

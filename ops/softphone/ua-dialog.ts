@@ -68,6 +68,11 @@ export class UaDialog {
     this.refreshTarget(response);
   }
 
+  /** Addresses the initial INVITE to another server. */
+  retarget(target: string): void {
+    this.#target = target;
+  }
+
   /** Updates the remote target from a re-INVITE or its response (RFC 3261 12.2). */
   refreshTarget(message: SipMessage): void {
     const contact = uriIn(headerOf(message, 'contact'));

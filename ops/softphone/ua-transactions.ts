@@ -86,6 +86,17 @@ export class Transactions {
     if (pending.hasProvisional) this.#sendCancel(pending);
   }
 
+  /** Stops retransmitting an INVITE that has had no response. It is cancelled if the server responds after all. */
+  abandon(branch: string): void {
+    const pending = this.#pending.get(`${branch} INVITE`);
+    if (pending === undefined) return;
+    pending.isCancelled = true;
+    pending.timer?.cancel();
+    pending.timer = this.#options.clock.schedule(TRANSACTION_TIMEOUT_MS, () => {
+      this.#giveUp(pending);
+    });
+  }
+
   /** Sends the ACK for a 2xx, which belongs to no transaction and is sent once per 2xx. Returns the message text. */
   ack(uri: string, headers: HeaderLines, to: HostPort, body = ''): string {
     const text = this.#write('ACK', uri, headers, body, this.#options.newBranch());

@@ -21,6 +21,7 @@ import {
   type HeaderLines,
   type SipMessage,
 } from './sip-text.js';
+import { ServerList } from './server-list.js';
 import { openWire, type HostPort, type Wire, type WireCertificate, type WireProtocol } from './sip-wire.js';
 import { UaCall, type CallOptions, type CallReport, type OutgoingCall } from './ua-call.js';
 import { parseReplaces } from './ua-dialog.js';
@@ -63,6 +64,8 @@ export interface UserAgentOptions {
   readonly server: HostPort;
   /** A second registrar. */
   readonly backup: HostPort | undefined;
+  /** See `OpenUaCommand`. */
+  readonly fallbacks: readonly HostPort[] | undefined;
   /** User part of its own URI. */
   readonly user: string;
   readonly credentials: Credentials | undefined;
@@ -92,6 +95,8 @@ export class UserAgent {
   readonly transactions: Transactions;
   readonly #registration: Registration;
   readonly #backup: Registration | undefined;
+  readonly #fallbacks: readonly Registration[];
+  readonly servers: ServerList;
   readonly registrar: CarrierRegistrar | undefined;
   readonly notices: ReceivedNotify[] = [];
   /** Call-IDs of its subscriptions. */
@@ -115,12 +120,14 @@ export class UserAgent {
       newBranch: () => `z9hG4bK${this.token(8)}`,
     });
     this.#registration = new Registration(this, options.server);
-    const { subscriber, backup } = options;
+    const { subscriber, backup, fallbacks = [], clock } = options;
+    this.#fallbacks = fallbacks.map((server) => new Registration(this, server));
+    this.servers = new ServerList([options.server, ...fallbacks], clock);
     this.#backup = backup === undefined ? undefined : new Registration(this, backup);
     this.registrar =
       subscriber === undefined
         ? undefined
-        : new CarrierRegistrar(subscriber, subscriber.expiresSeconds, this.token());
+        : new CarrierRegistrar(subscriber, subscriber.expiresSeconds, this.token(), clock);
   }
 
   async open(): Promise<void> {
@@ -131,7 +138,8 @@ export class UserAgent {
       });
     };
     const onLost = (peer: HostPort): void => {
-      for (const registration of [this.#registration, this.#backup]) registration?.onLost(peer);
+      for (const registration of [this.#registration, this.#backup, ...this.#fallbacks])
+        registration?.onLost(peer);
     };
     this.#wire = await openWire({ protocol, local: { address, port }, certificate, onMessage, onLost });
   }
@@ -139,6 +147,7 @@ export class UserAgent {
   close(): void {
     this.#registration.close();
     this.#backup?.close();
+    for (const registration of this.#fallbacks) registration.close();
     this.transactions.close();
     for (const call of this.calls.values()) call.stop();
     this.#wire?.close();
@@ -209,6 +218,8 @@ export class UserAgent {
    * @param expires In seconds; 0 unregisters.
    */
   async register(expires: number): Promise<number> {
+    // A fallback server may be unreachable, so its response is not awaited.
+    for (const registration of this.#fallbacks) void registration.register(expires);
     const [status] = await Promise.all([
       this.#registration.register(expires),
       this.#backup?.register(expires),
@@ -229,13 +240,22 @@ export class UserAgent {
     return made;
   }
 
+  /** Returns the servers to try for a call, in order. */
+  serversFor(to: string): readonly HostPort[] {
+    const { server, fallbacks } = this.options;
+    if (fallbacks === undefined || /^sips?:/i.test(to)) return [server];
+    return this.servers.inOrder(this.registrar?.contacts ?? []);
+  }
+
   /** Resolves a call's destination: a number goes to the server, a URI with an IP address goes to that address. */
-  resolveTarget(to: string): {
+  resolveTarget(
+    to: string,
+    server = this.options.server,
+  ): {
     readonly target: string;
     readonly remoteUri: string;
     readonly peer: HostPort;
   } {
-    const { server } = this.options;
     if (/^sips?:/i.test(to)) return { target: to, remoteUri: `<${to}>`, peer: endpointOf(to) ?? server };
     const target = `sip:${to}@${server.address}:${String(server.port)}`;
     return { target, remoteUri: `<sip:${to}@${server.address}>`, peer: server };

@@ -2,6 +2,7 @@
 import { HospitalTraffic } from '../../ops/lab/traffic/hospital-traffic.js';
 import {
   clock,
+  DR_ADDRESSES,
   isEverythingInSync,
   makeTestBox,
   SERVICE_ADDRESSES,
@@ -21,6 +22,7 @@ spec('simulated hospital traffic', { deadlineMs: 120_000 }, (it) => {
       clock,
       rng: t.rng,
       addresses: SERVICE_ADDRESSES,
+      drAddresses: DR_ADDRESSES,
       hasGuests: false,
       report: () => undefined,
       settings: { callsPerMinute: 60, talkMsMean: 2000, nodes: SITE_NODES },

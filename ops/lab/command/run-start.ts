@@ -220,6 +220,7 @@ class BoxStart {
   async #startTraffic(): Promise<string> {
     const { clock, site, args } = this.#options;
     const pair = site.nodes.filter(({ location, role }) => location === 'site' && role === 'full');
+    const drSite = site.nodes.filter(({ location, role }) => location === 'dr' && role === 'full');
     this.#traffic = new HospitalTraffic({
       box: this.#box,
       settings: {
@@ -228,6 +229,7 @@ class BoxStart {
         nodes: pair.map(({ id }) => id),
       },
       addresses: Object.fromEntries(pair.map(({ id, serviceAddress }) => [id, serviceAddress ?? ''])),
+      drAddresses: Object.fromEntries(drSite.map(({ id, serviceAddress }) => [id, serviceAddress ?? ''])),
       hasGuests: args.attach !== undefined,
       clock,
       rng: systemRng(),

@@ -8,6 +8,7 @@ import type { ControlSeat } from '../../../cluster/contracts/call-control-status
 import { examplePassword, examplePin } from '../../../firmware-config/defaults/example-telephony.js';
 import type { Box } from '../box.js';
 import { getSpace } from '../box-plan.js';
+import type { HostPort } from '../../softphone/sip-wire.js';
 import type { CallReport } from '../../softphone/ua-call.js';
 import { UaFarm } from '../../softphone/ua-farm.js';
 import { planEmergency, planOrdinaryCall, type PlannedCall, type TrafficSettings } from './plan-traffic.js';
@@ -26,6 +27,8 @@ export interface TrafficOptions {
   readonly settings: TrafficSettings;
   /** Service addresses by node. */
   readonly addresses: Readonly<Record<string, string>>;
+  /** Service addresses of the DR site, by node. */
+  readonly drAddresses: Readonly<Record<string, string>>;
   /** Whether phones on an external LAN may register. */
   readonly hasGuests: boolean;
   readonly clock: Clock;
@@ -43,8 +46,10 @@ const CARRIER_ADDRESS = '10.77.0.20';
 /** Prefix of the demonstration hospital's numbers. */
 const HOSPITAL_PREFIX = '+861065129';
 const ANSWER_MS = { min: 1200, max: 3500 };
-/** Answer policy of external numbers. */
-const ANSWER = { kind: 'answer', afterMs: ANSWER_MS.min } as const;
+/** Answer policy of external numbers, including callers who are called back. */
+const ANSWER = { kind: 'answer', afterMs: ANSWER_MS.min, hangUpAfterMs: 15_000 } as const;
+/** An agent hangs up after hearing nothing for this long. */
+const SILENCE_MS = 15_000;
 const WRAP_UP_MS = 5000;
 /** Without simulated callers, the extensions above this one are left free for the user's own phones. */
 const LAST_SIMULATED_EXTENSION = 8004;
@@ -59,6 +64,8 @@ export class HospitalTraffic {
   #trunk: UaFarm | undefined;
   readonly #callers = new Map<string, Caller>();
   readonly #wrapUps = new Map<string, number>();
+  /** For each connected call of a phone: its count of received packets, and since when that has been unchanged. */
+  #heard = new Map<string, { readonly received: number; readonly sinceMs: number }>();
   #seats: readonly SeatLine[] = [];
   #counts = { ended: 0, gaveUp: 0, failed: 0, transferred: 0 };
   readonly #waitsMs: number[] = [];
@@ -87,11 +94,19 @@ export class HospitalTraffic {
         // An emergency call from the hospital keeps ringing at the carrier until a seat answers it.
         policy: { kind: 'return', prefix: HOSPITAL_PREFIX, ...(this.#hasCallers ? {} : { others: ANSWER }) },
         server: { address, port: SIP_PORT },
+        fallbacks: this.#fallbacksOf(address),
       });
     }
     void this.#run();
     const callers = this.#hasCallers ? `callers on ${Object.keys(addresses).join(' and ')}` : 'no callers';
     return `hospital: ${String(seats.length)} agents at their phones, ${callers}`;
+  }
+
+  /** Returns the other service address and then the DR site's, as the carrier and the phones are configured. */
+  #fallbacksOf(first: string): readonly HostPort[] {
+    const { addresses, drAddresses } = this.#options;
+    const all = [...Object.values(addresses), ...Object.values(drAddresses)];
+    return all.filter((address) => address !== first).map((address) => ({ address, port: SIP_PORT }));
   }
 
   get #hasCallers(): boolean {
@@ -133,6 +148,7 @@ export class HospitalTraffic {
       password: examplePassword(extension),
       address: `10.77.0.${String(PHONES_FIRST_HOST + index)}`,
       server: { address: server, port: SIP_PORT },
+      fallbacks: this.#fallbacksOf(server),
       hz: PHONE_HZ_BASE + index * 100,
       isSecure: extension === '8012',
       policy: { kind: 'answer', afterMs: rng.integer(ANSWER_MS.min, ANSWER_MS.max) },
@@ -187,7 +203,22 @@ export class HospitalTraffic {
     }
     await this.#trunk?.command({ do: 'forgetEnded' });
     await this.#phones?.command({ do: 'forgetEnded' });
+    await this.#endSilentCalls();
     await this.#completeWrapUps();
+  }
+
+  /** Hangs up the phones' calls that have lost their media, such as those of a site that lost power. */
+  async #endSilentCalls(): Promise<void> {
+    const nowMs = this.#options.clock.monotonicMs();
+    const before = this.#heard;
+    this.#heard = new Map();
+    for (const { id, progress, isHeld, audio } of (await this.#phones?.allCalls()) ?? []) {
+      if (progress !== 'up' || isHeld) continue;
+      const known = before.get(id);
+      const sinceMs = known?.received === audio.received ? known.sinceMs : nowMs;
+      this.#heard.set(id, { received: audio.received, sinceMs });
+      if (nowMs - sinceMs > SILENCE_MS) await this.#phones?.command({ do: 'hangUp', call: id });
+    }
   }
 
   async #advanceCaller(caller: Caller, { progress, times, audio, endedBy }: CallReport): Promise<void> {
@@ -243,22 +274,34 @@ export class HospitalTraffic {
       ...seat,
       node: dispatchNode,
     }));
-    for (const { extension, state } of this.#seats) {
+    for (const { extension, state, node } of this.#seats) {
       if (!this.#isStaffed(extension)) continue;
       if (state !== 'wrapUp') this.#wrapUps.delete(extension);
       else if (!this.#wrapUps.has(extension)) this.#wrapUps.set(extension, nowMs);
       else if (nowMs - (this.#wrapUps.get(extension) ?? nowMs) > WRAP_UP_MS) {
         this.#wrapUps.delete(extension);
-        await this.#dial(extension, '*15*1#');
+        // After a call on the phone's DR line, the agent dials on that line.
+        const drAddress = this.#options.drAddresses[node];
+        const code = drAddress === undefined ? '*15*1#' : `sip:*15*1%23@${drAddress}:${String(SIP_PORT)}`;
+        await this.#dial(extension, code);
       }
     }
   }
 
-  /** Queries each node for the seats that it dispatches, for which it is authoritative. */
+  /** Whether a DR node reports that it serves the hospital. This selects the seats to show and routes no call. */
+  async #isDrServing(): Promise<boolean> {
+    const { box, drAddresses } = this.#options;
+    const node = Object.keys(drAddresses).find((id) => box.isOn(id));
+    const status =
+      node === undefined ? undefined : await box.requestCallControl(node, 'drStatus').catch(() => undefined);
+    return status?.isServing === true;
+  }
+
+  /** Queries each serving node for the seats that it dispatches, for which it is authoritative. */
   async #querySeats(): Promise<readonly ControlSeat[]> {
-    const { box, addresses } = this.#options;
+    const { box, addresses, drAddresses } = this.#options;
     const answers = await Promise.all(
-      Object.keys(addresses).map(async (node) => {
+      Object.keys((await this.#isDrServing()) ? drAddresses : addresses).map(async (node) => {
         if (!box.isOn(node)) return [];
         const seats = await box.requestCallControl(node, 'seats');
         return seats.filter(({ dispatchNode }) => dispatchNode === node);

@@ -18,6 +18,7 @@ export const clock = new RealClock();
 export const SITE_NODES = ['a', 'b'] as const;
 export type SiteNodeId = (typeof SITE_NODES)[number];
 export const SERVICE_ADDRESSES: Readonly<Record<SiteNodeId, string>> = { a: '10.77.0.11', b: '10.77.0.12' };
+export const DR_ADDRESSES = { d: '10.78.0.11' } as const;
 export const NODE_ADDRESSES: Readonly<Record<string, string>> = {
   a: '10.77.0.1',
   b: '10.77.0.2',

@@ -89,6 +89,7 @@ async function main(args: readonly string[]): Promise<void> {
     box,
     clock,
     addresses: SERVICE_ADDRESSES,
+    drAddresses: {},
     hasGuests: false,
     rng: systemRng(),
     settings: { callsPerMinute: 30, talkMsMean: 14_000, nodes: Object.keys(SERVICE_ADDRESSES) },
