@@ -15,6 +15,11 @@ import {
 } from '../../../../web-admin/site-state/build-site-snapshot.js';
 import type { NodeSnapshot } from '../../../../web-admin/site-state/node-snapshot.js';
 import type { SiteSnapshot, SnapshotSeat } from '../../../../web-admin/site-state/site-snapshot.js';
+import {
+  mayTestEmergencyNumbers,
+  taskAddressesOf,
+} from '../../../../web-admin/site-state/model/serving-site.js';
+import { decideExecutingNode } from '../../../../web-admin/http/primary-site-commands.js';
 import { decideLight } from '../../../../web-admin/site-state/model/decide-light.js';
 import { decideFailureImpact } from '../../../../web-admin/site-state/model/decide-failure-impact.js';
 import { EXAMPLE_DIRECTORY } from '../../../support/browser/example-snapshot.js';
@@ -874,5 +879,55 @@ spec('snapshot event stream', (it) => {
     assert.equal([written.length, stream.missedHeartbeats], [2, 0]);
     assert.match(written[1] ?? '', /"callId":"y"/);
     assert.not.match(written[1] ?? '', /"callId":"x"/);
+  });
+});
+
+spec('a promoted DR site', (it) => {
+  const withSeat = (nodeId: string, state: string, isDrServing = false): NodeSnapshot => {
+    const seat = {
+      seatId: 's',
+      extension: '1',
+      departmentIds: [],
+      takesEmergencies: false,
+      isReachable: true,
+    };
+    const status = { ...control().status, isDrServing };
+    return snapshot(nodeId, {
+      control: control({ status, seats: [{ ...seat, state, dispatchNode: nodeId }] }),
+    });
+  };
+  const site = (isDrServing: boolean, silent: readonly string[] = []): SiteSnapshot =>
+    siteSnapshot([withSeat('a', 'ready'), snapshot('b'), withSeat('d', 'talking', isDrServing)], silent);
+  const taskHomes = (of: SiteSnapshot): readonly string[] =>
+    taskAddressesOf(of).map(({ homeNodeId }) => homeNodeId);
+
+  it('replaces the alarm about the lost primary site and is not read-only', () => {
+    assert.equal(codes(site(false, ['a', 'b'])), ['primarySiteDown']);
+    assert.equal(codes(site(true, ['a', 'b'])), ['drServingAlone']);
+    assert.equal(codes(site(true)), ['drServing']);
+    assert.is(decideReadOnly(site(true, ['a', 'b'])), undefined);
+  });
+
+  it('is the source of seat states and executes commands, although the primary site responds', () => {
+    assert.equal([site(false).seats[0]?.state, site(true).seats[0]?.state], ['ready', 'talking']);
+    assert.is(decideExecutingNode(site(true), 'a')?.nodeId, 'd');
+    assert.is(decideExecutingNode(site(true), 'd'), undefined);
+  });
+
+  it('runs the scheduled tasks, which a standby or fenced site never does', () => {
+    assert.equal([taskHomes(site(false, ['a', 'b'])), taskHomes(site(true))], [['a', 'b'], ['d']]);
+    const cutOff = site(false, ['d']);
+    assert.equal(
+      taskHomes({ ...cutOff, nodes: cutOff.nodes.map((node) => ({ ...node, isFenced: true })) }),
+      [],
+    );
+  });
+
+  it('does not test emergency numbers while a fenced site could receive the test', () => {
+    const sites = [site(false), site(true), site(true, ['a', 'b'])];
+    assert.equal(
+      sites.map(({ nodes }) => mayTestEmergencyNumbers(nodes)),
+      [true, false, true],
+    );
   });
 });

@@ -123,6 +123,24 @@ spec('trunk registration', (it) => {
     assert.is(await bench.pass(2000), '10.77.0.11:5060 2');
   });
 
+  it('registers a DR node on promotion and unregisters it on failback', async () => {
+    const bench = new Bench();
+    const setStandby = async (isStandby: boolean, forMs: number): Promise<readonly number[]> => {
+      bench.isStandby = isStandby;
+      bench.registrar.refresh();
+      await bench.clock.advance(forMs);
+      return bench.sent.splice(0).map(({ expiresSeconds }) => expiresSeconds);
+    };
+    bench.isStandby = true;
+    bench.registrar.setHeld('a', true);
+    assert.equal([await setStandby(true, 60_000), bench.registrar.list()], [[], []]);
+    assert.equal(await setStandby(false, 1000), [600]);
+    assert.equal([await setStandby(true, 600_000), bench.registrar.list()], [[0], []]);
+    assert.equal(await setStandby(false, 1000), [600]);
+    bench.answer = { status: 408, expiresSeconds: 0 };
+    assert.equal([await setStandby(true, 600_000), bench.registrar.list()], [[0, 0, 0], []]);
+  });
+
   it('skips trunks that need no registration', async () => {
     const bench = new Bench();
     bench.registrar.setHeld('a', true);

@@ -1,0 +1,227 @@
+import { SiteRecovery } from '../../../../../appliance/call-control/failover/site-recovery.js';
+import { FakeClock } from '../../../../../cluster/base/clock.js';
+import { openLog } from '../../../../../cluster/base/log.js';
+import type { CallbackRecord } from '../../../../../cluster/store/cdr/cdr-port.js';
+import type { CutOffCall, LoginRecord } from '../../../../../cluster/store/cdr/site-recovery-port.js';
+import { examplePin } from '../../../../../firmware-config/defaults/example-telephony.js';
+import { FakeCallNode } from '../../../../support/fakes/fake-call-node.js';
+import { assert, spec } from '../../../../support/spec.js';
+
+const MAIN = '01065129000';
+const PATIENT = '13800138000';
+/** Long enough for the role to be noticed and the store to be read. */
+const SOON_MS = 600;
+const LOST_WALL_MS = 7;
+
+/** A node with site recovery, and a store whose contents never change by themselves. */
+class Bench {
+  readonly clock = new FakeClock();
+  readonly node: FakeCallNode;
+  readonly recovery: SiteRecovery;
+  readonly closed: string[] = [];
+  logins: LoginRecord[] = [];
+  requests: CallbackRecord[] = [];
+  open: CutOffCall[] = [];
+  orphans: CutOffCall[] = [];
+  isStoreDown = false;
+  wasSiteOff = false;
+
+  constructor(id: 'a' | 'd') {
+    const { clock } = this;
+    this.node = new FakeCallNode(id, clock);
+    this.recovery = new SiteRecovery({
+      node: id,
+      lostNodeIds: id === 'd' ? ['a', 'b'] : [],
+      isInService: () => !this.node.isStandby && !this.node.isFenced,
+      wasSiteOff: () => Promise.resolve(this.wasSiteOff),
+      control: this.node.control,
+      store: {
+        findLogins: () =>
+          this.isStoreDown ? Promise.reject(new Error('no leader')) : Promise.resolve(this.logins),
+        findCallbacksOf: (ids) =>
+          Promise.resolve(this.requests.filter(({ homeNodeId }) => ids.includes(homeNodeId))),
+        findOpenCalls: () => Promise.resolve(this.open),
+        findLastWriteWallMs: () => Promise.resolve(LOST_WALL_MS),
+        findOrphans: () => Promise.resolve(this.orphans),
+      },
+      records: {
+        closeCutOff: (callId, endedWallMs) => void this.closed.push(`${callId} ${String(endedWallMs)}`),
+      },
+      oldestUnwrittenMs: () => 0,
+      settled: () => Promise.resolve(),
+      startedMs: clock.monotonicMs(),
+      clock,
+      log: openLog({ name: 'test', level: 'silent' }),
+    });
+    this.recovery.start();
+  }
+
+  async setStandby(isStandby: boolean): Promise<void> {
+    this.node.isStandby = isStandby;
+    await this.clock.advance(SOON_MS);
+  }
+
+  cutOff(callId: string, callbackNumber: string, more: Partial<CutOffCall> = {}): CutOffCall {
+    const openedWallMs = this.clock.wallMs();
+    return {
+      callId,
+      callbackNumber,
+      department: 'reception',
+      priority: 0,
+      isEmergency: false,
+      openedWallMs,
+      ...more,
+    };
+  }
+
+  logIn(extension: string, agentId: string): Promise<string> {
+    return this.node.control.phones.command(`seat-${extension}`, {
+      kind: 'login',
+      agentId,
+      pin: examplePin(agentId),
+    });
+  }
+
+  seat(extension: string): string {
+    const seat = this.node.control.seats.list().find((one) => one.extension === extension);
+    return [seat?.state, seat?.agentId, seat?.reason].filter(Boolean).join(' ');
+  }
+
+  get callbackNumbers(): readonly string[] {
+    return this.node.control.queue.waiting.flatMap(({ callback }) => callback?.number ?? []);
+  }
+}
+
+function login(extension: string, agentId: string | null, notReadyReason: string | null = null): LoginRecord {
+  return { seatId: `seat-${extension}`, agentId, notReadyReason, revision: 1 };
+}
+
+spec('call control at the DR site', (it) => {
+  it('accepts ordinary calls only while promoted, and lets them finish after failback', async () => {
+    const bench = new Bench('d');
+    const { node } = bench;
+    const isRejected = (callId: string): boolean => node.recorded.includes(`503 ${callId}-0`);
+    assert.ok(isRejected(node.calls(PATIENT, MAIN)));
+    await bench.setStandby(false);
+    const queued = node.calls(PATIENT, MAIN);
+    await bench.setStandby(true);
+    assert.equal([isRejected(queued), isRejected(node.calls('13900139000', MAIN))], [false, true]);
+    node.register('8005');
+    await bench.logIn('8005', '1005');
+    await bench.clock.advance(SOON_MS);
+    assert.ok(node.recorded.includes(`INVITE ${queued}-1`));
+  });
+
+  it('calls back each cut-off caller once, emergencies first, when the store responds', async () => {
+    const bench = new Bench('d');
+    bench.open = [
+      bench.cutOff('waiting', PATIENT),
+      bench.cutOff('urgent', '13900139000', { department: 'emergency', isEmergency: true }),
+      bench.cutOff('withheld', ''),
+      bench.cutOff('stale', '13700137000', { openedWallMs: bench.clock.wallMs() - 25 * 3_600_000 }),
+      bench.cutOff('redialled', '13600136000'),
+    ];
+    await bench.clock.advance(SOON_MS);
+    assert.equal(bench.closed, [], 'on standby');
+    bench.isStoreDown = true;
+    await bench.setStandby(false);
+    bench.node.calls('13600136000', MAIN);
+    assert.is(bench.recovery.recovered, undefined);
+    bench.isStoreDown = false;
+    await bench.clock.advance(7000);
+    assert.equal(
+      bench.node.callbackRecords.map(({ callId }) => callId),
+      ['urgent', 'waiting'],
+    );
+    assert.equal(
+      bench.closed,
+      bench.open.map(({ callId }) => `${callId} ${String(LOST_WALL_MS)}`),
+    );
+    assert.equal(bench.recovery.recovered, { logins: 0, callbacks: 2, closedCdrs: 5 });
+  });
+
+  it('gives its waiting callbacks to the primary site on failback', async () => {
+    const dr = new Bench('d');
+    dr.open = [dr.cutOff('waiting', PATIENT)];
+    await dr.setStandby(false);
+    await dr.setStandby(true);
+    assert.equal(dr.callbackNumbers, []);
+    const primary = new Bench('a');
+    primary.node.isFenced = true;
+    await primary.clock.advance(SOON_MS);
+    primary.node.isFenced = false;
+    await primary.clock.advance(SOON_MS);
+    // The record reaches the store only after the primary site has returned.
+    primary.requests = dr.node.callbackRecords.slice(-1).map((record) => ({ ...record, generation: 0 }));
+    await primary.clock.advance(5000);
+    assert.equal(primary.callbackNumbers, [PATIENT]);
+    const written = primary.node.callbackRecords.map(({ homeNodeId, state }) => `${homeNodeId} ${state}`);
+    assert.equal(written, ['a waiting', '* done']);
+  });
+});
+
+spec('logins in the store', (it) => {
+  it('are written when the login or readiness changes, and never for a call', async () => {
+    const bench = new Bench('a');
+    const { node, clock } = bench;
+    node.register('8005');
+    await bench.logIn('8005', '1005');
+    const callId = node.calls(PATIENT, MAIN);
+    await clock.advance(200);
+    node.answers(`${callId}-1`);
+    await clock.advance(200);
+    assert.equal([bench.seat('8005'), node.logins.length], ['talking 1005', 1]);
+    await node.control.phones.command('seat-8005', { kind: 'logout' });
+    assert.equal(
+      node.logins.map(({ agentId }) => agentId),
+      ['1005', null],
+    );
+  });
+
+  it('are restored once the phone is registered, with the ready state', async () => {
+    const bench = new Bench('d');
+    bench.logins = [login('8005', '1005'), login('8006', '1006', '2')];
+    bench.node.register('8005');
+    await bench.setStandby(false);
+    assert.equal([bench.seat('8005'), bench.seat('8006')], ['ready 1005', 'loggedOut']);
+    bench.node.register('8006');
+    await bench.clock.advance(SOON_MS);
+    assert.equal([bench.seat('8006'), bench.node.logins], ['notReady 1006 2', []]);
+  });
+
+  it('lose against a newer login, a move to another seat and the removal of the agent', async () => {
+    const bench = new Bench('d');
+    bench.logins = [login('8005', '1005'), login('8006', '1007'), login('8008', '9999')];
+    for (const extension of ['8005', '8006', '8008']) bench.node.register(extension);
+    await bench.logIn('8005', '1007');
+    await bench.setStandby(false);
+    assert.equal(
+      ['8005', '8006', '8008'].map((one) => bench.seat(one)),
+      ['ready 1007', 'loggedOut', 'loggedOut'],
+    );
+  });
+
+  it('log out an agent at the fenced site who has logged out at the DR site', async () => {
+    const bench = new Bench('a');
+    await bench.logIn('8005', '1005');
+    bench.node.isFenced = true;
+    bench.logins = [{ ...login('8005', null), revision: bench.clock.wallMs() + 1 }];
+    await bench.clock.advance(SOON_MS);
+    assert.is(bench.seat('8005'), 'ready 1005');
+    bench.node.isFenced = false;
+    await bench.clock.advance(SOON_MS);
+    assert.is(bench.seat('8005'), 'loggedOut');
+  });
+});
+
+spec('a node that has started', (it) => {
+  it('calls back its cut-off callers only if the whole site was off', async () => {
+    for (const wasSiteOff of [true, false]) {
+      const bench = new Bench('a');
+      bench.wasSiteOff = wasSiteOff;
+      bench.orphans = [bench.cutOff('waiting', PATIENT)];
+      await bench.clock.advance(SOON_MS);
+      assert.equal(bench.callbackNumbers, wasSiteOff ? [PATIENT] : []);
+    }
+  });
+});
