@@ -252,6 +252,25 @@ export class SeatRegistry {
     return agentId === null ? 'done' : 'loggedIn';
   }
 
+  /** On promotion, writes the logins made on standby to the store. A logout made on standby ends no other login. */
+  publishLogins(): void {
+    for (const entry of this.#seats.values())
+      if (entry.state.name === 'loggedOut') this.#forgetLogin(entry);
+      else if (this.#isOurs(entry)) this.#options.listener.onLogin(loginOf(entry.state));
+  }
+
+  /** After failback, logs the agents out here without changing the store. */
+  forgetLogins(): void {
+    for (const entry of this.#seats.values()) this.#forgetLogin(entry);
+  }
+
+  #forgetLogin(entry: SeatEntry): void {
+    if (!this.#isOurs(entry)) return;
+    entry.state = openSeat(entry.seat.id, this.#options.clock.wallMs());
+    this.#persist(entry);
+    this.#notifyAcd(entry);
+  }
+
   /** Frees every seat that is in no call. Call this once all active calls are known. */
   settle(): void {
     this.#dropFailedPartnerCalls();

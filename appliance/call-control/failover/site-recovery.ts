@@ -17,6 +17,7 @@ import {
   type LoginRecord,
   type SiteRecoveryPort,
 } from '../../../cluster/store/cdr/site-recovery-port.js';
+import type { AcdBridge } from '../acd/acd-bridge.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallbackCalls } from '../callbacks/callback-calls.js';
 import type { CallbackService } from '../callbacks/callback-service.js';
@@ -32,7 +33,11 @@ export interface SiteRecoveryOptions {
   /** Whether this node has just booted and no partner kept its calls. */
   readonly wasSiteOff: () => Promise<boolean>;
   readonly control: {
-    readonly seats: Pick<SeatRegistry, 'isHolder' | 'nodes' | 'restoreLogin'>;
+    readonly seats: Pick<
+      SeatRegistry,
+      'forgetLogins' | 'isHolder' | 'list' | 'nodes' | 'publishLogins' | 'restoreLogin'
+    >;
+    readonly queue: Pick<AcdBridge, 'waiting'>;
     readonly callbacks: Pick<CallbackService, 'giveBack' | 'requestForCutOffCall' | 'restoreFromStore'>;
     readonly callbackCalls: Pick<CallbackCalls, 'isOnTheLine'>;
     readonly registrar: Pick<TrunkRegistrar, 'refresh'>;
@@ -71,6 +76,8 @@ export class SiteRecovery {
   /** IDs of the calls and callback requests already taken over. The store shows that only after a delay. */
   readonly #taken = new Set<string>();
   #isInService: boolean;
+  /** The DR site is on standby again but still has agents for its last calls. */
+  #isFinishing = false;
   #isReadDue = true;
   #hasRoleChanged = false;
   #readUntilMs = 0;
@@ -89,6 +96,7 @@ export class SiteRecovery {
   start(): void {
     void this.#repeat(POLL_INTERVAL_MS, () => {
       this.#followRole();
+      this.#finishFailback();
       this.#restoreLogins();
     });
     void this.#readLoop();
@@ -126,7 +134,18 @@ export class SiteRecovery {
       {},
       this.#isInService ? 'promoted: accepting all calls' : 'on standby: accepting only emergency calls',
     );
-    if (!this.#isInService) control.callbacks.giveBack();
+    this.#isFinishing = !this.#isInService;
+    if (this.#isInService) control.seats.publishLogins();
+    else control.callbacks.giveBack();
+  }
+
+  /** Ends the logins after the last call. Otherwise emergency calls on standby would ring unattended seats first. */
+  #finishFailback(): void {
+    const { seats, queue } = this.#options.control;
+    if (!this.#isFinishing || queue.waiting.length > 0) return;
+    if (seats.list().some(({ state }) => state === 'talking' || state === 'wrapUp')) return;
+    this.#isFinishing = false;
+    seats.forgetLogins();
   }
 
   #restoreLogins(): void {

@@ -63,7 +63,10 @@ export function wireSeats(
         if (attempts === undefined) liveRecords.remove('pinAttempts', id);
         else liveRecords.put('pinAttempts', id, attempts);
       },
-      onLogin: options.onLogin,
+      onLogin: (login) => {
+        // A login on standby is separate from the agent's login at the primary site.
+        if (!options.isStandby()) options.onLogin(login);
+      },
       onMirrored: () => {
         later().blf.scheduleUpdate();
       },

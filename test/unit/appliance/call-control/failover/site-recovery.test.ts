@@ -189,6 +189,18 @@ spec('logins in the store', (it) => {
     assert.equal([bench.seat('8006'), bench.node.logins], ['notReady 1006 2', []]);
   });
 
+  it('are not affected by the standby DR site, which forgets them after failback', async () => {
+    const bench = new Bench('d');
+    bench.logins = [login('8005', '1005')];
+    bench.node.register('8005');
+    await bench.logIn('8005', '1005');
+    await bench.node.control.phones.command('seat-8005', { kind: 'logout' });
+    await bench.setStandby(false);
+    assert.is(bench.seat('8005'), 'ready 1005');
+    await bench.setStandby(true);
+    assert.equal([bench.seat('8005'), bench.node.logins], ['loggedOut', []]);
+  });
+
   it('lose against a newer login, a move to another seat and the removal of the agent', async () => {
     const bench = new Bench('d');
     bench.logins = [login('8005', '1005'), login('8006', '1007'), login('8008', '9999')];
