@@ -9,10 +9,11 @@ const here = import.meta.dirname;
 
 const PROGRAMS = {
   calls: 'appliance/call-control/main',
-  // Must be next to the program that starts it.
+  // A worker must be next to the program that starts it.
   'validate-worker-main': 'appliance/call-control/config/validate-worker-main',
   'sip-engine': 'appliance/sip-engine/main',
   recorder: 'appliance/recorder/main',
+  'rtp-worker-main': 'appliance/recorder/capture/rtp-worker-main',
   vault: 'appliance/key-vault/main',
   node: 'cluster/main',
   admin: 'web-admin/main',

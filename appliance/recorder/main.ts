@@ -6,8 +6,6 @@
  *
  * Invariant: plaintext audio leaves this process only for the memory of the partner's recorder.
  */
-import { createSocket } from 'node:dgram';
-import { once } from 'node:events';
 import { RealClock, type Clock } from '../../cluster/base/clock.js';
 import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
 import { createIdSource } from '../../cluster/base/ids.js';
@@ -30,6 +28,8 @@ import { invalidParam, type Archive } from './archive/start-archive.js';
 import { Capture } from './capture/capture.js';
 import { KeySupply } from './capture/key-supply.js';
 import { PartSealer } from './capture/part-sealer.js';
+import type { RtpEndpoints } from './capture/rtp-batch.js';
+import { receiveRtp } from './capture/rtp-receiver.js';
 import { decideCertificateAlarms } from './certificate-alarms.js';
 import { MIRROR_CONTRACT, type MirrorContract } from './mirror/mirror-contract.js';
 import { MirrorReplica } from './mirror/mirror-replica.js';
@@ -41,8 +41,6 @@ const VAULT_DEADLINE_MS = 5000;
 const LISTEN_RETRY_MS = 2000;
 /** Segments wait for a key indefinitely if no vault's certificate is known. */
 const SEAL_ON_STOP_MS = 3000;
-/** About a second of 100 calls, which bridges a stall of this process. */
-const RECEIVE_BUFFER_BYTES = 4 * 2 ** 20;
 
 interface RecorderContext extends Configs {
   readonly clock: Clock;
@@ -98,24 +96,10 @@ function createMirrorSender(context: RecorderContext, capture: Capture, processI
   });
 }
 
-/** Listens for the partner's calls too, because their copies arrive here after a takeover. */
-async function receiveRtp({ site, own, log }: RecorderContext, capture: Capture): Promise<() => void> {
+/** Includes the address for the partner's calls, because their copies arrive here after a takeover. */
+function rtpEndpointsOf({ site, own }: RecorderContext): RtpEndpoints {
   const homeNodeIds = [own.id, findPartner(site, own.id)?.id ?? []].flat();
-  const sockets = await Promise.all(
-    homeNodeIds.map(async (homeNodeId) => {
-      const socket = createSocket({ type: 'udp4', recvBufferSize: RECEIVE_BUFFER_BYTES });
-      socket.on('message', (datagram, sender) => {
-        capture.receive(datagram, sender);
-      });
-      await once(socket.bind(site.ports.recorderRtp, recorderAddressOf(site, homeNodeId)), 'listening');
-      return socket.on('error', (error) => {
-        log.warn({ err: error }, 'cannot read an RTP copy');
-      });
-    }),
-  );
-  return () => {
-    for (const socket of sockets) socket.close();
-  };
+  return { addresses: homeNodeIds.map((id) => recorderAddressOf(site, id)), port: site.ports.recorderRtp };
 }
 
 /** Recording does not depend on this server, so a failure to listen is only retried. */
@@ -181,7 +165,9 @@ async function main(): Promise<void> {
   const capture = new Capture({ sealer, clock, log }, replica);
   const sender = createMirrorSender(context, capture, nextId());
 
-  const closeRtp = await receiveRtp(context, capture);
+  const closeRtp = await receiveRtp(rtpEndpointsOf(context), (datagram, source, ageMs) => {
+    capture.receive(datagram, source, ageMs);
+  });
   const methods = implement(RECORDER_CONTRACT, { sync: (params) => capture.sync(params) }, invalidParam);
   const admin = await serveRpc(recorderFiles(node).socket, methods, 0o660);
   servePeers(context, archive, replica);
@@ -206,7 +192,7 @@ async function main(): Promise<void> {
   const stop = async (): Promise<void> => {
     notify.stop();
     await admin.close();
-    closeRtp();
+    await closeRtp();
     capture.closeAll();
     await replica.sealTails();
     await Promise.race([sealer.settle(), clock.sleep(SEAL_ON_STOP_MS)]);

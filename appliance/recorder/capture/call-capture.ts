@@ -117,8 +117,8 @@ export class CallCapture {
     this.#streams.delete(source);
   }
 
-  receive(source: string, packet: RtpAudio): void {
-    this.packetAtMs = this.#context.clock.monotonicMs();
+  receive(source: string, packet: RtpAudio, ageMs: number): void {
+    this.packetAtMs = this.#context.clock.monotonicMs() - ageMs;
     if (this.#call.state === 'recording')
       this.#streams.get(source)?.placer.receive(packet, this.packetAtMs + this.#offsetMs);
   }

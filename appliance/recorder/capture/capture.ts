@@ -9,6 +9,7 @@ import {
   type CaptureContext,
 } from './call-capture.js';
 import type { EndReason } from './part-sealer.js';
+import type { Sender } from './rtp-batch.js';
 import { findRtpAudio } from './rtp-packet.js';
 
 /** A call that is neither listed nor sending for this long has ended without notice. */
@@ -59,11 +60,12 @@ export class Capture {
     return { segmentAgesMs: Object.fromEntries(ages) };
   }
 
-  receive(datagram: Buffer, sender: { readonly address: string; readonly port: number }): void {
+  /** @param ageMs How long ago the datagram arrived. */
+  receive(datagram: Buffer, sender: Sender, ageMs = 0): void {
     const packet = findRtpAudio(datagram);
     if (packet === undefined) return;
     const source = sourceOf(sender);
-    (this.#sources.get(source) ?? this.#takeOver(source))?.receive(source, packet);
+    (this.#sources.get(source) ?? this.#takeOver(source))?.receive(source, packet, ageMs);
   }
 
   /** Seals complete segments and closes the calls that are over. Call it about every 100 ms. */
