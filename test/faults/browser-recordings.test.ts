@@ -4,7 +4,7 @@ import type { Locator } from 'playwright-core';
 import { CallLab, CARRIER_HZ, rings, type Phone } from '../support/box/call-lab.js';
 import { makeTestBox, NODE_ADDRESSES, SERVICE_ADDRESSES } from '../support/box/test-box.js';
 import { PanelBrowser } from '../support/browser/panel-browser.js';
-import { channelsOf, RecordingClient, tonesOf } from '../support/panel/recording-client.js';
+import { channelsOf, mainToneOf, RecordingClient } from '../support/panel/recording-client.js';
 import { MAIN_NUMBER, StorySite } from '../support/site/story.js';
 import { assert, spec } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
@@ -15,12 +15,6 @@ const DISPLAY = { width: 1440, height: 1100 };
 interface Media {
   readonly currentTime: number;
   readonly duration: number;
-}
-
-/** Returns the tone that fills most of a channel. */
-function mainTone(samples: Int16Array): number | undefined {
-  const tones = tonesOf(samples).filter((hz) => hz !== 0);
-  return tones.toSorted((a, b) => a - b)[tones.length >> 1];
 }
 
 spec('recordings in a browser', { deadlineMs: 120_000 }, (it, before) => {
@@ -122,7 +116,7 @@ spec('recordings in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await page.getByLabel('Stereo WAV').check();
     const [download] = await Promise.all([page.waitForEvent('download'), submit.click()]);
     const { caller, callee } = channelsOf(await readFile(await download.path()));
-    assert.equal([mainTone(caller), mainTone(callee)], [CARRIER_HZ, phone.hz]);
+    assert.equal([mainToneOf(caller), mainToneOf(callee)], [CARRIER_HZ, phone.hz]);
     await page.getByText('The download has started').waitFor();
     await page.getByRole('button', { name: 'Close' }).click();
   });
@@ -169,6 +163,6 @@ spec('recordings in a browser', { deadlineMs: 120_000 }, (it, before) => {
     const client = await RecordingClient.open(box, NODE_ADDRESSES['d']!);
     const [recording] = await client.search({ number: CALLER });
     const { caller, callee } = await client.listen(recording!.callId);
-    assert.equal([mainTone(caller), mainTone(callee)], [CARRIER_HZ, phone.hz]);
+    assert.equal([mainToneOf(caller), mainToneOf(callee)], [CARRIER_HZ, phone.hz]);
   });
 });

@@ -11,6 +11,7 @@ story(
     t.defer(() => browser.close());
     const { page } = browser;
     await page.goto(`https://${SERVICE_ADDRESSES.b}:8443/`);
+    await page.getByRole('button', { name: '使用一次性初始化码创建账号' }).click();
     await browser.createFirstAccount(await readFirstCode(site.box, 'b'));
 
     await site.dial(MAIN_NUMBER, '13800130501');

@@ -29,6 +29,12 @@ export function tonesOf(samples: Int16Array): readonly number[] {
   );
 }
 
+/** Returns the tone that fills most of a channel. */
+export function mainToneOf(samples: Int16Array): number | undefined {
+  const tones = tonesOf(samples).filter((hz) => hz !== 0);
+  return tones.toSorted((a, b) => a - b)[tones.length >> 1];
+}
+
 /** Every method throws an error with the response body if the panel reports a failure. */
 export class RecordingClient {
   readonly #box: Box;

@@ -19,7 +19,11 @@ const RELAXED_TIMERS = {
   callLink: { heartbeatIntervalMs: 500 },
 };
 
-const { box, warnings: serviceFailures } = makeTestBox({ isAllDay: true, site: RELAXED_TIMERS });
+const { box, warnings: serviceFailures } = makeTestBox({
+  isAllDay: true,
+  hasDemoLogin: true,
+  site: RELAXED_TIMERS,
+});
 /** Number of characters already checked, by log path. */
 const checkedLengths = new Map<string, number>();
 
