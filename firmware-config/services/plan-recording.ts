@@ -8,8 +8,16 @@ import type { Command, ServiceSpec } from './service-spec.js';
 const RECORDER_USER = 'wardline-recorder';
 const VAULT_USER = 'wardline-vault';
 
-/** The recorder's heap is small and turns over fast. By default V8 marks all of it every second at 100 calls. */
-const FEWER_MAJOR_COLLECTIONS = '--heap-growing-percent=200';
+/**
+ * The recorder's heap is small and turns over fast; by default V8 marks all of it every second at 100 calls. Its young
+ * generation is smaller than that of the other services, because each of its two threads has one.
+ */
+const RECORDER_FLAGS = [
+  '--heap-growing-percent=200',
+  '--min-semi-space-size=4',
+  '--max-semi-space-size=4',
+  '--v8-pool-size=1',
+];
 
 /** Lets a service read its cluster key. A missing key must not block the start, because the service reports it. */
 export function grantClusterKey(node: NodeConfig, service: PkiService, user: string): Command {
@@ -19,12 +27,11 @@ export function grantClusterKey(node: NodeConfig, service: PkiService, user: str
 
 export function planRecorder(node: NodeConfig): ServiceSpec {
   const { folder, runFolder } = recorderFiles(node);
-  const [program, ...words] = ourCommand(node, 'recorder');
   return {
     ...COMMON,
     name: 'recorder',
     description: 'call recorder',
-    command: [program, FEWER_MAJOR_COLLECTIONS, ...words],
+    command: ourCommand(node, 'recorder', RECORDER_FLAGS),
     prepare: [grantClusterKey(node, 'recorder', RECORDER_USER)],
     user: RECORDER_USER,
     group: RECORDER_USER,

@@ -97,12 +97,17 @@ export const NODE_FLAGS = [...YOUNG_GENERATION, ONE_HELPER_THREAD];
 export function ourProgram(
   node: NodeConfig,
   name: 'admin' | 'calls' | 'node' | 'recorder' | 'sip-engine' | 'vault',
+  flags: readonly string[] = NODE_FLAGS,
 ): Command {
-  return [node.paths.node, ...NODE_FLAGS, `${node.paths.wardline}/artefacts/programs/${name}.js`];
+  return [node.paths.node, ...flags, `${node.paths.wardline}/artefacts/programs/${name}.js`];
 }
 
 /** Like `ourProgram`, with the site and node configs that most processes need. */
-export function ourCommand(node: NodeConfig, name: Parameters<typeof ourProgram>[1]): Command {
+export function ourCommand(
+  node: NodeConfig,
+  name: Parameters<typeof ourProgram>[1],
+  flags?: readonly string[],
+): Command {
   const { config } = node.paths;
-  return [...ourProgram(node, name), '--site', `${config}/site.json`, '--node', `${config}/node.json`];
+  return [...ourProgram(node, name, flags), '--site', `${config}/site.json`, '--node', `${config}/node.json`];
 }
