@@ -108,7 +108,7 @@ export interface SegmentEntry {
   readonly startWallMs: number;
   readonly durationMs: number;
   readonly bytes: number;
-  /** Of the SEIPD packet, in hexadecimal. */
+  /** The hash of the SEIPD packet, in hexadecimal. */
   readonly sha256: string;
   /** Why audio is missing before this segment, if the recorder knows. */
   readonly gapBefore?: GapReason;

@@ -17,7 +17,7 @@ const SCRUB_BYTES_PER_MS = 2000;
 const SCRUB_PAUSE_MS = 50;
 const VERIFY_SEGMENTS = 30;
 
-/** Of a part in S3, the scrub reads only the last segment, which shows that the object exists and is whole. */
+/** For a part in S3, the scrub reads only the last segment, which shows that the object exists and is whole. */
 function scrubRangesOf({ manifest, isInS3 }: ClosedPart): readonly SegmentRange[] {
   return isInS3 ? [rangeOf(manifest, manifest.segments.length - 1, 1)] : rangesOf(manifest, VERIFY_SEGMENTS);
 }

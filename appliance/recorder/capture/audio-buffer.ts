@@ -49,7 +49,7 @@ export class AudioBuffer {
   #firstMs = Infinity;
   /** Everything earlier has been cut or discarded. */
   #cursorMs = -Infinity;
-  /** Of the audio before the cursor. */
+  /** The number of pauses that preceded the audio before the cursor. */
   #pauses: number;
 
   constructor(pauses = 0) {
