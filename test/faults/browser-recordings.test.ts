@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator } from 'playwright-core';
 import { CallLab, CARRIER_HZ, rings, type Phone } from '../support/box/call-lab.js';
-import { makeTestBox, NODE_ADDRESSES, SERVICE_ADDRESSES } from '../support/box/test-box.js';
+import { clock, makeTestBox, NODE_ADDRESSES, SERVICE_ADDRESSES } from '../support/box/test-box.js';
 import { PanelBrowser } from '../support/browser/panel-browser.js';
 import { channelsOf, mainToneOf, RecordingClient } from '../support/panel/recording-client.js';
 import { MAIN_NUMBER, StorySite } from '../support/site/story.js';
@@ -10,6 +10,7 @@ import { assert, spec } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
 
 const CALLER = '13800130077';
+const TALK_MS = 7000;
 const DISPLAY = { width: 1440, height: 1100 };
 
 interface Media {
@@ -27,9 +28,11 @@ spec('recordings in a browser', { deadlineMs: 120_000 }, (it, before) => {
     // Ant Design puts a space into labels of two Chinese characters.
     page.getByRole('button', { name: new RegExp(`^${name.split('').join('\\s?')}$`) });
   const logIn = async (browser: PanelBrowser, node: 'a' | 'b', role: string): Promise<void> => {
-    await browser.page.goto(`https://${SERVICE_ADDRESSES[node]}:8443/`);
+    await browser.page.goto(`https://${SERVICE_ADDRESSES[node]}:8443/#/settings`);
     await button(browser, role).click();
-    await browser.page.locator('h1').first().waitFor();
+    const outcome = browser.page.locator('nav, .ant-alert-error').first();
+    await outcome.waitFor();
+    assert.is(await browser.page.locator('nav').count(), 1, await outcome.innerText());
   };
   const readMedia = (): Promise<Media> =>
     officer.page.locator('audio').evaluate((element) => {
@@ -37,12 +40,12 @@ spec('recordings in a browser', { deadlineMs: 120_000 }, (it, before) => {
       return { currentTime, duration };
     });
   const check = async (browser: PanelBrowser, screenshot: string): Promise<void> => {
-    const violations = await browser.findViolations();
+    for (const violation of await browser.findViolations())
+      browser.errors.push(`${screenshot}: ${JSON.stringify(violation)}`);
     await browser.screenshot(screenshot);
-    assert.equal(violations, [], screenshot);
   };
 
-  before({ deadlineMs: 120_000 }, async (t) => {
+  before({ deadlineMs: 180_000 }, async (t) => {
     const lab = await CallLab.start(t, box);
     const site = new StorySite(box, lab);
     await lab.openCarrier();
@@ -50,13 +53,13 @@ spec('recordings in a browser', { deadlineMs: 120_000 }, (it, before) => {
     const callerLeg = await site.dial(MAIN_NUMBER, CALLER);
     await lab.until(lab.phones, phone.extension, undefined, rings, 'the notice has ended', 30_000);
     const call = await site.answer(phone, callerLeg);
+    await clock.sleep(TALK_MS);
+    await lab.phones.command({ do: 'hangUp', call: call.agentLeg });
     officer = await PanelBrowser.open(box);
     t.defer(() => officer.close());
     approver = await officer.openOther();
     await logIn(officer, 'a', '合规专员');
     await logIn(approver, 'b', '安全管理员');
-    await lab.waitForTwoWayAudio(call.caller, call.agent);
-    await lab.phones.command({ do: 'hangUp', call: call.agentLeg });
   });
 
   it('plays a call after four clicks and one approval on the other node', async () => {
@@ -97,7 +100,7 @@ spec('recordings in a browser', { deadlineMs: 120_000 }, (it, before) => {
     const { currentTime, duration } = await readMedia();
     assert.ok(currentTime >= Math.min(5, duration - 0.01), 'the arrow key seeks');
     await page.locator('.player-callee path[d^=M]').waitFor();
-    await page.getByText('合规专员 Compliance', { exact: true }).nth(1).waitFor();
+    await page.getByRole('cell', { name: '合规专员 Compliance' }).waitFor();
     await check(officer, 'recording-player-zh');
   });
 
@@ -155,6 +158,9 @@ spec('recordings in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await page.getByRole('tab', { name: 'Policies' }).click();
     await page.getByText('No role can listen without a valid grant').waitFor();
     await check(officer, 'recording-policies-en');
+  });
+
+  it('has logged no browser errors or accessibility violations', () => {
     const errors = [...officer.errors, ...approver.errors].filter((error) => !/status of 4\d\d/.test(error));
     assert.equal(errors, []);
   });

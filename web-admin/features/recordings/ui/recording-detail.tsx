@@ -137,11 +137,7 @@ function Access({ recording, requests, playsAtOnce, reload }: AccessProps): Reac
             {t(isGranted ? 'callAudio.requestAgain' : 'callAudio.request')}
           </Button>
         )}
-        {isGranted ? null : (
-          <Button danger onClick={() => setDialog('breakGlass')}>
-            {t('breakGlass.title')}
-          </Button>
-        )}
+        {isGranted ? null : <Button onClick={() => setDialog('breakGlass')}>{t('breakGlass.title')}</Button>}
       </span>
       {dialog === 'request' ? <RequestDialog recording={recording} close={close} done={again} /> : null}
       {dialog === 'breakGlass' ? (

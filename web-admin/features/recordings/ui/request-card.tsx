@@ -54,7 +54,7 @@ function Decisions({ request, done }: RequestProps): ReactNode {
               {t('grant.approve')}
             </Button>{' '}
           </ApprovalKeyGuard>
-          <Button danger disabled={isBusy} onClick={() => setRefusing(true)}>
+          <Button disabled={isBusy} onClick={() => setRefusing(true)}>
             {t('approval.refuse')}
           </Button>
         </>
