@@ -21,6 +21,7 @@ import { guardRoutes, SECURITY_SCHEMES } from './http/access.js';
 import { VIEWERS_AND_API_CLIENTS } from './http/endpoint.js';
 import type { SettingsView } from './features/settings/api.js';
 import { sendError, sendNotFound } from './http/error-responses.js';
+import { lazySerializer, lazyValidator } from './http/lazy-compilers.js';
 import { panelErrors } from './errors.js';
 import { renderPage } from './http/status-page.js';
 import { describePanel, type PanelNode, type PanelStatus } from './site-state/panel-status.js';
@@ -193,11 +194,6 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     serverFactory: (listener) => makeHttpServer(options.tls, listener),
     // Shutdown must not wait for browsers' keep-alive connections.
     forceCloseConnections: true,
-    // Reject unknown fields and wrong types rather than removing or coercing them, and report all errors of a form at
-    // once.
-    ajv: {
-      customOptions: { removeAdditional: false, coerceTypes: false, allErrors: true, verbose: true },
-    },
     frameworkErrors: (error, request, reply) => {
       void reply.headers(EARLY_HEADERS);
       sendError(error, request, reply);
@@ -214,6 +210,8 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     void reply.type('text/html; charset=utf-8');
     return renderPage(await readStatus(request), oneNonce(reply));
   };
+  server.setValidatorCompiler(lazyValidator);
+  server.setSerializerCompiler(lazySerializer);
   server.setNotFoundHandler(sendNotFound);
   server.setErrorHandler(sendError);
   server.addHook('onRequest', (_request, reply, done) => {
