@@ -221,6 +221,7 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
     await pages.page.getByRole('button', { name: '暂停录音' }).waitFor();
     await pages.show({ seats, calls: [{ ...call, recording: 'paused' }] });
     await pages.page.getByRole('button', { name: '恢复录音' }).waitFor();
+    assert.is(await pages.page.getByRole('button', { name: '暂停录音' }).count(), 0);
   });
 
   it('let an agent log in at a phone where the previous agent is still logged in', async () => {

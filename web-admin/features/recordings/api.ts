@@ -2,6 +2,7 @@
 import Type, { type Static } from 'typebox';
 import { Done, frozen, nullable, strict, text, type Endpoint, type Frozen } from '../../http/endpoint.js';
 import { REQUEST_READER_ROLES, REQUEST_STATES, REQUESTER_ROLES } from './model/access-request.js';
+import { ApprovalField } from '../keys/api.js';
 
 const INVOLVED_ROLES = [...REQUEST_READER_ROLES, 'supervisor'] as const;
 
@@ -117,18 +118,6 @@ const BreakGlassView = Type.Object({
 });
 export type BreakGlassView = Frozen<Static<typeof BreakGlassView>>;
 
-const signaturePart = (lengthMax: number) => text(lengthMax, 'Send the signature over the grant.');
-const ApprovalBody = Type.Object(
-  {
-    credentialId: signaturePart(1024),
-    signature: signaturePart(2048),
-    assertion: Type.Optional(
-      Type.Object({ authenticatorData: signaturePart(2048), clientDataJSON: signaturePart(4096) }, strict),
-    ),
-  },
-  strict,
-);
-
 export const RECORDINGS_API = {
   // A POST, because the search may contain a patient's number.
   'POST /api/recordings/search': {
@@ -214,7 +203,7 @@ export const RECORDINGS_API = {
         decision: Type.Enum(['approve', 'refuse', 'withdraw', 'revoke'], {
           description: 'Use approve, refuse, withdraw, revoke.',
         }),
-        approval: Type.Optional(ApprovalBody),
+        approval: Type.Optional(ApprovalField),
         note: Type.Optional(text(500, 'Enter a note of at most 500 characters.', 0)),
       },
       strict,

@@ -76,13 +76,13 @@ spec('demo login in production', (it) => {
     assert.throws(() => parseSite({ ...(exampleSite() as object), timeZone }), /timeZone/);
   });
 
-  it('is unknown to all shipped code except the lab and the panel', () => {
+  it('is unknown to all shipped code except the lab, the panel and the vault', () => {
     const users = [...readProjectFiles()]
       .filter(([path]) => !/^(test|docs|ops\/lab|web-admin)\/|\.md$/.test(path))
       .filter(([, text]) => /demo.?login/i.test(text));
     assert.equal(
       users.map(([path]) => path),
-      ['cluster/contracts/demo-login.ts'],
+      ['appliance/key-vault/main.ts', 'appliance/key-vault/vault.ts', 'cluster/contracts/demo-login.ts'],
     );
   });
 });

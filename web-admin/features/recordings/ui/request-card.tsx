@@ -28,7 +28,7 @@ function scopeText(t: Texts, { grant, recordedWallMs }: RequestView, zone: strin
   const range = { from: timeText(fromWallMs, zone, true), to: timeText(toWallMs, zone, true) };
   if (callIds === undefined) return t('grant.every', range);
   if (recordedWallMs === null || callIds.length > 1)
-    return t('grant.listed', { ...range, count: callIds.length });
+    return t('grant.listed', { from: range.from, to: range.to, count: callIds.length });
   const time = timeText(recordedWallMs, zone, true);
   if (fromWallMs === 0 && toWallMs > grant.notBeforeWallMs + 3_600_000) return t('grant.whole', { time });
   return t('grant.part', fromWallMs === 0 ? { ...range, from: time } : range);
