@@ -16,17 +16,24 @@ import type { ServiceSpec } from './service-spec.js';
 const RECORDER_USER = 'wardline-recorder';
 const VAULT_USER = 'wardline-vault';
 
-/** The recorder's heap is small and turns over fast. By default V8 marks all of it every second at 100 calls. */
-const FEWER_MAJOR_COLLECTIONS = '--heap-growing-percent=200';
+/**
+ * The recorder's heap is small and turns over fast; by default V8 marks all of it every second at 100 calls. Its young
+ * generation is smaller than that of the other services, because each of its two threads has one.
+ */
+const RECORDER_FLAGS = [
+  '--heap-growing-percent=200',
+  '--min-semi-space-size=4',
+  '--max-semi-space-size=4',
+  '--v8-pool-size=1',
+];
 
 export function planRecorder(node: NodeConfig): ServiceSpec {
   const { folder, runFolder } = recorderFiles(node);
-  const [program, ...words] = ourCommand(node, 'recorder');
   return {
     ...COMMON,
     name: 'recorder',
     description: 'call recorder',
-    command: [program, FEWER_MAJOR_COLLECTIONS, ...words],
+    command: ourCommand(node, 'recorder', RECORDER_FLAGS),
     prepare: [grantStoreLogin(node, 'recorder', RECORDER_USER)],
     user: RECORDER_USER,
     group: RECORDER_USER,
