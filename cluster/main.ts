@@ -6,8 +6,9 @@
  * Invariant: a crash of this process moves no address. keepalived keeps its last weights, and the next process recovers
  * from live state, keepalived's buffered notifications and the addresses on the interface.
  */
-import { access, readFile } from 'node:fs/promises';
+import { access, readFile, statfs } from 'node:fs/promises';
 import { RealClock, type Clock } from './base/clock.js';
+import { salvagePorts } from './base/epoch-ports.js';
 import { describeErrorChain, isOperatingError } from './base/errors.js';
 import { createIdSource } from './base/ids.js';
 import { serveRpc } from './base/local-rpc.js';
@@ -18,6 +19,8 @@ import { implement, socketClient, type Handlers } from './contracts/contract.js'
 import { NODE_SERVICE_CONTRACT, type NodeServiceContract } from './contracts/node-service.js';
 import { findPartner, virtualRouterId } from '../firmware-config/derive/site-nodes.js';
 import { readConfigs, type Configs } from '../firmware-config/load/read-config.js';
+import { epochFiles } from '../firmware-config/paths/epoch-files.js';
+import { raftLoopback } from '../firmware-config/render/rqlited-arguments.js';
 import { liveStateFiles } from '../firmware-config/paths/live-state-files.js';
 import { restartFolder } from '../firmware-config/paths/restart-commands.js';
 import { siteRoleFile } from '../firmware-config/paths/site-role-file.js';
@@ -25,6 +28,9 @@ import { RESTARTABLE } from '../firmware-config/schema/restartable.js';
 import { planServices } from '../firmware-config/services/plan-services.js';
 import { storeLogin } from '../firmware-config/paths/store-files.js';
 import { vrrpFiles, vrrpInstance } from '../firmware-config/paths/vrrp-files.js';
+import { DrControl } from './dr/dr-control.js';
+import { EpochFile } from './dr/epoch-file.js';
+import { EpochKeeper } from './dr/epoch-keeper.js';
 import { clusterErrors } from './errors.js';
 import {
   HealthMonitor,
@@ -53,7 +59,7 @@ import { ensureSoleAddress } from './ownership/sole-address.js';
 import { StrandedConnections } from './ownership/stranded-connections.js';
 import { VrrpListener } from './ownership/vrrp-listener.js';
 import { VrrpNotify } from './ownership/vrrp-notify.js';
-import { serveDrQueries, queryDrSite } from './site-role/dr-query.js';
+import { drRoleOf, queryNode, serveDrQueries } from './site-role/dr-query.js';
 import { SiteRoleMonitor } from './site-role/site-role-monitor.js';
 import { openStoreNode } from './store/open-store.js';
 
@@ -164,21 +170,70 @@ async function trackConnections(
   }
 }
 
-/** Starts the site role monitor. On a DR node, starts answering role queries instead and returns undefined. */
+interface Epochs {
+  readonly keeper: EpochKeeper;
+  readonly control: DrControl;
+}
+
+/** Reads the epoch file, and starts exchanging reports with the other nodes (continuity rule 22). */
+async function openEpochs(
+  context: NodeContext,
+  onFenceChanged: (isFenced: boolean) => void,
+): Promise<Epochs> {
+  const { site, node, own, password: siteKey, clock, log } = context;
+  const link = { own, port: site.ports.nodeLink, siteKey, clock, log };
+  const { rqliteRaft: raftPort } = site.ports;
+  const peers = site.nodes.filter(({ id, role }) => id !== own.id && role === 'full');
+  const topology = { own, peers, raftPort, raftLoopback: raftLoopback(site, node) };
+  const files = epochFiles(node);
+  const file = new EpochFile(files.epoch, topology);
+  await file.open();
+  const opening = { site, login: storeLogin(node, 'node'), clock };
+  const store = openStoreNode(own, opening);
+  const peerStores = new Map(peers.map((peer) => [peer.id, openStoreNode(peer, opening)]));
+  const salvageSite = { ...site, ports: { rqliteHttp: salvagePorts(raftPort).http } };
+  const keeper = new EpochKeeper({
+    file,
+    topology,
+    launchedFile: files.launched,
+    queryPeer: ({ address }) => queryNode(link, address),
+    storeOf: (nodeId) => peerStores.get(nodeId) ?? store,
+    outdatedStore: openStoreNode(own, { ...opening, site: salvageSite }),
+    restartStore: () => restart(context, 'rqlited'),
+    onFenceChanged,
+    clock,
+    log,
+  });
+  const control = new DrControl({
+    nodeId: own.id,
+    isDrNode: own.location === 'dr',
+    layout: site.layout,
+    file,
+    keeper,
+    store,
+    roleFile: siteRoleFile(node),
+    readFreeBytes: () => statfs(files.folder).then(({ bavail, bsize }) => bavail * bsize),
+    clock,
+  });
+  // `observeDr` repeats a failed attempt and logs it.
+  await control.publishRole().catch(() => undefined);
+  serveDrQueries(link, () => keeper.report());
+  keeper.start();
+  return { keeper, control };
+}
+
+/** Starts the site role monitor. Returns undefined on a DR node, whose role is its phase. */
 async function openSiteRole(
-  { site, node, own, password: siteKey, clock, log }: NodeContext,
+  { site, node, own, clock, log }: NodeContext,
+  keeper: EpochKeeper,
   isPartnerFull: () => boolean,
 ): Promise<SiteRoleMonitor | undefined> {
-  const link = { own, port: site.ports.nodeLink, siteKey, clock, log };
-  if (own.location === 'dr') {
-    // Promotion of the DR site is not implemented yet.
-    serveDrQueries(link, () => 'waiting');
-    return undefined;
-  }
+  if (own.location === 'dr') return undefined;
   const drSite = site.nodes.filter(({ location: endpoint, role }) => endpoint === 'dr' && role === 'full');
   const watch = new SiteRoleMonitor({
     file: siteRoleFile(node),
     hasDrSite: drSite.length > 0,
+    wasFenced: keeper.report().isFenced,
     isPartnerFull,
     clock,
     log,
@@ -188,7 +243,12 @@ async function openSiteRole(
         () => false,
       ),
     queryDrSite: async () => {
-      const answers = await Promise.all(drSite.map(({ address }) => queryDrSite(link, address)));
+      const reports = await Promise.all(drSite.map((peer) => keeper.query(peer)));
+      // A DR node that has lost its disk knows nothing until it has joined the current epoch.
+      const { epoch } = keeper.report();
+      const answers = reports.map((report) =>
+        report === undefined || report.epoch < epoch ? undefined : drRoleOf(report),
+      );
       return answers.find((answer) => answer === 'serving') ?? answers.find((answer) => answer !== undefined);
     },
   });
@@ -405,6 +465,16 @@ async function guardReplica(context: NodeContext, ownership: Ownership): Promise
   }
 }
 
+async function observeDr({ clock, log }: NodeContext, dr: DrControl, health: HealthMonitor): Promise<never> {
+  for (;;) {
+    await clock.sleep(HEALTH_INTERVAL_MS);
+    const isInSync = health.last.some(({ name, state }) => name === 'rqlited' && state === 'up');
+    await dr.observe(isInSync).catch((error: unknown) => {
+      log.error({ err: error }, 'cannot change the role of the DR site');
+    });
+  }
+}
+
 /** Keeps the address on the interface. The loop depends on no daemon, so a hung daemon cannot block it. */
 async function keepSoleAddress(context: NodeContext, address: string): Promise<never> {
   for (;;) {
@@ -436,10 +506,14 @@ async function main(): Promise<void> {
     () => health,
     () => live,
   );
-  const late: { ownership?: Ownership | null } = {};
+  const late: { ownership?: Ownership | null; siteRole?: SiteRoleMonitor | undefined } = {};
+  const { keeper, control: dr } = await openEpochs(context, (isFenced) =>
+    late.siteRole?.onFenceChanged(isFenced),
+  );
   // Determine the site role before publishing anything to the partner: two nodes that boot together must not vouch for
   // each other.
-  const siteRole = await openSiteRole(context, () => late.ownership?.isPartnerFull === true);
+  const siteRole = await openSiteRole(context, keeper, () => late.ownership?.isPartnerFull === true);
+  late.siteRole = siteRole;
   const majority = new QuorumMonitor(clock);
   const ownership = await openOwnership(context, readiness, siteRole, majority);
   late.ownership = ownership;
@@ -455,6 +529,9 @@ async function main(): Promise<void> {
     status: () => ({ ...describe(context, monitors), ownership: ownership?.status() ?? [] }),
     move: ({ homeNodeId }) => move(ownership, homeNodeId, nextId()),
     restart: ({ service }) => restart(context, service),
+    drStatus: () => dr.status(),
+    promote: ({ promotionId, isOverride }) => dr.promote(promotionId, isOverride).then(() => keeper.report()),
+    advanceDr: ({ phase }) => dr.advance(phase).then(() => keeper.report()),
   };
   const methods = implement(NODE_SERVICE_CONTRACT, handlers, ({ field, expected }) =>
     clusterErrors.NODE_BAD_COMMAND({ field, problem: `expected ${expected}` }),
@@ -462,6 +539,7 @@ async function main(): Promise<void> {
   const socket = `${node.paths.run}/node/admin.sock`;
   const admin = await serveRpc(socket, methods, 0o660);
   void keepReporting(context, readiness, failure, monitors);
+  void observeDr(context, dr, health);
   void reportMediaFlows(`${node.paths.run}/calls/admin.sock`, clock, log);
   if (ownership !== null) void guardReplica(context, ownership);
   if (ownership === null && own.serviceAddress !== undefined)
@@ -480,6 +558,7 @@ async function main(): Promise<void> {
     // The addresses stay where they are, because keepalived keeps its last weights.
     ownership?.stop();
     siteRole?.stop();
+    keeper.stop();
     notify.stop();
     void admin.close().then(() => process.exit(0));
   });

@@ -31,6 +31,7 @@ import { addAuditRoutes } from './features/audit/routes.js';
 import { addCallRoutes } from './features/calls/routes.js';
 import { addKeyRoutes } from './features/keys/routes.js';
 import { addOperationRoutes } from './features/operations/routes.js';
+import { addPromotionRoutes } from './features/promotion/routes.js';
 import { addRetentionRoutes } from './features/retention/routes.js';
 import { addRecordingRoutes } from './features/recordings/routes.js';
 import { addConfigRoutes } from './features/config-versions/routes.js';
@@ -237,6 +238,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addCallRoutes(routes, parts);
     addKeyRoutes(routes, parts);
     addOperationRoutes(routes, parts);
+    addPromotionRoutes(routes, parts);
     addRetentionRoutes(routes, parts);
     addRecordingRoutes(routes, parts);
     addSiteRoutes(routes, parts);

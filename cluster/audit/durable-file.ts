@@ -13,9 +13,9 @@ export async function findFileText(path: string): Promise<string | undefined> {
 }
 
 /** Replaces a file atomically and durably. Calls for one path must not overlap. */
-export async function replaceFile(path: string, text: string): Promise<void> {
+export async function replaceFile(path: string, text: string, mode = 0o600): Promise<void> {
   await mkdir(dirname(path), { recursive: true, mode: 0o700 });
-  await writeFile(`${path}.new`, text, { mode: 0o600, flush: true });
+  await writeFile(`${path}.new`, text, { mode, flush: true });
   await rename(`${path}.new`, path);
   const folder = await open(dirname(path), 'r');
   try {

@@ -1,12 +1,30 @@
 /** The contract of the node service's admin socket. An invalid parameter is rejected with NODE_BAD_COMMAND. */
+import type { PeerStatus } from '../dr/epoch-keeper.js';
+import type { EpochReport } from '../dr/epoch-state.js';
 import type { NodeReport } from '../health/node-report.js';
 import type { OwnershipStatus } from '../ownership/ownership.js';
 import { method } from './contract.js';
-import { string } from './params.js';
+import { boolean, oneOf, string, text } from './params.js';
 
 export interface NodeServiceStatus extends NodeReport {
   /** Empty if the node has no partner. */
   readonly ownership: readonly OwnershipStatus[];
+}
+
+/** A node's view of the site's epoch, and the evidence for a promotion. */
+export interface DrStatus {
+  readonly nodeId: string;
+  readonly isDrNode: boolean;
+  readonly layout: string;
+  readonly own: EpochReport;
+  readonly peers: readonly PeerStatus[];
+  readonly hasLeader: boolean;
+  /** The time since the local replica was last in sync; null if it has not been since the node service started. */
+  readonly outOfSyncMs: number | null;
+  /** The start of the newest call in the local replica. */
+  readonly newestCallWallMs: number | null;
+  readonly storeBytes: number;
+  readonly freeBytes: number;
 }
 
 export const NODE_SERVICE_CONTRACT = {
@@ -17,6 +35,11 @@ export const NODE_SERVICE_CONTRACT = {
   move: method({ homeNodeId: string }).returns<{ readonly moved: string }>(),
   /** Requests the restart of a service, and returns once the request has been picked up. */
   restart: method({ service: string }).returns<{ readonly restarted: string }>(),
+  drStatus: method({}).returns<DrStatus>(),
+  /** Raises the epoch on the DR node, once for each `promotionId`. This cannot be undone. */
+  promote: method({ promotionId: text(64), isOverride: boolean }).returns<EpochReport>(),
+  /** Moves a promoted DR node to a later phase. */
+  advanceDr: method({ phase: oneOf('serving', 'returning', 'waiting') }).returns<EpochReport>(),
 };
 
 export type NodeServiceContract = typeof NODE_SERVICE_CONTRACT;

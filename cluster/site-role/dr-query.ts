@@ -1,11 +1,12 @@
 /**
- * The query by which a node asks the DR site whether it serves the hospital. Each query is one connection that returns
- * one line of JSON. Both sides need the site key.
+ * The query by which a node asks another for its epoch, and the DR site whether it serves the hospital. Each query is
+ * one connection that returns one line of JSON. Both sides need the site key.
  */
 import { createHmac } from 'node:crypto';
 import { connect, createServer, type ConnectionOptions } from 'node:tls';
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
+import { FIRST_EPOCH, type EpochReport } from '../dr/epoch-state.js';
 import { LINK_TLS } from '../node-link/node-link.js';
 import type { DrRole } from './decide-site-role.js';
 
@@ -20,34 +21,41 @@ export interface DrQueryOptions {
 
 const QUERY_TIMEOUT_MS = 1000;
 const LISTEN_RETRY_MS = 1000;
-const LENGTH_MAX = 200;
+const LENGTH_MAX = 65_536;
 
 function keyOf(siteKey: string): Buffer {
   return createHmac('sha256', siteKey).update('wardline standing').digest();
 }
 
-function readAnswer(text: string): DrRole | undefined {
+export function drRoleOf({ phase }: Pick<EpochReport, 'phase'>): DrRole {
+  return phase === 'waiting' ? 'waiting' : 'serving';
+}
+
+/** A release that predates epochs sends only `siteRole`. */
+function readAnswer(text: string): EpochReport | undefined {
   try {
-    const { siteRole } = JSON.parse(text) as { readonly siteRole?: unknown };
-    return siteRole === 'waiting' || siteRole === 'serving' ? siteRole : undefined;
+    const { siteRole, report } = JSON.parse(text) as { siteRole?: unknown; report?: EpochReport };
+    if (siteRole !== 'waiting' && siteRole !== 'serving') return undefined;
+    return report ?? { ...FIRST_EPOCH, phase: siteRole, wallMs: 0, isStoreReady: false };
   } catch {
     return undefined;
   }
 }
 
 /**
- * Starts the query server on a DR node.
- * @param siteRole Called for each query.
+ * Starts the query server.
+ * @param readReport Called for each query.
  * @returns A function that stops the server.
  */
-export function serveDrQueries(options: DrQueryOptions, siteRole: () => DrRole): () => void {
+export function serveDrQueries(options: DrQueryOptions, readReport: () => EpochReport): () => void {
   const { own, port, siteKey, clock, log } = options;
   const key = keyOf(siteKey);
   const server = createServer({ ...LINK_TLS, pskCallback: () => key });
   let isClosed = false;
   server.on('secureConnection', (socket) => {
     socket.on('error', () => socket.destroy());
-    socket.end(`${JSON.stringify({ siteRole: siteRole() })}\n`);
+    const report = readReport();
+    socket.end(`${JSON.stringify({ siteRole: drRoleOf(report), report })}\n`);
   });
   server.on('tlsClientError', (error) => {
     log.debug({ err: error }, 'rejected a DR status query');
@@ -66,14 +74,13 @@ export function serveDrQueries(options: DrQueryOptions, siteRole: () => DrRole):
 }
 
 /**
- * Queries the role of the DR site.
- * @param address The address of a DR node.
+ * Queries another node.
  * @returns Undefined if no authenticated response arrives within a second.
  */
-export function queryDrSite(
+export function queryNode(
   { own, port, siteKey, clock }: DrQueryOptions,
   address: string,
-): Promise<DrRole | undefined> {
+): Promise<EpochReport | undefined> {
   return new Promise((resolve) => {
     let text = '';
     // tls.connect passes localAddress to net.connect, but @types/node does not declare it.

@@ -14,6 +14,8 @@ export interface SiteRoleMonitorOptions {
    */
   readonly hasReported: () => Promise<boolean>;
   readonly hasDrSite: boolean;
+  /** Whether the node was fenced before it booted. */
+  readonly wasFenced?: boolean;
   readonly isPartnerFull: () => boolean;
   /** Never rejects. */
   readonly queryDrSite: () => Promise<DrRole | undefined>;
@@ -21,10 +23,7 @@ export interface SiteRoleMonitorOptions {
   readonly log: Log;
 }
 
-/**
- * An isolated node polls most often. The interval for `full` is how long both sites may take calls when the link
- * between them recovers after a promotion.
- */
+/** An isolated node polls most often. The epoch keeper triggers a poll as soon as it hears of a promotion. */
 const POLL_INTERVAL_MS: Readonly<Record<SiteRole, number>> = { isolated: 500, fenced: 2000, full: 5000 };
 
 /**
@@ -56,7 +55,7 @@ export function findSiteRole(file: string): SiteRole | undefined {
 
 /**
  * Returns whether this is a DR node that has been promoted and serves the hospital. On a DR node the role file contains
- * a `DrRole`. It changes while processes run, in both directions, so read it each time.
+ * its phase. It changes while processes run, in both directions, so read it each time.
  */
 export function isDrServing(file: string): boolean {
   try {
@@ -79,7 +78,9 @@ export class SiteRoleMonitor {
   /** The role last written to the file. */
   #published: SiteRole | undefined;
   #isConfirmed = false;
+  #hasHeardOfPromotion = false;
   readonly #stopping = new AbortController();
+  #waking = new AbortController();
 
   constructor(options: SiteRoleMonitorOptions) {
     this.#options = options;
@@ -100,8 +101,9 @@ export class SiteRoleMonitor {
 
   /** Resolves once the other processes can read the role. */
   async start(): Promise<void> {
-    const { file, hasReported } = this.#options;
-    this.#role = findSiteRole(file) ?? ((await hasReported()) ? 'full' : 'isolated');
+    const { file, hasReported, wasFenced } = this.#options;
+    const atBoot = wasFenced === true ? 'fenced' : 'isolated';
+    this.#role = findSiteRole(file) ?? ((await hasReported()) ? 'full' : atBoot);
     this.#decide(undefined);
     await this.#publish();
     void this.#pollLoop();
@@ -109,6 +111,13 @@ export class SiteRoleMonitor {
 
   stop(): void {
     this.#stopping.abort();
+    this.#waking.abort();
+  }
+
+  /** @param isFenced The news may have come through the partner, so it counts even if the DR site does not respond. */
+  onFenceChanged(isFenced: boolean): void {
+    this.#hasHeardOfPromotion = isFenced;
+    this.#waking.abort();
   }
 
   #decide(drSite: DrRole | undefined): void {
@@ -116,12 +125,13 @@ export class SiteRoleMonitor {
     const view = {
       before: this.#role,
       hasDrSite,
-      drSite,
+      drSite: drSite ?? (this.#hasHeardOfPromotion ? ('serving' as const) : undefined),
       isPartnerFull: isPartnerFull(),
       isConfirmed: this.#isConfirmed,
     };
     this.#role = decideSiteRole(view);
     this.#isConfirmed = false;
+    this.#hasHeardOfPromotion = false;
     if (this.#role === 'full') this.#isolatedSinceWallMs = null;
     else this.#isolatedSinceWallMs ??= this.#options.clock.wallMs();
   }
@@ -132,6 +142,7 @@ export class SiteRoleMonitor {
     let logged: SiteRole | undefined;
     const startedMs = clock.monotonicMs();
     while (!signal.aborted) {
+      this.#waking = new AbortController();
       this.#decide(await queryDrSite());
       await this.#publish();
       const { siteRole } = this;
@@ -140,7 +151,8 @@ export class SiteRoleMonitor {
         log[siteRole === 'full' ? 'info' : 'error']({}, LOG_MESSAGES[siteRole]);
         logged = siteRole;
       }
-      await clock.sleep(POLL_INTERVAL_MS[this.#published ?? 'isolated'], signal).catch(() => undefined);
+      const intervalMs = POLL_INTERVAL_MS[this.#published ?? 'isolated'];
+      await clock.sleep(intervalMs, this.#waking.signal).catch(() => undefined);
     }
   }
 

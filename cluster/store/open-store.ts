@@ -48,7 +48,8 @@ export function openStoreNode(
 }
 
 /**
- * Opens the store through this node's rqlited, with the other nodes as fallbacks, nearest first.
+ * Opens the store through this node's rqlited, with the other nodes as fallbacks, nearest first. A DR node never
+ * falls back to the primary site, whose store may belong to an earlier epoch (continuity rule 22).
  * @param options.isClosed Whether writes are currently forbidden (cluster/site-role).
  */
 export function openStore(
@@ -57,7 +58,7 @@ export function openStore(
 ): FailoverStore {
   const { site, clock, isClosed } = options;
   const others = site.nodes
-    .filter(({ id }) => id !== own.id)
+    .filter(({ id, location }) => id !== own.id && (own.location !== 'dr' || location === 'dr'))
     .toSorted((a, b) => Number(b.location === own.location) - Number(a.location === own.location));
   return new FailoverStore({
     stores: [openStoreNode(own, options), ...others.map((other) => openStoreNode(other, options))],

@@ -7,8 +7,9 @@
 import { once } from 'node:events';
 import { connect, createSecureContext, createServer, type TLSSocket } from 'node:tls';
 import { RealClock } from '../base/clock.js';
+import { lastEpochRaftPort } from '../base/epoch-ports.js';
 import { describeErrorChain, isOperatingError } from '../base/errors.js';
-import { readCredentials } from '../pki/credentials.js';
+import { readCredentials, type Credentials } from '../pki/credentials.js';
 
 const HANDSHAKE_TIMEOUT_MS = 10_000;
 /** Detects a peer that lost power. Go's listeners use the same interval. */
@@ -36,10 +37,12 @@ function forward(from: TLSSocket, to: TLSSocket): void {
   });
 }
 
-async function main(): Promise<void> {
-  const [address = '', loopback = '', portText = '', ca = '', cert = '', key = ''] = process.argv.slice(2);
-  const port = Number(portText);
-  const credentials = await readCredentials({ ca, cert, key });
+async function guard(
+  address: string,
+  loopback: string,
+  port: number,
+  credentials: Credentials,
+): Promise<void> {
   const secureContext = createSecureContext(credentials);
   const server = createServer(
     {
@@ -63,6 +66,15 @@ async function main(): Promise<void> {
   await once(server.listen(port, address), 'listening');
   // Accepting fails while a flood of connections uses up the file descriptors.
   server.on('error', () => undefined);
+}
+
+/** Guards the ports of all epochs. rqlited listens behind only one of them (docs/adr/0055). */
+async function main(): Promise<void> {
+  const [address = '', loopback = '', portText = '', ca = '', cert = '', key = ''] = process.argv.slice(2);
+  const credentials = await readCredentials({ ca, cert, key });
+  const first = Number(portText);
+  for (let port = first; port <= lastEpochRaftPort(first); port += 1)
+    await guard(address, loopback, port, credentials);
 }
 
 main().catch((error: unknown) => {

@@ -56,6 +56,11 @@ function textOf(value: unknown): string {
   return typeof value === 'string' ? value : '';
 }
 
+/** After a promotion, a Raft ID is the node ID followed by a dot and the epoch (cluster/dr/epoch-state.ts). */
+function nodeIdOf(raftId: unknown): string {
+  return textOf(raftId).replace(/[.].*/, '');
+}
+
 /** Anchored at the start, because an error about a column may contain the same words. */
 const WITHOUT_LEADER = /^(not leader|leadership lost|leader not found|not current|timeout)/i;
 const STATEMENT_CHARACTERS_MAX = 100;
@@ -126,12 +131,20 @@ export class RqliteClient implements StorePort {
     const store = fieldsOf(body['store']);
     const raft = fieldsOf(store['raft']);
     return {
-      nodeId: textOf(store['node_id']),
+      nodeId: nodeIdOf(store['node_id']),
       state: textOf(raft['state']),
       term: Number(raft['term'] ?? 0),
-      leaderId: textOf(fieldsOf(store['leader'])['node_id']),
+      leaderId: nodeIdOf(fieldsOf(store['leader'])['node_id']),
       appliedIndex: Number(raft['applied_index'] ?? 0),
     };
+  }
+
+  /** True when rqlited runs under this Raft ID, and its cluster has a member with that ID and suffrage. */
+  async isMember(raftId: string, suffrage: 'Voter' | 'Nonvoter', deadlineMs: number): Promise<boolean> {
+    const body = await this.#request({ method: 'GET', path: 'status', deadlineMs }).catch(() => undefined);
+    const { node_id: ownId, nodes } = fieldsOf(fieldsOf(body)['store']);
+    const members = Array.isArray(nodes) ? nodes.map(fieldsOf) : [];
+    return ownId === raftId && members.some((one) => one['id'] === raftId && one['suffrage'] === suffrage);
   }
 
   /**

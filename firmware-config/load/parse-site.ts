@@ -2,6 +2,7 @@
  * Parses a site config: applies defaults, validates the schema, then runs the checks that a schema cannot express.
  * Pure.
  */
+import { salvagePorts } from '../../cluster/base/epoch-ports.js';
 import { DEFAULTS } from '../defaults/defaults.js';
 import { isHostIn, overlap, parseSubnet } from '../derive/ipv4.js';
 import { checkAgainstSchema } from '../validate/check-schema.js';
@@ -190,6 +191,8 @@ function checkPorts(site: Site): Problem[] {
       fix: `Enter a port above ${String(portMin)}.`,
     });
   }
+  const { rqliteRaft } = site.ports;
+  const lastStorePort = salvagePorts(rqliteRaft).raft;
   const taken = new Map<number, string>();
   // Iterate in the order of the defaults, so that the reported duplicate does not depend on the input order.
   for (const name of Object.keys(DEFAULTS.ports) as (keyof Site['ports'])[]) {
@@ -203,6 +206,13 @@ function checkPorts(site: Site): Problem[] {
       });
     }
     taken.set(port, name);
+    if (port > rqliteRaft && port <= lastStorePort) {
+      problems.push({
+        path: `ports.${name}`,
+        problem: `${String(port)} is reserved for the store after a DR promotion`,
+        fix: `Enter a port outside ${String(rqliteRaft + 1)} to ${String(lastStorePort)}, or move rqliteRaft.`,
+      });
+    }
     if (port >= portMin && port <= portMax) {
       problems.push({
         path: `ports.${name}`,

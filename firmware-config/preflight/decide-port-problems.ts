@@ -1,4 +1,5 @@
 /** Checks for configured ports that another process holds, and checks the SSH port. Pure. */
+import { salvagePorts } from '../../cluster/base/epoch-ports.js';
 import type { Problem } from '../validate/problems.js';
 import type { NodeConfig } from '../schema/node.js';
 import { findPartner, getHost, type Site } from '../derive/site-nodes.js';
@@ -34,7 +35,10 @@ function wantedPorts(site: Site, node: NodeConfig): readonly WantedPort[] {
     addresses,
   });
   const lan = [own.address];
-  const store = [wanted('rqliteHttp', lan), wanted('rqliteRaft', lan)];
+  const store = [
+    wanted('rqliteHttp', lan),
+    { ...wanted('rqliteRaft', lan), last: salvagePorts(ports.rqliteRaft).raft },
+  ];
   if (own.role === 'witness') return store;
   const vault = findVault(site, own.id) === undefined ? [] : [wanted('vault', lan)];
   if (own.role === 'vault') return vault;

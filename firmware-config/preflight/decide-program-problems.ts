@@ -31,9 +31,11 @@ const PACKAGES: Readonly<Record<string, string>> = {
 export function neededFiles(site: Site, node: NodeConfig): readonly string[] {
   const services = planServices(site, node);
   const isNodejs = services.some(({ needs }) => needs.includes('nodejs'));
-  const started = services.flatMap(({ command: [program, ...args], needs }) =>
-    needs.includes('nodejs') ? [program, ...args.filter((word) => word.endsWith('.js'))] : [program],
-  );
+  const started = services.flatMap(({ name, command: [program, ...args], needs }) => {
+    // The command of rqlited is its launcher.
+    if (name === 'rqlited') return [node.paths.rqlited];
+    return needs.includes('nodejs') ? [program, ...args.filter((word) => word.endsWith('.js'))] : [program];
+  });
   const { wardline } = node.paths;
   // The services spawn these two programs themselves. The two directories hold the prompts and the panel's pages.
   const ours = [

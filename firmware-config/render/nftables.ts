@@ -6,6 +6,7 @@
  * partner arrive mid-stream, and segments of the partner's TCP connections must be answered with RST, or a phone waits
  * minutes before it reconnects. Pure.
  */
+import { lastEpochRaftPort } from '../../cluster/base/epoch-ports.js';
 import type { NodeConfig } from '../schema/node.js';
 import type { Telephony } from '../schema/telephony.js';
 import { mediaNetworksOf } from '../derive/media-networks.js';
@@ -146,7 +147,8 @@ function inputChain(site: Site, node: NodeConfig): string[] {
   const { rqliteHttp, rqliteRaft, nodeLink, recorder } = site.ports;
   const { role } = getHost(site, node.nodeId);
   const isFull = role === 'full';
-  const voterPorts = isFull ? [rqliteHttp, rqliteRaft, nodeLink, recorder] : [rqliteHttp, rqliteRaft];
+  const raftOfEpochs = `${String(rqliteRaft)}-${String(lastEpochRaftPort(rqliteRaft))}`;
+  const voterPorts = isFull ? [rqliteHttp, raftOfEpochs, nodeLink, recorder] : [rqliteHttp, rqliteRaft];
   return [
     '  chain input {',
     '    type filter hook input priority filter; policy drop;',

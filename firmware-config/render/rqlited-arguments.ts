@@ -9,7 +9,7 @@ import { JOIN_USER } from '../secrets/store-users.js';
 const HEARTBEAT_RENAMED_IN = 10;
 
 /** Where rqlited listens behind its guard. It differs between nodes, so that tests can run several on one host. */
-function raftLoopback(site: Site, node: NodeConfig): string {
+export function raftLoopback(site: Site, node: NodeConfig): string {
   return `127.0.1.${String(site.nodes.findIndex(({ id }) => id === node.nodeId) + 101)}`;
 }
 

@@ -14,9 +14,10 @@ const PERMISSIONS: Readonly<Record<StoreUser | typeof JOIN_USER, readonly string
   calls: ['query', 'execute'],
   admin: ['query', 'execute'],
   recorder: ['query', 'execute'],
-  node: ['status', 'ready'],
+  // The node service merges an outdated replica after a promotion.
+  node: ['status', 'ready', 'query', 'execute'],
   operator: ['query', 'backup', 'status', 'ready'],
-  [JOIN_USER]: ['join'],
+  [JOIN_USER]: ['join', 'join-read-only'],
 };
 
 export function deriveStorePassword(ca: DerivedCertificate, user: string): string {

@@ -10,6 +10,7 @@ import { findPartner, getHost, getNode, type Site } from '../derive/site-nodes.j
 import { findVault } from '../derive/vaults.js';
 import { raftGuardArguments, rqlitedArguments } from '../render/rqlited-arguments.js';
 import type { NodeConfig } from '../schema/node.js';
+import { epochFiles } from '../paths/epoch-files.js';
 import { liveStateFiles } from '../paths/live-state-files.js';
 import { vrrpFiles, vrrpInstance } from '../paths/vrrp-files.js';
 import { panelFiles } from '../paths/panel-files.js';
@@ -19,6 +20,7 @@ import { planRecorder, planVault } from './plan-recording.js';
 import { planCalls, planSipEngine } from './plan-telephony.js';
 import { REALTIME } from './realtime.js';
 import { rejectDuplicateNode } from './reject-duplicate-node.js';
+import { launchRqlited } from './rqlited-launcher.js';
 import {
   ADMIN_USER,
   COMMON,
@@ -74,12 +76,13 @@ function planRaftGuard(site: Site, node: NodeConfig): ServiceSpec {
 
 function planRqlited(site: Site, node: NodeConfig): ServiceSpec {
   const directory = `${node.paths.data}/rqlite`;
+  const epochs = epochFiles(node);
   const { http, raft, users } = rqlitedFiles(node);
   return {
     ...COMMON,
     name: 'rqlited',
     description: 'durable state, replicated by Raft',
-    command: [node.paths.rqlited, ...rqlitedArguments(site, node)],
+    command: launchRqlited(epochs, [node.paths.rqlited, ...rqlitedArguments(site, node)]),
     prepare: [grantSecrets('rqlite', http.key, raft.key, users)],
     user: 'rqlite',
     group: 'rqlite',
@@ -88,10 +91,14 @@ function planRqlited(site: Site, node: NodeConfig): ServiceSpec {
     outOfMemoryScore: OUT_OF_MEMORY.store,
     // rqlited does not support sd_notify; its clients poll /readyz.
     readiness: 'started',
-    // A clean stop transfers leadership, which takes an election.
-    stopTimeoutSeconds: 10,
-    directories: [{ path: directory, mode: 0o700, owner: 'rqlite', group: 'rqlite' }],
-    writablePaths: [directory],
+    // A clean stop transfers leadership, which takes an election. Without a quorum it waits 10 s for its connections to
+    // the other voters (measured), which would delay a DR promotion; the Raft log is already on disk.
+    stopTimeoutSeconds: 5,
+    directories: [
+      { path: directory, mode: 0o700, owner: 'rqlite', group: 'rqlite' },
+      { path: epochs.runFolder, mode: 0o755, owner: 'rqlite', group: 'rqlite' },
+    ],
+    writablePaths: [directory, epochs.runFolder],
   };
 }
 
@@ -245,10 +252,16 @@ function planNodeService(node: NodeConfig, hasPartner: boolean): ServiceSpec {
     directories: [
       // The socket inherits the directory's group, so that the panel can request address moves.
       { path: `${run}/node`, mode: 0o2755, owner: NODE_USER, group: ADMIN_USER },
+      { path: epochFiles(node).folder, mode: 0o755, owner: NODE_USER, group: NODE_USER },
       { path: restartFolder(node), mode: 0o770, owner: NODE_USER, group: 'root' },
       ...(hasPartner ? [vrrpFolder(node)] : []),
     ],
-    writablePaths: [`${run}/node`, restartFolder(node), ...(hasPartner ? [vrrpFiles(node).folder] : [])],
+    writablePaths: [
+      `${run}/node`,
+      epochFiles(node).folder,
+      restartFolder(node),
+      ...(hasPartner ? [vrrpFiles(node).folder] : []),
+    ],
   };
 }
 

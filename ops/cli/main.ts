@@ -8,12 +8,14 @@ import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.
 import { addAuditCommands } from './audit.js';
 import { addCaCommands } from './ca.js';
 import { addStoreCommands } from './store.js';
+import { addDrCommands } from './dr.js';
 import { addVaultCommands } from './vault.js';
 
 const program = new Command('wardline').description('Administers a Wardline site.').showHelpAfterError();
 addAuditCommands(program);
 addCaCommands(program);
 addStoreCommands(program);
+addDrCommands(program);
 addVaultCommands(program);
 
 try {

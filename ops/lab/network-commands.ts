@@ -109,7 +109,7 @@ export interface Cut {
 const KIND_MATCHES: Readonly<Record<NonNullable<Cut['only']>, readonly string[]>> = {
   vrrp: ['ip protocol 112'],
   redis: ['tcp dport 6381', 'tcp sport 6381'],
-  raft: ['tcp dport 4002', 'tcp sport 4002'],
+  raft: ['tcp dport 4002-4010', 'tcp sport 4002-4010'],
   sip: [
     'meta l4proto { tcp, udp } th dport { 5060, 5061 }',
     'meta l4proto { tcp, udp } th sport { 5060, 5061 }',

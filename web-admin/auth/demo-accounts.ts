@@ -37,30 +37,56 @@ function accountIdOf(role: DemoRole): string {
   return `demo-${role}`;
 }
 
-async function addDemoAccount(identity: Identity, role: DemoRole): Promise<void> {
-  const { store, cache } = identity.options;
+/** A login waits this long for the store. */
+const STORE_WAIT_MS = 2000;
+
+/** The demo accounts that only a node's cache has, because there was no quorum when they were created. */
+const unstored = new WeakMap<Identity, readonly AccountRecord[]>();
+
+function newDemoAccount(identity: Identity, role: DemoRole): AccountRecord {
   const { name, displayName, departments = [] } = DEMO_ACCOUNTS[role];
-  const account = {
+  return {
     ...identity.newRecord({ name, displayName, roles: [role], departments, by: 'demo' }),
     accountId: accountIdOf(role),
   };
+}
+
+async function addDemoAccount(
+  { options: { store, cache } }: Identity,
+  account: AccountRecord,
+): Promise<void> {
   // Another node may have added the account first.
   const stored = (await store.add(account)) ? account : await store.findAccount(account.accountId);
   if (stored !== undefined) cache.merge({ accounts: [stored] });
 }
 
+/** Adds accounts to the store, or only to the cache if it does not respond. A later login then tries again. */
+async function addDemoAccounts(identity: Identity, accounts: readonly AccountRecord[]): Promise<void> {
+  const { cache, clock } = identity.options;
+  const waiting = new AbortController();
+  const isStored = await Promise.race([
+    Promise.all(accounts.map((account) => addDemoAccount(identity, account))).then(() => true),
+    clock.sleep(STORE_WAIT_MS, waiting.signal).then(() => false),
+  ]).catch(() => false);
+  waiting.abort();
+  unstored.set(identity, isStored ? [] : accounts);
+  if (!isStored)
+    cache.merge({ accounts: accounts.filter(({ name }) => cache.findByName(name) === undefined) });
+}
+
 /**
- * Returns the demo account of a role. The first demo login creates all of them, so that later logins need no quorum.
- * Until then the site has no account, and its one-time code remains valid.
- * @throws PANEL_NAME_TAKEN if another account has the name; STORE_...
+ * Returns the demo account of a role. The first demo login creates all of them. Until then the site has no account, and
+ * its one-time code remains valid.
+ * @throws PANEL_NAME_TAKEN if another account has the name.
  */
 export async function ensureDemoAccount(identity: Identity, role: DemoRole): Promise<AccountRecord> {
   const find = (one: DemoRole): AccountRecord | undefined =>
     identity.options.cache.findAccount(accountIdOf(one));
+  const earlier = unstored.get(identity) ?? [];
   if (find(role) === undefined) {
     const missing = DEMO_ROLES.filter((one) => find(one) === undefined);
-    await Promise.all(missing.map((one) => addDemoAccount(identity, one)));
-  }
+    await addDemoAccounts(identity, [...earlier, ...missing.map((one) => newDemoAccount(identity, one))]);
+  } else if (earlier.length > 0) void addDemoAccounts(identity, earlier);
   const account = find(role);
   if (account === undefined) throw panelErrors.PANEL_NAME_TAKEN({ name: DEMO_ACCOUNTS[role].name });
   return account;

@@ -7,6 +7,7 @@ import { STAFF_API } from '../features/agents/api.js';
 import { KEYS_API } from '../features/keys/api.js';
 import { OPERATIONS_API } from '../features/operations/api.js';
 import { RETENTION_API } from '../features/retention/api.js';
+import { PROMOTION_API } from '../features/promotion/api.js';
 import { PROMPTS_API } from '../features/prompts/api.js';
 import { RECORDING_STORAGE_API } from '../features/recording-storage/api.js';
 import { RECORDINGS_API } from '../features/recordings/api.js';
@@ -28,6 +29,7 @@ export const CONTRACT = {
   ...ROUTING_API,
   ...SETTINGS_API,
   ...RECORDING_STORAGE_API,
+  ...PROMOTION_API,
   ...PROMPTS_API,
   ...STAFF_API,
 } as const;

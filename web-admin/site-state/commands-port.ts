@@ -3,6 +3,7 @@ import type { RpcParams } from '../../cluster/base/local-rpc.js';
 import type { CallControlContract } from '../../cluster/contracts/call-control.js';
 import type { ArgsOf, MethodName, ResultOf } from '../../cluster/contracts/contract.js';
 import type { NodeServiceContract } from '../../cluster/contracts/node-service.js';
+import type { DrContract } from '../../ops/dr/contract.js';
 import type { OperationsContract } from '../../ops/runner/contract.js';
 
 /** The contracts that the panel uses, keyed by service name. */
@@ -10,7 +11,7 @@ export interface Contracts {
   readonly calls: CallControlContract;
   readonly node: NodeServiceContract;
   /** The panel itself. */
-  readonly admin: OperationsContract;
+  readonly admin: OperationsContract & DrContract;
 }
 
 export type Service = keyof Contracts;

@@ -18,6 +18,7 @@ import {
   SettingOutlined,
   SoundOutlined,
   SunOutlined,
+  SwapOutlined,
   TeamOutlined,
 } from '@ant-design/icons';
 import { Badge, Button, Layout, Menu, Spin, Tooltip } from 'antd';
@@ -42,6 +43,7 @@ import { StaleOverlay } from './stale-overlay.tsx';
 import type { TextKey } from './messages.ts';
 import { useTitle } from './use-title.ts';
 import type { GateProps } from './gate.tsx';
+import { OPERATION_READERS } from '../features/operations/model/roles.ts';
 import { KEY_READER_ROLES } from '../features/keys/model/key-roles.ts';
 import { RETENTION_READER_ROLES } from '../features/retention/model/retention-rules.ts';
 import { useLogOut } from '../features/login/ui/use-log-out.ts';
@@ -107,6 +109,13 @@ const PAGES: readonly Page[] = [
     icon: <ClusterOutlined />,
     component: lazyPage(() => import('../features/nodes/ui/nodes-page.tsx')),
     isLive: true,
+  },
+  {
+    route: 'promotion',
+    title: 'nav.promotion',
+    icon: <SwapOutlined />,
+    component: lazyPage(() => import('../features/promotion/ui/promotion-page.tsx')),
+    roles: OPERATION_READERS,
   },
   {
     route: 'routing',

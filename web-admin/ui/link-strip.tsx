@@ -1,14 +1,15 @@
 /** A banner shown while the connection to the site is lost or after it has recently failed over. */
 import type { ReactNode } from 'react';
+import { OPERATOR_ROLES } from '../auth/model/roles.ts';
 import { timeText } from './clock.ts';
 import { useTexts } from './i18n.tsx';
 import { useLive } from './live.ts';
-import { useSite } from './site-context.ts';
+import { hasRole, useSite } from './site-context.ts';
 
 export function LinkStrip(): ReactNode {
   const t = useTexts();
   const { link, snapshot, servedBefore, heardAtWallMs } = useLive();
-  const { settings } = useSite();
+  const { settings, account } = useSite();
   if (link === 'lost')
     return (
       <div className="strip strip-bad" role="status">
@@ -18,10 +19,11 @@ export function LinkStrip(): ReactNode {
       </div>
     );
   if (snapshot === undefined) return null;
+  const drLink = hasRole(account, ...OPERATOR_ROLES) ? <a href="#/promotion">{t('promotion.open')}</a> : null;
   if (snapshot.nodes.some(({ isDrServing }) => isDrServing))
     return (
       <div className="strip strip-warn" role="status">
-        {t('link.drServing')}
+        {t('link.drServing')} {drLink}
       </div>
     );
   const isPrimarySiteDown = snapshot.alarms.some(({ code }) => code === 'primarySiteDown');
@@ -32,7 +34,8 @@ export function LinkStrip(): ReactNode {
       {t(isPrimarySiteDown ? 'link.movedToDr' : 'link.moved', {
         before: servedBefore?.toUpperCase() ?? '',
         now: snapshot.node.toUpperCase(),
-      })}
+      })}{' '}
+      {isPrimarySiteDown ? drLink : null}
     </div>
   );
 }

@@ -24,6 +24,8 @@ import { en as operationsEn } from '../features/operations/messages.en.js';
 import { zh as operationsZh } from '../features/operations/messages.zh.js';
 import { en as overviewEn } from '../features/overview/messages.en.js';
 import { zh as overviewZh } from '../features/overview/messages.zh.js';
+import { en as promotionEn } from '../features/promotion/messages.en.js';
+import { zh as promotionZh } from '../features/promotion/messages.zh.js';
 import { en as promptsEn } from '../features/prompts/messages.en.js';
 import { zh as promptsZh } from '../features/prompts/messages.zh.js';
 import { en as retentionEn } from '../features/retention/messages.en.js';
@@ -53,6 +55,7 @@ export const zh = {
   ...nodesZh,
   ...operationsZh,
   ...overviewZh,
+  ...promotionZh,
   ...promptsZh,
   ...retentionZh,
   ...recordingsZh,
@@ -76,6 +79,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...nodesEn,
   ...operationsEn,
   ...overviewEn,
+  ...promotionEn,
   ...promptsEn,
   ...retentionEn,
   ...recordingsEn,

@@ -1,6 +1,7 @@
 /** Stands in for node d of the lab site and responds as a promoted DR site. */
 import { RealClock } from '../../../cluster/base/clock.js';
 import { openLog } from '../../../cluster/base/log.js';
+import { FIRST_EPOCH } from '../../../cluster/dr/epoch-state.js';
 import { serveDrQueries } from '../../../cluster/site-role/dr-query.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../../firmware-config/load/parse-site.js';
@@ -11,4 +12,9 @@ import { parseExampleCalls } from '../example-calls.js';
 const site = parseSite(exampleSite());
 const siteKey = makeLiveStatePassword(parseExampleCalls(site).telephony);
 const [clock, log] = [new RealClock(), openLog({ name: 'dr', level: 'warn' })];
-serveDrQueries({ own: getNode(site, 'd'), port: site.ports.nodeLink, siteKey, clock, log }, () => 'serving');
+serveDrQueries({ own: getNode(site, 'd'), port: site.ports.nodeLink, siteKey, clock, log }, () => ({
+  ...FIRST_EPOCH,
+  phase: 'serving',
+  wallMs: clock.wallMs(),
+  isStoreReady: false,
+}));

@@ -47,11 +47,17 @@ export class RecordingClient {
     this.#url = `https://${address}:8443/api`;
   }
 
-  /** @param address The address or service address of any node. */
-  static async open(box: Box, address: string): Promise<RecordingClient> {
+  /** Logs in without enrolling an approval key, which needs a quorum. */
+  static async logIn(box: Box, address: string): Promise<RecordingClient> {
     const client = new RecordingClient(box, address);
     for (const role of ['complianceOfficer', 'dutyManager'] as const)
       await client.call(role, 'session/demo', { role });
+    return client;
+  }
+
+  /** @param address The address or service address of any node. */
+  static async open(box: Box, address: string): Promise<RecordingClient> {
+    const client = await RecordingClient.logIn(box, address);
     const key = client.#approver.credential.publicKey;
     await client.call('dutyManager', 'approval-keys', { kind: 'browserKey', key, label: 'test' });
     return client;

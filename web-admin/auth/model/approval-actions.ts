@@ -3,6 +3,7 @@
  * the pages. Requests, notifications, decisions, expiry and auditing are shared by all actions. Pure.
  */
 import type { Role } from '../../../firmware-config/schema/roles.js';
+import type { DrAction } from '../../../ops/dr/contract.js';
 import { RETENTION_APPROVER_ROLES } from '../../features/retention/model/retention-rules.js';
 import { OPERATOR_ROLES } from './roles.js';
 
@@ -11,6 +12,9 @@ export interface ApprovalContext {
   readonly isNode: (nodeId: string) => boolean;
   /** Sends a command to a node's node service. Rejects if the command fails. */
   readonly commandNode: (nodeId: string, method: 'confirm') => Promise<unknown>;
+  readonly isDrNode: (nodeId: string) => boolean;
+  /** Starts a promotion or a failback on the DR node. Rejects if its preconditions are not met. */
+  readonly startDrOperation: (action: DrAction, requesterId: string, approverId: string) => Promise<unknown>;
   readonly holds: {
     isActive(holdId: string): Promise<boolean>;
     release(holdId: string, approverId: string): Promise<void>;
@@ -31,7 +35,24 @@ export interface ApprovalAction {
    * Executes the approved action. If it rejects, the request can be approved again. If absent, staff perform the action
    * by hand and the approval is their authorisation.
    */
-  readonly execute?: (subject: string, context: ApprovalContext, approverId: string) => Promise<unknown>;
+  readonly execute?: (
+    subject: string,
+    context: ApprovalContext,
+    approverId: string,
+    requesterId: string,
+  ) => Promise<unknown>;
+}
+
+function drAction(action: DrAction, summary: ApprovalAction['summary']): ApprovalAction {
+  return {
+    requesters: OPERATOR_ROLES,
+    approvers: OPERATOR_ROLES,
+    about: 'node',
+    summary,
+    isKnown: (node, { isDrNode }) => isDrNode(node),
+    execute: (_node, { startDrOperation }, approverId, requesterId) =>
+      startDrOperation(action, requesterId, approverId),
+  };
 }
 
 const DECIDERS = [
@@ -55,6 +76,12 @@ export const APPROVAL_ACTIONS = {
     isKnown: (node, { isNode }) => isNode(node),
     execute: (node, { commandNode }) => commandNode(node, 'confirm'),
   },
+  promote: drAction('promote', (node) => `promote the DR node ${node}: the primary site is down`),
+  promoteOverride: drAction(
+    'promoteOverride',
+    (node) => `promote the DR node ${node} although the primary site responds`,
+  ),
+  failback: drAction('failback', (node) => `fail back from the DR node ${node} to the primary site`),
   releaseHold: {
     requesters: ['complianceOfficer'],
     approvers: RETENTION_APPROVER_ROLES,

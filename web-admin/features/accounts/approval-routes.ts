@@ -20,6 +20,7 @@ import {
 import { mergeApprovals } from '../../auth/identity-cache.js';
 import type { Identity, Session } from '../../auth/identity.js';
 import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
+import { findDrNodeId, startDrOperation } from '../promotion/routes.js';
 import { Holds } from '../retention/holds.js';
 
 const HOUR_MS = 3_600_000;
@@ -79,6 +80,8 @@ function contextOf(parts: RouteParts): ApprovalContext {
   return {
     holds: new Holds(parts),
     isNode: (id) => live.siteSnapshot().nodes.some(({ nodeId }) => nodeId === id),
+    isDrNode: (id) => id === findDrNodeId(parts),
+    startDrOperation: (...args) => startDrOperation(parts, ...args),
     commandNode: (id, method) =>
       id === settings.node ? commands.ask('node', method) : peers.command(id, 'node', method, {}),
   };
@@ -152,7 +155,7 @@ export function addApprovalRoutes(cache: RouteRegistry, parts: RouteParts): void
     const { approvalId } = record;
     executing.add(approvalId);
     try {
-      await getAction(record).execute?.(subjectOf(record), context, by);
+      await getAction(record).execute?.(subjectOf(record), context, by, record.requestedBy);
     } catch (error) {
       auditDecision(record, by, 'approve', 'failed');
       throw error;

@@ -29,8 +29,8 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
     'runTestCall',
     'routingDryRun',
   ]),
-  admin: new Set<MethodName<Contracts['admin']>>(['abortHere']),
-  node: new Set<MethodName<Contracts['node']>>(['move', 'restart', 'confirm']),
+  admin: new Set<MethodName<Contracts['admin']>>(['abortHere', 'startDrOperation']),
+  node: new Set<MethodName<Contracts['node']>>(['move', 'restart', 'confirm', 'drStatus']),
 };
 
 const HEAD = {

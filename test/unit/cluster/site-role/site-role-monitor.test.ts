@@ -4,7 +4,8 @@ import { join } from 'node:path';
 import { FakeClock, RealClock, type Clock } from '../../../../cluster/base/clock.js';
 import { openLog } from '../../../../cluster/base/log.js';
 import type { DrRole } from '../../../../cluster/site-role/decide-site-role.js';
-import { serveDrQueries, queryDrSite } from '../../../../cluster/site-role/dr-query.js';
+import { FIRST_EPOCH } from '../../../../cluster/dr/epoch-state.js';
+import { serveDrQueries, queryNode } from '../../../../cluster/site-role/dr-query.js';
 import {
   findSiteRole,
   isIsolated,
@@ -22,6 +23,7 @@ class Node {
   isPartnerFull = false;
   drSite: DrRole | undefined;
   hasReported = false;
+  wasFenced = false;
   clock: Clock = clock;
   readonly logged: string[] = [];
   checks = 0;
@@ -40,6 +42,7 @@ class Node {
     const monitor = new SiteRoleMonitor({
       file: this.file,
       hasDrSite: true,
+      wasFenced: this.wasFenced,
       clock: this.clock,
       log: openLog({ name: 'test', destination: { write: (line) => this.logged.push(line) } }),
       isPartnerFull: () => this.isPartnerFull,
@@ -104,6 +107,17 @@ spec('site role monitor', (it) => {
     assert.is((await node.start(t)).siteRole, 'full');
   });
 
+  it('fences a node that hears of a promotion through its partner, and one that was fenced before it booted', async (t) => {
+    const node = await Node.make(t);
+    node.isPartnerFull = true;
+    (await node.start(t)).onFenceChanged(true);
+    await waitFor('the node is fenced', () => findSiteRole(node.file) === 'fenced');
+    const rebooted = await Node.make(t);
+    rebooted.isPartnerFull = true;
+    rebooted.wasFenced = true;
+    assert.is((await rebooted.start(t)).siteRole, 'fenced');
+  });
+
   it('keeps a node fenced across a process restart, regardless of its partner', async (t) => {
     const node = await Node.make(t);
     node.drSite = 'serving';
@@ -129,12 +143,15 @@ spec('DR site query', (it) => {
     const port = await findFreePort();
     const address = '127.0.0.1';
     const options = (siteKey: string) => ({ own: { id: 'a', address }, port, siteKey, clock, log });
-    assert.is(await queryDrSite(options('right'), address), undefined, 'no server is listening');
-    let siteRole: DrRole = 'waiting';
-    t.defer(serveDrQueries(options('right'), () => siteRole));
-    await waitFor('it answers', async () => (await queryDrSite(options('right'), address)) === 'waiting');
-    siteRole = 'serving';
-    assert.is(await queryDrSite(options('right'), address), 'serving');
-    assert.is(await queryDrSite(options('wrong'), address), undefined);
+    const phaseWith = async (key: string) => (await queryNode(options(key), address))?.phase;
+    assert.is(await phaseWith('right'), undefined, 'no server is listening');
+    let phase: DrRole = 'waiting';
+    t.defer(
+      serveDrQueries(options('right'), () => ({ ...FIRST_EPOCH, phase, wallMs: 1, isStoreReady: true })),
+    );
+    await waitFor('it answers', async () => (await phaseWith('right')) === 'waiting');
+    phase = 'serving';
+    assert.is(await phaseWith('right'), 'serving');
+    assert.is(await phaseWith('wrong'), undefined);
   });
 });

@@ -83,6 +83,15 @@ spec('demo accounts', (it) => {
     assert.is(a.identity.options.cache.accounts.length, DEMO_ROLES.length);
   });
 
+  it('work without a quorum, and reach the store at a later login', async () => {
+    const panel = await openPanel({ hasDemoLogin: true });
+    panel.store.isUnavailable = true;
+    assert.is((await logIn(panel, 'operations')).status, 200);
+    panel.store.isUnavailable = false;
+    await logIn(panel, 'dutyManager');
+    assert.is((await panel.store.findAccount('demo-operations'))?.name, 'demo.operations');
+  });
+
   it('can complete a two-person approval', async () => {
     const panel = await openPanel({ hasDemoLogin: true });
     const [requester, approver] = [await logIn(panel, 'operations'), await logIn(panel, 'dutyManager')];

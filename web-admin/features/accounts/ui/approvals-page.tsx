@@ -148,7 +148,7 @@ function Decisions({ one, done }: DecisionProps): ReactNode {
   );
 }
 
-function Approval({ one, done }: DecisionProps): ReactNode {
+export function Approval({ one, done }: DecisionProps): ReactNode {
   const t = useTexts();
   const { settings } = useSite();
   const isOfNode = findApprovalAction(one.kind)?.about === 'node';

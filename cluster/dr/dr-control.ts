@@ -1,0 +1,138 @@
+/** The commands with which the promotion and failback plans change the DR node's phase. Each is safe to repeat. */
+import { rename, writeFile } from 'node:fs/promises';
+import type { Clock } from '../base/clock.js';
+import type { DrStatus } from '../contracts/node-service.js';
+import type { RqliteClient } from '../store/rqlite-client.js';
+import type { EpochFile } from './epoch-file.js';
+import type { EpochKeeper } from './epoch-keeper.js';
+import type { DrPhase } from './epoch-state.js';
+import { drErrors } from './errors.js';
+import { assertMayFailBack, assertMayPromote, assertIsDrNode } from './preconditions.js';
+
+export interface DrControlOptions {
+  readonly nodeId: string;
+  readonly isDrNode: boolean;
+  readonly layout: string;
+  readonly file: EpochFile;
+  readonly keeper: EpochKeeper;
+  readonly store: RqliteClient;
+  /** firmware-config/paths/site-role-file.ts */
+  readonly roleFile: string;
+  readonly readFreeBytes: () => Promise<number>;
+  readonly clock: Clock;
+}
+
+const STORE_TIMEOUT_MS = 1500;
+const PROMOTING_MS_MAX = 45_000;
+
+export class DrControl {
+  readonly #options: DrControlOptions;
+  #inSyncAtMs: number | undefined;
+  #promotingSinceMs: number | undefined;
+  #publishedPhase: DrPhase | undefined;
+  #publishing: Promise<unknown> = Promise.resolve();
+
+  constructor(options: DrControlOptions) {
+    this.#options = options;
+  }
+
+  /**
+   * Called after each health check. Opens call handling if the panel has died in the middle of a promotion, because the
+   * primary site is already fenced by then.
+   * @param isInSync The local replica has everything that the leader has committed.
+   */
+  async observe(isInSync: boolean): Promise<void> {
+    const { file, clock } = this.#options;
+    const nowMs = clock.monotonicMs();
+    if (isInSync) this.#inSyncAtMs = nowMs;
+    this.#promotingSinceMs = file.state.phase === 'promoting' ? (this.#promotingSinceMs ?? nowMs) : undefined;
+    if (nowMs - (this.#promotingSinceMs ?? nowMs) >= PROMOTING_MS_MAX) await this.advance('serving');
+    if (this.#publishedPhase !== file.state.phase) await this.publishRole();
+  }
+
+  /** Tells the DR node's other processes the phase. Their store is closed while it is `promoting`. */
+  publishRole(): Promise<void> {
+    const { isDrNode, roleFile, file } = this.#options;
+    const published = this.#publishing.then(async () => {
+      const { phase } = file.state;
+      if (!isDrNode) return;
+      await writeFile(`${roleFile}.new`, phase === 'returning' ? 'serving' : phase);
+      await rename(`${roleFile}.new`, roleFile);
+      this.#publishedPhase = phase;
+    });
+    this.#publishing = published.catch(() => undefined);
+    return published;
+  }
+
+  async status(): Promise<DrStatus> {
+    const { nodeId, isDrNode, layout, keeper, store, readFreeBytes, clock } = this.#options;
+    const [peers, raft, rows, freeBytes] = await Promise.all([
+      keeper.peers(),
+      store.raftStatus(STORE_TIMEOUT_MS).catch(() => undefined),
+      store
+        .query(
+          [
+            `SELECT (SELECT MAX(opened_wall_ms) FROM calls) AS newest,
+               (SELECT page_count * page_size FROM pragma_page_count, pragma_page_size) AS bytes`,
+          ],
+          'none',
+          STORE_TIMEOUT_MS,
+        )
+        .catch(() => []),
+      readFreeBytes(),
+    ]);
+    const newest = rows[0]?.['newest'];
+    return {
+      nodeId,
+      isDrNode,
+      layout,
+      own: keeper.report(),
+      peers,
+      hasLeader: raft !== undefined && raft.leaderId !== '',
+      outOfSyncMs: this.#inSyncAtMs === undefined ? null : Math.round(clock.monotonicMs() - this.#inSyncAtMs),
+      newestCallWallMs: typeof newest === 'number' ? newest : null,
+      storeBytes: Number(rows[0]?.['bytes'] ?? 0),
+      freeBytes,
+    };
+  }
+
+  /**
+   * Raises the epoch, which fences every node that hears of it. The keeper then recovers the store.
+   * @throws The errors of `assertMayPromote`, and DR_EPOCH_FILE.
+   */
+  async promote(promotionId: string, isOverride: boolean): Promise<void> {
+    const status = await this.status();
+    await this.#options.file.update((state) => {
+      if (state.promotionId === promotionId) return state;
+      assertMayPromote({ ...status, own: { ...status.own, ...state } }, isOverride);
+      return {
+        epoch: state.epoch + 1,
+        folderEpoch: state.folderEpoch,
+        storeMode: 'sole',
+        phase: 'promoting',
+        isFenced: false,
+        replicatedWallMs: Math.min(status.newestCallWallMs ?? 0, status.own.wallMs),
+        promotionId,
+      };
+    });
+    await this.publishRole();
+  }
+
+  /**
+   * Moves on to a later phase.
+   * @throws DR_NOT_PROMOTED, and the errors of `assertMayFailBack`.
+   */
+  async advance(phase: Exclude<DrPhase, 'promoting'>): Promise<void> {
+    const status = await this.status();
+    assertIsDrNode(status);
+    await this.#options.file.update((state) => {
+      if (state.phase === phase) return state;
+      if (state.phase === 'waiting') throw drErrors.DR_NOT_PROMOTED();
+      if (phase === 'serving') return state.phase === 'promoting' ? { ...state, phase } : state;
+      assertMayFailBack(status, phase === 'waiting' ? 'voter' : 'replica');
+      // The restart as an ordinary voter also moves the leadership to the primary site.
+      return { ...state, phase, storeMode: phase === 'waiting' ? 'voter' : state.storeMode };
+    });
+    await this.publishRole();
+  }
+}

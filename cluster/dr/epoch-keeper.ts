@@ -1,0 +1,181 @@
+/**
+ * Keeps a node in the site's current epoch. It exchanges reports with the other nodes, restarts rqlited when its
+ * identity must change, and merges an outdated replica. It works only from the epoch file, so it continues after a
+ * restart at any point.
+ */
+import { findFileText } from '../audit/durable-file.js';
+import type { Clock } from '../base/clock.js';
+import { describeErrorChain } from '../base/errors.js';
+import type { Log } from '../base/log.js';
+import type { RqliteClient } from '../store/rqlite-client.js';
+import type { EpochFile } from './epoch-file.js';
+import { decideAfterReport, raftIdOf, type EpochReport, type StoreTopology } from './epoch-state.js';
+import { salvageRecords } from './salvage.js';
+
+type Peer = StoreTopology['peers'][number];
+
+export interface EpochKeeperOptions {
+  readonly file: EpochFile;
+  readonly topology: StoreTopology;
+  /** The file in which the launcher notes the line that rqlited was started from. */
+  readonly launchedFile: string;
+  /** Never rejects. */
+  readonly queryPeer: (peer: Peer) => Promise<EpochReport | undefined>;
+  /** Returns the rqlited of this or another node. */
+  readonly storeOf: (nodeId: string) => RqliteClient;
+  /** This node's rqlited on the salvage port. */
+  readonly outdatedStore: RqliteClient;
+  readonly restartStore: () => Promise<unknown>;
+  /** Called when a report fences this node or ends its fencing. */
+  readonly onFenceChanged: (isFenced: boolean) => void;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+export interface PeerStatus {
+  readonly nodeId: string;
+  /** The time since the last response; null if there has been none since the node service started. */
+  readonly silentMs: number | null;
+  /** How far the peer's clock was ahead of this node's. */
+  readonly clockAheadMs: number;
+  /** Null unless the peer has responded within the last few seconds. */
+  readonly report: EpochReport | null;
+}
+
+const POLL_INTERVAL_MS = 2000;
+/** Long enough that one lost query does not make a peer look dead. */
+const SILENCE_MS = 6000;
+const WORK_INTERVAL_MS = 500;
+/** Longer than rqlited may take to stop. */
+const RESTART_INTERVAL_MS = 15_000;
+const STORE_TIMEOUT_MS = 1500;
+
+export class EpochKeeper {
+  readonly #options: EpochKeeperOptions;
+  readonly #heard = new Map<string, { report: EpochReport; atMs: number; clockAheadMs: number }>();
+  readonly #stopping = new AbortController();
+  #restart: { readonly launch: string; readonly atMs: number } | undefined;
+  /** The launch line under which the store was last found ready. */
+  #readyLaunch: string | undefined;
+  #problem: string | undefined;
+  #firstPoll: Promise<unknown> = Promise.resolve();
+
+  constructor(options: EpochKeeperOptions) {
+    this.#options = options;
+  }
+
+  start(): void {
+    const { topology } = this.#options;
+    const poll = (): Promise<unknown> => Promise.all(topology.peers.map((peer) => this.query(peer)));
+    this.#firstPoll = poll();
+    void this.#repeat(POLL_INTERVAL_MS, poll);
+    void this.#repeat(WORK_INTERVAL_MS, () => this.#work());
+  }
+
+  stop(): void {
+    this.#stopping.abort();
+  }
+
+  report(): EpochReport {
+    const { file, clock } = this.#options;
+    return {
+      ...file.state,
+      wallMs: Math.floor(clock.wallMs()),
+      isStoreReady: this.#readyLaunch === file.launch,
+      ...(this.#problem === undefined ? {} : { problem: this.#problem }),
+    };
+  }
+
+  async peers(): Promise<readonly PeerStatus[]> {
+    const { topology, clock } = this.#options;
+    await this.#firstPoll;
+    return topology.peers.map(({ id }) => {
+      const heard = this.#heard.get(id);
+      if (heard === undefined) return { nodeId: id, silentMs: null, clockAheadMs: 0, report: null };
+      const silentMs = Math.round(clock.monotonicMs() - heard.atMs);
+      const report = silentMs < SILENCE_MS ? heard.report : null;
+      return { nodeId: id, silentMs, clockAheadMs: heard.clockAheadMs, report };
+    });
+  }
+
+  /** Queries a peer and follows its report. Never rejects. */
+  async query(peer: Peer): Promise<EpochReport | undefined> {
+    const { file, queryPeer, onFenceChanged, clock, log } = this.#options;
+    const report = await queryPeer(peer);
+    if (report === undefined) return undefined;
+    const clockAheadMs = report.wallMs === 0 ? 0 : Math.round(report.wallMs - clock.wallMs());
+    this.#heard.set(peer.id, { report, atMs: clock.monotonicMs(), clockAheadMs });
+    const before = file.state;
+    try {
+      await file.update((state) => decideAfterReport(state, report, peer.location === 'dr'));
+    } catch (error) {
+      this.#noteProblem(error);
+    }
+    const { epoch, isFenced } = file.state;
+    if (epoch > before.epoch)
+      log.warn({ epoch }, 'the store of this node is outdated; joining the new epoch');
+    if (isFenced !== before.isFenced) onFenceChanged(isFenced);
+    return report;
+  }
+
+  async #repeat(intervalMs: number, work: () => Promise<unknown>): Promise<void> {
+    const { signal } = this.#stopping;
+    for (;;) {
+      await this.#options.clock.sleep(intervalMs, signal).catch(() => undefined);
+      if (signal.aborted) return;
+      await work().catch((error: unknown) => {
+        this.#noteProblem(error);
+      });
+    }
+  }
+
+  #noteProblem(error: unknown): void {
+    const problem = describeErrorChain(error).slice(0, 500);
+    if (problem !== this.#problem) this.#options.log.warn({ problem }, 'cannot join the current epoch yet');
+    this.#problem = problem;
+  }
+
+  async #work(): Promise<void> {
+    const { file, topology, storeOf, outdatedStore } = this.#options;
+    const { state, launch } = file;
+    if (state.epoch === 0) return;
+    const isSalvage = state.storeMode === 'salvage';
+    const store = isSalvage ? outdatedStore : storeOf(topology.own.id);
+    const isReady = (await this.#ensureLaunched()) && (await store.isReady(STORE_TIMEOUT_MS));
+    const suffrage = state.storeMode === 'replica' ? 'Nonvoter' : 'Voter';
+    const isMember =
+      isReady && (await store.isMember(raftIdOf(topology.own.id, state), suffrage, STORE_TIMEOUT_MS));
+    this.#readyLaunch = isMember && !isSalvage ? launch : undefined;
+    if (!isMember) return;
+    if (isSalvage) await this.#salvage();
+    this.#problem = undefined;
+  }
+
+  /** Restarts rqlited if it was started from another line. Returns whether it runs from the current one. */
+  async #ensureLaunched(): Promise<boolean> {
+    const { file, launchedFile, restartStore, clock } = this.#options;
+    const { launch } = file;
+    if ((await findFileText(launchedFile))?.trim() === launch) return true;
+    const nowMs = clock.monotonicMs();
+    if (this.#restart?.launch !== launch || nowMs - this.#restart.atMs >= RESTART_INTERVAL_MS) {
+      this.#restart = { launch, atMs: nowMs };
+      await restartStore();
+    }
+    return false;
+  }
+
+  async #salvage(): Promise<void> {
+    const { file, storeOf, outdatedStore, log } = this.#options;
+    const { epoch, replicatedWallMs } = file.state;
+    const target = (await this.peers()).find(
+      ({ report }) => report?.epoch === epoch && report.isStoreReady && report.storeMode !== 'replica',
+    );
+    if (target === undefined) return;
+    const stores = { outdated: outdatedStore, current: storeOf(target.nodeId) };
+    const salvage = await salvageRecords(stores, replicatedWallMs);
+    log.info(salvage, 'merged the outdated replica into the store');
+    await file.update((state) =>
+      state.epoch === epoch ? { ...state, storeMode: 'replica', folderEpoch: epoch, salvage } : state,
+    );
+  }
+}

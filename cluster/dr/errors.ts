@@ -1,0 +1,69 @@
+/** Error catalogue of DR promotion and failback. */
+import { defineErrors } from '../base/errors.js';
+
+export const drErrors = defineErrors({
+  DR_WRONG_NODE: {
+    message: 'node {node} is not the DR node',
+    action: "Open the DR node's own panel, or run the command on the DR node. Nothing was changed.",
+    retryable: false,
+  },
+  DR_LAYOUT_UNSUPPORTED: {
+    message: 'promotion is not available in the layout {layout}',
+    action: 'Restore a node of the primary site. The DR site accepts emergency calls meanwhile.',
+    retryable: false,
+  },
+  DR_TWO_PEOPLE: {
+    message: 'promotion and failback need two different people',
+    action: 'Name one person with --by and another with --confirmed-by. Nothing was changed.',
+    retryable: false,
+  },
+  DR_NOT_READY: {
+    message: '{what} on the DR node has not followed the change of role yet',
+    action: 'Check the Nodes page and the log of the service. It keeps trying by itself.',
+    retryable: true,
+  },
+  DR_ALREADY_PROMOTED: {
+    message: 'the DR site has already been promoted (epoch {epoch})',
+    action: 'No second promotion is needed. Start a failback when the primary site has returned.',
+    retryable: false,
+  },
+  DR_NOT_PROMOTED: {
+    message: 'the DR site is on standby, so there is nothing to fail back',
+    action: 'No action is needed.',
+    retryable: false,
+  },
+  DR_SITE_ANSWERS: {
+    message: 'the primary site still responds: {evidence}',
+    action:
+      'Check the primary site. To replace it anyway, both people must confirm the override. Nothing was changed.',
+    retryable: true,
+  },
+  DR_DISK_FULL: {
+    message:
+      'the DR node has {freeMib} MiB of free disk space, and recovering the store needs {neededMib} MiB',
+    action: 'Free space on its data disk and confirm again. Nothing was changed; emergency calls continue.',
+    retryable: true,
+  },
+  DR_EPOCH_FILE: {
+    message: 'cannot {what} the epoch file {path}: {problem}',
+    action:
+      'Check that the data disk is writable and not full. Never delete the file; see the disaster recovery guide.',
+    retryable: true,
+  },
+  DR_NODE_NOT_REJOINED: {
+    message: 'node {node} has not rejoined the store: {problem}',
+    action: 'Start or replace the node, restore its link to the DR site, and wait until it has caught up.',
+    retryable: true,
+  },
+  DR_TRUNK_NOT_READY: {
+    message: 'these trunks are not ready at the DR site: {trunks}',
+    action: 'The DR site keeps serving. Check the Trunks page and contact the carrier.',
+    retryable: true,
+  },
+  DR_TEST_CALL_FAILED: {
+    message: 'the test call to {number} over the trunk {trunk} failed: {outcome}',
+    action:
+      'The DR site keeps serving. Call the hospital from a mobile phone, and contact the carrier if that fails.',
+    retryable: true,
+  },
+});

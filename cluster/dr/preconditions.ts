@@ -1,0 +1,71 @@
+/** Decides whether a promotion or a failback may proceed. The panel and the node service both check. Pure. */
+import type { DrStatus } from '../contracts/node-service.js';
+import type { PeerStatus } from './epoch-keeper.js';
+import { drErrors } from './errors.js';
+
+const MIB = 1024 * 1024;
+/** Recovery writes a working copy of the database and a snapshot of it. */
+const STORE_COPIES = 2;
+const SPARE_BYTES = 32 * MIB;
+
+/** @throws DR_WRONG_NODE, DR_LAYOUT_UNSUPPORTED */
+export function assertIsDrNode({ nodeId, isDrNode, layout }: DrStatus): void {
+  if (layout !== 'pair+dr') throw drErrors.DR_LAYOUT_UNSUPPORTED({ layout });
+  if (!isDrNode) throw drErrors.DR_WRONG_NODE({ node: nodeId });
+}
+
+/**
+ * A failback that has lost its quorum may be replaced by a new promotion.
+ * @throws DR_ALREADY_PROMOTED, DR_DISK_FULL, DR_SITE_ANSWERS, and the errors of `assertIsDrNode`.
+ */
+export function assertMayPromote(status: DrStatus, isOverride: boolean): void {
+  const { own, peers, hasLeader, storeBytes, freeBytes } = status;
+  assertIsDrNode(status);
+  if (own.phase !== 'waiting' && (own.phase !== 'returning' || hasLeader))
+    throw drErrors.DR_ALREADY_PROMOTED({ epoch: own.epoch });
+  const neededBytes = STORE_COPIES * storeBytes + SPARE_BYTES;
+  if (freeBytes < neededBytes)
+    throw drErrors.DR_DISK_FULL({
+      freeMib: Math.floor(freeBytes / MIB),
+      neededMib: Math.ceil(neededBytes / MIB),
+    });
+  const evidence = [
+    ...peers.filter(({ report }) => report !== null).map(({ nodeId }) => `node ${nodeId} is running`),
+    ...(hasLeader ? ['the store has a quorum'] : []),
+  ];
+  if (evidence.length > 0 && !isOverride) throw drErrors.DR_SITE_ANSWERS({ evidence: evidence.join(', ') });
+}
+
+export type RejoinState = 'silent' | 'outdated' | 'merging' | 'catchingUp' | 'replica' | 'voter';
+
+/** Returns how far a node has come in joining an epoch. */
+export function decideRejoinState({ report }: PeerStatus, epoch: number): RejoinState {
+  if (report === null) return 'silent';
+  if (report.epoch !== epoch) return 'outdated';
+  if (report.storeMode === 'salvage') return 'merging';
+  if (!report.isStoreReady) return 'catchingUp';
+  return report.storeMode === 'replica' ? 'replica' : 'voter';
+}
+
+const PROBLEMS: Readonly<Record<Exclude<RejoinState, 'voter'>, string>> = {
+  silent: 'it does not respond',
+  outdated: 'it has not adopted the new epoch',
+  merging: 'its old records are being merged',
+  catchingUp: 'its replica is catching up',
+  replica: 'it is not a voter yet',
+};
+
+/**
+ * @param needed The state that every node of the primary site must have reached.
+ * @throws DR_NOT_PROMOTED, DR_NODE_NOT_REJOINED, and the errors of `assertIsDrNode`.
+ */
+export function assertMayFailBack(status: DrStatus, needed: 'replica' | 'voter'): void {
+  assertIsDrNode(status);
+  if (status.own.phase === 'waiting') throw drErrors.DR_NOT_PROMOTED();
+  for (const peer of status.peers) {
+    const state = decideRejoinState(peer, status.own.epoch);
+    if (state === 'voter' || state === needed) continue;
+    const problem = peer.report?.problem ?? PROBLEMS[state];
+    throw drErrors.DR_NODE_NOT_REJOINED({ node: peer.nodeId, problem });
+  }
+}

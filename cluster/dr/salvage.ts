@@ -1,0 +1,171 @@
+/**
+ * Copies the records that exist only in an outdated replica into the current store, and lists the other differences.
+ * Safe to repeat. Settings, accounts and legal holds are only listed, because a person must decide which version applies.
+ */
+import type { Row, SqlValue, Statement, StorePort } from '../store/store-port.js';
+import type { SalvageReport, UnmergedRows } from './epoch-state.js';
+
+interface MergeRule {
+  /** Selects the rows since a time, which is the parameter. */
+  readonly since: string;
+  /** The columns that order the versions of a row (continuity rule 15). Without them a row is only inserted. */
+  readonly version?: readonly string[];
+  /** Columns that are written independently of the others. The first is the time of their last change. */
+  readonly separate?: readonly [string, ...string[]];
+  /** For a table without a primary key. */
+  readonly key?: readonly string[];
+}
+
+const OF_RECENT_PART = 'part_id IN (SELECT part_id FROM recording_parts WHERE started_wall_ms >= ?)';
+const ALWAYS = '? IS NOT NULL';
+
+/** In the order of merging. */
+const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
+  calls: {
+    since: 'MAX(opened_wall_ms, COALESCE(disposition_wall_ms, 0)) >= ?',
+    version: ['generation', 'revision'],
+    separate: ['disposition_wall_ms', 'disposition'],
+  },
+  call_steps: { since: 'wall_ms >= ?' },
+  trigger_log: { since: 'wall_ms >= ?', separate: ['undone_wall_ms'] },
+  queue_entries: { since: 'changed_wall_ms >= ?', version: ['generation', 'revision'] },
+  recording_parts: { since: 'started_wall_ms >= ?', version: ['duration_ms'] },
+  recording_copies: { since: OF_RECENT_PART },
+  recording_keys: { since: OF_RECENT_PART },
+  audit_heads: { since: ALWAYS, key: ['log_id', 'size', 'root_hash'] },
+  audit_entries: { since: 'wall_ms >= ?' },
+  audit_inbox: { since: ALWAYS },
+  session_revocations: { since: ALWAYS, version: ['before_wall_ms'] },
+};
+
+/** These tables describe the present, so their outdated rows are of no use. */
+const IGNORED = ['schema_version', 'panel_nodes', 'seat_logins'];
+
+/** How far before the last replicated call the history tables are compared. Older rows had reached the DR site. */
+const MARGIN_MS = 7 * 24 * 3_600_000;
+const PAGE_ROWS = 500;
+const KEYS_LISTED = 10;
+/** The first page of a table without an index on its time reads the whole table. */
+const DEADLINE_MS = 120_000;
+
+interface Table {
+  readonly name: string;
+  readonly columns: readonly string[];
+  readonly key: readonly string[];
+}
+
+interface Stores {
+  readonly outdated: StorePort;
+  readonly current: StorePort;
+}
+
+const valuesOf = (row: Row, columns: readonly string[]): SqlValue[] =>
+  columns.map((column) => (row[column] ?? null) as SqlValue);
+const listOf = (columns: readonly string[], prefix = ''): string =>
+  columns.map((column) => `${prefix}"${column}"`).join(', ');
+const marksOf = (columns: readonly string[]): string => `(${columns.map(() => '?').join(', ')})`;
+
+async function readTables(store: StorePort): Promise<readonly Table[]> {
+  const sql = `SELECT t.name AS tab, c.name, c.pk FROM sqlite_master t, pragma_table_info(t.name) c
+    WHERE t.type = 'table' AND t.name NOT LIKE 'sqlite_%' ORDER BY c.pk`;
+  const rows = await store.query([sql], 'weak', DEADLINE_MS);
+  const found = new Set(rows.map((row) => String(row['tab'])));
+  const names = new Set([...Object.keys(MERGE_RULES).filter((name) => found.has(name)), ...found]);
+  return [...names].map((name) => {
+    const own = rows.filter((row) => row['tab'] === name);
+    const columns = own.map((row) => String(row['name']));
+    const key = own.filter((row) => row['pk'] !== 0).map((row) => String(row['name']));
+    return { name, columns, key: MERGE_RULES[name]?.key ?? (key.length > 0 ? key : columns) };
+  });
+}
+
+/** Yields pages of outdated rows, each paired with the current row of the same key. */
+async function* comparePages(
+  { outdated, current }: Stores,
+  { name, columns, key }: Table,
+  sinceWallMs: number,
+): AsyncGenerator<readonly (readonly [Row, Row | undefined])[]> {
+  const select = `SELECT ${listOf(columns)} FROM "${name}"`;
+  const idOf = (row: Row): string => JSON.stringify(valuesOf(row, key));
+  let last: Row | undefined;
+  for (;;) {
+    const after = last === undefined ? '' : `AND (${listOf(key)}) > ${marksOf(key)}`;
+    const sql = `${select} WHERE ${MERGE_RULES[name]?.since ?? ALWAYS} ${after}
+      ORDER BY ${listOf(key)} LIMIT ${String(PAGE_ROWS)}`;
+    const from = last === undefined ? [] : valuesOf(last, key);
+    const rows = await outdated.query([sql, sinceWallMs, ...from], 'weak', DEADLINE_MS);
+    last = rows.at(-1);
+    if (last === undefined) return;
+    // SQLite scans the whole table for IN (VALUES ...) with several columns, but uses the index for a subquery.
+    const keys = `SELECT * FROM (VALUES ${rows.map(() => marksOf(key)).join(', ')})`;
+    const known = await current.query(
+      [`${select} WHERE (${listOf(key)}) IN (${keys})`, ...rows.flatMap((row) => valuesOf(row, key))],
+      'weak',
+      DEADLINE_MS,
+    );
+    const byId = new Map(known.map((row) => [idOf(row), row]));
+    yield rows.map((row) => [row, byId.get(idOf(row))]);
+  }
+}
+
+function isLater(row: Row, other: Row, columns: readonly string[]): boolean {
+  const first = columns.find((column) => row[column] !== other[column]);
+  return first !== undefined && Number(row[first] ?? -1) > Number(other[first] ?? -1);
+}
+
+/** Each statement repeats its condition, because call control may write the row in the meantime. */
+function planMerge(table: Table, rule: MergeRule, row: Row, known: Row | undefined): readonly Statement[] {
+  const { name, columns, key } = table;
+  const { version = [], separate = [] } = rule;
+  const update = (changed: readonly string[], order: readonly string[]): Statement[] => {
+    if (order.length === 0 || (known !== undefined && !isLater(row, known, order))) return [];
+    const stored = order.map((column) => `COALESCE("${column}", -1)`).join(', ');
+    const sql = `UPDATE "${name}" SET (${listOf(changed)}) = ${marksOf(changed)}
+      WHERE (${listOf(key)}) = ${marksOf(key)} AND (${stored}) < ${marksOf(order)}`;
+    return [[sql, ...valuesOf(row, [...changed, ...key, ...order])]];
+  };
+  const insert = `INSERT INTO "${name}" (${listOf(columns)}) VALUES ${marksOf(columns)} ON CONFLICT DO NOTHING`;
+  const fixed: readonly string[] = [...key, ...separate];
+  return [
+    ...(known === undefined ? [[insert, ...valuesOf(row, columns)] as const] : []),
+    ...update(
+      columns.filter((column) => !fixed.includes(column)),
+      version,
+    ),
+    ...update(separate, separate.slice(0, 1)),
+  ];
+}
+
+function isUnmerged({ columns }: Table, row: Row, known: Row | undefined): boolean {
+  if (known === undefined) return true;
+  return !isLater(known, row, ['revision']) && columns.some((column) => row[column] !== known[column]);
+}
+
+/**
+ * @param replicatedWallMs The start of the newest call that the DR replica had at the promotion.
+ * @throws The errors of `StorePort`.
+ */
+export async function salvageRecords(stores: Stores, replicatedWallMs: number): Promise<SalvageReport> {
+  let mergedRows = 0;
+  const unmerged: UnmergedRows[] = [];
+  for (const table of await readTables(stores.outdated)) {
+    if (IGNORED.includes(table.name)) continue;
+    const rule = MERGE_RULES[table.name];
+    const keys: string[] = [];
+    for await (const page of comparePages(stores, table, replicatedWallMs - MARGIN_MS)) {
+      if (rule === undefined) {
+        const rows = page.filter(([row, known]) => isUnmerged(table, row, known));
+        keys.push(...rows.map(([row]) => valuesOf(row, table.key).join('/').slice(0, 80)));
+        continue;
+      }
+      const plans = page
+        .map(([row, known]) => planMerge(table, rule, row, known))
+        .filter((plan) => plan.length > 0);
+      if (plans.length > 0) await stores.current.execute(plans.flat(), DEADLINE_MS);
+      mergedRows += plans.length;
+    }
+    if (keys.length > 0)
+      unmerged.push({ table: table.name, count: keys.length, keys: keys.slice(0, KEYS_LISTED) });
+  }
+  return { mergedRows, unmerged };
+}

@@ -1,0 +1,36 @@
+/** `wardline promote` and `wardline failback`, for root on the DR node. */
+import type { Command } from 'commander';
+import type { DrAction, DrContract } from '../dr/contract.js';
+import { addPanelCommand, followOperation, panelClient, type PanelOptions } from './panel.js';
+
+interface DrOptions extends PanelOptions {
+  readonly by: string;
+  readonly confirmedBy: string;
+  readonly override?: true;
+}
+
+function addDrCommand(program: Command, name: string, description: string): Command {
+  return addPanelCommand(program, name, description)
+    .requiredOption('--by <name>', 'the person who decided')
+    .requiredOption('--confirmed-by <name>', 'the second person, who agrees');
+}
+
+async function start(action: DrAction, options: DrOptions): Promise<void> {
+  const participants = [options.by, options.confirmedBy];
+  const { operationId } = await panelClient<DrContract>(options)('startDrOperation', {
+    action,
+    participants,
+  });
+  await followOperation(operationId, options);
+}
+
+export function addDrCommands(program: Command): void {
+  addDrCommand(program, 'promote', 'Make the DR site serve the hospital. Run it on the DR node.')
+    .option('--override', 'promote although the primary site responds')
+    .action((options: DrOptions) =>
+      start(options.override === true ? 'promoteOverride' : 'promote', options),
+    );
+  addDrCommand(program, 'failback', 'Return the service to the primary site. Run it on the DR node.').action(
+    (options: DrOptions) => start('failback', options),
+  );
+}

@@ -1,0 +1,151 @@
+/** One node's store on loopback: a real rqlited, started by the production launcher, with its epoch keeper. */
+import { spawn, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync } from 'node:fs';
+import { RealClock } from '../../../cluster/base/clock.js';
+import { salvagePorts } from '../../../cluster/base/epoch-ports.js';
+import { openLog } from '../../../cluster/base/log.js';
+import { DrControl } from '../../../cluster/dr/dr-control.js';
+import { EpochFile } from '../../../cluster/dr/epoch-file.js';
+import { EpochKeeper } from '../../../cluster/dr/epoch-keeper.js';
+import { RqliteClient } from '../../../cluster/store/rqlite-client.js';
+import { launchRqlited } from '../../../firmware-config/services/rqlited-launcher.js';
+import { findRqlited } from '../../../ops/lab/find-rqlited.js';
+import { archiveOutput } from '../daemon-logs.js';
+import { findFreePortRange } from '../free-port.js';
+import { projectRoot } from '../project-files.js';
+import type { TestContext } from '../spec.js';
+import { makeFolder } from './make-folder.js';
+
+const NODES = [
+  { id: 'a', address: '127.0.0.1', location: 'site' },
+  { id: 'b', address: '127.0.0.2', location: 'site' },
+  { id: 'd', address: '127.0.0.3', location: 'dr' },
+] as const;
+const TIMERS = ['-raft-timeout=500ms', '-raft-election-timeout=500ms', '-raft-leader-lease-timeout=500ms'];
+const clock = new RealClock();
+const log = openLog({ name: 'epoch', level: 'error' });
+
+type Member = (typeof NODES)[number];
+
+export class EpochNode {
+  readonly store: RqliteClient;
+  /** False stands for a node service that cannot reach the others. Raft is not affected. */
+  hearsReports = true;
+  readonly #own: Member;
+  readonly #port: number;
+  readonly #site: ReadonlyMap<string, EpochNode>;
+  #folder: string;
+  #child: ChildProcess | undefined;
+  #running: { readonly keeper: EpochKeeper; readonly control: DrControl } | undefined;
+
+  private constructor(t: TestContext, own: Member, port: number, site: ReadonlyMap<string, EpochNode>) {
+    this.#own = own;
+    this.#port = port;
+    this.#site = site;
+    this.#folder = makeFolder(t);
+    this.store = new RqliteClient({ host: own.address, port, access: 'plain', clock });
+    t.defer(() => this.powerOff());
+  }
+
+  static async startSite(t: TestContext): Promise<Readonly<Record<Member['id'], EpochNode>>> {
+    const port = await findFreePortRange(12);
+    const site = new Map<string, EpochNode>();
+    for (const own of NODES) site.set(own.id, new EpochNode(t, own, port, site));
+    for (const node of site.values()) await node.powerOn();
+    return Object.fromEntries(site) as Record<Member['id'], EpochNode>;
+  }
+
+  get control(): DrControl {
+    if (this.#running === undefined) throw new Error(`node ${this.#own.id} is off`);
+    return this.#running.control;
+  }
+
+  replaceDisk(t: TestContext): void {
+    this.#folder = makeFolder(t);
+  }
+
+  async powerOn(): Promise<void> {
+    const [own, raftPort] = [this.#own, this.#port + 1];
+    const topology = {
+      own,
+      peers: NODES.filter(({ id }) => id !== own.id),
+      raftPort,
+      raftLoopback: own.address,
+    };
+    const file = new EpochFile(`${this.#folder}/epoch`, topology);
+    this.#spawn();
+    await file.open();
+    const keeper: EpochKeeper = new EpochKeeper({
+      file,
+      topology,
+      launchedFile: `${this.#folder}/launched`,
+      queryPeer: ({ id }) => {
+        const peer = this.#site.get(id);
+        const isReachable = peer !== undefined && this.hearsReports && peer.hearsReports;
+        return Promise.resolve(isReachable ? peer.#running?.keeper.report() : undefined);
+      },
+      storeOf: (id) => this.#site.get(id)?.store ?? this.store,
+      outdatedStore: new RqliteClient({
+        host: own.address,
+        port: salvagePorts(raftPort).http,
+        access: 'plain',
+        clock,
+      }),
+      restartStore: async () => {
+        await this.#end('SIGTERM');
+        if (this.#running?.keeper === keeper) this.#spawn();
+      },
+      onFenceChanged: () => undefined,
+      clock,
+      log,
+    });
+    const control = new DrControl({
+      nodeId: own.id,
+      isDrNode: own.location === 'dr',
+      layout: 'pair+dr',
+      file,
+      keeper,
+      store: this.store,
+      roleFile: `${this.#folder}/role`,
+      readFreeBytes: () => Promise.resolve(2 ** 40),
+      clock,
+    });
+    this.#running = { keeper, control };
+    keeper.start();
+  }
+
+  async powerOff(): Promise<void> {
+    this.#running?.keeper.stop();
+    this.#running = undefined;
+    await this.#end('SIGKILL');
+  }
+
+  #spawn(): void {
+    const { id, address } = this.#own;
+    const raftPort = String(this.#port + 1);
+    mkdirSync(`${this.#folder}/rqlite`, { recursive: true });
+    const [program, ...args] = launchRqlited(
+      { epoch: `${this.#folder}/epoch`, launched: `${this.#folder}/launched` },
+      [
+        findRqlited(undefined, projectRoot),
+        `-node-id=${id}`,
+        `-http-addr=${address}:${String(this.#port)}`,
+        `-raft-addr=${address}:${raftPort}`,
+        ...TIMERS,
+        '-bootstrap-expect=3',
+        `-join=${NODES.map((node) => `${node.address}:${raftPort}`).join(',')}`,
+        `${this.#folder}/rqlite`,
+      ],
+    );
+    this.#child = archiveOutput(spawn(program, args), `rqlited-${id}`);
+  }
+
+  async #end(signal: NodeJS.Signals): Promise<void> {
+    const child = this.#child;
+    if (child === undefined || child.exitCode !== null || child.signalCode !== null) return;
+    const ended = once(child, 'exit');
+    child.kill(signal);
+    await ended;
+  }
+}
