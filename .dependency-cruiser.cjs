@@ -255,7 +255,10 @@ module.exports = {
       'recordings-imports',
       'Playback is the only part of the panel that also reads the recording formats.',
       { path: RECORDINGS },
-      [...PANEL_IMPORTS, '^cluster/(recording/|openpgp/(open-segment|export)[.]ts$)'],
+      [
+        ...PANEL_IMPORTS,
+        '^cluster/(recording/|openpgp/(open-segment|export)[.]ts$|store/cdr/call-numbers[.]ts$)',
+      ],
     ),
     {
       name: 'browser-imports',

@@ -61,6 +61,24 @@ export const clusterErrors = defineErrors({
     action: 'Correct the statement. Retrying it unchanged will fail again.',
     retryable: false,
   },
+  DATA_KEY_MISSING: {
+    message: 'cannot load the site data key: {problem}',
+    action:
+      'Issue this node\'s files with "wardline ca issue", copy them into its pki folder, and restart its services.',
+    retryable: false,
+  },
+  DATA_KEY_WRONG: {
+    message: '{field} is encrypted with the site data key {keyId}, but this node has {own}',
+    action:
+      'Keep both keys: add the missing one as a further line to the data-key files. Nothing was changed.',
+    retryable: false,
+  },
+  DATA_KEY_DAMAGED_VALUE: {
+    message: 'a value of {field} fails its integrity check',
+    action:
+      'It was changed outside Wardline. Find out who had access to the store, and restore the value from a backup.',
+    retryable: false,
+  },
   STORE_CONTENDED: {
     message: 'too many concurrent changes to the {kind} config',
     action: 'Nothing was changed. Try again in a moment.',

@@ -14,7 +14,7 @@ export const opsErrors = defineErrors({
   },
   CA_UNREADABLE: {
     message: 'cannot read {path}',
-    action: 'Name the CA\'s folder with --ca. On a new site, run "wardline ca init" first.',
+    action: 'Name the CA\'s folder with --ca. If the site never had this file, run "wardline ca init".',
     retryable: false,
   },
   LAB_BAD_ARGUMENT: {

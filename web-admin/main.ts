@@ -38,7 +38,7 @@ import { RqliteIdentity } from '../cluster/store/identity/rqlite-identity.js';
 import { RqliteRecordUpkeep } from '../cluster/store/cdr/rqlite-cdr-upkeep.js';
 import { vaultsOf } from '../firmware-config/derive/vaults.js';
 import { pkiFiles } from '../firmware-config/paths/recording-files.js';
-import { storeLogin } from '../firmware-config/paths/store-files.js';
+import { dataKeyFile, storeLogin } from '../firmware-config/paths/store-files.js';
 import { panelFiles } from '../firmware-config/paths/panel-files.js';
 import { readConfigs, type Configs } from '../firmware-config/load/read-config.js';
 import { siteRoleFile } from '../firmware-config/paths/site-role-file.js';
@@ -78,6 +78,9 @@ import { PromptStore } from './features/prompts/prompt-store.js';
 import { PromptFolder } from './features/prompts/prompt-folder.js';
 import { RecordingFolder } from './features/prompts/recording-folder.js';
 import { buildServer, type PanelOptions } from './server.js';
+import { DataKey } from '../cluster/store/data-key.js';
+import { FieldUpkeep } from '../cluster/store/field-upkeep.js';
+import { decideDataKeyAlarms } from './site-state/data-key-alarms.js';
 
 /** Listen on all addresses, so that a service address is served as soon as it moves to this node. */
 const EVERY_ADDRESS = '0.0.0.0';
@@ -91,6 +94,7 @@ interface Parts extends Configs {
   readonly clock: Clock;
   readonly rng: Rng;
   readonly log: Log;
+  readonly dataKey: DataKey;
   readonly hasDemoLogin: boolean;
 }
 
@@ -178,6 +182,7 @@ async function openIdentity(
     siteId: site.siteId,
     cache,
     store: accounts,
+    dataKey: parts.dataKey,
     tokens,
     firstCode,
     clock,
@@ -330,7 +335,8 @@ async function main(): Promise<void> {
   const clock = new RealClock();
   const rng = systemRng();
   const log = openLog({ name: 'admin', node: own.id, level: node.logLevel });
-  const parts: Parts = { ...configs, clock, rng, log, hasDemoLogin };
+  const dataKey = await DataKey.read(dataKeyFile(node, 'admin'));
+  const parts: Parts = { ...configs, clock, rng, log, dataKey, hasDemoLogin };
   if (hasDemoLogin) log.warn('demo login is enabled: any client that reaches the panel can log in');
   const stop = new AbortController();
 
@@ -367,13 +373,15 @@ async function main(): Promise<void> {
   live.addAlarms(() => certificate.alarms());
   const audit = openAudit(parts, { local, store, peers, vaults, certificate });
   live.addAlarms(() => audit.alarms());
-  const records = new RqliteCdrs({ store, deadlineMs: RECORDS_TIMEOUT_MS });
+  const records = new RqliteCdrs({ store, dataKey, deadlineMs: RECORDS_TIMEOUT_MS });
   // Only the serving site runs these tasks. A partitioned DR site sees no other node, and the carrier would deliver its
   // test calls to the primary site as real emergencies.
   const isOurs = (): boolean => findTaskRunner(taskAddressesOf(live.siteSnapshot())) === own.id;
   const areTestsOurs = (): boolean => isOurs() && mayTestEmergencyNumbers(live.siteSnapshot().nodes);
   const ask: TestCallsTaskOptions['ask'] = (method, ...args) => commands.ask('calls', method, ...args);
   const upkeep = new RqliteRecordUpkeep({ store, node: own.id, deadlineMs: RECORDS_TIMEOUT_MS });
+  const fields = new FieldUpkeep({ store, dataKey, isOurs, clock, log });
+  live.addAlarms(() => decideDataKeyAlarms(own.id, dataKey.problem, fields.unknownKeyIds));
   const scheduled: Task[] = [
     testCallsTask({ ask, isOurs: areTestsOurs, wallMs: () => clock.wallMs(), log }),
     callRecordsTask({ records: upkeep, keepYears: site.records.keepYears, isOurs, clock }),
@@ -402,6 +410,7 @@ async function main(): Promise<void> {
       records,
       prompts,
       store,
+      dataKey,
       operations,
       vaults,
       archives,
@@ -415,6 +424,7 @@ async function main(): Promise<void> {
   );
   live.start();
   audit.start();
+  void fields.run(stop.signal);
   vaults.start();
   archives.start();
   await prompts.start();

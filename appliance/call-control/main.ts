@@ -33,7 +33,7 @@ import {
   serviceAddressesOf,
 } from '../../firmware-config/derive/site-nodes.js';
 import { openStore } from '../../cluster/store/open-store.js';
-import { storeLogin } from '../../firmware-config/paths/store-files.js';
+import { dataKeyFile, storeLogin } from '../../firmware-config/paths/store-files.js';
 import { siteRoleFile } from '../../firmware-config/paths/site-role-file.js';
 import { makeLiveStatePassword } from '../../firmware-config/secrets/telephony-secrets.js';
 import { sipEngineFiles } from '../../firmware-config/paths/sip-engine-files.js';
@@ -67,6 +67,7 @@ import { readTrunkSecrets } from './trunks/trunk-secrets.js';
 import { RejectedMediaMonitor } from './diagnostics/rejected-media.js';
 import { SelfTest, type SelfTestOptions } from './diagnostics/self-test.js';
 import { DrachtioSignalling } from './signalling/drachtio-signalling.js';
+import { DataKey } from '../../cluster/store/data-key.js';
 
 /**
  * Half the watchdog interval (firmware-config/services/plan-telephony.ts), so that a slow process is not treated as
@@ -254,7 +255,14 @@ async function openDurable(
   onChange: OpenConfigOptions['onChange'],
 ): Promise<{ readonly store: OpenedRecords; readonly runtimeConfig: RuntimeConfig }> {
   const folder = `${node.paths.data}/calls`;
+  const dataKey = await DataKey.read(dataKeyFile(node, 'calls'));
+  if (!dataKey.isLoaded)
+    log.error(
+      { problem: dataKey.problem },
+      'cannot load the site data key; numbers are stored in clear until a panel encrypts them',
+    );
   const store = await openRecords({
+    dataKey,
     node: own.id,
     folder,
     clock,

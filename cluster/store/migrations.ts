@@ -303,6 +303,20 @@ const OPERATIONS = [
   'CREATE TABLE drill_schedules (kind TEXT NOT NULL PRIMARY KEY, schedule TEXT NOT NULL, since_wall_ms INTEGER NOT NULL)',
 ];
 
+/** The conditions of three partial indexes, which list the rows whose numbers are not encrypted yet. */
+export const IN_CLEAR = {
+  calls: 'number_hashes IS NULL AND revision > 0',
+  steps: `instr(detail, '"number":') > 0 AND instr(detail, '"number":"enc:') = 0`,
+  callbacks: "substr(number, 1, 4) <> 'enc:'",
+} as const;
+
+const FIELD_ENCRYPTION = [
+  'ALTER TABLE calls ADD COLUMN number_hashes TEXT',
+  `CREATE INDEX calls_in_clear ON calls (call_id) WHERE ${IN_CLEAR.calls}`,
+  `CREATE INDEX call_steps_in_clear ON call_steps (call_id) WHERE ${IN_CLEAR.steps}`,
+  `CREATE INDEX queue_entries_in_clear ON queue_entries (entry_id) WHERE ${IN_CLEAR.callbacks}`,
+];
+
 export const MIGRATIONS: readonly Migration[] = [
   {
     version: 1,
@@ -343,6 +357,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 7, statements: AUDIT_LOG },
   { version: 8, statements: OPERATIONS },
   { version: 9, statements: [SEAT_LOGINS] },
+  { version: 10, statements: FIELD_ENCRYPTION },
 ];
 
 const SCHEMA_VERSION =

@@ -13,6 +13,11 @@ export function storeLogin(
   return { user, ...pkiFiles(node, user), password: `${pkiFolder(node)}/${user}-store-password` };
 }
 
+/** Each service that needs the site data key has its own copy. */
+export function dataKeyFile(node: NodeConfig, user: 'calls' | 'admin'): string {
+  return `${pkiFolder(node)}/${user}-data-key`;
+}
+
 type TlsFiles = ReturnType<typeof pkiFiles>;
 
 export function rqlitedFiles(node: NodeConfig): {

@@ -1,4 +1,4 @@
-/** Issues the cluster certificates and store passwords of one host. */
+/** Issues the cluster certificates, store passwords and data key of one host. */
 import { getHost, type Site } from '../derive/site-nodes.js';
 import { findVault } from '../derive/vaults.js';
 import type { PkiService } from '../paths/recording-files.js';
@@ -12,6 +12,8 @@ export interface PkiRequest {
   readonly site: Site;
   readonly hostId: string;
   readonly ca: DerivedCertificate;
+  /** The content of the site data key's file. Only full nodes get it. */
+  readonly dataKey: string;
   /** The host's pki folder, or a folder whose files will be copied there. */
   readonly folder: string;
   readonly nowWallMs: number;
@@ -21,7 +23,14 @@ export interface PkiRequest {
  * Returns the CA's certificate, and a new key and certificate for each service that runs on the host.
  * @throws CONFIG_INVALID when the site has no such host
  */
-export function renderPki({ site, hostId, ca, folder, nowWallMs }: PkiRequest): readonly RenderedFile[] {
+export function renderPki({
+  site,
+  hostId,
+  ca,
+  dataKey,
+  folder,
+  nowWallMs,
+}: PkiRequest): readonly RenderedFile[] {
   const { role } = getHost(site, hostId);
   const secret = (name: string, content: string): RenderedFile => ({
     path: `${folder}/${name}`,
@@ -45,6 +54,7 @@ export function renderPki({ site, hostId, ca, folder, nowWallMs }: PkiRequest): 
     ...issue('store'),
     { path: `${folder}/raft-ca.pem`, content: raftCa.certificate },
     ...issue('raft', raftCa, RAFT_NAME),
+    ...(role === 'full' ? [secret('calls-data-key', dataKey), secret('admin-data-key', dataKey)] : []),
     secret('store-users.json', renderStoreUsers(ca)),
     ...users.flatMap((user) => [
       ...issue(user),

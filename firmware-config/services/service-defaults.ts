@@ -1,5 +1,5 @@
 /** Settings shared by the services of a node. Pure. */
-import { storeLogin, type StoreUser } from '../paths/store-files.js';
+import { dataKeyFile, storeLogin, type StoreUser } from '../paths/store-files.js';
 import type { NodeConfig } from '../schema/node.js';
 import type { Command, ServiceSpec } from './service-spec.js';
 
@@ -82,10 +82,11 @@ export function grantSecrets(group: string, ...files: readonly string[]): Comman
   return ['sh', '-c', script, group, ...files];
 }
 
-/** Lets a service read its cluster key and its password for the store. */
+/** Lets a service read its cluster key, its password for the store and, if it has one, its data key. */
 export function grantStoreLogin(node: NodeConfig, user: StoreUser, group: string): Command {
   const { key, password } = storeLogin(node, user);
-  return grantSecrets(group, key, password);
+  const dataKey = user === 'calls' || user === 'admin' ? [dataKeyFile(node, user)] : [];
+  return grantSecrets(group, key, password, ...dataKey);
 }
 
 /**

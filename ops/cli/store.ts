@@ -2,25 +2,33 @@
 import { Option, type Command } from 'commander';
 import { RealClock } from '../../cluster/base/clock.js';
 import { openStoreNode } from '../../cluster/store/open-store.js';
-import type { ReadLevel } from '../../cluster/store/store-port.js';
+import type { ReadLevel, Row } from '../../cluster/store/store-port.js';
 import { DEFAULTS } from '../../firmware-config/defaults/defaults.js';
 import { readConfigs } from '../../firmware-config/load/read-config.js';
-import { storeLogin } from '../../firmware-config/paths/store-files.js';
+import { dataKeyFile, storeLogin } from '../../firmware-config/paths/store-files.js';
+import { DataKey } from '../../cluster/store/data-key.js';
+import { LATEST_NUMBERS, withPlainNumbers } from './plain-numbers.js';
 
 const DEADLINE_MS = 30_000;
 
 interface QueryOptions {
   readonly config: string;
   readonly level: ReadLevel;
+  readonly decrypt?: true;
 }
 
-async function query(sql: string, { config, level }: QueryOptions): Promise<void> {
+async function query(sql: string, { config, level, decrypt }: QueryOptions): Promise<void> {
   const paths = ['--site', `${config}/site.json`, '--node', `${config}/node.json`];
   const { site, node, own } = await readConfigs(paths);
   // The HTTP library would send the password to a proxy that root's shell names.
   process.env['no_proxy'] = '*';
   const store = openStoreNode(own, { site, login: storeLogin(node, 'operator'), clock: new RealClock() });
-  const rows = await store.query([sql], level, DEADLINE_MS);
+  const queryDecrypted = async (): Promise<readonly Row[]> => {
+    const dataKey = await DataKey.read(dataKeyFile(node, 'admin'));
+    const statement = withPlainNumbers(sql, await store.query([LATEST_NUMBERS], level, DEADLINE_MS), dataKey);
+    return store.query(statement, level === 'none' ? 'none' : 'weak', DEADLINE_MS);
+  };
+  const rows = await (decrypt === true ? queryDecrypted() : store.query([sql], level, DEADLINE_MS));
   for (const row of rows) process.stdout.write(`${JSON.stringify(row)}\n`);
 }
 
@@ -31,6 +39,7 @@ export function addStoreCommands(program: Command): void {
     .command('query <sql>')
     .description('run a read-only SQL statement, and print each row as one line of JSON')
     .option('--config <folder>', "the folder of this node's rendered configs", DEFAULTS.paths.config)
+    .option('--decrypt', 'limit the table "calls" to the latest 20,000, with readable "caller" and "dialled"')
     .addOption(
       new Option('--level <level>', '"none" reads this node\'s replica, even without a quorum')
         .choices(['none', 'weak', 'strong'])

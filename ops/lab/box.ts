@@ -38,6 +38,7 @@ import { NetworkFaults, type NetworkFaultStatus, type PartitionOptions } from '.
 import { diesWithParent, inNamespace, run } from './shell.js';
 import { stateFolderOf } from './state-folder.js';
 import type { Impairment } from './wan/impairment.js';
+import { createDataKeyFile } from '../../cluster/base/data-key-file.js';
 
 export interface BoxOptions {
   readonly boxId: string;
@@ -95,6 +96,8 @@ export class Box {
   readonly stateFolder: string;
   /** The cluster CA, which is new for each lab site. Its key is never given to a machine. */
   readonly ca: DerivedCertificate;
+  /** The content of the site data key's file. */
+  readonly dataKey = createDataKeyFile();
   readonly #options: BoxOptions;
   readonly #machines: ReadonlyMap<string, Machine>;
   /** Duplicate nodes: machines that have a node's configuration but run in another namespace. */
@@ -487,6 +490,7 @@ export class Box {
           site,
           hostId: nodeId,
           ca: this.ca,
+          dataKey: this.dataKey,
           folder: pkiFolder(node),
           nowWallMs: clock.wallMs(),
         }),

@@ -32,6 +32,7 @@ import { makeFolder } from '../support/store/make-folder.js';
 import { Rqlited, startRqlited, startRqlitedGroup } from '../support/store/rqlited-group.js';
 import { waitFor } from '../support/wait.js';
 import { findFreePortRange } from '../support/free-port.js';
+import { dataKey } from '../support/store/test-data-key.js';
 
 const clock = new RealClock();
 const log = openLog({ name: 'test', level: 'silent' });
@@ -66,8 +67,8 @@ async function openReal(t: TestContext): Promise<Subject & { readonly client: Rq
     client,
     records: parts.records,
     whenWritten: () => whenWritten(parts),
-    reader: new RqliteCdrs({ store: client, deadlineMs: DEADLINE_MS }),
-    callbacks: new RqliteCallbacks({ store: client, deadlineMs: DEADLINE_MS }),
+    reader: new RqliteCdrs({ dataKey, store: client, deadlineMs: DEADLINE_MS }),
+    callbacks: new RqliteCallbacks({ dataKey, store: client, deadlineMs: DEADLINE_MS }),
   };
 }
 

@@ -7,6 +7,7 @@ import { RqliteCdrs } from '../../cluster/store/cdr/rqlite-cdrs.js';
 import { RqliteRecordUpkeep } from '../../cluster/store/cdr/rqlite-cdr-upkeep.js';
 import { assert, spec } from '../support/spec.js';
 import { startRqlited } from '../support/store/rqlited-group.js';
+import { dataKey } from '../support/store/test-data-key.js';
 
 const DEADLINE_MS = 3000;
 const ROW: CallRow = {
@@ -59,7 +60,7 @@ spec('CDR housekeeping', { deadlineMs: 60_000 }, (it) => {
       );
       return rows.map((row) => String(row['call_id']));
     };
-    const records = new RqliteCdrs({ store, deadlineMs: DEADLINE_MS });
+    const records = new RqliteCdrs({ dataKey, store, deadlineMs: DEADLINE_MS });
     const upkeep = new RqliteRecordUpkeep({ store, node: 'b', deadlineMs: DEADLINE_MS });
     const endOf = async (callId: string): Promise<unknown> => {
       const { call, steps } = (await records.findCall(callId)) ?? {};

@@ -16,6 +16,8 @@ import {
   type RecordingSite,
   type User,
 } from '../support/panel/recording-site.js';
+import { encryptCallNumbers } from '../../cluster/store/cdr/call-numbers.js';
+import { dataKey } from '../support/store/test-data-key.js';
 import { assert, assertRejects, spec } from '../support/spec.js';
 import { makeFolder } from '../support/store/make-folder.js';
 import { waitFor } from '../support/wait.js';
@@ -77,7 +79,13 @@ spec('access to recordings', { deadlineMs: 60_000 }, (it, before) => {
     const ids = ['s1', 's2', 's3', 's4'];
     for (const [index, callId] of ids.entries()) await site.addPart(callId, minute(1) + index * 1000, 1);
     await site.addPart('s1', minute(1) + 9000, 1, 2);
-    await addCdr('s1', 'reception', '13911112222');
+    await addCdr('s1', 'reception');
+    const { caller, number_hashes } = encryptCallNumbers(dataKey, '13911112222', '');
+    await site.execute([
+      "UPDATE calls SET caller = ?, number_hashes = ? WHERE call_id = 's1'",
+      caller,
+      number_hashes,
+    ]);
     await addCdr('s2', 'emergency', '13800000000', '1002');
     await addCdr('s3', 'billing');
     await site.execute([
@@ -92,7 +100,7 @@ spec('access to recordings', { deadlineMs: 60_000 }, (it, before) => {
     assert.is(await find({ limit: 1, beforeMs: minute(1) + 2000, beforeId: 's3' }), 's2');
     assert.is(await find({ from: minute(1) + 5000 }), 's1');
     assert.equal(
-      [await find({ number: '1111' }), await find({ agent: '1002' }), await find({ emergency: true })],
+      [await find({ number: '2222' }), await find({ agent: '1002' }), await find({ emergency: true })],
       ['s1', 's2', 's2'],
     );
     assert.is(await find({ department: 'reception' }), 's3,s1');

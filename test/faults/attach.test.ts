@@ -217,7 +217,7 @@ spec('a third-party softphone on an attached LAN', { deadlineMs: 120_000 }, (it,
 
   it('leaves one closed CDR for every call', async () => {
     const query = async (sql: string): Promise<Rows> => {
-      const words = ['wardline', '--box', box, 'a', 'store', 'query', sql];
+      const words = ['wardline', '--box', box, 'a', 'store', 'query', '--decrypt', sql];
       const lines = (await run([process.execPath, LAB, ...words], { clock })).split('\n').filter(Boolean);
       return lines.map((line): unknown[] => Object.values(JSON.parse(line) as object));
     };

@@ -24,6 +24,7 @@ import { parseExampleCalls } from '../support/example-calls.js';
 import { projectRoot } from '../support/project-files.js';
 import { assert, spec } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
+import { createDataKeyFile } from '../../cluster/base/data-key-file.js';
 
 const clock = new RealClock();
 const site = parseSite(exampleSite());
@@ -65,6 +66,7 @@ const files = [
   ...renderNode(site, node, parseExampleCalls(site)),
   ...renderPki({
     site,
+    dataKey: createDataKeyFile(),
     hostId: 'a',
     ca: createClusterCa('test'),
     folder: pkiFolder(node),

@@ -1,4 +1,5 @@
 import { isOver } from '../support/box/call-lab.js';
+import { requestStore } from '../support/box/test-box.js';
 import { MAIN_NUMBER, story } from '../support/site/story.js';
 import { assert } from '../support/spec.js';
 
@@ -20,5 +21,7 @@ story(
     await lab.phones.command({ do: 'hangUp', call: call.agentLeg });
     await lab.until(lab.trunk, 'carrier', callerLeg, isOver, 'the caller receives a BYE');
     assert.equal(await site.endReasons('13800130001'), ['completed']);
+    const dump = await requestStore(site.box, 'a', { path: 'db/backup?noleader' });
+    assert.ok(dump.includes('completed') && !dump.includes('13800130001'), 'the number is stored encrypted');
   },
 );

@@ -36,6 +36,7 @@ import type { PasswordsPort } from './passwords.js';
 import { findApiClient } from './api-keys.js';
 import type { SessionClaims, SessionTokens, Step } from './session-tokens.js';
 import { decodeBase32, encodeBase32, findTotpStep, TOTP_KEY_BYTES, totpUri } from './totp.js';
+import type { DataKeyPort } from '../../cluster/store/data-key-port.js';
 
 /** The hospital's identity providers. If neither is configured, only local accounts exist. */
 export interface IdentityProviders {
@@ -49,6 +50,7 @@ export interface IdentityOptions {
   readonly siteId: string;
   readonly cache: IdentityCache;
   readonly store: IdentityPort;
+  readonly dataKey: DataKeyPort;
   readonly journal: Omit<IdentityJournalPort, 'audit'>;
   readonly auditLog: Pick<AuditPort, 'append'>;
   readonly tokens: SessionTokens;
@@ -285,23 +287,26 @@ export class Identity {
    * Verifies a TOTP code and completes the login.
    * @param step The token from `beginEnrolment`, for an account that has no TOTP secret yet.
    * @returns The session token.
-   * @throws PANEL_LOCKED, PANEL_WRONG_CODE; during enrolment also STORE_...
+   * @throws PANEL_LOCKED, PANEL_WRONG_CODE, DATA_KEY_...; during enrolment also STORE_...
    */
   async verifyTotp(session: Session, code: string, address: string, step: string): Promise<string> {
     const { account, claims } = session;
     const subjects = this.#subjects(account.name, address);
     this.#refuseLocked(subjects);
-    const enrolled = account.totpKey ?? (await this.#findStep(claims, step)).totpKey;
+    const { dataKey } = this.options;
+    const enrolled =
+      account.totpKey === undefined
+        ? (await this.#findStep(claims, step)).totpKey
+        : dataKey.decrypt('accounts.totpKey', account.totpKey);
     if (enrolled === undefined || !this.#isCodeRight(account.accountId, enrolled, code)) {
       this.#recordFailure(subjects);
       this.audit(account.accountId, 'login', account.name, 'refused', { factor: 'totp' });
       throw panelErrors.PANEL_WRONG_CODE();
     }
-    const opened =
-      account.totpKey === undefined
-        ? { account: await this.change(account, { totpKey: enrolled }, account.accountId), claims }
-        : session;
-    return this.#open(opened, 'totp', subjects);
+    if (account.totpKey !== undefined) return this.#open(session, 'totp', subjects);
+    const totpKey = dataKey.encrypt('accounts.totpKey', enrolled);
+    const changed = await this.change(account, { totpKey }, account.accountId);
+    return this.#open({ account: changed, claims }, 'totp', subjects);
   }
 
   async passkeyLoginOptions(

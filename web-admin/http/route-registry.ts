@@ -28,6 +28,7 @@ import type { Archives, Vaults } from '../site-state/service-group.js';
 import type { StatusSourcePort } from '../site-state/status-source.js';
 import type { Operations } from '../features/operations/operations.js';
 import type { PromptsPort } from '../features/prompts/prompt-port.js';
+import type { DataKeyPort } from '../../cluster/store/data-key-port.js';
 
 /** What main.ts provides to the features. */
 export interface PanelDependencies {
@@ -41,6 +42,8 @@ export interface PanelDependencies {
   readonly prompts: PromptsPort;
   /** For a feature's own tables (cluster/store/migrations.ts). */
   readonly store: StorePort;
+  /** For patient data in those tables. */
+  readonly dataKey: DataKeyPort;
   /** Runs drills, DR promotion and other plans. */
   readonly operations: Operations;
   readonly vaults: Vaults;

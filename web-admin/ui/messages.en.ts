@@ -94,6 +94,12 @@ export const en: Record<keyof typeof zh, string> = {
   'error.STORE_NO_LEADER':
     'Cannot save: most nodes are offline (no quorum). Try again when they are back. Monitoring and approvals still work, and users already enrolled in 2FA can log in.',
   'error.STORE_CLOSED': 'This node is read-only: it is isolated, or the DR site has taken over. See Nodes.',
+  'error.DATA_KEY_MISSING':
+    'This node does not have the site data key. Use another node, and tell the administrator.',
+  'error.DATA_KEY_WRONG':
+    'This node has the wrong site data key. Use another node, and tell the administrator.',
+  'error.DATA_KEY_DAMAGED_VALUE':
+    'An encrypted value in the database was changed. Tell the security administrator.',
   'error.STORE_UNAVAILABLE': 'The database is not responding. Try again in a minute.',
   'error.RPC_UNREACHABLE':
     'Call control on the node is not responding and may be restarting. Try again shortly.',

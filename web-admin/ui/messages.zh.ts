@@ -75,6 +75,9 @@ export const zh = {
   'error.STORE_NO_LEADER':
     '多数节点离线，保存失败，请在节点恢复后重试。监控和审批不受影响，已绑定双因素认证的账号可正常登录。',
   'error.STORE_CLOSED': '本节点当前为只读：处于孤岛运行状态，或灾备站点已接管。详见“节点”页。',
+  'error.DATA_KEY_MISSING': '本节点缺少站点数据密钥。请改用其他节点，并通知管理员。',
+  'error.DATA_KEY_WRONG': '本节点的站点数据密钥不正确。请改用其他节点，并通知管理员。',
+  'error.DATA_KEY_DAMAGED_VALUE': '数据库中的加密字段已被改动，请通知安全管理员。',
   'error.STORE_UNAVAILABLE': '数据库无响应，暂时无法保存或查询，请一分钟后重试。',
   'error.RPC_UNREACHABLE': '该节点的呼叫控制服务无响应，可能正在重启，请稍后重试。',
   'error.RPC_UNKNOWN_METHOD': '本节点的呼叫控制服务与管理后台版本不一致，请完成升级后再修改。',

@@ -22,11 +22,13 @@ import { RqliteSiteRecovery } from '../../../cluster/store/cdr/rqlite-site-recov
 import type { SiteRecoveryPort } from '../../../cluster/store/cdr/site-recovery-port.js';
 import { RqliteConfigVersions } from '../../../cluster/store/config/rqlite-config-versions.js';
 import type { StorePort } from '../../../cluster/store/store-port.js';
+import type { DataKeyPort } from '../../../cluster/store/data-key-port.js';
 
 export interface OpenRecordsOptions {
   readonly node: string;
   readonly folder: string;
   readonly store: StorePort;
+  readonly dataKey: DataKeyPort;
   readonly clock: Clock;
   readonly rng: Rng;
   readonly log: Log;
@@ -49,10 +51,10 @@ const BATCH_DELAY_MS = 500;
 
 /** Opens the CDR pipeline. Waits for the local disk but never for the store. */
 export async function openRecords(options: OpenRecordsOptions): Promise<OpenedRecords> {
-  const { node, folder, store, clock, rng, log } = options;
+  const { node, folder, store, dataKey, clock, rng, log } = options;
   const files = new DiskJournalFiles(folder);
   const outbox = await Outbox.open({ files, clock, log });
-  const read = { store, deadlineMs: QUERY_TIMEOUT_MS };
+  const read = { store, dataKey, deadlineMs: QUERY_TIMEOUT_MS };
   const writer = new BatchingWriter({
     outbox,
     store,
@@ -67,7 +69,7 @@ export async function openRecords(options: OpenRecordsOptions): Promise<OpenedRe
     refused: new RefusedFile(files),
     gatherMs: BATCH_DELAY_MS,
   });
-  const records = new OutboxCdrs({ outbox, node, clock, log });
+  const records = new OutboxCdrs({ outbox, dataKey, node, clock, log });
   writer.start();
   return {
     records,

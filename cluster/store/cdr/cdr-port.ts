@@ -32,6 +32,7 @@ export interface OpenedCall extends Partial<CallAttributes> {
 export interface CallStepRecord {
   /** A stable identifier, such as queued, offered or answered. */
   readonly kind: string;
+  /** A telephone number must have the key `number`, which is stored encrypted. */
   readonly detail?: Readonly<Record<string, string>>;
 }
 

@@ -18,7 +18,7 @@ export interface CallFilter {
   /** Range for the time of the first INVITE, inclusive at both ends. */
   readonly fromWallMs: number;
   readonly toWallMs: number;
-  /** Digits that the caller's number or the dialled number must contain. */
+  /** The caller's or the dialled number, or at least its last four digits. */
   readonly number?: string;
   /**
    * A department that has or once had the call. Null matches calls without a department, such as those dialled from an

@@ -22,9 +22,13 @@ import type { AuditEntry } from '../identity/identity-port.js';
 import type { Keep, OutboxPort } from '../outbox-port.js';
 import type { LoginRecord } from './site-recovery-port.js';
 import type { CallEntries, CallEntryKind, CallRow, StepRow } from './plan-call-statements.js';
+import type { DataKeyPort } from '../data-key-port.js';
+import { encryptCallNumbers, encryptNumber } from './call-numbers.js';
 
 export interface OutboxCdrsOptions {
   readonly outbox: OutboxPort;
+  /** Numbers are encrypted before they reach the journal. */
+  readonly dataKey: DataKeyPort;
   /** This node's ID. */
   readonly node: string;
   readonly clock: Clock;
@@ -67,8 +71,7 @@ export class OutboxCdrs implements CdrPort {
       call_id: callId,
       node: this.#options.node,
       direction,
-      caller,
-      dialled,
+      ...encryptCallNumbers(this.#options.dataKey, caller, dialled),
       generation: Math.max(generation, known?.generation ?? 0),
       revision: this.#stamp(),
       opened_wall_ms: Math.floor(openedWallMs),
@@ -115,8 +118,9 @@ export class OutboxCdrs implements CdrPort {
   }
 
   callback(entry: CallbackRecord): void {
-    const { node } = this.#options;
-    this.#put('callback', { ...entry, node, revision: this.#stamp(), changedWallMs: this.#wallMs() });
+    const { node, dataKey } = this.#options;
+    const number = encryptNumber(dataKey, 'queue_entries.number', entry.number);
+    this.#put('callback', { ...entry, number, node, revision: this.#stamp(), changedWallMs: this.#wallMs() });
   }
 
   login(login: LoginRecord): void {
@@ -184,8 +188,13 @@ export class OutboxCdrs implements CdrPort {
     return row;
   }
 
-  #newStep(callId: string, { kind, detail = {} }: CallStepRecord): StepRow {
-    const { node } = this.#options;
+  #newStep(callId: string, { kind, detail: given = {} }: CallStepRecord): StepRow {
+    const { node, dataKey } = this.#options;
+    const { number } = given;
+    const detail =
+      number === undefined
+        ? given
+        : { ...given, number: encryptNumber(dataKey, 'call_steps.number', number) };
     return { call_id: callId, step_no: this.#stamp(), wall_ms: this.#wallMs(), kind, node, detail };
   }
 

@@ -9,16 +9,15 @@ import type { AuditEntry } from '../identity/identity-port.js';
 import type { OutboxEntry } from '../journal-line.js';
 import { auditStatement } from '../identity/plan-panel-statements.js';
 import type { SqlValue, Statement } from '../store-port.js';
+import type { NumberColumns } from './call-numbers.js';
 
 /** A row of the `calls` table without the disposition, which is written separately. */
-export interface CallRow {
+export interface CallRow extends NumberColumns {
   readonly call_id: string;
   readonly node: string;
   readonly generation: number;
   readonly revision: number;
   readonly direction: string;
-  readonly caller: string;
-  readonly dialled: string;
   readonly department: string | null;
   readonly priority: number;
   readonly is_emergency: number;
@@ -179,7 +178,7 @@ type Plans = {
 
 const PLANS: Plans = {
   call: ({ row, step }) => [
-    upsert('calls', 'call_id', { ...row }),
+    upsert('calls', 'call_id', { ...row, number_hashes: row.number_hashes ?? null }),
     ...(step === undefined ? [] : [stepStatement(step)]),
   ],
   'call-step': (step) => [stepStatement(step)],

@@ -2,9 +2,11 @@
 import type { CallbackRecord } from './cdr-port.js';
 import type { CallbackReadPort } from './callback-read-port.js';
 import type { Row, StorePort } from '../store-port.js';
+import type { DataKeyPort } from '../data-key-port.js';
 
 export interface RqliteCallbacksOptions {
   readonly store: StorePort;
+  readonly dataKey: DataKeyPort;
   /** Timeout for each query. */
   readonly deadlineMs: number;
 }
@@ -15,7 +17,7 @@ const FIND =
   "SELECT * FROM queue_entries WHERE state IN ('waiting', 'calling') AND home_node_id = ? AND changed_wall_ms < ? " +
   'ORDER BY arrived_wall_ms, entry_id';
 
-function callbackOf(row: Row): CallbackRecord {
+function callbackOf(row: Row, dataKey: DataKeyPort): CallbackRecord {
   const trigger = row['trigger_name'];
   return {
     entryId: String(row['entry_id']),
@@ -25,7 +27,7 @@ function callbackOf(row: Row): CallbackRecord {
     priority: Number(row['priority']),
     skills: JSON.parse(String(row['skills'])) as readonly string[],
     trigger: typeof trigger === 'string' ? trigger : undefined,
-    number: String(row['number']),
+    number: dataKey.decrypt('queue_entries.number', String(row['number'])),
     trunkId: String(row['trunk']),
     reason: row['reason'] === 'lost' ? 'lost' : 'requested',
     homeNodeId: String(row['home_node_id']),
@@ -43,9 +45,9 @@ export class RqliteCallbacks implements CallbackReadPort {
   }
 
   async findCallbacks(homeNodeId: string, beforeWallMs: number): Promise<readonly CallbackRecord[]> {
-    const { store, deadlineMs } = this.#options;
-    return (await store.query([FIND, homeNodeId, Math.floor(beforeWallMs)], LEVEL, deadlineMs)).map(
-      callbackOf,
+    const { store, dataKey, deadlineMs } = this.#options;
+    return (await store.query([FIND, homeNodeId, Math.floor(beforeWallMs)], LEVEL, deadlineMs)).map((row) =>
+      callbackOf(row, dataKey),
     );
   }
 }

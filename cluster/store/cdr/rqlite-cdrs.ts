@@ -14,9 +14,12 @@ import type {
   TriggerFilter,
 } from './cdr-read-port.js';
 import type { Row, SqlValue, Statement, StorePort } from '../store-port.js';
+import type { DataKeyPort } from '../data-key-port.js';
+import { endingIn, showNumber } from './call-numbers.js';
 
 export interface RqliteCdrsOptions {
   readonly store: StorePort;
+  readonly dataKey: DataKeyPort;
   /** Timeout for each query. */
   readonly deadlineMs: number;
   /** Returns the backlog of this process's writer. */
@@ -35,12 +38,12 @@ type Condition = readonly [sql: string, ...parameters: readonly SqlValue[]];
 /** Excludes placeholder rows that hold only a disposition. */
 const IS_CALL: Condition = ['revision > 0'];
 
-function conditionsOf(filter: CallFilter): readonly Condition[] {
+function conditionsOf(filter: CallFilter, dataKey: DataKeyPort): readonly Condition[] {
   const { fromWallMs, toWallMs, number, department, handlers, isEmergency, isOpen, before } = filter;
   return [
     IS_CALL,
     ['opened_wall_ms BETWEEN ? AND ?', fromWallMs, toWallMs],
-    ...(number === undefined ? [] : [containing(number)]),
+    ...(number === undefined ? [] : [endingIn(dataKey, number)]),
     ...(department === undefined ? [] : [ofDepartment(department)]),
     ...(handlers === undefined ? [] : [handledBy(handlers)]),
     ...(isEmergency === undefined ? [] : [['is_emergency = ?', Number(isEmergency)] as const]),
@@ -49,10 +52,6 @@ function conditionsOf(filter: CallFilter): readonly Condition[] {
       ? []
       : [['(opened_wall_ms, call_id) < (?, ?)', before.openedWallMs, before.callId] as const]),
   ];
-}
-
-function containing(number: string): Condition {
-  return ['(instr(caller, ?) > 0 OR instr(dialled, ?) > 0)', number, number];
 }
 
 /** Also matches calls that the department had earlier, since a call that waits too long overflows to another. */
@@ -74,10 +73,10 @@ function handledBy({ agents, seats }: CallHandlers): Condition {
  * Builds the query for a call search. Pure.
  * @throws RangeError if the limit is out of range.
  */
-export function planFindCalls(filter: CallFilter): Statement {
+export function planFindCalls(filter: CallFilter, dataKey: DataKeyPort): Statement {
   const { limit } = filter;
   checkLimit(limit);
-  const conditions = conditionsOf(filter);
+  const conditions = conditionsOf(filter, dataKey);
   const where = conditions.map(([sql]) => sql).join(' AND ');
   const parameters = conditions.flatMap(([, ...values]) => values);
   const order = 'ORDER BY opened_wall_ms DESC, call_id DESC LIMIT ?';
@@ -107,14 +106,20 @@ const text = (value: unknown): string => (typeof value === 'string' ? value : ''
 const textOrNull = (value: unknown): string | null => (typeof value === 'string' ? value : null);
 const numberOrNull = (value: unknown): number | null => (typeof value === 'number' ? value : null);
 
-function callOf(row: Row): Cdr {
+function numbersOf(row: Row, dataKey: DataKeyPort): Pick<Cdr, 'caller' | 'dialled'> {
+  return {
+    caller: showNumber(dataKey, 'calls.caller', text(row['caller'])),
+    dialled: showNumber(dataKey, 'calls.dialled', text(row['dialled'])),
+  };
+}
+
+function callOf(row: Row, dataKey: DataKeyPort): Cdr {
   return {
     callId: text(row['call_id']),
     node: text(row['node']),
     generation: Number(row['generation']),
     direction: text(row['direction']),
-    caller: text(row['caller']),
-    dialled: text(row['dialled']),
+    ...numbersOf(row, dataKey),
     department: textOrNull(row['department']),
     priority: Number(row['priority']),
     isEmergency: row['is_emergency'] === 1,
@@ -132,12 +137,15 @@ function callOf(row: Row): Cdr {
   };
 }
 
-function stepOf(row: Row): RecordedStep {
+function stepOf(row: Row, dataKey: DataKeyPort): RecordedStep {
+  const detail = JSON.parse(text(row['detail'])) as RecordedStep['detail'];
+  const { number } = detail;
   return {
     kind: text(row['kind']),
     node: text(row['node']),
     wallMs: Number(row['wall_ms']),
-    detail: JSON.parse(text(row['detail'])) as RecordedStep['detail'],
+    detail:
+      number === undefined ? detail : { ...detail, number: showNumber(dataKey, 'call_steps.number', number) },
   };
 }
 
@@ -171,7 +179,8 @@ export class RqliteCdrs implements CdrReadPort {
   }
 
   async findCalls(filter: CallFilter): Promise<readonly Cdr[]> {
-    return (await this.#query(planFindCalls(filter))).map(callOf);
+    const { dataKey } = this.#options;
+    return (await this.#query(planFindCalls(filter, dataKey))).map((row) => callOf(row, dataKey));
   }
 
   async findCall(callId: string): Promise<CallHistory | undefined> {
@@ -181,14 +190,18 @@ export class RqliteCdrs implements CdrReadPort {
       this.#query([STEPS, callId]),
       this.#query([TRIGGERS_OF_CALL, callId]),
     ]);
-    return { call: callOf(row), steps: steps.map(stepOf), triggers: triggers.map(triggerOf) };
+    const { dataKey } = this.#options;
+    return {
+      call: callOf(row, dataKey),
+      steps: steps.map((step) => stepOf(step, dataKey)),
+      triggers: triggers.map(triggerOf),
+    };
   }
 
   async findTriggers(filter: TriggerFilter): Promise<readonly PastTrigger[]> {
     return (await this.#query(planFindTriggers(filter))).map((row) => ({
       ...triggerOf(row),
-      dialled: text(row['dialled']),
-      caller: text(row['caller']),
+      ...numbersOf(row, this.#options.dataKey),
       openedWallMs: Number(row['opened_wall_ms']),
     }));
   }

@@ -3,6 +3,7 @@ import type { Row, Statement } from '../store-port.js';
 import type { CallbackRecord } from './cdr-port.js';
 import { RqliteCallbacks, type RqliteCallbacksOptions } from './rqlite-callbacks.js';
 import type { CutOffCall, LoginRecord, SiteRecoveryPort } from './site-recovery-port.js';
+import type { DataKeyPort } from '../data-key-port.js';
 
 const OF_NODES = 'node IN (SELECT value FROM json_each(?))';
 const CUT_OFF = `SELECT call_id, direction, caller, department, priority, is_emergency, opened_wall_ms,
@@ -15,10 +16,13 @@ function textOrNull(value: unknown): string | null {
   return typeof value === 'string' ? value : null;
 }
 
-function cutOffCallOf(row: Row): CutOffCall {
+function cutOffCallOf(row: Row, dataKey: DataKeyPort): CutOffCall {
   return {
     callId: String(row['call_id']),
-    callbackNumber: row['direction'] === 'inbound' && !row['has_callback'] ? String(row['caller']) : '',
+    callbackNumber:
+      row['direction'] === 'inbound' && !row['has_callback']
+        ? dataKey.decrypt('calls.caller', String(row['caller']))
+        : '',
     department: textOrNull(row['department']),
     priority: Number(row['priority']),
     isEmergency: row['is_emergency'] === 1,
@@ -50,7 +54,9 @@ export class RqliteSiteRecovery implements SiteRecoveryPort {
 
   async findOpenCalls(nodeIds: readonly string[]): Promise<readonly CutOffCall[]> {
     const where = `ended_wall_ms IS NULL AND revision > 0 AND ${OF_NODES} ORDER BY opened_wall_ms`;
-    return (await this.#query([`${CUT_OFF} WHERE ${where}`, JSON.stringify(nodeIds)])).map(cutOffCallOf);
+    return (await this.#query([`${CUT_OFF} WHERE ${where}`, JSON.stringify(nodeIds)])).map((row) =>
+      cutOffCallOf(row, this.#options.dataKey),
+    );
   }
 
   async findLastWriteWallMs(nodeIds: readonly string[]): Promise<number> {
@@ -65,7 +71,9 @@ export class RqliteSiteRecovery implements SiteRecoveryPort {
   ): Promise<readonly CutOffCall[]> {
     const where = "opened_wall_ms >= ? AND revision >= ? AND node = ? AND end_reason = 'processDied'";
     const values = [Math.floor(openedWallMs), Math.floor(closedWallMs), nodeId];
-    return (await this.#query([`${CUT_OFF} WHERE ${where}`, ...values])).map(cutOffCallOf);
+    return (await this.#query([`${CUT_OFF} WHERE ${where}`, ...values])).map((row) =>
+      cutOffCallOf(row, this.#options.dataKey),
+    );
   }
 
   #query(statement: Statement): Promise<readonly Row[]> {

@@ -38,7 +38,7 @@ export interface AccountRecord {
   readonly isPasswordGiven?: boolean;
   /** Undefined for a local account. */
   readonly origin?: AccountOrigin;
-  /** In base 32. Undefined until the user has enrolled. */
+  /** In base 32, encrypted with the site data key. Undefined until the user has enrolled. */
   readonly totpKey?: string;
   readonly passkeys: readonly PasskeyRecord[];
   /** For an API account: the SHA-256 of its API key, in hexadecimal. */

@@ -3,6 +3,9 @@ import type { Box } from '../../../ops/lab/box.js';
 import { assert } from '../assert.js';
 import { notYet, waitFor } from '../wait.js';
 import { requestStore, type SiteNodeId } from './test-box.js';
+import { DataKey } from '../../../cluster/store/data-key.js';
+import type { Statement } from '../../../cluster/store/store-port.js';
+import { LATEST_NUMBERS, withPlainNumbers } from '../../../ops/cli/plain-numbers.js';
 
 export type Rows = readonly (readonly unknown[])[];
 
@@ -12,9 +15,19 @@ export type Rows = readonly (readonly unknown[])[];
  */
 const WRITE_TIMEOUT_MS = 15_000;
 
-/** Runs a query through `node` with strong consistency and returns the rows. */
+/**
+ * Runs a query through `node` with strong consistency and returns the rows. The query can read and compare
+ * `calls.caller` and `calls.dialled` as if they were not encrypted.
+ */
 export async function queryStore(box: Box, sql: string, node: SiteNodeId): Promise<Rows> {
-  const response = await requestStore(box, node, { path: 'db/query?level=strong', body: [sql] });
+  if (!/\b(caller|dialled)\b/.test(sql)) return send(box, [sql], node, 'strong');
+  const stored = await send(box, [LATEST_NUMBERS], node, 'strong');
+  const rows = stored.map(([call_id, caller, dialled]) => ({ call_id, caller, dialled }));
+  return send(box, withPlainNumbers(sql, rows, DataKey.parse(box.dataKey)), node, 'weak');
+}
+
+async function send(box: Box, statement: Statement, node: SiteNodeId, level: string): Promise<Rows> {
+  const response = await requestStore(box, node, { path: `db/query?level=${level}`, body: [statement] });
   const { results, error } = JSON.parse(response) as {
     results: readonly { readonly values?: Rows; readonly error?: string }[];
     error?: string;

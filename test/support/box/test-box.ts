@@ -169,15 +169,14 @@ export async function requestStore(
   const script =
     'cd /etc/wardline/pki && exec curl -sS -m 5 --noproxy "*" --cacert ca.pem --cert $0.pem --key $0-key.pem ' +
     '-u "$0:$(cat $0-store-password)" "$@"';
-  const json = body === undefined ? [] : ['-H', 'Content-Type: application/json', '-d', JSON.stringify(body)];
+  const json = body === undefined ? [] : ['-H', 'Content-Type: application/json', '--data-binary', '@-'];
   const target = [
     '--connect-to',
     `::${NODE_ADDRESSES[nodeId] ?? ''}:`,
     `https://store.${nodeId}:4001/${path}`,
   ];
-  return run(diesWithParent(await box.commandOn(nodeId, ['sh', '-c', script, user, ...json, ...target])), {
-    clock,
-  });
+  const command = await box.commandOn(nodeId, ['sh', '-c', script, user, ...json, ...target]);
+  return run(diesWithParent(command), { clock, input: body === undefined ? '' : JSON.stringify(body) });
 }
 
 /** Uses readyz?sync to check that the node has a leader and has applied everything committed before the request. */

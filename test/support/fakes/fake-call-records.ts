@@ -144,7 +144,7 @@ export class FakeCdrs implements CdrPort, CdrReadPort, CallbackReadPort {
     } = filter;
     const found = [...this.#calls.values()]
       .filter(({ openedWallMs }) => openedWallMs >= fromWallMs && openedWallMs <= toWallMs)
-      .filter(({ caller, dialled }) => caller.includes(number) || dialled.includes(number))
+      .filter(({ caller, dialled }) => caller.endsWith(number) || dialled.endsWith(number))
       .filter((call) => department === undefined || this.#departmentsOf(call).includes(department))
       .filter(
         ({ agent, seat }) =>

@@ -41,6 +41,7 @@ import { createTestCa } from '../pki/test-credentials.js';
 import { FakeStore } from '../fakes/fake-store.js';
 import { createFakeAudit } from './fake-audit.js';
 import { FakeIdentityStore } from './fake-identity-store.js';
+import { dataKey } from '../store/test-data-key.js';
 
 export const NODE = { id: 'a', location: 'site', address: '10.77.0.1', serviceAddress: '10.77.0.11' };
 export const FRESH: NodeStatus = {
@@ -187,6 +188,7 @@ function makeIdentity(
     siteId: 'box',
     cache,
     store,
+    dataKey,
     journal: store,
     auditLog: auditOf(setup, store),
     tokens,
@@ -339,6 +341,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
       peers,
       clock,
       log,
+      dataKey,
       records: makeRecords(records, filters),
       prompts,
       store: database,

@@ -13,6 +13,8 @@ import {
 } from '../../../cluster/store/cdr/plan-call-statements.js';
 import { RefusedFile } from '../../../cluster/store/refused-file.js';
 import type { StorePort } from '../../../cluster/store/store-port.js';
+import type { DataKeyPort } from '../../../cluster/store/data-key-port.js';
+import { dataKey as testKey } from './test-data-key.js';
 
 export interface CdrParts {
   readonly outbox: Outbox;
@@ -23,11 +25,12 @@ export interface CdrParts {
 export async function openCdrs(options: {
   readonly folder: string;
   readonly store: StorePort;
+  readonly dataKey?: DataKeyPort;
   readonly clock: Clock;
   readonly log: Log;
   readonly rng: Rng;
 }): Promise<CdrParts> {
-  const { folder, store, clock, log, rng } = options;
+  const { folder, store, dataKey = testKey, clock, log, rng } = options;
   const files = new DiskJournalFiles(folder);
   const outbox = await Outbox.open({ files, clock, log, segmentBytesMax: 256 * 1024 });
   const migrate = async (): Promise<void> => {
@@ -45,5 +48,5 @@ export async function openCdrs(options: {
     combine: combineCallStatements,
     refused: new RefusedFile(files),
   });
-  return { outbox, writer, records: new OutboxCdrs({ outbox, node: 'a', clock, log }) };
+  return { outbox, writer, records: new OutboxCdrs({ dataKey, outbox, node: 'a', clock, log }) };
 }

@@ -19,7 +19,7 @@ const callFilter = {
   number: Type.Optional(
     Type.String({
       pattern: '^\\+?[\\d ()./-]{1,32}$',
-      description: 'Enter part of the phone number.',
+      description: 'Enter the phone number, or at least its last four digits.',
     }),
   ),
   department: Type.Optional(text(64, 'Enter a department ID.')),

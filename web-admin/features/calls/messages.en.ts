@@ -63,6 +63,7 @@ export const en: Record<keyof typeof zh, string> = {
   'records.today': 'Today',
   'records.lastDays': 'Last {days} days',
   'records.number': 'Number',
+  'records.numberHint': 'Last 4+ digits',
   'records.numberWrong': 'Digits only',
   'records.emergencies': 'Emergency only',
   'records.search': 'Search',

@@ -57,6 +57,7 @@ export const zh = {
   'records.today': '今天',
   'records.lastDays': '最近 {days} 天',
   'records.number': '号码',
+  'records.numberHint': '至少末四位',
   'records.numberWrong': '只能输入数字',
   'records.emergencies': '仅急救',
   'records.search': '查询',

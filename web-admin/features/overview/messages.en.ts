@@ -152,6 +152,13 @@ export const en: Record<keyof typeof zh, string> = {
     'The cluster certificate of the panel on node {node} expires in {days} days',
   'alarm.clusterCertificateExpiring.next':
     'Issue new certificates with “wardline ca issue”, copy them into the node’s pki folder, and restart its services.',
+  'alarm.dataKeyMissing':
+    'Node {node} has no site data key: it cannot show callers’ numbers or check 2FA codes',
+  'alarm.dataKeyMissing.next':
+    'Calls are not affected. Issue the node’s files with “wardline ca issue”, copy them into its pki folder, and restart its services.',
+  'alarm.dataKeyWrong': 'The store has data encrypted with key {keys}, which node {node} does not have',
+  'alarm.dataKeyWrong.next':
+    'Calls are not affected. Do not delete any key: put all of them into the data-key files of every node, one per line, and restart the services.',
   'alarm.daemonDown': '{daemon} on node {node} is down',
   'alarm.daemonDown.next': 'It restarts automatically. See Nodes for details.',
   'alarm.trunkDown': 'Trunk {trunk} is unreachable (nodes: {nodes})',

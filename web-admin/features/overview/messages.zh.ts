@@ -123,6 +123,12 @@ export const zh = {
   'alarm.clusterCertificateExpiring': '节点 {node} 管理后台的集群证书将在 {days} 天后过期',
   'alarm.clusterCertificateExpiring.next':
     '请用“wardline ca issue”签发新证书，复制到该节点的 pki 目录后重启其服务。',
+  'alarm.dataKeyMissing': '节点 {node} 缺少站点数据密钥，无法显示来电号码或校验动态验证码',
+  'alarm.dataKeyMissing.next':
+    '通话不受影响。请用“wardline ca issue”签发该节点的文件，复制到其 pki 目录后重启服务。',
+  'alarm.dataKeyWrong': '数据库中有用密钥 {keys} 加密的数据，但节点 {node} 没有该密钥',
+  'alarm.dataKeyWrong.next':
+    '通话不受影响。请勿删除任何密钥：将所有密钥逐行写入各节点的 data-key 文件后重启服务。',
   'alarm.daemonDown': '节点 {node} 的 {daemon} 服务已停止',
   'alarm.daemonDown.next': '服务将自动重启，详见“节点”页。',
   'alarm.trunkDown': '中继 {trunk} 不可达（节点 {nodes}）',

@@ -17,7 +17,7 @@ export function badField(path: string, problem: string, fix: string): Error {
 
 /** Searches the recordings that the account may see. */
 export async function findVisible(
-  { store, live }: RouteParts,
+  { store, dataKey, live }: RouteParts,
   account: AccountRecord,
   filter: RecordingFilter,
 ): Promise<readonly Recording[]> {
@@ -25,7 +25,7 @@ export async function findVisible(
   const { numberPlan } = directory;
   const { number } = filter;
   const scope = callerScopeOf(account);
-  const found = await findRecordings(store, {
+  const found = await findRecordings(store, dataKey, {
     ...filter,
     number: number === undefined || numberPlan === undefined ? number : commonDigits(number, numberPlan),
     scope:

@@ -129,7 +129,10 @@ export const RECORDINGS_API = {
         to: Type.Optional(wallMs),
         callId: Type.Optional(callId),
         number: Type.Optional(
-          Type.String({ pattern: '^\\+?[\\d ()./-]{1,32}$', description: 'Enter part of the phone number.' }),
+          Type.String({
+            pattern: '^\\+?[\\d ()./-]{1,32}$',
+            description: 'Enter the phone number, or at least its last four digits.',
+          }),
         ),
         agent: Type.Optional(text(64, 'Enter an agent number.')),
         department: Type.Optional(department),

@@ -2,6 +2,8 @@
 import { QUEUEING_STEPS, type CallHandlers } from '../../../cluster/store/cdr/cdr-read-port.js';
 import type { SqlValue, StorePort } from '../../../cluster/store/store-port.js';
 import type { RecordingView } from './api.js';
+import type { DataKeyPort } from '../../../cluster/store/data-key-port.js';
+import { endingIn, showNumber } from '../../../cluster/store/cdr/call-numbers.js';
 
 const QUERY_TIMEOUT_MS = 5000;
 /** Bounds the index scan for recordings that started before the searched range and reach into it. */
@@ -67,7 +69,7 @@ interface IndexRow {
 type IndexedPart = Recording['parts'][number] & Pick<Recording, 'retentionClass'>;
 type Condition = readonly [sql: string, ...parameters: readonly SqlValue[]];
 
-function conditionsOf(filter: RecordingFilter): readonly Condition[] {
+function conditionsOf(filter: RecordingFilter, dataKey: DataKeyPort): readonly Condition[] {
   const given = <T>(value: T | undefined, condition: (value: T) => Condition): readonly Condition[] =>
     value === undefined ? [] : [condition(value)];
   const twice = (ids: readonly string[]): readonly string[] => [JSON.stringify(ids), JSON.stringify(ids)];
@@ -80,7 +82,7 @@ function conditionsOf(filter: RecordingFilter): readonly Condition[] {
     ]),
     ...given(filter.to, (to) => ['head.started_wall_ms <= ?', to]),
     ...given(filter.callId, (callId) => ['head.call_id = ?', callId]),
-    ...given(filter.number, (number) => ['(instr(caller, ?) > 0 OR instr(dialled, ?) > 0)', number, number]),
+    ...given(filter.number, (number) => endingIn(dataKey, number)),
     ...given(filter.agent, (agent) => ['agent = ?', agent]),
     ...given(filter.department, (department) => [OF_DEPARTMENTS, ...twice([department])]),
     ...given(filter.emergency, (emergency) => ['IFNULL(is_emergency, 0) = ?', Number(emergency)]),
@@ -98,7 +100,7 @@ function conditionsOf(filter: RecordingFilter): readonly Condition[] {
   ];
 }
 
-function recordingOf(row: IndexRow): Recording {
+function recordingOf(row: IndexRow, dataKey: DataKeyPort): Recording {
   const { caller, dialled, department, agent } = row;
   const parts = (JSON.parse(row.parts) as IndexedPart[]).sort((a, b) => a.startedWallMs - b.startedWallMs);
   const departments = [department, ...(JSON.parse(row.queued_in) as (string | null)[])];
@@ -114,7 +116,15 @@ function recordingOf(row: IndexRow): Recording {
     retentionClass: CLASS_ORDER.findLast((name) => classes.includes(name)) ?? classes[0] ?? '',
     copies: (parts[0]?.copies ?? []).filter((holder) => parts.every(({ copies }) => copies.includes(holder))),
     call:
-      caller === null ? null : { caller, dialled, department, agent, isEmergency: row.is_emergency === 1 },
+      caller === null
+        ? null
+        : {
+            caller: showNumber(dataKey, 'calls.caller', caller),
+            dialled: showNumber(dataKey, 'calls.dialled', dialled),
+            department,
+            agent,
+            isEmergency: row.is_emergency === 1,
+          },
     parts,
     departments: [...new Set(departments.filter((id) => id !== null))],
     seat: row.seat,
@@ -127,9 +137,10 @@ function recordingOf(row: IndexRow): Recording {
  */
 export async function findRecordings(
   store: StorePort,
+  dataKey: DataKeyPort,
   filter: RecordingFilter,
 ): Promise<readonly Recording[]> {
-  const conditions = conditionsOf(filter);
+  const conditions = conditionsOf(filter, dataKey);
   const where = [SELECT, ...conditions.map(([sql]) => sql)].join(' AND ');
   const rows = await store.query(
     [
@@ -140,5 +151,5 @@ export async function findRecordings(
     'none',
     QUERY_TIMEOUT_MS,
   );
-  return (rows as unknown as readonly IndexRow[]).map(recordingOf);
+  return (rows as unknown as readonly IndexRow[]).map((row) => recordingOf(row, dataKey));
 }

@@ -81,7 +81,7 @@ const FIXES: Readonly<Record<string, string>> = {
   'Enter the target exactly as it is listed.': '请填写与列表中完全一致的操作对象。',
   'Enter wallMs:index:logId of the last entry received.': '请填写已获取的最后一条记录的 wallMs:index:logId。',
   // Calls, nodes, trunks, prompts.
-  'Enter part of the phone number.': '请输入完整或部分号码。',
+  'Enter the phone number, or at least its last four digits.': '请输入完整号码，或至少末四位。',
   'Enter a call ID.': '请填写通话编号。',
   'Enter the ID of the last entry received, or leave it empty.': '请填写已获取的最后一条记录的编号，或留空。',
   'Enter what the caller says, in at most 500 characters.': '请输入来电人的描述，最多 500 个字符。',

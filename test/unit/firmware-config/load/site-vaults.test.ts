@@ -9,6 +9,7 @@ import { createClusterCa } from '../../../../firmware-config/secrets/cluster-ca.
 import { planServices } from '../../../../firmware-config/services/plan-services.js';
 import type { Problem } from '../../../../firmware-config/validate/problems.js';
 import { assert, spec } from '../../../support/spec.js';
+import { createDataKeyFile } from '../../../../cluster/base/data-key-file.js';
 
 function invalidFields(...vaults: object[]): string[] {
   try {
@@ -36,7 +37,14 @@ spec('key vaults of a site', (it) => {
       planServices(site, { ...host, nodeId }).map(({ name }) => name);
     assert.equal(names('v'), ['vault']);
     assert.not.ok(names('a').includes('vault'));
-    const pki = renderPki({ site, hostId: 'v', ca: createClusterCa('test'), folder: '', nowWallMs: 0 });
+    const pki = renderPki({
+      site,
+      dataKey: createDataKeyFile(),
+      hostId: 'v',
+      ca: createClusterCa('test'),
+      folder: '',
+      nowWallMs: 0,
+    });
     const secrets = [...renderNode(site, host, undefined), ...pki].filter(({ isSecret }) => isSecret);
     assert.equal(
       secrets.map(({ path }) => path),

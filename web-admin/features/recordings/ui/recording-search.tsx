@@ -78,7 +78,7 @@ function SearchForm({ first, search, children }: SearchFormProps): ReactNode {
         label={t('records.number')}
         rules={[{ pattern: /^\+?[\d ()./-]*$/, message: t('records.numberWrong') }]}
       >
-        <Input allowClear maxLength={32} className="input-short" />
+        <Input allowClear maxLength={32} placeholder={t('records.numberHint')} className="input-short" />
       </Form.Item>
       <Form.Item name="department" label={t('calls.department')}>
         <Select

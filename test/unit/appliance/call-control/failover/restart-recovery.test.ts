@@ -14,6 +14,7 @@ import { OutboxCdrs } from '../../../../../cluster/store/cdr/outbox-cdrs.js';
 import { FakeLiveRecords } from '../../../../support/fakes/fake-live-records.js';
 import { FakeOutbox } from '../../../../support/fakes/fake-outbox.js';
 import { assert, spec } from '../../../../support/spec.js';
+import { dataKey } from '../../../../support/store/test-data-key.js';
 
 const CALL = {
   sipCallId: 's',
@@ -135,6 +136,7 @@ spec('closeLeftOver', (it) => {
   it('releases the CDR of a call that the partner has, also for the next process', async () => {
     const open = (outbox: FakeOutbox): OutboxCdrs =>
       new OutboxCdrs({
+        dataKey,
         outbox,
         node: 'a',
         clock: new FakeClock(),

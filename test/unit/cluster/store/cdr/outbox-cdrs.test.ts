@@ -5,6 +5,7 @@ import { OutboxCdrs } from '../../../../../cluster/store/cdr/outbox-cdrs.js';
 import type { CallEntries, CallRow } from '../../../../../cluster/store/cdr/plan-call-statements.js';
 import { FakeOutbox } from '../../../../support/fakes/fake-outbox.js';
 import { assert, spec } from '../../../../support/spec.js';
+import { dataKey } from '../../../../support/store/test-data-key.js';
 
 const log = openLog({ name: 'test', level: 'silent' });
 const START_MS = 1_700_000_000_000;
@@ -25,7 +26,7 @@ interface Bench {
 }
 
 function openBench(outbox = new FakeOutbox(), clock = new FakeClock()): Bench {
-  return { clock, outbox, records: new OutboxCdrs({ outbox, node: 'a', clock, log }) };
+  return { clock, outbox, records: new OutboxCdrs({ outbox, dataKey, node: 'a', clock, log }) };
 }
 
 function calls({ outbox }: Bench): CallEntries['call'][] {

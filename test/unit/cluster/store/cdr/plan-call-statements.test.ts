@@ -14,6 +14,7 @@ const ROW: CallRow = {
   direction: 'inbound',
   caller: '1',
   dialled: '2',
+  number_hashes: null,
   department: null,
   priority: 0,
   is_emergency: 1,

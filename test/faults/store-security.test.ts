@@ -30,6 +30,7 @@ import { projectRoot } from '../support/project-files.js';
 import { assert, assertRejects, spec, type TestContext } from '../support/spec.js';
 import { makeFolder } from '../support/store/make-folder.js';
 import { waitFor } from '../support/wait.js';
+import { createDataKeyFile } from '../../cluster/base/data-key-file.js';
 
 const clock = new RealClock();
 const DEADLINE_MS = 5000;
@@ -47,7 +48,16 @@ function makeNode(t: TestContext, nodeId: string): NodeConfig {
 }
 
 function issue(node: NodeConfig, nowWallMs = clock.wallMs()): Promise<void> {
-  return writeRendered(renderPki({ site, hostId: node.nodeId, ca, folder: pkiFolder(node), nowWallMs }));
+  return writeRendered(
+    renderPki({
+      site,
+      dataKey: createDataKeyFile(),
+      hostId: node.nodeId,
+      ca,
+      folder: pkiFolder(node),
+      nowWallMs,
+    }),
+  );
 }
 
 function start(t: TestContext, program: string, args: readonly string[]): ChildProcessWithoutNullStreams {

@@ -1,0 +1,78 @@
+/**
+ * How telephone numbers are stored: encrypted, with keyed hashes of their last 4 to 11 digits for searching. All forms of
+ * a number end in the same digits, so the hashes do not depend on the number plan. docs/adr/0054 says what they reveal.
+ */
+import { isOperatingError } from '../../base/errors.js';
+import type { DataKeyPort, EncryptedField } from '../data-key-port.js';
+import type { Statement } from '../store-port.js';
+
+const ENDING_DIGITS_MIN = 4;
+/** The length of a mobile number in China. */
+const ENDING_DIGITS_MAX = 11;
+
+function lastDigits(number: string): string {
+  return number.replace(/\D/g, '').slice(-ENDING_DIGITS_MAX);
+}
+
+/** A shorter number, such as 120, has only itself as an ending. */
+function endingsOf(number: string): readonly string[] {
+  const digits = lastDigits(number);
+  const count = Math.max(1, digits.length - ENDING_DIGITS_MIN + 1);
+  return digits === '' ? [] : Array.from({ length: count }, (_, start) => digits.slice(start));
+}
+
+/**
+ * Without the key the number stays readable, because a CDR must not be lost. The panel encrypts it later
+ * (field-upkeep.ts).
+ */
+export function encryptNumber(dataKey: DataKeyPort, field: EncryptedField, number: string): string {
+  return dataKey.isLoaded ? dataKey.encrypt(field, number) : number;
+}
+
+export interface NumberColumns {
+  readonly caller: string;
+  readonly dialled: string;
+  /** Null, or absent in an older journal, while the two numbers are not encrypted. */
+  readonly number_hashes?: string | null;
+}
+
+export function encryptCallNumbers(
+  dataKey: DataKeyPort,
+  caller: string,
+  dialled: string,
+): Required<NumberColumns> {
+  if (!dataKey.isLoaded) return { caller, dialled, number_hashes: null };
+  const endings = new Set([...endingsOf(caller), ...endingsOf(dialled)]);
+  return {
+    caller: dataKey.encrypt('calls.caller', caller),
+    dialled: dataKey.encrypt('calls.dialled', dialled),
+    // Sorted, so that the position of a hash does not show the length of its ending.
+    number_hashes: [...endings]
+      .map((ending) => dataKey.hashes(ending)[0])
+      .toSorted()
+      .join(' '),
+  };
+}
+
+/** Decrypts a number for display. One that cannot be decrypted shows the error code, so that it hides no other call. */
+export function showNumber(dataKey: DataKeyPort, field: EncryptedField, stored: string): string {
+  try {
+    return dataKey.decrypt(field, stored);
+  } catch (error) {
+    if (!isOperatingError(error)) throw error;
+    return `(${error.code})`;
+  }
+}
+
+/**
+ * Returns the SQL condition for calls whose caller or dialled number ends in `number`.
+ * @throws DATA_KEY_MISSING
+ */
+export function endingIn(dataKey: DataKeyPort, number: string): Statement {
+  const digits = lastDigits(number);
+  if (digits === '') return ['0'];
+  const hashes = dataKey.hashes(digits);
+  const isHashed = hashes.map(() => 'instr(number_hashes, ?) > 0').join(' OR ');
+  const isPlain = 'number_hashes IS NULL AND (instr(caller, ?) > 0 OR instr(dialled, ?) > 0)';
+  return [`(${isHashed} OR (${isPlain}))`, ...hashes, digits, digits];
+}

@@ -1,0 +1,19 @@
+/** Field encryption with the site data key (docs/adr/0054). */
+
+/** The encrypted fields. A ciphertext is valid only in the field for which it was made. */
+export type EncryptedField =
+  'accounts.totpKey' | 'calls.caller' | 'calls.dialled' | 'call_steps.number' | 'queue_entries.number';
+
+export interface DataKeyPort {
+  /** False if the key could not be loaded. The methods then throw DATA_KEY_MISSING. */
+  readonly isLoaded: boolean;
+  /** Returns `enc:<key ID>:<base64url>`, which differs each time. */
+  encrypt(field: EncryptedField, text: string): string;
+  /**
+   * A value that is not encrypted yet is returned as it is, even without the key.
+   * @throws DATA_KEY_WRONG, DATA_KEY_DAMAGED_VALUE
+   */
+  decrypt(field: EncryptedField, stored: string): string;
+  /** Returns a keyed hash of 48 bits for each key. Store the first, and search for all. */
+  hashes(text: string): readonly string[];
+}

@@ -1,0 +1,137 @@
+/**
+ * Encrypts the fields that an older release, or a node without the data key, stored in clear, and notices when the nodes
+ * have different keys. Each update applies only if the row is unchanged, so it is safe beside any other writer.
+ */
+import type { Clock } from '../base/clock.js';
+import type { Log } from '../base/log.js';
+import { PersistentErrorLog } from '../base/persistent-error-log.js';
+import { encryptCallNumbers } from './cdr/call-numbers.js';
+import type { DataKey } from './data-key.js';
+import type { AccountRecord } from './identity/identity-port.js';
+import { IN_CLEAR } from './migrations.js';
+import type { Row, Statement, StorePort } from './store-port.js';
+
+export interface FieldUpkeepOptions {
+  readonly store: StorePort;
+  readonly dataKey: DataKey;
+  /** Whether this node converts rows at the moment. Every node checks its key. */
+  readonly isOurs: () => boolean;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+const DEADLINE_MS = 5000;
+/** Kept small because a write blocks all others. */
+const BATCH = 200;
+const BUSY_PAUSE_MS = 500;
+const IDLE_PAUSE_MS = 15_000;
+
+const TOTP = "json_extract(json, '$.totpKey')";
+const KEYS_IN_USE = `SELECT DISTINCT substr(value, 5, 8) AS id FROM (
+  SELECT * FROM (SELECT iif(number_hashes IS NULL, '', caller) AS value FROM calls ORDER BY opened_wall_ms DESC LIMIT 1000)
+  UNION ALL SELECT ${TOTP} FROM accounts) WHERE value GLOB 'enc:*'`;
+
+interface Conversion {
+  readonly find: string;
+  readonly plan: (row: Row, dataKey: DataKey) => Statement;
+}
+
+const CONVERSIONS: readonly Conversion[] = [
+  {
+    find: `SELECT json FROM accounts WHERE ${TOTP} NOT GLOB 'enc:*'`,
+    // The new revision makes each panel replace the copy in its cache file.
+    plan: (row, dataKey) => {
+      const json = String(row['json']);
+      const account = JSON.parse(json) as AccountRecord;
+      const revision = account.revision + 1;
+      const totpKey = dataKey.encrypt('accounts.totpKey', account.totpKey ?? '');
+      const sql = 'UPDATE accounts SET revision = ?, json = ? WHERE account_id = ? AND json = ?';
+      return [sql, revision, JSON.stringify({ ...account, totpKey, revision }), account.accountId, json];
+    },
+  },
+  {
+    find: `SELECT call_id, revision, caller, dialled FROM calls WHERE ${IN_CLEAR.calls}`,
+    plan: (row, dataKey) => {
+      const { caller, dialled, number_hashes } = encryptCallNumbers(
+        dataKey,
+        String(row['caller']),
+        String(row['dialled']),
+      );
+      const sql =
+        'UPDATE calls SET caller = ?, dialled = ?, number_hashes = ? WHERE call_id = ? AND revision = ?';
+      return [sql, caller, dialled, number_hashes, String(row['call_id']), Number(row['revision'])];
+    },
+  },
+  {
+    find: `SELECT call_id, node, step_no, json_extract(detail, '$.number') AS number FROM call_steps WHERE ${IN_CLEAR.steps}`,
+    plan: (row, dataKey) => [
+      "UPDATE call_steps SET detail = json_set(detail, '$.number', ?) WHERE call_id = ? AND node = ? AND step_no = ?",
+      dataKey.encrypt('call_steps.number', String(row['number'])),
+      String(row['call_id']),
+      String(row['node']),
+      Number(row['step_no']),
+    ],
+  },
+  {
+    find: `SELECT entry_id, number FROM queue_entries WHERE ${IN_CLEAR.callbacks}`,
+    plan: (row, dataKey) => [
+      'UPDATE queue_entries SET number = ? WHERE entry_id = ? AND number = ?',
+      dataKey.encrypt('queue_entries.number', String(row['number'])),
+      String(row['entry_id']),
+      String(row['number']),
+    ],
+  },
+];
+
+export class FieldUpkeep {
+  readonly #options: FieldUpkeepOptions;
+  #unknownKeyIds: readonly string[] = [];
+
+  constructor(options: FieldUpkeepOptions) {
+    this.#options = options;
+  }
+
+  /** IDs of the keys that the accounts or the latest 1,000 calls use and that this node lacks. */
+  get unknownKeyIds(): readonly string[] {
+    return this.#unknownKeyIds;
+  }
+
+  /** Repeats `turn` until `stop` is aborted. Never rejects. */
+  async run(stop: AbortSignal): Promise<void> {
+    const { clock, log } = this.#options;
+    const errorLog = new PersistentErrorLog(clock);
+    while (!stop.aborted) {
+      let hasMore = false;
+      try {
+        hasMore = await this.turn();
+        errorLog.end();
+      } catch (error) {
+        if (errorLog.isDue()) log.warn({ err: error }, 'cannot check the store for unencrypted fields');
+      }
+      await clock.sleep(hasMore ? BUSY_PAUSE_MS : IDLE_PAUSE_MS, stop).catch(() => undefined);
+    }
+  }
+
+  /**
+   * Checks the key, then converts one batch of each table. Nothing is converted while this node's key may be wrong.
+   * @returns Whether there may be more to convert.
+   * @throws The store's error.
+   */
+  async turn(): Promise<boolean> {
+    const { store, dataKey, isOurs, log } = this.#options;
+    if (!dataKey.isLoaded) return false;
+    const inUse = await store.query([KEYS_IN_USE], 'none', DEADLINE_MS);
+    this.#unknownKeyIds = inUse.map((row) => String(row['id'])).filter((id) => !dataKey.ids.includes(id));
+    if (this.#unknownKeyIds.length > 0 || !isOurs()) return false;
+    const statements: Statement[] = [];
+    for (const { find, plan } of CONVERSIONS) {
+      const rows = await store.query([`${find} LIMIT ?`, BATCH], 'weak', DEADLINE_MS);
+      statements.push(...rows.map((row) => plan(row, dataKey)));
+    }
+    if (statements.length === 0) return false;
+    await store.execute(statements, DEADLINE_MS);
+    const hasMore = statements.length >= BATCH;
+    if (!hasMore) log.info('encrypted the last fields that were stored in clear');
+    return hasMore;
+  }
+}
