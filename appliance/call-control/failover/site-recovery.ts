@@ -10,6 +10,7 @@
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
+import type { CallbackRecord } from '../../../cluster/store/cdr/cdr-port.js';
 import type { OutboxCdrs } from '../../../cluster/store/cdr/outbox-cdrs.js';
 import {
   ANY_HOME_NODE,
@@ -173,7 +174,7 @@ export class SiteRecovery {
   }
 
   async #read(): Promise<void> {
-    const { store, control, lostNodeIds, node, clock, log } = this.#options;
+    const { store, control, lostNodeIds, node, clock } = this.#options;
     // One node of the site takes the calls over: the holder of its first address.
     const [firstNodeId = node] = control.seats.nodes;
     const isFirst = control.seats.isHolder(firstNodeId);
@@ -188,28 +189,39 @@ export class SiteRecovery {
     if (!this.#isInService) return;
     if (this.#isReadDue && this.#hasRoleChanged) this.#readUntilMs = clock.monotonicMs() + READ_WINDOW_MS;
     this.#isReadDue = false;
-    const recovered = (this.#recovered ??= { logins: 0, callbacks: 0, closedCdrs: 0 });
-    const before = recovered.callbacks + recovered.closedCdrs;
-    const homeNodeId = control.seats.nodes.find((id) => control.seats.isHolder(id)) ?? node;
-    const newRequests = requests.filter(({ entryId }) => this.#take(entryId));
-    const newOpen = open.filter(({ callId }) => this.#take(callId));
-    const cutOff = [...newOpen, ...orphans.filter(({ callId }) => this.#take(callId))];
-    // Emergencies are queued first, because a free agent is offered the first entry at once.
-    for (const isEmergency of [true, false]) {
-      for (const request of newRequests)
-        if ((request.trigger !== undefined) === isEmergency)
-          control.callbacks.restoreFromStore(request, homeNodeId);
-      for (const call of cutOff)
-        if (call.isEmergency === isEmergency && this.#callBack(call, homeNodeId)) recovered.callbacks += 1;
-    }
-    // The CDRs are closed after their callbacks are recorded, so that a crash in between loses no callback.
-    for (const { callId } of newOpen) this.#options.records.closeCutOff(callId, lostWallMs);
-    recovered.callbacks += newRequests.length;
-    recovered.closedCdrs += newOpen.length;
+    this.#takeOver(
+      requests.filter(({ entryId }) => this.#take(entryId)),
+      open.filter(({ callId }) => this.#take(callId)),
+      orphans.filter(({ callId }) => this.#take(callId)),
+      lostWallMs,
+    );
     for (const login of logins) this.#logins.set(login.seatId, login);
     this.#restoreLogins();
-    if (recovered.callbacks + recovered.closedCdrs > before)
-      log.warn({ ...recovered }, 'took over calls from the store');
+  }
+
+  #takeOver(
+    requests: readonly CallbackRecord[],
+    open: readonly CutOffCall[],
+    orphans: readonly CutOffCall[],
+    lostWallMs: number,
+  ): void {
+    const { control, records, node, log } = this.#options;
+    const homeNodeId = control.seats.nodes.find((id) => control.seats.isHolder(id)) ?? node;
+    let callbacks = requests.length;
+    // Emergencies are queued first, because a free agent is offered the first entry at once.
+    for (const isEmergency of [true, false]) {
+      for (const request of requests.filter(({ trigger }) => (trigger !== undefined) === isEmergency))
+        control.callbacks.restoreFromStore(request, homeNodeId);
+      for (const call of [...open, ...orphans].filter((one) => one.isEmergency === isEmergency))
+        if (this.#callBack(call, homeNodeId)) callbacks += 1;
+    }
+    // The CDRs are closed after their callbacks are recorded, so that a crash in between loses no callback.
+    for (const { callId } of open) records.closeCutOff(callId, lostWallMs);
+    this.#recovered ??= { logins: 0, callbacks: 0, closedCdrs: 0 };
+    this.#recovered.callbacks += callbacks;
+    this.#recovered.closedCdrs += open.length;
+    if (callbacks + open.length > 0)
+      log.warn({ callbacks, closedCdrs: open.length }, 'took over calls from the store');
   }
 
   /** Finds the calls that this node had when the site lost power. Restart recovery has closed their CDRs. */
