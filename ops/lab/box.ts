@@ -23,7 +23,7 @@ import type { DerivedCertificate } from '../../firmware-config/secrets/determini
 import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
 import type { CallControlContract } from '../../cluster/contracts/call-control.js';
 import type { ArgsOf, MethodName, ResultOf } from '../../cluster/contracts/contract.js';
-import type { NodeServiceStatus } from '../../cluster/contracts/node-service.js';
+import type { NodeServiceContract, NodeServiceStatus } from '../../cluster/contracts/node-service.js';
 import type { SipEngineContract } from '../../cluster/contracts/sip-engine.js';
 import { opsErrors } from '../errors.js';
 import { BoxNetwork } from './box-network.js';
@@ -296,6 +296,18 @@ export class Box {
     ...args: ArgsOf<SipEngineContract[Name]>
   ): Promise<ResultOf<SipEngineContract[Name]>> {
     return this.#getOn(nodeId).requestEngine(method, ...args);
+  }
+
+  /**
+   * Calls an RPC method of a node's node service.
+   * @throws The method's operational error, or LAB_NODE_OFF.
+   */
+  requestNode<Name extends MethodName<NodeServiceContract>>(
+    nodeId: string,
+    method: Name,
+    ...args: ArgsOf<NodeServiceContract[Name]>
+  ): Promise<ResultOf<NodeServiceContract[Name]>> {
+    return this.#getOn(nodeId).requestNodeService(method, ...args);
   }
 
   /** Returns the status that a node's node service reports. */
