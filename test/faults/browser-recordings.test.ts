@@ -140,6 +140,7 @@ spec('recordings in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await approver.page.getByRole('link', { name: /Approvals\s*1/ }).waitFor();
     await button(approver, 'Review').waitFor();
     await check(approver, 'recording-review-en');
+    assert.match(await approver.page.getByRole('main').innerText(), /Compliance broke glass for call/);
     await button(approver, 'Review').click();
     await approver.page.getByLabel('Finding').fill('Justified');
     await button(approver, 'Save').click();
@@ -155,6 +156,7 @@ spec('recordings in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await check(officer, 'recording-range-en');
     await button(officer, 'Submit').click();
     await approver.page.getByText('Every recording from').waitFor();
+    assert.match(await approver.page.locator('.recording-request').first().innerText(), /All departments/);
     await page.getByRole('tab', { name: 'Policies' }).click();
     await page.getByText('No role can listen without a valid grant').waitFor();
     await check(officer, 'recording-policies-en');
