@@ -79,7 +79,8 @@ const EVERY_ADDRESS = '0.0.0.0';
 const STOP_TIMEOUT_MS = 2000;
 const STORE_TIMEOUT_MS = 3000;
 const RECORDS_TIMEOUT_MS = 5000;
-const SERVICE_TIMEOUT_MS = 10_000;
+/** A playback begins with `parts` and `status`, so their deadline is how long a user waits for a host that has just failed. */
+const SERVICE_DEADLINES = { deadlineMs: 10_000, methodDeadlinesMs: { parts: 3000, status: 3000 } };
 const GATHER_MS = 200;
 
 interface Parts extends Configs {
@@ -254,7 +255,7 @@ function openServices(
           if (current?.credentials !== credentials)
             current = {
               credentials,
-              client: mtlsClient({ ...target, credentials, deadlineMs: SERVICE_TIMEOUT_MS }),
+              client: mtlsClient({ ...target, credentials, ...SERVICE_DEADLINES }),
             };
           return current.client(method, params);
         });

@@ -107,6 +107,8 @@ export interface MtlsClientOptions {
   readonly port: number;
   /** For each call, including the connection setup. */
   readonly deadlineMs: number;
+  /** Overrides `deadlineMs`, keyed by method. */
+  readonly methodDeadlinesMs?: Readonly<Record<string, number>>;
 }
 
 /**
@@ -114,7 +116,7 @@ export interface MtlsClientOptions {
  * Each call throws the server's `OperatingError`, or PKI_PEER_UNREACHABLE.
  */
 export function mtlsClient<C extends Contract>(options: MtlsClientOptions): Client<C> {
-  const { credentials, address, port, deadlineMs } = options;
+  const { credentials, address, port } = options;
   const peer = formatServiceName(options.peer);
   const agent = new Agent({
     ...credentials,
@@ -125,6 +127,7 @@ export function mtlsClient<C extends Contract>(options: MtlsClientOptions): Clie
   });
   const post = (method: string, params: RpcParams): Promise<unknown> =>
     new Promise((resolve, reject) => {
+      const deadlineMs = options.methodDeadlinesMs?.[method] ?? options.deadlineMs;
       const signal = AbortSignal.timeout(deadlineMs);
       request({ agent, host: address, port, method: 'POST', path: `/${method}`, signal }, (response) => {
         readJson(response).then(resolve, reject);
