@@ -45,6 +45,7 @@ import { reportMediaFlows } from './health/media-flows.js';
 import { Readiness } from './health/readiness.js';
 import { PersistentFailureDetector } from './health/persistent-failure.js';
 import { QuorumMonitor } from './health/quorum-monitor.js';
+import { ReplicaMonitor } from './health/replica-monitor.js';
 import { describeNode, writeNodeReport, type NodeReport } from './health/node-report.js';
 import { requestRestart } from './health/restart-command.js';
 import { RelayStallDetector } from './health/stuck-relay.js';
@@ -323,6 +324,14 @@ function openVoterMonitor({ site, node, clock }: NodeContext): HealthMonitor {
   return new HealthMonitor(probes, clock);
 }
 
+function startReplicaMonitor({ site, node, clock }: NodeContext): ReplicaMonitor {
+  const options = { site, login: storeLogin(node, 'node'), clock };
+  const replicas = site.nodes.map((one) => ({ id: one.id, store: openStoreNode(one, options) }));
+  const monitor = new ReplicaMonitor(replicas, clock);
+  monitor.start();
+  return monitor;
+}
+
 function reportFile({ paths }: Configs['node']): string {
   return `${paths.run}/node/status.json`;
 }
@@ -331,6 +340,7 @@ interface Monitors {
   readonly health: HealthMonitor;
   readonly majority: QuorumMonitor;
   readonly voters: HealthMonitor;
+  readonly replicas: ReplicaMonitor;
   readonly ownership: Ownership | null;
   readonly siteRole: SiteRoleMonitor | undefined;
   /** Null whenever `ownership` is null. */
@@ -339,7 +349,7 @@ interface Monitors {
 
 function describe(
   context: NodeContext,
-  { health, voters, ownership, siteRole, handOver }: Monitors,
+  { health, voters, replicas, ownership, siteRole, handOver }: Monitors,
 ): NodeReport {
   const { own } = context;
   const sole = own.serviceAddress === undefined ? [] : [own.serviceAddress];
@@ -367,6 +377,7 @@ function describe(
     daemons,
     serviceAddresses,
     voters: voters.last.map(({ name, state }) => ({ nodeId: name, isUp: state === 'up' })),
+    replicas: replicas.last,
     isolatedSinceWallMs: siteRole?.isolatedSinceWallMs ?? null,
     isFenced: siteRole?.siteRole === 'fenced',
   };
@@ -520,7 +531,15 @@ async function main(): Promise<void> {
   const live = openRedis(context, configs.site.ports.redisOwn);
   const health = openHealthMonitor(context, live);
   const handOver = ownership === null ? null : new HandOver({ ownership, newMoveId: nextId, log });
-  const monitors = { health, majority, voters: openVoterMonitor(context), ownership, siteRole, handOver };
+  const monitors = {
+    health,
+    majority,
+    voters: openVoterMonitor(context),
+    replicas: startReplicaMonitor(context),
+    ownership,
+    siteRole,
+    handOver,
+  };
   const handlers: Handlers<NodeServiceContract> = {
     confirm: () => {
       siteRole?.confirm();

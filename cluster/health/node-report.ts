@@ -4,6 +4,7 @@
  */
 import { rename, writeFile } from 'node:fs/promises';
 import type { DaemonHealth } from './daemon-probe.js';
+import type { ReplicaStatus } from './replica-monitor.js';
 
 export interface ReportedAddress {
   readonly address: string;
@@ -26,6 +27,8 @@ export interface NodeReport {
   readonly daemons: readonly DaemonHealth[];
   readonly serviceAddresses: readonly ReportedAddress[];
   readonly voters: readonly ReportedVoter[];
+  /** The stores of all nodes, as seen from this node. */
+  readonly replicas?: readonly ReplicaStatus[];
   /** When this node became isolated (cluster/site-role), or null if it is not isolated. */
   readonly isolatedSinceWallMs: number | null;
   /** Whether this node is fenced because the DR site serves the hospital. */

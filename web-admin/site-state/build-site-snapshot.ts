@@ -80,6 +80,17 @@ function stateOfVoter(id: string, seen: SnapshotInput['seen']): SnapshotNode['st
   return ownReports.length === 0 || ownReports.some(({ isUp }) => isUp) ? 'voter' : 'silent';
 }
 
+/** A node whose panel does not answer is still running if the node service of any other node reaches its store. */
+function stateWithoutPanel(id: string, seen: SnapshotInput['seen']): SnapshotNode['state'] {
+  const isRunning = [...seen.values()].some(
+    ({ snapshot: { report }, isAnswering }) =>
+      isAnswering &&
+      report.state === 'fresh' &&
+      report.report.replicas?.some(({ nodeId, isResponding }) => nodeId === id && isResponding) === true,
+  );
+  return isRunning ? 'noPanel' : 'silent';
+}
+
 /** rtpengine uses two ports for each of a call's two legs. */
 const PORTS_PER_CALL = 4;
 
@@ -115,7 +126,7 @@ function nodeOf(
     role,
     address,
     serviceAddress,
-    state: role === 'witness' ? stateOfVoter(id, all) : (report?.state ?? 'silent'),
+    state: role === 'witness' ? stateOfVoter(id, all) : (report?.state ?? stateWithoutPanel(id, all)),
     seenWallMs: seen?.seenWallMs ?? null,
     summary: fresh?.summary ?? '',
     daemons:
@@ -161,14 +172,16 @@ function addressesOf(nodes: readonly SnapshotNode[]): readonly SnapshotAddress[]
     const generations = nodes
       .flatMap(({ serviceAddresses }) => serviceAddresses)
       .flatMap(({ address, generation }) => (address === serviceAddress ? (generation ?? []) : []));
-    const stale = nodes.filter((node) => node.location === location && node.state === 'stale');
+    const stale = nodes.filter(
+      (node) => node.location === location && ['stale', 'noPanel'].includes(node.state),
+    );
     const staleNode = stale.find((node) => node.nodeId === nodeId) ?? stale[0];
     const nodeWithoutPanel = location === 'site' ? findNodeWithoutPanel(nodes) : undefined;
     return [
       {
         homeNodeId: nodeId,
         address: serviceAddress,
-        // A node service crash does not move addresses, so an address that no other node claims is still where it was.
+        // A crash of the node service or the panel moves no address, so an unclaimed address is still where it was.
         holder: (holder ?? nodeWithoutPanel ?? staleNode)?.nodeId ?? null,
         generation: generations.length === 0 ? null : Math.max(...generations),
       },

@@ -115,7 +115,9 @@ function hasLasted(sinceWallMs: number, nowWallMs: number, minMs: number): boole
  */
 export function findNodeWithoutPanel(nodes: readonly SnapshotNode[]): SnapshotNode | undefined {
   const isHeard = nodes.some(({ isLinked }) => isLinked);
-  return isHeard ? nodes.find(({ state, location }) => state === 'silent' && location === 'site') : undefined;
+  return isHeard
+    ? nodes.find(({ state, location }) => ['silent', 'noPanel'].includes(state) && location === 'site')
+    : undefined;
 }
 
 function alarm(
@@ -293,7 +295,8 @@ function silentNodeAlarm({ nodeId, role, seenWallMs }: SnapshotNode, isPanelOnly
 function nodeAlarms(node: SnapshotNode, isPanelOnly: boolean, nowWallMs: number): readonly Alarm[] {
   const { nodeId, state } = node;
   if (state === 'voter') return [];
-  if (state === 'silent') return [silentNodeAlarm(node, isPanelOnly)];
+  if (state === 'silent' || state === 'noPanel')
+    return [silentNodeAlarm(node, isPanelOnly || state === 'noPanel')];
   return [
     ...callPathAlarms(node),
     ...daemonAlarms(node),

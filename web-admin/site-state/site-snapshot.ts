@@ -44,9 +44,9 @@ const NodeView = Type.Object({
   role: Type.String(),
   address: Type.String(),
   serviceAddress: orNull(Type.String()),
-  state: Type.Enum(['fresh', 'stale', 'absent', 'silent', 'voter'], {
+  state: Type.Enum(['fresh', 'stale', 'absent', 'noPanel', 'silent', 'voter'], {
     description:
-      "silent: the node's panel is unreachable from this node, or its store from all other nodes. voter: the node runs only a store, which is responding.",
+      "noPanel: the node's panel is unreachable from this node, but its store responds. silent: neither responds. voter: the node runs only a store, which is responding.",
   }),
   seenWallMs: orNull(wallMs('Time of the last response')),
   summary: text('Human-readable status summary.'),

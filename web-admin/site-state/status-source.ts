@@ -28,12 +28,25 @@ export interface VoterStatus {
   readonly isUp: boolean;
 }
 
+/** A node's store, as the reporting node sees it. cluster/health/replica-monitor.ts describes the fields. */
+export interface ReplicaStatus {
+  readonly nodeId: string;
+  readonly isResponding: boolean;
+  readonly answeredWallMs: number;
+  readonly isLeader: boolean;
+  readonly term: number;
+  readonly appliedIndex: number;
+  readonly behindEntries: number;
+  readonly lagMs: number;
+}
+
 export interface NodeReport {
   /** A human-readable summary. */
   readonly summary?: string;
   readonly daemons: readonly DaemonStatus[];
   readonly serviceAddresses: readonly ServiceAddressStatus[];
   readonly voters?: readonly VoterStatus[];
+  readonly replicas?: readonly ReplicaStatus[];
   /** Since when the node has been isolated; absent if it is not. */
   readonly isolatedSinceWallMs?: number;
   /** The node is restricted because the DR site is serving the hospital. */
@@ -101,6 +114,22 @@ function parseVoter(fields: Fields): VoterStatus | undefined {
   return nodeId === undefined ? undefined : { nodeId, isUp: fields['isUp'] === true };
 }
 
+function parseReplica(fields: Fields): ReplicaStatus | undefined {
+  const nodeId = asText(fields['nodeId']);
+  if (nodeId === undefined) return undefined;
+  const numberOf = (name: string): number => (typeof fields[name] === 'number' ? fields[name] : 0);
+  return {
+    nodeId,
+    isResponding: fields['isResponding'] === true,
+    answeredWallMs: numberOf('answeredWallMs'),
+    isLeader: fields['isLeader'] === true,
+    term: numberOf('term'),
+    appliedIndex: numberOf('appliedIndex'),
+    behindEntries: numberOf('behindEntries'),
+    lagMs: numberOf('lagMs'),
+  };
+}
+
 /**
  * Parses a node report leniently, because an older panel may read a newer node's report. Unknown or invalid fields are
  * dropped.
@@ -114,6 +143,7 @@ export function parseNodeReport(input: unknown): NodeReport {
     daemons: asList(fields['daemons'], parseDaemon),
     serviceAddresses: asList(fields['serviceAddresses'], parseServiceAddress),
     ...(fields['voters'] === undefined ? {} : { voters: asList(fields['voters'], parseVoter) }),
+    ...(fields['replicas'] === undefined ? {} : { replicas: asList(fields['replicas'], parseReplica) }),
     ...(typeof isolatedSinceWallMs === 'number' ? { isolatedSinceWallMs } : {}),
     ...(isFenced === true ? { isFenced: true as const } : {}),
   };

@@ -17,6 +17,7 @@ export const en: Record<keyof typeof zh, string> = {
   'nodeState.fresh': 'Online',
   'nodeState.stale': 'Node service not reporting',
   'nodeState.absent': 'No status yet',
+  'nodeState.noPanel': 'Running; admin service not responding',
   'nodeState.silent': 'Offline',
   'nodeState.voter': 'Quorum vote only',
 

@@ -15,6 +15,7 @@ export const zh = {
   'nodeState.fresh': '在线',
   'nodeState.stale': '节点服务停止上报',
   'nodeState.absent': '尚未上报状态',
+  'nodeState.noPanel': '运行中，管理服务无响应',
   'nodeState.silent': '离线',
   'nodeState.voter': '仅参与仲裁',
 

@@ -20,6 +20,7 @@ import {
   taskAddressesOf,
 } from '../../../../web-admin/site-state/model/serving-site.js';
 import { decideExecutingNode } from '../../../../web-admin/http/primary-site-commands.js';
+import { parseNodeReport } from '../../../../web-admin/site-state/status-source.js';
 import { decideLight } from '../../../../web-admin/site-state/model/decide-light.js';
 import { decideFailureImpact } from '../../../../web-admin/site-state/model/decide-failure-impact.js';
 import { EXAMPLE_DIRECTORY } from '../../../support/browser/example-snapshot.js';
@@ -128,6 +129,26 @@ const withCallbacks = (...queue: readonly ControlEntry[]): SiteSnapshot =>
   siteSnapshot(ALL.map((one) => ({ ...one, control: control({ queue }) })));
 
 const codes = ({ alarms }: SiteSnapshot): readonly string[] => alarms.map(({ code }) => code);
+
+/** Returns the DR node's view while no other panel answers, and its node service reaches the stores in `running`. */
+function seenFromDr(running: readonly string[]): SiteSnapshot {
+  const replicas = ['a', 'b'].map((nodeId) => ({ nodeId, isResponding: running.includes(nodeId) }));
+  const serviceAddresses = [{ address: HELD['d'], isHeld: true }];
+  const report = parseNodeReport({ daemons: [{ name: 'rqlited', state: 'up' }], serviceAddresses, replicas });
+  const own = snapshot('d', { report: { state: 'fresh', reportedAtMs: NOW, report } });
+  return siteSnapshot([...ALL.slice(0, 2), own], ['a', 'b']);
+}
+
+spec('node health without a panel', (it) => {
+  it('reports no outage while the stores of the primary site respond', () => {
+    assert.equal(codes(seenFromDr(['a', 'b'])), ['panelUnreachable', 'panelUnreachable']);
+  });
+
+  it('reports the nodes whose stores are silent too', () => {
+    assert.equal(codes(seenFromDr(['b'])), ['nodeOffline', 'addressFailedOver', 'panelUnreachable']);
+    assert.equal(codes(seenFromDr([])), ['primarySiteDown']);
+  });
+});
 
 spec('site snapshot', (it) => {
   it('has no alarms when all nodes are healthy and every address is on its home node', () => {

@@ -8,6 +8,7 @@ type Severity = 'good' | 'warn' | 'bad' | 'unknown';
 
 export function severityOf(node: SnapshotNode): Severity {
   if (node.state === 'voter') return 'unknown';
+  if (node.state === 'noPanel') return 'warn';
   if (node.state === 'silent' || !node.isControlReachable) return 'bad';
   const hasDown = node.daemons.some(({ state }) => state === 'down');
   return node.state !== 'fresh' || hasDown || !node.isMediaReachable ? 'warn' : 'good';
@@ -24,7 +25,7 @@ function NodeBox({
   const severity = severityOf(node);
   const held = snapshot.addresses.filter(({ holder }) => holder === node.nodeId);
   const up = node.daemons.filter(({ state }) => state === 'up').length;
-  const isSilent = node.state === 'silent' || node.state === 'voter';
+  const isSilent = ['silent', 'noPanel', 'voter'].includes(node.state);
   return (
     <div className={`node-box node-${severity}`}>
       <div className="node-name">

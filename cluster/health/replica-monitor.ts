@@ -1,0 +1,89 @@
+/**
+ * Polls the Raft status of every node's store, to tell which nodes are running and how far each replica is behind. It
+ * runs in the node service, so its results do not depend on any admin process. No failover decision uses them.
+ */
+import type { Clock } from '../base/clock.js';
+import type { RaftStatus } from '../store/rqlite-client.js';
+
+export interface ReplicaStatus {
+  readonly nodeId: string;
+  /** The store has answered within the last few seconds, with or without a leader. */
+  readonly isResponding: boolean;
+  /** The time and content of its last answer. */
+  readonly answeredWallMs: number;
+  readonly isLeader: boolean;
+  readonly term: number;
+  readonly appliedIndex: number;
+  /** Log entries that the last known leader had applied and this replica has not. */
+  readonly behindEntries: number;
+  /** The age of the oldest of those entries, accurate to one poll interval. */
+  readonly lagMs: number;
+}
+
+export interface WatchedReplica {
+  readonly id: string;
+  readonly store: { raftStatus(deadlineMs: number): Promise<RaftStatus> };
+}
+
+const POLL_INTERVAL_MS = 1000;
+/** Allows for a TLS handshake and a retransmission on the WAN. */
+const DEADLINE_MS = 2000;
+/** One missed poll is tolerated. */
+const RESPONDING_MS = 2 * POLL_INTERVAL_MS + DEADLINE_MS;
+const HEADS_MAX = 3600;
+
+export class ReplicaMonitor {
+  readonly #replicas: readonly WatchedReplica[];
+  readonly #clock: Clock;
+  readonly #answers = new Map<string, RaftStatus & { readonly atMs: number }>();
+  /** When the leader was first seen at each index, oldest first. */
+  #heads: { readonly index: number; readonly atMs: number }[] = [];
+
+  constructor(replicas: readonly WatchedReplica[], clock: Clock) {
+    this.#replicas = replicas;
+    this.#clock = clock;
+  }
+
+  /** Omits the stores that have never answered. */
+  get last(): readonly ReplicaStatus[] {
+    const nowMs = this.#clock.monotonicMs();
+    const head = this.#heads.at(-1)?.index ?? 0;
+    return [...this.#answers].map(([nodeId, { state, term, appliedIndex, atMs }]) => ({
+      nodeId,
+      isResponding: nowMs - atMs < RESPONDING_MS,
+      answeredWallMs: Math.round(this.#clock.wallMs() - (nowMs - atMs)),
+      isLeader: state === 'Leader',
+      term,
+      appliedIndex,
+      behindEntries: Math.max(0, head - appliedIndex),
+      lagMs: Math.round(nowMs - (this.#heads.find(({ index }) => index > appliedIndex)?.atMs ?? nowMs)),
+    }));
+  }
+
+  /** Polls each store independently, for the life of the process. */
+  start(): void {
+    for (const replica of this.#replicas) void this.#pollLoop(replica);
+  }
+
+  async #pollLoop({ id, store }: WatchedReplica): Promise<void> {
+    for (;;) {
+      const status = await store.raftStatus(DEADLINE_MS).catch(() => undefined);
+      const atMs = this.#clock.monotonicMs();
+      if (status !== undefined) this.#answers.set(id, { ...status, atMs });
+      if (status?.state === 'Leader') this.#noteHead(status.appliedIndex, atMs);
+      await this.#clock.sleep(POLL_INTERVAL_MS);
+    }
+  }
+
+  #noteHead(index: number, atMs: number): void {
+    // A promotion or a restore can start the log again at a lower index.
+    this.#heads = this.#heads.filter((head) => head.index <= index);
+    if (this.#heads.at(-1)?.index !== index) this.#heads.push({ index, atMs });
+    if (this.#heads.length <= HEADS_MAX) return;
+    // Keep the head that dates each replica's lag, however long that replica has been away.
+    const dating = [...this.#answers.values()].map(({ appliedIndex }) =>
+      this.#heads.find((head) => head.index > appliedIndex),
+    );
+    this.#heads = this.#heads.filter((head, place) => place > HEADS_MAX / 2 || dating.includes(head));
+  }
+}
