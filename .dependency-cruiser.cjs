@@ -73,7 +73,12 @@ const PACKAGE_ROOMS = [
   { package: 'pkcs11js', names: 'pkcs11js', room: '^appliance/key-vault/token/token[.]ts$' },
   { package: 'node-cron', names: 'node-cron', room: '^ops/schedule(/|[.]ts$)' },
   { package: 'systemd-notify', names: 'systemd-notify', room: '^cluster/base/service-notify[.]ts$' },
-  { package: 'prom-client', names: 'prom-client', room: '^appliance/sip-engine/observability/' },
+  {
+    package: 'prom-client',
+    names: 'prom-client',
+    room: '^(appliance/sip-engine/observability|web-admin/features/metrics)/',
+  },
+  { package: 'nodemailer', names: 'nodemailer', room: '^web-admin/features/alerts/send-message[.]ts$' },
   { package: 'fastify', names: 'fastify|fastify-plugin|@fastify/[^/]+', room: '^web-admin/' },
   { package: 'argon2', names: '@node-rs/argon2', room: '^web-admin/auth/passwords[.]ts$' },
   { package: 'cedar', names: '@cedar-policy/[^/]+', room: `${RECORDINGS}policy[.]ts$` },

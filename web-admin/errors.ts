@@ -222,6 +222,7 @@ export const panelErrors = defineErrors({
 export const HTTP_STATUS: Readonly<Record<string, number>> = {
   PANEL_NO_SUCH_PAGE: 404,
   PANEL_NOT_FOUND: 404,
+  ALERT_ACKNOWLEDGED: 409,
   PANEL_INTERNAL: 500,
   PANEL_NOT_LOGGED_IN: 401,
   PANEL_WRONG_LOGIN: 401,

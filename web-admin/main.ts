@@ -33,7 +33,7 @@ import { planPanelStatements } from '../cluster/store/identity/plan-panel-statem
 import { RefusedFile } from '../cluster/store/refused-file.js';
 import { RqliteCdrs } from '../cluster/store/cdr/rqlite-cdrs.js';
 import { RqliteConfigVersions } from '../cluster/store/config/rqlite-config-versions.js';
-import { openStore } from '../cluster/store/open-store.js';
+import { openStore, openStoreNode } from '../cluster/store/open-store.js';
 import { RqliteIdentity } from '../cluster/store/identity/rqlite-identity.js';
 import { RqliteRecordUpkeep } from '../cluster/store/cdr/rqlite-cdr-upkeep.js';
 import { vaultsOf } from '../firmware-config/derive/vaults.js';
@@ -46,6 +46,9 @@ import { callRecordsTask } from '../ops/schedule/cdr-task.js';
 import { startSchedule, type Task } from '../ops/schedule/schedule.js';
 import { testCallsTask, type TestCallsTaskOptions } from '../ops/schedule/test-calls-task.js';
 import { findTaskRunner } from '../ops/schedule/choose-runner.js';
+import { AlertService } from './features/alerts/alert-service.js';
+import { sendMessage } from './features/alerts/send-message.js';
+import type { StorePort } from '../cluster/store/store-port.js';
 import { answersHealthz } from './http/answers-healthz.js';
 import { panelErrors } from './errors.js';
 import { FileStatusSource } from './site-state/file-status-source.js';
@@ -300,6 +303,33 @@ function openAudit(
   });
 }
 
+function openAlerts(
+  { site, node, own, dataKey, clock, log }: Parts,
+  needs: { readonly store: StorePort; readonly peers: HttpsPeers; readonly live: LiveMonitor },
+): AlertService {
+  const path = panelFiles(node).alerts;
+  return new AlertService({
+    ...needs,
+    site,
+    node: own.id,
+    dataKey,
+    file: { read: () => findFileText(path), write: (text) => replaceFile(path, text) },
+    send: sendMessage,
+    clock,
+    log: log.child({ part: 'alerts' }),
+  });
+}
+
+function openReplicas({ site, node, clock }: Parts): (nodeId: string) => StorePort {
+  const options = { site, login: storeLogin(node, 'admin'), clock };
+  const replicas = new Map(site.nodes.map((one) => [one.id, openStoreNode(one, options)]));
+  return (id) => {
+    const replica = replicas.get(id);
+    if (replica === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'node', id });
+    return replica;
+  };
+}
+
 async function findPages(folder: string): Promise<Pick<PanelOptions, 'pages'>> {
   const template = await readFile(`${folder}/index.html`, 'utf8').catch(() => undefined);
   return template === undefined ? {} : { pages: { folder, template } };
@@ -374,6 +404,7 @@ async function main(): Promise<void> {
   live.addAlarms(() => certificate.alarms());
   const audit = openAudit(parts, { local, store, peers, vaults, certificate });
   live.addAlarms(() => audit.alarms());
+  const alerts = openAlerts(parts, { store, peers, live });
   const records = new RqliteCdrs({ store, dataKey, deadlineMs: RECORDS_TIMEOUT_MS });
   // Only the serving site runs these tasks. A partitioned DR site sees no other node, and the carrier would deliver its
   // test calls to the primary site as real emergencies.
@@ -408,6 +439,8 @@ async function main(): Promise<void> {
       live,
       commands,
       peers,
+      alerts,
+      replicaOf: openReplicas(parts),
       records,
       prompts,
       store,
@@ -428,6 +461,7 @@ async function main(): Promise<void> {
   void fields.run(stop.signal);
   vaults.start();
   archives.start();
+  await alerts.start();
   await prompts.start();
   // The features add their tasks while the server loads.
   await server.ready();
@@ -457,6 +491,7 @@ async function main(): Promise<void> {
     operations.stop();
     stop.abort();
     live.stop();
+    alerts.stop();
     vaults.stop();
     archives.stop();
     prompts.stop();

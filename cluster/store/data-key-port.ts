@@ -2,7 +2,12 @@
 
 /** The encrypted fields. A ciphertext is valid only in the field for which it was made. */
 export type EncryptedField =
-  'accounts.totpKey' | 'calls.caller' | 'calls.dialled' | 'call_steps.number' | 'queue_entries.number';
+  | 'accounts.totpKey'
+  | 'alert_channels.sealed'
+  | 'calls.caller'
+  | 'calls.dialled'
+  | 'call_steps.number'
+  | 'queue_entries.number';
 
 export interface DataKeyPort {
   /** False if the key could not be loaded. The methods then throw DATA_KEY_MISSING. */

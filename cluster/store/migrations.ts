@@ -317,6 +317,22 @@ const FIELD_ENCRYPTION = [
   `CREATE INDEX queue_entries_in_clear ON queue_entries (entry_id) WHERE ${IN_CLEAR.callbacks}`,
 ];
 
+/** Alerts and the replica check. `replica_samples` is scratch space in which each replica holds its own rows. */
+const MONITORING = [
+  'CREATE TABLE alert_channels (channel_id TEXT NOT NULL PRIMARY KEY, body TEXT NOT NULL)',
+  `CREATE TABLE alerts (
+    alert_id TEXT NOT NULL PRIMARY KEY,
+    raised_wall_ms INTEGER NOT NULL,
+    severity TEXT NOT NULL,
+    progress INTEGER NOT NULL,
+    search_text TEXT NOT NULL,
+    body TEXT NOT NULL
+  )`,
+  'CREATE INDEX alerts_by_time ON alerts (raised_wall_ms)',
+  'CREATE TABLE replica_samples (node TEXT NOT NULL PRIMARY KEY, sample_id TEXT NOT NULL, content TEXT NOT NULL)',
+  'CREATE TABLE replica_checks (ended_wall_ms INTEGER NOT NULL PRIMARY KEY, body TEXT NOT NULL)',
+];
+
 export const MIGRATIONS: readonly Migration[] = [
   {
     version: 1,
@@ -358,6 +374,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 8, statements: OPERATIONS },
   { version: 9, statements: [SEAT_LOGINS] },
   { version: 10, statements: FIELD_ENCRYPTION },
+  { version: 11, statements: MONITORING },
 ];
 
 const SCHEMA_VERSION =

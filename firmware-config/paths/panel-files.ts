@@ -22,6 +22,8 @@ export interface PanelFiles {
   readonly auditLog: string;
   /** The heads of the other nodes' audit logs, and the replication position. */
   readonly auditState: string;
+  /** The recent alerts and the last known alert channels, whose settings are encrypted. */
+  readonly alerts: string;
   /** The last known accounts, including password hashes. */
   readonly accountsCache: string;
   /**
@@ -57,6 +59,7 @@ export function panelFiles(node: NodeConfig): PanelFiles {
     siteTlsCertificate: `${node.paths.config}/panel-certificate.pem`,
     auditLog: `${folder}/audit/log`,
     auditState: `${folder}/audit`,
+    alerts: `${folder}/alerts.json`,
     accountsCache: `${folder}/accounts.json`,
     recordings: `${node.paths.data}/prompts`,
     recordingsIndex: `${node.paths.data}/prompts/index.json`,

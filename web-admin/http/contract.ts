@@ -1,5 +1,8 @@
 /** The contract of all panel API routes. The server registers no API route that is not listed here. */
 import { ACCOUNTS_API } from '../features/accounts/api.js';
+import { ALERTS_API } from '../features/alerts/api.js';
+import { DR_STATUS_API } from '../features/dr-status/api.js';
+import { METRICS_API } from '../features/metrics/api.js';
 import { AUDIT_API } from '../features/audit/api.js';
 import { CALLS_API } from '../features/calls/api.js';
 import type { PartOf } from './endpoint.js';
@@ -19,6 +22,9 @@ import { SITE_API } from '../features/nodes/api.js';
 export const CONTRACT = {
   ...SESSION_API,
   ...ACCOUNTS_API,
+  ...ALERTS_API,
+  ...DR_STATUS_API,
+  ...METRICS_API,
   ...AUDIT_API,
   ...SITE_API,
   ...CALLS_API,

@@ -22,6 +22,8 @@ import type { SettingsView } from '../features/settings/api.js';
 import { panelErrors } from '../errors.js';
 import type { Identity, Session } from '../auth/identity.js';
 import type { CommandsPort } from '../site-state/commands-port.js';
+import type { AlertService } from '../features/alerts/alert-service.js';
+import type { PeerRequests } from '../site-state/https-peers.js';
 import type { LiveMonitor, PeersPort } from '../site-state/live-monitor.js';
 import type { PanelStatus } from '../site-state/panel-status.js';
 import type { Archives, Vaults } from '../site-state/service-group.js';
@@ -37,7 +39,8 @@ export interface PanelDependencies {
   readonly audit: AuditPort;
   readonly live: LiveMonitor;
   readonly commands: CommandsPort;
-  readonly peers: PeersPort;
+  readonly peers: PeersPort & PeerRequests;
+  readonly alerts: AlertService;
   readonly records: CdrReadPort;
   readonly prompts: PromptsPort;
   /** For a feature's own tables (cluster/store/migrations.ts). */
@@ -46,6 +49,8 @@ export interface PanelDependencies {
   readonly dataKey: DataKeyPort;
   /** Runs drills, DR promotion and other plans. */
   readonly operations: Operations;
+  /** Returns the store of one node, without failover to another. */
+  readonly replicaOf: (nodeId: string) => StorePort;
   readonly vaults: Vaults;
   /** The recorders of all nodes. */
   readonly archives: Archives;

@@ -37,6 +37,15 @@ interface PeerRequest {
   readonly timeoutMs: number;
 }
 
+/** For a feature's own node-to-node routes. */
+export interface PeerRequests {
+  /**
+   * Returns the parsed JSON response.
+   * @throws The other panel's error, or PANEL_NODE_UNAVAILABLE.
+   */
+  request(request: PeerRequest): Promise<unknown>;
+}
+
 const UNAUTHORIZED = 401;
 
 function refusalOf(text: string, status: number): Error {
@@ -74,7 +83,7 @@ class PinnedAgent extends Agent {
   }
 }
 
-export class HttpsPeers implements PeersPort {
+export class HttpsPeers implements PeersPort, PeerRequests {
   readonly #options: HttpsPeersOptions;
   readonly #agents = new Map<string, { readonly certificate: string; readonly agent: Agent }>();
 
@@ -84,7 +93,7 @@ export class HttpsPeers implements PeersPort {
 
   async snapshot(nodeId: string): Promise<NodeSnapshot> {
     const path = '/api/peer/snapshot';
-    return (await this.#request({
+    return (await this.request({
       nodeId,
       method: 'GET',
       path,
@@ -101,7 +110,7 @@ export class HttpsPeers implements PeersPort {
 
   async #send(nodeId: string, service: Service, method: string, params: RpcParams): Promise<unknown> {
     const body = { service, method, params };
-    const answer = await this.#request({
+    const answer = await this.request({
       nodeId,
       method: 'POST',
       path: '/api/peer/command',
@@ -113,14 +122,14 @@ export class HttpsPeers implements PeersPort {
 
   async recording(nodeId: string, sha256: string): Promise<Buffer> {
     const path = `/api/peer/recordings/${sha256}`;
-    const answer = await this.#request({ nodeId, method: 'GET', path, timeoutMs: COMMAND_TIMEOUT_MS });
+    const answer = await this.request({ nodeId, method: 'GET', path, timeoutMs: COMMAND_TIMEOUT_MS });
     return Buffer.from((answer as { base64: string }).base64, 'base64');
   }
 
   /** Calls a method of cluster/audit/peer-contract.ts. */
   audit(nodeId: string, method: string, params: RpcParams): Promise<unknown> {
     const body = { method, params };
-    return this.#request({
+    return this.request({
       nodeId,
       method: 'POST',
       path: '/api/peer/audit',
@@ -133,7 +142,7 @@ export class HttpsPeers implements PeersPort {
     for (const { agent } of this.#agents.values()) agent.destroy();
   }
 
-  async #request(peerRequest: PeerRequest): Promise<unknown> {
+  async request(peerRequest: PeerRequest): Promise<unknown> {
     const { site, tokens } = this.#options;
     const host = site.nodes.find(({ id }) => id === peerRequest.nodeId)?.address;
     const agent = this.#agentFor(peerRequest.nodeId);

@@ -3,7 +3,9 @@ import {
   ApiOutlined,
   AudioOutlined,
   AuditOutlined,
+  BellOutlined,
   BranchesOutlined,
+  CloudSyncOutlined,
   ClusterOutlined,
   CustomerServiceOutlined,
   DashboardOutlined,
@@ -109,6 +111,18 @@ const PAGES: readonly Page[] = [
     icon: <ClusterOutlined />,
     component: lazyPage(() => import('../features/nodes/ui/nodes-page.tsx')),
     isLive: true,
+  },
+  {
+    route: 'alerts',
+    title: 'nav.alerts',
+    icon: <BellOutlined />,
+    component: lazyPage(() => import('../features/alerts/ui/alerts-page.tsx')),
+  },
+  {
+    route: 'dr-status',
+    title: 'nav.drStatus',
+    icon: <CloudSyncOutlined />,
+    component: lazyPage(() => import('../features/dr-status/ui/dr-status-page.tsx')),
   },
   {
     route: 'promotion',

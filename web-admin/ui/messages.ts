@@ -8,6 +8,10 @@ import { en as accountsEn } from '../features/accounts/messages.en.js';
 import { zh as accountsZh } from '../features/accounts/messages.zh.js';
 import { en as agentsEn } from '../features/agents/messages.en.js';
 import { zh as agentsZh } from '../features/agents/messages.zh.js';
+import { en as alertsEn } from '../features/alerts/messages.en.js';
+import { zh as alertsZh } from '../features/alerts/messages.zh.js';
+import { en as drStatusEn } from '../features/dr-status/messages.en.js';
+import { zh as drStatusZh } from '../features/dr-status/messages.zh.js';
 import { en as auditEn } from '../features/audit/messages.en.js';
 import { zh as auditZh } from '../features/audit/messages.zh.js';
 import { en as callsEn } from '../features/calls/messages.en.js';
@@ -47,6 +51,8 @@ export const zh = {
   ...sharedZh,
   ...accountsZh,
   ...agentsZh,
+  ...alertsZh,
+  ...drStatusZh,
   ...auditZh,
   ...callsZh,
   ...configVersionsZh,
@@ -71,6 +77,8 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...sharedEn,
   ...accountsEn,
   ...agentsEn,
+  ...alertsEn,
+  ...drStatusEn,
   ...auditEn,
   ...callsEn,
   ...configVersionsEn,

@@ -10,6 +10,10 @@ import { projectRoot } from '../project-files.js';
 const FOLDER = join(projectRoot, 'artefacts/interop');
 export const WEED = join(FOLDER, 'seaweedfs/bin/weed');
 export const GOSOP = join(FOLDER, 'gosop');
+const DEBIAN = join(FOLDER, 'debian');
+export const PROMTOOL = join(DEBIAN, 'usr/bin/promtool');
+/** The PYTHONPATH of aiosmtpd. */
+export const PYTHON_PACKAGES = join(DEBIAN, 'usr/lib/python3/dist-packages');
 
 /** Debian 12's gosop predates RFC 9580. Debian 13's binary runs on Debian 12 as it is. */
 const GOSOP_RELEASE = 'trixie';
@@ -66,12 +70,22 @@ function installGosop(): void {
   rmSync(apt, { recursive: true });
 }
 
+/** Unpacks the packages, so that none of their services starts. */
+function installMonitoringTools(): void {
+  rmSync(DEBIAN, { recursive: true, force: true });
+  mkdirSync(DEBIAN);
+  const packages = ['prometheus', 'python3-aiosmtpd', 'python3-attr', 'python3-public'];
+  run('apt-get', ['download', ...packages], DEBIAN);
+  for (const name of readdirSync(DEBIAN)) run('dpkg-deb', ['--extract', name, '.'], DEBIAN);
+}
+
 /** @throws MissingToolError */
 export function installInteropTools(print: (lines: readonly string[]) => void): void {
   mkdirSync(FOLDER, { recursive: true });
   const tools = [
     { path: WEED, name: 'SeaweedFS from conda-forge', install: installSeaweedFs },
     { path: GOSOP, name: 'gosop from Debian 13', install: installGosop },
+    { path: PROMTOOL, name: 'promtool and aiosmtpd from Debian', install: installMonitoringTools },
   ];
   for (const { name, install } of tools.filter(({ path }) => !existsSync(path))) {
     print([`Installing ${name} into artefacts/interop`]);

@@ -19,6 +19,9 @@ import type { PasswordsPort } from '../../../web-admin/auth/passwords.js';
 import { SessionTokens } from '../../../web-admin/auth/session-tokens.js';
 import { LiveMonitor, type PeersPort } from '../../../web-admin/site-state/live-monitor.js';
 import type { NodeSnapshot } from '../../../web-admin/site-state/node-snapshot.js';
+import { AlertService } from '../../../web-admin/features/alerts/alert-service.js';
+import { sendMessage } from '../../../web-admin/features/alerts/send-message.js';
+import type { PeerRequests } from '../../../web-admin/site-state/https-peers.js';
 import { Operations } from '../../../web-admin/features/operations/operations.js';
 import type { PromptsPort } from '../../../web-admin/features/prompts/prompt-port.js';
 import { PublicKeys } from '../../../web-admin/auth/panel-keys.js';
@@ -82,6 +85,7 @@ export interface RecordedCommand {
 export interface OpenedPanel {
   readonly server: ReturnType<typeof buildServer>;
   readonly operations: Operations;
+  readonly alerts: AlertService;
   readonly identity: Identity;
   readonly live: LiveMonitor;
   readonly store: FakeIdentityStore;
@@ -216,7 +220,7 @@ function makePeers(
   asked: RecordedCommand[],
   answers: ReadonlyMap<string, unknown>,
   setup: PanelSetup,
-): PeersPort {
+): PeersPort & PeerRequests {
   return {
     snapshot: setup.peer ?? (() => Promise.reject(new Error('this panel has no peer'))),
     command: (node, ...request) =>
@@ -224,6 +228,7 @@ function makePeers(
         asked.push({ service: `${node} ${service}`, method, params });
         return answers.get(`${node} ${method}`) ?? { ok: true };
       }).ask(...request),
+    request: () => Promise.reject(new Error('this panel has no peer')),
     recording: () => Promise.reject(new Error('this panel has no peer')),
   };
 }
@@ -330,6 +335,18 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   const database = setup.database ?? new FakeStore();
   const file = { read: async () => undefined, write: async () => undefined };
   const operations = new Operations({ file, store: database, identity, audit, peers, clock, log });
+  const alerts = new AlertService({
+    site,
+    node: nodeId,
+    live,
+    peers,
+    store: database,
+    dataKey,
+    file,
+    send: sendMessage,
+    clock,
+    log,
+  });
   const server = buildServer(
     {
       status,
@@ -345,6 +362,8 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
       records: makeRecords(records, filters),
       prompts,
       store: database,
+      alerts,
+      replicaOf: () => database,
       vaults,
       archives,
       credentials: async () => (credentials ??= createTestCa()(`admin.${nodeId}`)),
@@ -362,6 +381,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
     operations,
     identity,
     live,
+    alerts,
     store,
     clock,
     vaults,

@@ -16,15 +16,17 @@ const clock = new RealClock();
 
 export class Rqlited {
   readonly port: number;
+  readonly folder: string;
   readonly client: RqliteClient;
   readonly #arguments: readonly string[];
   #child: ChildProcess | undefined;
 
   constructor(t: TestContext, id: string, port: number, more: readonly string[] = []) {
     this.port = port;
+    this.folder = makeFolder(t);
     this.client = new RqliteClient({ host: HOST, port, access: 'plain', clock });
     const addresses = ['-http-addr', `${HOST}:${String(port)}`, '-raft-addr', `${HOST}:${String(port + 1)}`];
-    this.#arguments = ['-node-id', id, ...addresses, ...more, makeFolder(t)];
+    this.#arguments = ['-node-id', id, ...addresses, ...more, this.folder];
     t.defer(() => this.kill());
   }
 

@@ -4,8 +4,10 @@ import type { ReactNode } from 'react';
 import { decideLight } from '../../../site-state/model/decide-light.ts';
 import type { Alarm, SiteSnapshot, SnapshotQueue } from '../../../site-state/site-snapshot.ts';
 import { durationText, useNow } from '../../../ui/clock.ts';
-import { hasCodeText, useI18n, useTexts, codeText } from '../../../ui/i18n.tsx';
+import { useI18n, useTexts, codeText } from '../../../ui/i18n.tsx';
 import { departmentName, useSite } from '../../../ui/site-context.ts';
+import { Acknowledgement, useOpenAlerts } from '../../alerts/ui/acknowledgement.tsx';
+import { useAlarmWords } from '../../alerts/ui/use-alarm-words.ts';
 
 /** Waiting times above which a queue is highlighted as a warning or as critical. */
 const WAIT_WARN_MS = 60_000;
@@ -15,8 +17,6 @@ function waitSeverity(waitedMs: number, hasEmergency: boolean): string {
   if (hasEmergency || waitedMs > WAIT_BAD_MS) return 'bad';
   return waitedMs > WAIT_WARN_MS ? 'warn' : 'good';
 }
-
-const NODE_PARAMS = new Set(['node', 'homeNodeId', 'holder', 'from', 'to']);
 
 interface AlarmText {
   readonly title: string;
@@ -29,27 +29,14 @@ interface AlarmText {
 }
 
 function useAlarmText(): (alarm: Alarm) => AlarmText {
-  const { t, language } = useI18n();
-  const { directory } = useSite();
+  const t = useTexts();
+  const wordsOf = useAlarmWords();
   const nowMs = useNow();
-  const textOf = (name: string, value: string): string => {
-    if (NODE_PARAMS.has(name)) return value.toUpperCase();
-    if (name === 'department') return departmentName(directory, value, language);
-    return name === 'of' ? codeText(t, 'certificateOf', value) : value;
-  };
-  return ({ code, params, sinceWallMs }) => {
-    const shown = Object.fromEntries(
-      Object.entries(params).map(([name, value]) => [name, textOf(name, value)]),
-    );
+  return (alarm) => {
+    const { params, sinceWallMs } = alarm;
     const since =
       sinceWallMs === undefined ? '' : t('alarm.since', { time: durationText(nowMs - sinceWallMs) });
-    const known = hasCodeText('alarm', code) ? code : 'unknown';
-    return {
-      title: codeText(t, 'alarm', known, { code, ...shown }),
-      next: codeText(t, 'alarm', `${known}.next`, shown),
-      detail: params['detail'],
-      since,
-    };
+    return { ...wordsOf(alarm), detail: params['detail'], since };
   };
 }
 
@@ -65,6 +52,7 @@ function Since({ text }: { readonly text: string }): ReactNode {
 export function Alarms({ snapshot }: { readonly snapshot: SiteSnapshot }): ReactNode {
   const t = useTexts();
   const textOf = useAlarmText();
+  const alertOf = useOpenAlerts(snapshot.alarms);
   return (
     <section aria-label={t('overview.alarms')} aria-live="polite" className="alarms">
       {decideLight(snapshot).severity === 'good' ? <p className="calm">{t('overview.calm')}</p> : null}
@@ -84,6 +72,7 @@ export function Alarms({ snapshot }: { readonly snapshot: SiteSnapshot }): React
               <>
                 {next}
                 {detail === undefined ? null : <div className="hint">{detail}</div>}
+                <Acknowledgement alert={alertOf(alarm)} />
               </>
             }
           />
