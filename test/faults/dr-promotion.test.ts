@@ -4,8 +4,14 @@ import type { ApprovalView } from '../../web-admin/features/accounts/api.js';
 import type { PromotionView } from '../../web-admin/features/promotion/api.js';
 import { assertRejects } from '../support/assert.js';
 import { CallLab, CARRIER_HZ, isOver, rings, type Phone } from '../support/box/call-lab.js';
-import { findClosedRecords } from '../support/box/store-query.js';
-import { clock, makeTestBox, requestStore, SERVICE_ADDRESSES, SITE_NODES } from '../support/box/test-box.js';
+import { findClosedRecords, queryStore, type Rows } from '../support/box/store-query.js';
+import {
+  clock,
+  makeTestBox,
+  SERVICE_ADDRESSES,
+  SITE_NODES,
+  type SiteNodeId,
+} from '../support/box/test-box.js';
 import { RecordingClient, tonesOf } from '../support/panel/recording-client.js';
 import { assert, spec } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
@@ -18,10 +24,7 @@ const CALLERS = '1380013700';
 const FALLBACKS = [SERVICE_ADDRESSES.b, DR_ADDRESS].map((address) => ({ address, port: 5060 }));
 const WAIT = { deadlineMs: 60_000, intervalMs: 300 };
 
-async function queryDr(sql: string): Promise<readonly (readonly unknown[])[]> {
-  const text = await requestStore(box, 'd', { path: 'db/query?level=none', body: [sql] });
-  return (JSON.parse(text) as { results: { values?: unknown[][] }[] }).results[0]?.values ?? [];
-}
+const queryDr = (sql: string): Promise<Rows> => queryStore(box, sql, 'd' as SiteNodeId);
 
 async function cutWan(): Promise<void> {
   for (const id of SITE_NODES) await box.partition(id, 'd');
