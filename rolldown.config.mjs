@@ -51,7 +51,13 @@ export default Object.entries(PROGRAMS).map(([name, main]) => ({
   input: resolve(here, `dist/${main}.js`),
   platform: 'node',
   // These packages load files from their own folders: WebAssembly, native addons and static assets.
-  external: ['@cedar-policy/cedar-wasm/nodejs', '@node-rs/argon2', '@fastify/swagger-ui', 'pkcs11js'],
+  external: [
+    '@cedar-policy/cedar-wasm/nodejs',
+    '@node-rs/argon2',
+    '@fastify/swagger-ui',
+    'pdfkit',
+    'pkcs11js',
+  ],
   output: { file: resolve(here, `artefacts/programs/${name}.js`), format: 'esm', codeSplitting: false },
   transform: { define: NEVER_SET },
   plugins: [quieten, shapes],

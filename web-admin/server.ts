@@ -32,6 +32,7 @@ import { addDrStatusRoutes } from './features/dr-status/routes.js';
 import { addMetricsRoutes } from './features/metrics/routes.js';
 import { addAuditRoutes } from './features/audit/routes.js';
 import { addCallRoutes } from './features/calls/routes.js';
+import { addDrillRoutes } from './features/drills/routes.js';
 import { addKeyRoutes } from './features/keys/routes.js';
 import { addOperationRoutes } from './features/operations/routes.js';
 import { addPromotionRoutes } from './features/promotion/routes.js';
@@ -242,6 +243,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addMetricsRoutes(routes, parts);
     addAuditRoutes(routes, parts);
     addCallRoutes(routes, parts);
+    addDrillRoutes(routes, parts);
     addKeyRoutes(routes, parts);
     addOperationRoutes(routes, parts);
     addPromotionRoutes(routes, parts);

@@ -442,6 +442,7 @@ async function main(): Promise<void> {
     log,
   });
   const { admin, engine, notify } = await serveAdminSocket(node, {
+    selfTest,
     rejectedMedia,
     control,
     media,

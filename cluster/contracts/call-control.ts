@@ -112,6 +112,8 @@ export const CALL_CONTROL_CONTRACT = {
   /** Called every few seconds by the node service, which alone may read the firewall's counters. */
   reportMediaFlows: method({ flows: array(mediaFlow) }).returns<{ readonly done: true }>(),
 
+  /** Places a call through this node's media relay only. `fault` is absent if there was audio both ways. */
+  selfTest: method({}).returns<{ readonly fault?: string }>(),
   testCalls: method({}).returns<{ readonly isOn: boolean; readonly tests: readonly ScheduledTest[] }>(),
   /** Places a test call and returns when it has ended. */
   runTestCall: method({ number: shortText, trunk: shortText }).returns<ScheduledTest>(),

@@ -301,6 +301,8 @@ const OPERATIONS = [
   PRIMARY KEY (operation_id, format)
 )`,
   'CREATE TABLE drill_schedules (kind TEXT NOT NULL PRIMARY KEY, schedule TEXT NOT NULL, since_wall_ms INTEGER NOT NULL)',
+  // One row, which the health check writes to measure replication.
+  'CREATE TABLE drill_marker (id INTEGER NOT NULL PRIMARY KEY, marker TEXT NOT NULL)',
 ];
 
 /** The conditions of three partial indexes, which list the rows whose numbers are not encrypted yet. */

@@ -1,6 +1,7 @@
 /** Checks that the programs started by a node's services exist and are usable. Pure. */
 import type { Problem } from '../validate/problems.js';
 import type { NodeConfig } from '../schema/node.js';
+import { REPORT_FONT } from '../schema/report-font.js';
 import { planServices } from '../services/plan-services.js';
 import type { Site } from '../derive/site-nodes.js';
 import { findVault } from '../derive/vaults.js';
@@ -25,6 +26,7 @@ const PACKAGES: Readonly<Record<string, string>> = {
   '/usr/bin/openssl': 'openssl',
   '/usr/bin/socat': 'socat',
   [SOFTHSM_MODULE]: 'softhsm2',
+  [REPORT_FONT.path]: 'fonts-wqy-microhei',
 };
 
 /** Returns the absolute paths of everything that must exist before the node's services can start. */
@@ -46,7 +48,8 @@ export function neededFiles(site: Site, node: NodeConfig): readonly string[] {
   ];
   const vault = findVault(site, node.nodeId);
   const token = vault === undefined ? [] : [vault.module ?? SOFTHSM_MODULE];
-  return [...new Set([...started, '/usr/sbin/nft', ...(isNodejs ? ours : []), ...token])];
+  const font = services.some(({ name }) => name === 'admin') ? [REPORT_FONT.path] : [];
+  return [...new Set([...started, '/usr/sbin/nft', ...(isNodejs ? ours : []), ...token, ...font])];
 }
 
 function fixForProgram(program: string, { paths }: NodeConfig): Pick<Problem, 'path' | 'fix'> {

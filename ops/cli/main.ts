@@ -9,9 +9,13 @@ import { addAuditCommands } from './audit.js';
 import { addCaCommands } from './ca.js';
 import { addStoreCommands } from './store.js';
 import { addDrCommands } from './dr.js';
+import { addReportCommands } from './report.js';
+import { addSiteCommands } from './site.js';
 import { addVaultCommands } from './vault.js';
 
 const program = new Command('wardline').description('Administers a Wardline site.').showHelpAfterError();
+addSiteCommands(program);
+addReportCommands(program);
 addAuditCommands(program);
 addCaCommands(program);
 addStoreCommands(program);

@@ -41,6 +41,7 @@ export function panelClient<C extends Contract>({ socket }: PanelOptions): Clien
 
 /** The name under which a command appears among the participants of an operation. */
 export function consoleUser(): string {
+  // eslint-disable-next-line no-restricted-properties -- Only sudo knows who ran the command.
   return `${process.env['SUDO_USER'] ?? 'root'} (console)`;
 }
 

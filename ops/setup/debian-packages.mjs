@@ -16,6 +16,8 @@ const ALWAYS = [
   'redis-server',
   'keepalived',
   'softhsm2',
+  // For PDF reports.
+  'fonts-wqy-microhei',
   // Provides systemd-notify and systemd-socket-activate. Installing it does not make it the machine's init.
   'systemd',
   'iproute2',
@@ -31,16 +33,8 @@ const ALWAYS = [
   'espeak-ng',
   'sox',
 ];
-/** A call generator, a third-party softphone, a browser, a Chinese font and an LDAP server. */
-const FOR_TESTS = [
-  'sip-tester',
-  'baresip-core',
-  'chromium',
-  'fonts-wqy-microhei',
-  'slapd',
-  'gnupg',
-  'strace',
-];
+/** A call generator, a third-party softphone, a browser and an LDAP server. */
+const FOR_TESTS = ['sip-tester', 'baresip-core', 'chromium', 'slapd', 'gnupg', 'strace'];
 
 /** @typedef {import('./runner.mjs').Run} Run */
 

@@ -7,6 +7,7 @@ import { AUDIT_API } from '../features/audit/api.js';
 import { CALLS_API } from '../features/calls/api.js';
 import type { PartOf } from './endpoint.js';
 import { STAFF_API } from '../features/agents/api.js';
+import { DRILLS_API } from '../features/drills/api.js';
 import { KEYS_API } from '../features/keys/api.js';
 import { OPERATIONS_API } from '../features/operations/api.js';
 import { RETENTION_API } from '../features/retention/api.js';
@@ -28,6 +29,7 @@ export const CONTRACT = {
   ...AUDIT_API,
   ...SITE_API,
   ...CALLS_API,
+  ...DRILLS_API,
   ...KEYS_API,
   ...OPERATIONS_API,
   ...RETENTION_API,

@@ -4,6 +4,7 @@ import type { CallControlContract } from '../../cluster/contracts/call-control.j
 import type { ArgsOf, MethodName, ResultOf } from '../../cluster/contracts/contract.js';
 import type { NodeServiceContract } from '../../cluster/contracts/node-service.js';
 import type { DrContract } from '../../ops/dr/contract.js';
+import type { DrillsContract } from '../../ops/drill/contract.js';
 import type { OperationsContract } from '../../ops/runner/contract.js';
 
 /** The contracts that the panel uses, keyed by service name. */
@@ -11,7 +12,7 @@ export interface Contracts {
   readonly calls: CallControlContract;
   readonly node: NodeServiceContract;
   /** The panel itself. */
-  readonly admin: OperationsContract & DrContract;
+  readonly admin: OperationsContract & DrContract & DrillsContract;
 }
 
 export type Service = keyof Contracts;

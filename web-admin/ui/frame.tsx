@@ -9,6 +9,7 @@ import {
   ClusterOutlined,
   CustomerServiceOutlined,
   DashboardOutlined,
+  ExperimentOutlined,
   HourglassOutlined,
   KeyOutlined,
   DatabaseOutlined,
@@ -111,6 +112,13 @@ const PAGES: readonly Page[] = [
     icon: <ClusterOutlined />,
     component: lazyPage(() => import('../features/nodes/ui/nodes-page.tsx')),
     isLive: true,
+  },
+  {
+    route: 'drills',
+    title: 'nav.drills',
+    icon: <ExperimentOutlined />,
+    component: lazyPage(() => import('../features/drills/ui/drills-page.tsx')),
+    roles: OPERATION_READERS,
   },
   {
     route: 'alerts',

@@ -18,6 +18,8 @@ import { en as callsEn } from '../features/calls/messages.en.js';
 import { zh as callsZh } from '../features/calls/messages.zh.js';
 import { en as configVersionsEn } from '../features/config-versions/messages.en.js';
 import { zh as configVersionsZh } from '../features/config-versions/messages.zh.js';
+import { en as drillsEn } from '../features/drills/messages.en.js';
+import { zh as drillsZh } from '../features/drills/messages.zh.js';
 import { en as keysEn } from '../features/keys/messages.en.js';
 import { zh as keysZh } from '../features/keys/messages.zh.js';
 import { en as loginEn } from '../features/login/messages.en.js';
@@ -56,6 +58,7 @@ export const zh = {
   ...auditZh,
   ...callsZh,
   ...configVersionsZh,
+  ...drillsZh,
   ...keysZh,
   ...loginZh,
   ...nodesZh,
@@ -82,6 +85,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...auditEn,
   ...callsEn,
   ...configVersionsEn,
+  ...drillsEn,
   ...keysEn,
   ...loginEn,
   ...nodesEn,

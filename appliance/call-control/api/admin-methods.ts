@@ -33,6 +33,7 @@ import { makeCommand, type FeatureCommand } from '../routing/model/feature-codes
 import { isUrgent, shownNumber } from '../calls/model/shown-number.js';
 import type { OpenedRecords } from '../cdr/open-cdr-store.js';
 import type { RejectedMediaMonitor } from '../diagnostics/rejected-media.js';
+import type { SelfTest } from '../diagnostics/self-test.js';
 import type { RtpengineMedia } from '../media/rtpengine-media.js';
 import type { TriggerInput } from '../routing/model/decide-trigger.js';
 import type { RoutingConfig } from '../routing/model/routing-types.js';
@@ -51,6 +52,7 @@ export interface AdminParts {
   readonly engine: Pick<DialogSyncMonitor, 'replicas'>;
   readonly takeover: Pick<Takeover, 'notes'>;
   readonly siteRecovery: Pick<SiteRecovery, 'recovered'>;
+  readonly selfTest: Pick<SelfTest, 'findFault'>;
   readonly rejectedMedia: Pick<RejectedMediaMonitor, 'list' | 'onFlows'>;
 }
 
@@ -319,6 +321,7 @@ export function adminMethods(parts: AdminParts): RpcMethods {
       return { isDraining, calls: control.calls.states.length };
     },
     testCalls: () => ({ isOn: telephony.testCallsEverySeconds > 0, tests: control.tests.list() }),
+    selfTest: async () => ({ fault: await parts.selfTest.findFault() }),
     runTestCall: (params) => control.tests.run(params.number, params.trunk),
     drStatus: () => drStatusOf(parts),
     runSiteTestCall: ({ trunk }) =>

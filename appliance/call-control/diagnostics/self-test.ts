@@ -49,9 +49,9 @@ export class SelfTest {
     // Overwrite any passing result that the previous process left.
     liveRecords.put('selfTest', node, { why: last });
     for (;;) {
-      let why = await this.#findFault();
+      let why = await this.findFault();
       // Retry once, because a single failure may be caused by a load spike.
-      if (why !== undefined && last === undefined) why = await this.#findFault();
+      if (why !== undefined && last === undefined) why = await this.findFault();
       if (this.#isStopped) return;
       if (why !== last) liveRecords.put('selfTest', node, { why: why ?? null });
       if (clock.monotonicMs() - startedMs >= STARTING_MS) {
@@ -72,7 +72,7 @@ export class SelfTest {
    * Runs the test once.
    * @returns The fault, or undefined if the test passed.
    */
-  async #findFault(): Promise<string | undefined> {
+  async findFault(): Promise<string | undefined> {
     const { isEngineConnected, hasReplicas, media, newMediaCallId, openParty } = this.#options;
     if (!(await this.#until(isEngineConnected))) return 'call control is not connected to the SIP engine';
     if (!(await this.#until(hasReplicas)))

@@ -24,6 +24,7 @@ const PAGES = [
   'seat',
   'agents',
   'nodes',
+  'drills',
   'routing',
   'trunks',
   'prompts',

@@ -27,9 +27,17 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
     'drain',
     'commandSeat',
     'runTestCall',
+    'testCalls',
+    'selfTest',
     'routingDryRun',
   ]),
-  admin: new Set<MethodName<Contracts['admin']>>(['abortHere', 'startDrOperation']),
+  admin: new Set<MethodName<Contracts['admin']>>([
+    'abortHere',
+    'startDrOperation',
+    'panelInstance',
+    'clusterCertificate',
+    'readMarker',
+  ]),
   node: new Set<MethodName<Contracts['node']>>(['move', 'restart', 'confirm', 'drStatus']),
 };
 

@@ -69,6 +69,21 @@ export const OPERATIONS_API = {
     params,
     response: OperationView,
   },
+  'GET /api/operations/:operationId/report.json': {
+    summary: 'Download the signed report of a finished operation as JSON',
+    access: OPERATION_READERS,
+    params,
+    response: Type.String(),
+    produces: 'application/octet-stream',
+  },
+  'GET /api/operations/:operationId/report.pdf': {
+    summary: 'Download the signed report of a finished operation as a PDF',
+    access: OPERATION_READERS,
+    params,
+    query: Type.Object({ language: Type.Enum(['zh', 'en'], { description: 'Use "zh" or "en".' }) }, strict),
+    response: Type.String(),
+    produces: 'application/pdf',
+  },
   'POST /api/operations/:operationId/abort': {
     summary: 'Abort an operation and undo its steps',
     access: OPERATOR_ROLES,

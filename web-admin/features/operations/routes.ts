@@ -3,6 +3,7 @@ import { OPERATIONS_CONTRACT } from '../../../ops/runner/contract.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import { describeKind, describeStep } from './model/describe-operation.js';
 import { CONSOLE_ACTOR } from './operations.js';
+import { getReport } from './reports.js';
 import { textsOf } from './texts.js';
 
 const PAGE_SIZE = 100;
@@ -16,6 +17,14 @@ export function addOperationRoutes(routes: RouteRegistry, parts: RouteParts): vo
     steps: operations.preview(body.kind, body.params),
   }));
   routes.add('GET /api/operations/:operationId', ({ params }) => operations.get(params.operationId));
+  routes.add('GET /api/operations/:operationId/report.json', async ({ params, reply }) => {
+    const file = await getReport(parts, params.operationId, 'json');
+    return reply.type('application/octet-stream').send(file);
+  });
+  routes.add('GET /api/operations/:operationId/report.pdf', async ({ params, query, reply }) => {
+    const file = await getReport(parts, params.operationId, query.language);
+    return reply.type('application/pdf').send(file);
+  });
   routes.add('POST /api/operations/:operationId/abort', async ({ params, session: { account } }) => {
     await operations.abort(params.operationId, { actor: account.accountId, by: account.name });
     return { done: true };

@@ -16,6 +16,7 @@ export function describeAlarm(
     const value = params[name] ?? (name === 'code' ? code : '');
     if (NODE_PARAMS.has(name)) return value.toUpperCase();
     if (name === 'department') return departmentName(value);
+    if (name === 'drill') return texts[`drill.${value}`] ?? value;
     return name === 'of' ? (texts[`certificateOf.${value}`] ?? value) : value;
   };
   const key = Object.hasOwn(texts, `alarm.${code}`) ? `alarm.${code}` : 'alarm.unknown';

@@ -10,6 +10,7 @@ import { useTexts } from '../../../ui/i18n.tsx';
 import { ErrorNotice, QueryResult } from '../../../ui/notice.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
 import { describeStep, secondsText, wallTimeText } from '../model/describe-operation.ts';
+import { ReportButtons } from './report-buttons.tsx';
 import { useOperationTexts } from './use-operation-texts.ts';
 
 const POLL_INTERVAL_MS = 700;
@@ -94,6 +95,7 @@ function Summary({ operation }: { readonly operation: Operation }): ReactNode {
           <OperationState state={state} />{' '}
           <Typography.Text type="secondary">{facts.join(' · ')}</Typography.Text>
         </span>
+        <ReportButtons operation={operation} />
         {state === 'running' && hasRole(account, ...OPERATOR_ROLES) ? (
           <Popconfirm
             title={t('operation.abortQuestion')}
