@@ -73,6 +73,13 @@ export class SegmentSource {
       }
     }
     if (!isDamaged) throw panelErrors.PANEL_RECORDING_UNAVAILABLE({ problem: problems.join('; ') });
+    return this.#readHalves(manifest, entries);
+  }
+
+  async #readHalves(
+    manifest: PartManifest,
+    entries: readonly SegmentEntry[],
+  ): Promise<(Buffer | undefined)[]> {
     if (entries.length === 1) return [undefined];
     const half = entries.length >> 1;
     return [

@@ -110,7 +110,9 @@ export function RequestCard({ request, done }: RequestProps): ReactNode {
     { label: t('grant.expires'), children: at(grant.expiresWallMs) },
   ];
   const history = [
-    decidedByName === null || state === 'withdrawn' ? [] : t('approval.decidedBy', { name: decidedByName }),
+    decidedByName === null || state === 'withdrawn' || grant.isBreakGlass
+      ? []
+      : t('approval.decidedBy', { name: decidedByName }),
     revokedByName === null ? [] : t('grant.revokedBy', { name: revokedByName }),
     decisionNote === null ? [] : t('approval.note', { note: decisionNote }),
   ].flat();
