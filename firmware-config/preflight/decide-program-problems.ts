@@ -32,7 +32,7 @@ const PACKAGES: Readonly<Record<string, string>> = {
 /** Returns the absolute paths of everything that must exist before the node's services can start. */
 export function neededFiles(site: Site, node: NodeConfig): readonly string[] {
   const services = planServices(site, node);
-  const isNodejs = services.some(({ needs }) => needs.includes('nodejs'));
+  const handlesCalls = services.some(({ name }) => name === 'calls');
   const started = services.flatMap(({ name, command: [program, ...args], needs }) => {
     // The command of rqlited is its launcher.
     if (name === 'rqlited') return [node.paths.rqlited];
@@ -49,7 +49,7 @@ export function neededFiles(site: Site, node: NodeConfig): readonly string[] {
   const vault = findVault(site, node.nodeId);
   const token = vault === undefined ? [] : [vault.module ?? SOFTHSM_MODULE];
   const font = services.some(({ name }) => name === 'admin') ? [REPORT_FONT.path] : [];
-  return [...new Set([...started, '/usr/sbin/nft', ...(isNodejs ? ours : []), ...token, ...font])];
+  return [...new Set([...started, '/usr/sbin/nft', ...(handlesCalls ? ours : []), ...token, ...font])];
 }
 
 function fixForProgram(program: string, { paths }: NodeConfig): Pick<Problem, 'path' | 'fix'> {

@@ -18,6 +18,12 @@ const node = (nodeId: string, more: object = {}): ReturnType<typeof parseNode> =
 const GIB = 1024 ** 3;
 const BUILT_MS = Date.UTC(2026, 0, 1);
 
+const WITNESS_PROGRAMS = [
+  '/usr/local/bin/rqlited',
+  '/usr/sbin/nft',
+  '/usr/bin/node',
+  '/opt/wardline/artefacts/programs/raft-guard.js',
+];
 const PROGRAMS = new Map(neededFiles(site, node('a')).map((program) => [program, program]));
 const without = (...missing: readonly string[]): Partial<HostFacts> => ({
   programs: new Map([...PROGRAMS].filter(([program]) => !missing.includes(program))),
@@ -308,7 +314,7 @@ spec('preflight host check', (it) => {
     const witness: HostFacts = {
       ...SUITABLE_HOST,
       interfaces: new Map([['eth0', ['10.79.0.1']]]),
-      programs: new Map(['/usr/local/bin/rqlited', '/usr/sbin/nft'].map((program) => [program, program])),
+      programs: new Map(WITNESS_PROGRAMS.map((program) => [program, program])),
       heldPorts: [{ protocol: 'tcp', address: '*', port: 6379, program: 'redis-server', pid: 7 }],
       memoryBytes: GIB,
       openFilesMax: 1024,
