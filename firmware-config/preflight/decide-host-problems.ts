@@ -166,7 +166,7 @@ function decideCapacityProblems(facts: HostFacts, site: Site, node: NodeConfig):
   if (facts.openFilesMax < openFiles) {
     problems.push({
       path: 'machine.openFiles',
-      problem: `the open-file limit is ${String(facts.openFilesMax)}, but rtpengine needs ${String(openFiles)}`,
+      problem: `the open-file limit is ${String(facts.openFilesMax)}, but the services need ${String(openFiles)}`,
       fix: `Set fs.nr_open to ${String(openFiles)} or more (the Debian default is 1048576).`,
     });
   }

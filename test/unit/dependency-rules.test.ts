@@ -469,6 +469,8 @@ const VIOLATIONS: readonly Violation[] = [
     to: 'cluster/store/rqlite-state-store.ts',
   },
   { rule: 'package-cedar', from: 'web-admin/http/access.ts', to: '@cedar-policy/cedar-wasm' },
+  { rule: 'package-nodemailer', from: 'web-admin/http/access.ts', to: 'nodemailer' },
+  { rule: 'package-pdfkit', from: 'web-admin/http/access.ts', to: 'pdfkit' },
   { rule: 'package-jose', from: 'web-admin/http/access.ts', to: 'jose' },
   { rule: 'package-simplewebauthn-server', from: 'web-admin/server.ts', to: '@simplewebauthn/server' },
   { rule: 'package-browser-libraries', from: 'web-admin/http/status-page.ts', to: 'react' },

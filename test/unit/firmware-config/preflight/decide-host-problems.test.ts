@@ -317,7 +317,7 @@ spec('preflight host check', (it) => {
       programs: new Map(WITNESS_PROGRAMS.map((program) => [program, program])),
       heldPorts: [{ protocol: 'tcp', address: '*', port: 6379, program: 'redis-server', pid: 7 }],
       memoryBytes: GIB,
-      openFilesMax: 1024,
+      openFilesMax: 65_535,
     };
     assert.equal(decideHostProblems(witness, wide, node('w')), []);
   });
