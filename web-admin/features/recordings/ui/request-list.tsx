@@ -6,7 +6,7 @@ import { callApi } from '../../../ui/api.ts';
 import { timeText } from '../../../ui/clock.ts';
 import { FormFrame } from '../../../ui/form-frame.tsx';
 import { useTexts } from '../../../ui/i18n.tsx';
-import { useLive } from '../../../ui/live.ts';
+import { useLivePart } from '../../../ui/live.ts';
 import { LoadOlder, PAGE_SIZE, useLongList } from '../../../ui/long-list.tsx';
 import { QueryResult } from '../../../ui/notice.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
@@ -113,9 +113,11 @@ function BreakGlass({
 /** The recordings section of the Approvals page. */
 export function RecordingInbox(): ReactNode {
   const t = useTexts();
-  const alarm = useLive().snapshot?.alarms.find(({ code }) => code === 'breakGlass');
+  const count = useLivePart(
+    ({ snapshot }) => snapshot?.alarms.find(({ code }) => code === 'breakGlass')?.params['count'],
+  );
   const query = useQuery({
-    queryKey: ['breakGlass', alarm?.params['count']],
+    queryKey: ['breakGlass', count],
     queryFn: () => callApi('GET /api/break-glass'),
   });
   return (
