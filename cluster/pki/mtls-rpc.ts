@@ -5,7 +5,7 @@
 import { X509Certificate } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { Agent, createServer, request, type Server } from 'node:https';
-import type { TLSSocket } from 'node:tls';
+import { TLSSocket } from 'node:tls';
 import { baseErrors } from '../base/base-errors.js';
 import { isOperatingError, OperatingError, type OperatingErrorFields } from '../base/errors.js';
 import type { RpcMethods, RpcParams } from '../base/local-rpc.js';
@@ -44,8 +44,8 @@ export interface MtlsServerOptions {
 const PEERS = new WeakMap<object, ServiceName | undefined>();
 
 function findPeer({ socket }: IncomingMessage): ServiceName | undefined {
-  if (!PEERS.has(socket))
-    PEERS.set(socket, findServiceName(new X509Certificate((socket as TLSSocket).getPeerCertificate().raw)));
+  if (socket instanceof TLSSocket && !PEERS.has(socket))
+    PEERS.set(socket, findServiceName(new X509Certificate(socket.getPeerCertificate().raw)));
   return PEERS.get(socket);
 }
 

@@ -21,6 +21,7 @@ async function query(sql: string, { config, level, decrypt }: QueryOptions): Pro
   const paths = ['--site', `${config}/site.json`, '--node', `${config}/node.json`];
   const { site, node, own } = await readConfigs(paths);
   // The HTTP library would send the password to a proxy that root's shell names.
+  // eslint-disable-next-line no-restricted-properties -- This sets a variable and reads none.
   process.env['no_proxy'] = '*';
   const store = openStoreNode(own, { site, login: storeLogin(node, 'operator'), clock: new RealClock() });
   const queryDecrypted = async (): Promise<readonly Row[]> => {

@@ -86,7 +86,7 @@ spec('wall board', { deadlineMs: 60_000 }, (it, before) => {
 
   it('shows an alarm whose code only a newer release knows', async () => {
     const [alarm] = exampleAlarms(1, Date.now());
-    await pages.show({ alarms: [{ ...alarm!, code: 'meteorite' as 'noRedundancy' }] });
+    await pages.show({ alarms: [{ ...alarm!, code: 'meteorite' }] });
     assert.match(await pages.page.locator('.wall-alarm').innerText(), /meteorite/);
   });
 

@@ -62,7 +62,7 @@ function MailFields({ kept }: { readonly kept: string | undefined }): ReactNode 
       </Col>
       <Col span={12}>
         <Form.Item name="to" label={t('channels.to')}>
-          <Select mode="tags" open={false} suffixIcon={null} tokenSeparators={[',', ';', ' ', '，', '；']} />
+          <Select mode="tags" open={false} suffix={null} tokenSeparators={[',', ';', ' ', '，', '；']} />
         </Form.Item>
       </Col>
     </Row>

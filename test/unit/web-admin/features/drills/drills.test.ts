@@ -110,8 +110,8 @@ class Site {
 
   #open(): DrillSite {
     const { clock } = this;
-    const services = <T>(status: () => object): T =>
-      ({ refresh: async () => [{ id: 'v', status: status() }] }) as T;
+    const services = (status: () => object): never =>
+      ({ refresh: async () => [{ id: 'v', status: status() }] }) as never;
     return {
       snapshot: () => this.#snapshot(),
       poll: async (signal) => {
