@@ -17,7 +17,7 @@ export function withPlainNumbers(sql: string, rows: readonly Row[], dataKey: Dat
     showNumber(dataKey, 'calls.caller', String(row['caller'])),
     showNumber(dataKey, 'calls.dialled', String(row['dialled'])),
   ]);
-  // Of two columns with the same name, the first keeps it.
+  // If two columns have the same name, the first keeps it.
   const calls = `SELECT value ->> 1 AS caller, value ->> 2 AS dialled, stored.*
     FROM json_each(?) JOIN main.calls stored ON stored.call_id = value ->> 0`;
   return [`WITH calls AS (${calls}) SELECT * FROM (${sql.replace(/;\s*$/, '')})`, JSON.stringify(numbers)];
