@@ -127,6 +127,10 @@ export class ArchiveNode {
       },
       log,
     });
+    // closeAllConnections misses a connection whose TLS handshake has not finished.
+    server.on('secureConnection', (socket) => {
+      if (!server.listening) socket.destroy();
+    });
     this.#running = { archive, server };
     await once(server.listen(site.portOf(this.id), '127.0.0.1'), 'listening');
   }
