@@ -94,7 +94,7 @@ spec('replication of recordings', { deadlineMs: 30_000 }, (it) => {
     }
   });
 
-  it('refuses a manifest that was edited, and goes on with later calls', async (t) => {
+  it('refuses a manifest that was edited, and continues with later calls', async (t) => {
     const site = await ArchiveSite.open(t, ['a', 'b']);
     const [a, b] = [site.node('a'), site.node('b')];
     await b.stop();

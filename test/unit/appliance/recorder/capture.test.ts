@@ -215,7 +215,7 @@ spec('recording capture', (it) => {
     assert.equal(await pair.end(), { caller: [[1, 5000]], callee: [[2, 5000]], gaps: [] });
   });
 
-  it('follows a new SSRC, a timestamp jump and timestamps that stood still', async () => {
+  it('follows a new SSRC, a timestamp jump and repeated timestamps', async () => {
     const pair = await startCall(1100);
     pair.caller.ssrc = 77;
     pair.callee.timestamp += 123_456_789;
