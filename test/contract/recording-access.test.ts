@@ -315,7 +315,7 @@ spec('access to recordings', { deadlineMs: 60_000 }, (it, before) => {
     await security.call(`break-glass/${asked.requestId}/review`, { note: 'justified' });
     const { cache } = panel.identity.options;
     const review = cache.approvals.find(({ kind }) => kind === 'breakGlassReview')!;
-    cache.merge({ approvals: [{ ...review, approvalId: 'review-hidden' }] });
+    cache.merge({ approvals: [{ ...review, approvalId: 'review-hidden', revision: review.revision + 1e9 }] });
     assert.equal(
       (await unreviewed()).map(({ grantId, reason }) => [grantId, reason]),
       [['hidden', null]],

@@ -86,10 +86,11 @@ async function saveReview(parts: RouteParts, access: Access, decidedBy: string, 
   const { cache, journal } = identity.options;
   const approvalId = reviewIdOf(access.grantId);
   const nowWallMs = Math.floor(clock.wallMs());
+  // The review must replace any record with an invalid signature, whatever revision that one claims.
+  const forged = cache.approvals.find((one) => one.approvalId === approvalId);
   const record: ApprovalRecord = {
     approvalId,
-    // A time as the revision replaces an earlier record with an invalid signature.
-    revision: nowWallMs,
+    revision: Math.max(nowWallMs, (forged?.revision ?? 0) + 1),
     kind: KINDS.review,
     summary: access.callId,
     reason: '',
