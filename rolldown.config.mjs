@@ -17,6 +17,7 @@ const PROGRAMS = {
   vault: 'appliance/key-vault/main',
   node: 'cluster/main',
   'raft-guard': 'cluster/store/raft-guard-main',
+  host: 'ops/host/main',
   admin: 'web-admin/main',
   wardline: 'ops/cli/main',
 };

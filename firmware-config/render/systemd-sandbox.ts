@@ -25,7 +25,6 @@ const COMMON = [
   'ProtectKernelLogs=yes',
   'ProtectKernelModules=yes',
   'ProtectKernelTunables=yes',
-  'ProcSubset=pid',
   'RestrictNamespaces=yes',
   'RestrictSUIDSGID=yes',
   'LockPersonality=yes',
@@ -47,6 +46,7 @@ interface Relaxation {
 const STRICT: Readonly<Record<string, string>> = {
   MemoryDenyWriteExecute: 'yes',
   PrivateUsers: 'yes',
+  ProcSubset: 'pid',
   ProtectProc: 'invisible',
   RestrictAddressFamilies: 'AF_UNIX AF_INET AF_INET6',
   RestrictRealtime: 'yes',
@@ -77,6 +77,10 @@ const NEEDS: Readonly<Record<SandboxNeed, Relaxation>> = {
   otherProcesses: {
     reason: "The service reports whether other users' processes are running.",
     lines: ['ProtectProc=default'],
+  },
+  machineStatistics: {
+    reason: "The service reads the machine's CPU, memory and network counters.",
+    lines: ['ProcSubset=all'],
   },
   sharedFiles: {
     reason: "Other users' processes read the files that this service writes.",

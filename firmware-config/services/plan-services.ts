@@ -5,6 +5,8 @@
  *   redis-partner and keepalived. One node of a location runs the vault, unless that has a separate host.
  * - Witness: raft-guard, rqlited.
  * - Vault host: vault.
+ *
+ * Every machine also runs the host service.
  */
 import { findPartner, getHost, getNode, type Site } from '../derive/site-nodes.js';
 import { findVault } from '../derive/vaults.js';
@@ -16,6 +18,7 @@ import { vrrpFiles, vrrpInstance } from '../paths/vrrp-files.js';
 import { panelFiles } from '../paths/panel-files.js';
 import { restartFolder } from '../paths/restart-commands.js';
 import { rqlitedFiles } from '../paths/store-files.js';
+import { planHost } from './plan-host.js';
 import { planRecorder, planVault } from './plan-recording.js';
 import { planCalls, planSipEngine } from './plan-telephony.js';
 import { REALTIME } from './realtime.js';
@@ -321,8 +324,8 @@ function planAdmin(site: Site, node: NodeConfig): ServiceSpec {
 /** @throws CONFIG_INVALID when the site has no such node */
 export function planServices(site: Site, node: NodeConfig): readonly ServiceSpec[] {
   const { role } = getHost(site, node.nodeId);
-  if (role === 'witness') return [planRaftGuard(site, node), planRqlited(site, node)];
-  if (role === 'vault') return [planVault(node)];
+  if (role === 'witness') return [planRaftGuard(site, node), planRqlited(site, node), planHost(node)];
+  if (role === 'vault') return [planVault(node), planHost(node)];
   const hasPartner = findPartner(site, node.nodeId) !== undefined;
   return [
     planRedis(node, 'own', hasPartner),
@@ -334,6 +337,7 @@ export function planServices(site: Site, node: NodeConfig): readonly ServiceSpec
     planCalls(site, node),
     planRecorder(node),
     ...(hasPartner ? [planKeepalived(site, node)] : []),
+    planHost(node),
     planNodeService(node, hasPartner),
     ...(findVault(site, node.nodeId) === undefined ? [] : [planVault(node)]),
     planAdmin(site, node),

@@ -111,7 +111,7 @@ export const NODE_FLAGS = [...YOUNG_GENERATION, ONE_HELPER_THREAD];
  */
 export function ourProgram(
   node: NodeConfig,
-  name: 'admin' | 'calls' | 'node' | 'recorder' | 'sip-engine' | 'vault',
+  name: 'admin' | 'calls' | 'host' | 'node' | 'recorder' | 'sip-engine' | 'vault',
   flags: readonly string[] = NODE_FLAGS,
 ): Command {
   return [node.paths.node, ...flags, `${node.paths.wardline}/artefacts/programs/${name}.js`];

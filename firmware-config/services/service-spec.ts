@@ -21,8 +21,10 @@ export interface DirectorySpec {
  * - arping: runs arping, which drops its other privileges at start.
  * - otherProcesses: checks whether other users' processes are running.
  * - sharedFiles: writes files that other users' processes read.
+ * - machineStatistics: reads the CPU, memory and network counters in /proc.
  */
-export type SandboxNeed = 'nodejs' | 'interfaces' | 'packets' | 'arping' | 'otherProcesses' | 'sharedFiles';
+export type SandboxNeed =
+  'nodejs' | 'interfaces' | 'packets' | 'arping' | 'otherProcesses' | 'sharedFiles' | 'machineStatistics';
 
 export type Command = readonly [string, ...string[]];
 

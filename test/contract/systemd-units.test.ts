@@ -41,6 +41,7 @@ const EXPOSURE_MAX: Readonly<Record<string, number>> = {
   revival: 15,
   restart: 15,
   'packet-filter': 20,
+  host: 25,
   node: 25,
   keepalived: 25,
 };

@@ -2,6 +2,7 @@
 import type { RpcParams } from '../../cluster/base/local-rpc.js';
 import type { CallControlContract } from '../../cluster/contracts/call-control.js';
 import type { ArgsOf, MethodName, ResultOf } from '../../cluster/contracts/contract.js';
+import type { HostContract } from '../../cluster/contracts/host.js';
 import type { NodeServiceContract } from '../../cluster/contracts/node-service.js';
 import type { DrContract } from '../../ops/dr/contract.js';
 import type { DrillsContract } from '../../ops/drill/contract.js';
@@ -11,6 +12,7 @@ import type { OperationsContract } from '../../ops/runner/contract.js';
 export interface Contracts {
   readonly calls: CallControlContract;
   readonly node: NodeServiceContract;
+  readonly host: HostContract;
   /** The panel itself. */
   readonly admin: OperationsContract & DrContract & DrillsContract;
 }

@@ -11,6 +11,7 @@ import { renderNetworkSysctl, renderNode } from '../../../firmware-config/render
 import { writeRendered } from '../../../firmware-config/render/write-rendered.js';
 import { restartFolder } from '../../../firmware-config/paths/restart-commands.js';
 import { planServices } from '../../../firmware-config/services/plan-services.js';
+import type { ServiceAction } from '../../host/service-manager-port.js';
 import { enableDemoLogin, skipKeyCeremony } from '../demo-login.js';
 import { run } from '../shell.js';
 import { fillDisk, freeDisk } from './fill-disk.js';
@@ -26,7 +27,8 @@ const NODE_DEADLINE_MS = 7000;
 const RESTART_POLL_INTERVAL_MS = 200;
 
 const clock = new RealClock();
-const layout = machineLayout(process.argv[2] ?? '');
+const stateFolder = process.argv[2] ?? '';
+const layout = machineLayout(stateFolder);
 
 // Use systemd's umask instead of the user's, so that services can read the files written here.
 process.umask(0o022);
@@ -37,7 +39,9 @@ function emit(event: object): void {
 
 const configs = JSON.parse(await readFile(layout.configs, 'utf8')) as MachineConfigs;
 const { site, node, calls, pki, hasDemoLogin = false } = configs;
-const planned = skipKeyCeremony(planServices(site, node));
+const planned = skipKeyCeremony(planServices(site, node)).map((service) =>
+  service.name === 'host' ? { ...service, environment: { WARDLINE_LAB_MACHINE: stateFolder } } : service,
+);
 const services = hasDemoLogin ? enableDemoLogin(planned) : planned;
 
 const users = await openUserTable(
@@ -102,6 +106,10 @@ const server = await serveRpc(layout.socket, {
     services: supervisor.status(),
     addresses: await findAddresses(node.interface, clock),
   }),
+  services: () => supervisor.status(),
+  controlService: ({ service, action }) => {
+    void supervisor.control(String(service), action as ServiceAction);
+  },
   inspect: () =>
     inspectMachine({ configs: { site, node, calls }, services: () => supervisor.status(), clock }),
   fillDisk: async () => ({ bytes: await fillDisk(node.paths.data, clock) }),
@@ -121,7 +129,7 @@ async function pollRestartRequests(): Promise<never> {
     await Promise.all(
       names.map(async (name) => {
         await rm(`${folder}/${name}`, { recursive: true });
-        await supervisor.restart(name);
+        await supervisor.control(name, 'restart');
       }),
     );
     await clock.sleep(RESTART_POLL_INTERVAL_MS);

@@ -7,6 +7,7 @@ import { chmod, chown, mkdir, open, readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { Command, ServiceSpec } from '../../../firmware-config/services/service-spec.js';
+import type { ServiceAction } from '../../host/service-manager-port.js';
 import { run, withNiceness } from '../shell.js';
 import { openNotifyReceiver, type NotifyReceiver } from './notify-receiver.js';
 import {
@@ -108,12 +109,6 @@ class SupervisedService {
       this.#waiters.add(check);
       check();
     });
-  }
-
-  /** Restarts the service, even from the Failed state. */
-  async restart(): Promise<void> {
-    await this.stop();
-    this.handle({ type: 'start' });
   }
 
   async stop(): Promise<void> {
@@ -308,9 +303,12 @@ export class Supervisor {
     for (const service of [...this.#services.values()].reverse()) await service.stop();
   }
 
-  /** Restarts a service and resolves once its start has been requested. Unknown services are ignored. */
-  async restart(name: string): Promise<void> {
-    await this.#services.get(name)?.restart();
+  /** Resolves once the service has stopped or its start has been requested. Unknown services are ignored. */
+  async control(name: string, action: ServiceAction): Promise<void> {
+    const service = this.#services.get(name);
+    if (action !== 'start') await service?.stop();
+    else if (service?.status().state === 'Stopping') await service.waitForState('Stopped');
+    if (action !== 'stop') service?.handle({ type: 'start' });
   }
 
   status(): readonly ServiceStatus[] {

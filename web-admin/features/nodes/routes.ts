@@ -38,6 +38,7 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
     'clusterCertificate',
     'readMarker',
   ]),
+  host: new Set<MethodName<Contracts['host']>>(['services', 'controlService']),
   node: new Set<MethodName<Contracts['node']>>(['move', 'restart', 'confirm', 'drStatus']),
 };
 

@@ -35,7 +35,7 @@ spec('key vaults of a site', (it) => {
     const host = parseNode({ version: 1, nodeId: 'v' });
     const names = (nodeId: string): string[] =>
       planServices(site, { ...host, nodeId }).map(({ name }) => name);
-    assert.equal(names('v'), ['vault']);
+    assert.equal(names('v'), ['vault', 'host']);
     assert.not.ok(names('a').includes('vault'));
     const pki = renderPki({
       site,

@@ -23,6 +23,7 @@ const WITNESS_PROGRAMS = [
   '/usr/sbin/nft',
   '/usr/bin/node',
   '/opt/wardline/artefacts/programs/raft-guard.js',
+  '/opt/wardline/artefacts/programs/host.js',
 ];
 const PROGRAMS = new Map(neededFiles(site, node('a')).map((program) => [program, program]));
 const without = (...missing: readonly string[]): Partial<HostFacts> => ({

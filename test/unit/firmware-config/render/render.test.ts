@@ -102,7 +102,7 @@ spec('rendered configuration', (it) => {
       'recorder',
       'keepalived',
     ];
-    assert.equal(names('a'), [...engines, 'node', 'vault', 'admin']);
+    assert.equal(names('a'), [...engines, 'host', 'node', 'vault', 'admin']);
     assert.equal(names('d'), [
       'redis-own',
       'raft-guard',
@@ -111,6 +111,7 @@ spec('rendered configuration', (it) => {
       'sip-engine',
       'calls',
       'recorder',
+      'host',
       'node',
       'vault',
       'admin',
@@ -133,7 +134,7 @@ spec('rendered configuration', (it) => {
   it('a witness only votes', () => {
     assert.equal(
       planServices(wide, node('w')).map((service) => service.name),
-      ['raft-guard', 'rqlited'],
+      ['raft-guard', 'rqlited', 'host'],
     );
   });
 

@@ -1,0 +1,32 @@
+/** Plans the host service, which does the few things that need root. Pure. */
+import { hostFiles } from '../paths/host-files.js';
+import type { NodeConfig } from '../schema/node.js';
+import { ADMIN_USER, COMMON, ourCommand, OUT_OF_MEMORY } from './service-defaults.js';
+import type { ServiceSpec } from './service-spec.js';
+
+/** Nothing urgent waits for this service, and a starved machine must not restart it in a loop. */
+const WATCHDOG_SECONDS = 60;
+
+export function planHost(node: NodeConfig): ServiceSpec {
+  const { folder, runFolder } = hostFiles(node);
+  return {
+    ...COMMON,
+    name: 'host',
+    description: 'host service: service control, firewall and machine statistics',
+    command: ourCommand(node, 'host', ['--max-semi-space-size=1', '--v8-pool-size=1']),
+    user: 'root',
+    group: 'root',
+    // Needed to read and load the packet filter.
+    capabilities: ['net_admin'],
+    needs: ['nodejs', 'interfaces', 'otherProcesses', 'machineStatistics'],
+    outOfMemoryScore: OUT_OF_MEMORY.store,
+    readiness: 'notify',
+    watchdogSeconds: WATCHDOG_SECONDS,
+    directories: [
+      // The socket inherits the directory's group, so that the panel can use it.
+      { path: runFolder, mode: 0o2750, owner: 'root', group: ADMIN_USER },
+      { path: folder, mode: 0o700, owner: 'root', group: 'root' },
+    ],
+    writablePaths: [runFolder, folder],
+  };
+}

@@ -1,0 +1,37 @@
+/** Controls the services of a lab machine through its supervisor (ops/lab/machine/machine-main.ts). */
+import type { Clock } from '../../cluster/base/clock.js';
+import { callRpc, type RpcParams } from '../../cluster/base/local-rpc.js';
+import type { HostServiceStatus } from '../../cluster/contracts/host.js';
+import { machineLayout } from '../lab/machine/machine-layout.js';
+import type { ServiceStatus } from '../lab/machine/supervisor.js';
+import type { ServiceManager } from './service-manager-port.js';
+
+const DEADLINE_MS = 5000;
+
+const STATES: Readonly<Record<ServiceStatus['state'], HostServiceStatus['state']>> = {
+  Up: 'running',
+  Starting: 'starting',
+  Waiting: 'starting',
+  Stopping: 'stopping',
+  Stopped: 'stopped',
+  Failed: 'failed',
+};
+
+/** @param stateFolder The machine's state folder, which the supervisor passes in WARDLINE_LAB_MACHINE. */
+export function labManager(stateFolder: string, clock: Clock): ServiceManager {
+  const { socket: path } = machineLayout(stateFolder);
+  const ask = (method: string, params: RpcParams = {}): Promise<unknown> =>
+    callRpc({ path, method, params, deadlineMs: DEADLINE_MS, clock });
+  return {
+    async status(services) {
+      const all = (await ask('services')) as readonly ServiceStatus[];
+      return services.map((name) => {
+        const found = all.find((one) => one.name === name);
+        return { name, state: STATES[found?.state ?? 'Stopped'], pid: found?.pid ?? null };
+      });
+    },
+    async control(service, action) {
+      await ask('controlService', { service, action });
+    },
+  };
+}

@@ -1,0 +1,62 @@
+/**
+ * The host service: the only Wardline program that runs as root.
+ *
+ *     node dist/ops/host/main.js --site <site config> --node <node config>
+ *
+ * To add a method, declare it in cluster/contracts/host.ts, write its handler in a file next to service-control.ts, and
+ * add that to `handlers` below. Import heavy modules lazily: this process starts on every machine.
+ *
+ * Invariant: no call depends on this process.
+ */
+import { RealClock } from '../../cluster/base/clock.js';
+import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
+import { serveRpc } from '../../cluster/base/local-rpc.js';
+import { openLog } from '../../cluster/base/log.js';
+import { openServiceNotify } from '../../cluster/base/service-notify.js';
+import { implement, type Handlers } from '../../cluster/contracts/contract.js';
+import { HOST_CONTRACT, type HostContract } from '../../cluster/contracts/host.js';
+import { readHostConfigs } from '../../firmware-config/load/read-config.js';
+import { hostFiles } from '../../firmware-config/paths/host-files.js';
+import { planServices } from '../../firmware-config/services/plan-services.js';
+import { hostErrors } from './errors.js';
+import type { HostContext } from './host-context.js';
+import { labManager } from './lab-manager.js';
+import { serviceControl } from './service-control.js';
+import { systemdManager } from './systemd-manager.js';
+
+async function main(): Promise<void> {
+  const { NOTIFY_SOCKET, WATCHDOG_USEC, WARDLINE_LAB_MACHINE } = process.env;
+  const { site, node } = await readHostConfigs(process.argv.slice(2));
+  const clock = new RealClock();
+  const log = openLog({ name: 'host', node: node.nodeId, level: node.logLevel });
+  const context: HostContext = {
+    site,
+    node,
+    services: planServices(site, node).map(({ name }) => name),
+    manager:
+      WARDLINE_LAB_MACHINE === undefined ? systemdManager(clock) : labManager(WARDLINE_LAB_MACHINE, clock),
+    clock,
+    log,
+  };
+  const handlers: Handlers<HostContract> = {
+    ...serviceControl(context),
+  };
+  const methods = implement(HOST_CONTRACT, handlers, ({ field, expected }) =>
+    hostErrors.HOST_BAD_COMMAND({ field, problem: `expected ${expected}` }),
+  );
+  const server = await serveRpc(hostFiles(node).socket, methods, 0o660);
+
+  const notify = openServiceNotify({ socketPath: NOTIFY_SOCKET, watchdogUsec: WATCHDOG_USEC, clock, log });
+  notify.ready('host service is ready');
+  notify.startWatchdog(() => Promise.resolve(true));
+  process.once('SIGTERM', () => {
+    notify.stop();
+    void server.close().then(() => process.exit(0));
+  });
+}
+
+main().catch((error: unknown) => {
+  const action = isOperatingError(error) ? `\n${error.action}` : '';
+  process.stderr.write(`${describeErrorChain(error)}${action}\n`);
+  process.exit(1);
+});

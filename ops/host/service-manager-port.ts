@@ -1,0 +1,11 @@
+/** The machine's service manager: systemd in production, the supervisor in the lab. */
+import type { HostServiceStatus } from '../../cluster/contracts/host.js';
+
+export type ServiceAction = 'start' | 'stop' | 'restart';
+
+/** Services are named as in `planServices`. The caller has checked that they are this machine's. */
+export interface ServiceManager {
+  status(services: readonly string[]): Promise<readonly HostServiceStatus[]>;
+  /** Queues the action and does not wait for it. A service that has hit its start limit is started too. */
+  control(service: string, action: ServiceAction): Promise<void>;
+}

@@ -1,0 +1,36 @@
+/** Controls the services through systemctl. */
+import type { Clock } from '../../cluster/base/clock.js';
+import { runCommand } from '../../cluster/base/run-command.js';
+import type { HostServiceStatus } from '../../cluster/contracts/host.js';
+import { unitName } from '../../firmware-config/render/systemd-unit.js';
+import type { ServiceManager } from './service-manager-port.js';
+
+const STATES: Readonly<Record<string, HostServiceStatus['state']>> = {
+  active: 'running',
+  reloading: 'running',
+  activating: 'starting',
+  deactivating: 'stopping',
+  failed: 'failed',
+};
+
+export function systemdManager(clock: Clock): ServiceManager {
+  const systemctl = (...args: string[]): Promise<string> => runCommand(['systemctl', ...args], { clock });
+  return {
+    async status(services) {
+      const output = await systemctl('show', '--property=ActiveState,MainPID', ...services.map(unitName));
+      // One paragraph for each unit, in the order of the arguments.
+      const units = output.split('\n\n');
+      return services.map((name, index) => {
+        const read = (property: string): string =>
+          new RegExp(`^${property}=(.*)$`, 'm').exec(units[index] ?? '')?.[1] ?? '';
+        const pid = Number(read('MainPID'));
+        return { name, state: STATES[read('ActiveState')] ?? 'stopped', pid: pid > 0 ? pid : null };
+      });
+    },
+    async control(service, action) {
+      // This fails for a unit that is not loaded, which has no start limit to reset.
+      if (action !== 'stop') await systemctl('reset-failed', unitName(service)).catch(() => undefined);
+      await systemctl(action, '--no-block', unitName(service));
+    },
+  };
+}
