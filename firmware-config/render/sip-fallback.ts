@@ -33,10 +33,12 @@ export function sipFallback(site: Site, node: NodeConfig, telephony: Telephony, 
     };
   });
   const partnerTargets = partner === undefined ? [] : [{ uri: `sip:${partner}:${String(site.ports.sip)}` }];
+  const targets = [...partnerTargets, ...externalTargets];
+  if (targets.length === 0) return undefined;
   return {
     registeredAs: telephony.trunks.flatMap(({ kind, user }) =>
       kind === 'registering' && user !== undefined ? [user] : [],
     ),
-    routes: [{ users: [...new Set(users)], targets: [...partnerTargets, ...externalTargets] }],
+    routes: [{ users: [...new Set(users)], targets }],
   };
 }

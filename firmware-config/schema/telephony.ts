@@ -5,7 +5,7 @@
  */
 import Type, { type Static } from 'typebox';
 import { TELEPHONY_DEFAULTS } from '../defaults/telephony-defaults.js';
-import { count, id, milliseconds, names, path, port, strict, flag, version } from './fields.js';
+import { count, id, milliseconds, name, names, path, port, strict, flag, version } from './fields.js';
 
 const DAY_MS = 86_400_000;
 const HOUR_MS = 3_600_000;
@@ -73,7 +73,32 @@ export const SeatSchema = Type.Object(
       { sha256: hex(64, 'the SHA-256 hash'), md5: Type.Optional(hex(32, 'the MD5 hash')) },
       { ...strict, description: 'Enter {"sha256": ..., "md5": ...}.' },
     ),
+    /** Only a phone whose password is known here can be provisioned. */
+    password: Type.Optional(
+      Type.String({
+        pattern: '^[A-Za-z0-9._-]{8,64}$',
+        description: 'Enter 8 to 64 letters, digits, ".", "_" and "-", or leave it empty to generate one.',
+      }),
+    ),
+    /** With `srtp`, a provisioned phone also uses TLS. */
     media,
+    /** Where the phone is, such as "Ward 3 nurses' station". */
+    label: Type.Optional(name),
+    mac: Type.Optional(
+      Type.String({
+        pattern: '^[0-9a-f]{12}$',
+        description: 'Enter the 12 hex digits of the MAC address, such as 805ec0123456.',
+      }),
+    ),
+    vendor: Type.Optional(
+      Type.Enum(['yealink', 'fanvil', 'grandstream', 'poly'], {
+        description: 'Use "yealink", "fanvil", "grandstream" or "poly".',
+      }),
+    ),
+    /** The secret part of the device's own provisioning URL. */
+    provisioningKey: Type.Optional(
+      Type.String({ pattern: '^[0-9a-f]{32}$', description: 'Enter 32 lower-case hex digits.' }),
+    ),
     departments: listOf('department'),
     skills: listOf('skill'),
     takesEmergencies: flag(false),
@@ -201,6 +226,13 @@ export const TrunkSchema = Type.Object(
     /** The firewall admits the carrier's RTP from these networks. Default: `allowedSources`. */
     mediaNetworks: networks('networks from which the carrier sends RTP'),
     user: Type.Optional(trunkUser),
+    password: Type.Optional(
+      Type.String({
+        pattern: '^[ -~]{1,128}$',
+        description: 'Enter the password assigned by the carrier, in at most 128 ASCII characters.',
+      }),
+    ),
+    /** Only in telephony.json. The first version in the store gets the file's content as `password`. */
     passwordFile: Type.Optional(path()),
     callsMax: count(1, 10_000),
     /** 0 disables the probes, for a carrier that ignores OPTIONS and would otherwise count as down. */
@@ -228,7 +260,6 @@ export const TrunkSchema = Type.Object(
 const EmergencyExternalSchema = Type.Object(
   {
     trunkIds: Type.Array(id('the trunk'), {
-      minItems: 1,
       maxItems: 8,
       description: 'List the trunks in the order in which they are tried.',
     }),
@@ -236,6 +267,7 @@ const EmergencyExternalSchema = Type.Object(
   },
   {
     ...strict,
+    default: { trunkIds: [], number: '120' },
     description: 'Specify the external fallback for unanswered emergency calls: {"trunkIds", "number"}.',
   },
 );
@@ -284,9 +316,9 @@ export const TelephonyConfigSchema = Type.Object(
       description: 'List "MD5", "SHA-256" or both, in the order in which they are offered to phones.',
     }),
     seats: Type.Array(SeatSchema, {
-      minItems: 1,
+      default: [],
       maxItems: 2000,
-      description: 'List at least one seat.',
+      description: 'List at most 2000 seats.',
     }),
     /** The firewall admits the phones' RTP from these networks. Default: the subnets of the primary and DR sites. */
     phoneNetworks: networks('networks from which phones send RTP'),
@@ -309,11 +341,13 @@ export const TelephonyConfigSchema = Type.Object(
     }),
     dispatch: DispatchSchema,
     trunks: Type.Array(TrunkSchema, {
-      minItems: 1,
+      default: [],
       maxItems: 64,
-      description: 'List at least one trunk.',
+      description: 'List at most 64 trunks.',
     }),
     emergencyExternal: EmergencyExternalSchema,
+    /** Requires TLS and SRTP. Emergency calls are accepted without them. */
+    requireEncryption: Type.Object({ phones: flag(false), trunks: flag(false) }, { ...strict, default: {} }),
     wrapUpMs: milliseconds(0, HOUR_MS, TELEPHONY_DEFAULTS.wrapUpMs),
     /**
      * If a seat is free, the caller hears ringback for up to this long before being answered and greeted. 0 answers

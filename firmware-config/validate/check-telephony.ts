@@ -37,6 +37,7 @@ function checkUnique({ seats, agents, trunks, queues, ...more }: Telephony): Pro
     ...duplicates('seats', 'id', seats),
     ...duplicates('seats', 'extension', seats),
     ...duplicates('seats', 'user', seats, 'Assign a unique user name to each phone; it identifies the seat.'),
+    ...duplicates('seats', 'mac', seats),
     ...duplicates('agents', 'id', agents),
     ...duplicates('agents', 'account', agents),
     ...duplicates('queues', 'departmentId', queues, 'Remove one of the duplicates.'),
@@ -184,8 +185,12 @@ function checkExtensions({ seats }: Telephony, { numbers, numberPlan }: Routing)
   });
 }
 
-/** Reports emergency numbers that no seat may answer, since those calls would always go to the external line. */
+/**
+ * Reports emergency numbers that no seat may answer, since those calls would always go to the external line. A new site
+ * without phones is exempt.
+ */
 function checkEmergencies({ seats }: Telephony, { numbers }: Routing): Problem[] {
+  if (seats.length === 0) return [];
   return numbers.flatMap(({ id, departmentId, isEmergency }) => {
     const isTaken = seats.some(
       ({ takesEmergencies, departments }) => takesEmergencies && departments.includes(departmentId),
@@ -199,8 +204,9 @@ function checkEmergencies({ seats }: Telephony, { numbers }: Routing): Problem[]
 
 function checkTrunk(trunk: TelephonyTrunk, index: number): Problem[] {
   if (trunk.kind === 'static') return [];
-  return (['user', 'passwordFile'] as const).flatMap((field) =>
-    trunk[field] === undefined
+  const given = { user: trunk.user, password: trunk.password ?? trunk.passwordFile };
+  return (['user', 'password'] as const).flatMap((field) =>
+    given[field] === undefined
       ? [
           {
             path: at('trunks', index, field),
@@ -210,6 +216,37 @@ function checkTrunk(trunk: TelephonyTrunk, index: number): Problem[] {
         ]
       : [],
   );
+}
+
+function checkEncryption({ requireEncryption, seats, trunks }: Telephony): Problem[] {
+  const problem = 'is not encrypted, but the policy requires encryption';
+  const plain = (list: string, field: string, values: readonly string[], wanted: string): Problem[] =>
+    values.flatMap((value, index) => {
+      const fix = 'Use TLS and SRTP, or turn off the encryption policy.';
+      return value === wanted ? [] : [{ path: at(list, index, field), problem, fix }];
+    });
+  const phones = requireEncryption.phones ? seats : [];
+  const carriers = requireEncryption.trunks ? trunks : [];
+  return [
+    ...plain(
+      'seats',
+      'media',
+      phones.map(({ media }) => media),
+      'srtp',
+    ),
+    ...plain(
+      'trunks',
+      'transport',
+      carriers.map(({ transport }) => transport),
+      'tls',
+    ),
+    ...plain(
+      'trunks',
+      'media',
+      carriers.map(({ media }) => media),
+      'srtp',
+    ),
+  ];
 }
 
 function checkPinHashes({ agents }: Telephony): Problem[] {
@@ -254,6 +291,7 @@ export function checkTelephony(telephony: Telephony, context: TelephonyContext):
     ...checkExtensions(telephony, context.routing),
     ...checkEmergencies(telephony, context.routing),
     ...telephony.trunks.flatMap(checkTrunk),
+    ...checkEncryption(telephony),
     ...checkHashes(telephony),
     ...checkPinHashes(telephony),
     ...checkTimes(telephony),

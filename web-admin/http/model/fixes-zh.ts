@@ -133,8 +133,13 @@ const FIXES: Readonly<Record<string, string>> = {
   'Send the signature over the grant.': '请提交对授权内容的签名。',
   'Enter the number of peaks received.': '请填写已获取的波形峰值数量。',
   "Paste the recipient's armoured OpenPGP public key.": '请粘贴接收方的 OpenPGP 公钥（ASCII 格式）。',
+  // Phones and trunks.
+  'Enter 8 to 64 letters, digits, ".", "_" and "-", or leave it empty to generate one.':
+    '密码须为 8 至 64 个字母、数字、“.”“_”或“-”；留空则自动生成。',
+  'Enter the 12 hex digits of the MAC address, such as 805ec0123456.':
+    '请填写 MAC 地址的 12 位十六进制数字，如 805ec0123456。',
+  'Enter 32 lower-case hex digits.': '请填写 32 位小写十六进制数字。',
   // Seats and agents.
-  'List at least one seat.': '请至少列出一个坐席。',
   'Enter an ID for the seat using a-z, 0-9 and "-", starting with a letter.':
     '坐席编号只能用 a-z、0-9 和“-”，以字母开头。',
   'Enter the extension as 1 to 7 digits, such as 8001.': '请填写分机号，1 至 7 位数字，如 8001。',

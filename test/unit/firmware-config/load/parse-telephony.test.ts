@@ -37,9 +37,6 @@ type Refusal = readonly [title: string, path: string, change: (all: Lists) => vo
 const WITH_SCHEMA: readonly Refusal[] = [
   ['an unknown key', 'trnuks', (all) => (all['trnuks'] = [])],
   ['an unknown key in a seat', 'seats[0].exten', (all) => (all.seats[0]!['exten'] = '8001')],
-  ['no seat', 'seats', (all) => (all['seats'] = [])],
-  ['no trunk', 'trunks', (all) => (all['trunks'] = [])],
-  ['no external emergency number', 'emergencyExternal', (all) => delete all['emergencyExternal']],
   ['a password in place of its hash', 'seats[0].ha1', (all) => (all.seats[0]!['ha1'] = 'demo-8001')],
   ['a truncated hash', 'seats[1].ha1.sha256', (all) => (all.seats[1]!['ha1'] = { sha256: 'ab' })],
   ['a PIN in place of its hash', 'agents[0].pinHash', (all) => (all.agents[0]!['pinHash'] = '4001')],
@@ -180,6 +177,11 @@ spec('a telephony config', (it) => {
       assert.ok(problem.fix.length > 5);
     });
   }
+
+  it('of a new site needs no phones and no trunks', () => {
+    const { version, realm, sharedSecret } = example as Record<string, unknown>;
+    assert.equal(problemsOf({ version, realm, sharedSecret }, { ...routing, outbound: [] }), []);
+  });
 
   it('has all its problems reported at once', () => {
     const input = changed((all) => {
