@@ -20,6 +20,7 @@ const PROGRAMS = {
   host: 'ops/host/main',
   admin: 'web-admin/main',
   wardline: 'ops/cli/main',
+  'reset-account': 'web-admin/reset-account-main',
 };
 
 /** These packages serialise whole messages for `debug` on every call, even when debugging is off. */
@@ -58,6 +59,8 @@ export default Object.entries(PROGRAMS).map(([name, main]) => ({
     '@fastify/swagger-ui',
     'pdfkit',
     'pkcs11js',
+    // Its licence (LGPL) requires that users can replace it.
+    'openpgp',
   ],
   output: { file: resolve(here, `artefacts/programs/${name}.js`), format: 'esm', codeSplitting: false },
   transform: { define: NEVER_SET },

@@ -13,6 +13,7 @@ import { SetupProblem } from './problem.mjs';
 
 const TEST_RUNNER = 'dist/test/support/run.js';
 const LAB = 'dist/ops/lab/lab-main.js';
+const PACKAGE = 'dist/ops/package/package-main.js';
 const BENCH = 'dist/test/bench/bench-main.js';
 
 /** @type {Readonly<Record<string, (args: readonly string[]) => Omit<CommandPlan, 'name'>>>} */
@@ -61,6 +62,7 @@ const COMMANDS = {
     isTest: true,
     printsAllSteps: false,
   }),
+  package: (args) => ({ main: PACKAGE, args, startsBox: false, isTest: false, printsAllSteps: true }),
 };
 
 /**

@@ -33,8 +33,8 @@ const ALWAYS = [
   'espeak-ng',
   'sox',
 ];
-/** A call generator, a third-party softphone, a browser and an LDAP server. */
-const FOR_TESTS = ['sip-tester', 'baresip-core', 'chromium', 'slapd', 'gnupg', 'strace'];
+/** A call generator, a third-party softphone, a browser, an LDAP server and a builder of container images. */
+const FOR_TESTS = ['sip-tester', 'baresip-core', 'chromium', 'slapd', 'gnupg', 'strace', 'mmdebstrap'];
 
 /** @typedef {import('./runner.mjs').Run} Run */
 

@@ -1,0 +1,20 @@
+/** The Debian packages that a node needs. They become the Depends field of the package. */
+export const DEBIAN_DEPENDENCIES: readonly string[] = [
+  'ca-certificates',
+  'chrony',
+  'dbus',
+  'fonts-wqy-microhei',
+  'iproute2',
+  'iputils-arping',
+  'keepalived',
+  'libstdc++6',
+  'netbase',
+  'nftables',
+  'openssl',
+  'procps',
+  'redis-server',
+  'rtpengine-daemon',
+  'socat',
+  'softhsm2',
+  'systemd-sysv',
+];

@@ -1,0 +1,10 @@
+/** Error catalogue of the package build. */
+import { defineErrors } from '../../cluster/base/errors.js';
+
+export const packageErrors = defineErrors({
+  PACKAGE_BAD_INPUT: {
+    message: '{option}: {problem}',
+    action: "Give the maker's release archive and its published SHA-256 checksum, or omit both options.",
+    retryable: false,
+  },
+});

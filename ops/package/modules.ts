@@ -1,0 +1,73 @@
+/** Adds the npm packages that are not bundled, and the licence notices of all of them, to a release. */
+import { existsSync } from 'node:fs';
+import { cp, readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+
+/** The externals of rolldown.config.mjs, and typebox, which the SIP engine loads to explain an invalid config. */
+const EXTERNAL = [
+  '@cedar-policy/cedar-wasm',
+  '@fastify/swagger-ui',
+  '@node-rs/argon2',
+  'openpgp',
+  'pdfkit',
+  'pkcs11js',
+  'typebox',
+];
+
+/** Files that a node never loads. */
+const UNUSED = /\.(map|d\.[cm]?ts)$|\/cedar-wasm\/(esm|web)$|\/pkcs11js\/build\/Release\/obj\.target$/;
+
+interface LockEntry {
+  readonly version?: string;
+  readonly license?: string;
+  readonly dev?: boolean;
+  readonly dependencies?: Readonly<Record<string, string>>;
+  readonly optionalDependencies?: Readonly<Record<string, string>>;
+}
+
+/** Returns the installed packages, keyed by a path such as `node_modules/pino`. */
+async function readInstalled(project: string): Promise<ReadonlyMap<string, LockEntry>> {
+  const text = await readFile(join(project, 'package-lock.json'), 'utf8');
+  const { packages } = JSON.parse(text) as { packages: Record<string, LockEntry> };
+  return new Map(Object.entries(packages).filter(([path]) => path !== '' && existsSync(join(project, path))));
+}
+
+/** Resolves a dependency as Node does. An optional one may be missing. */
+function findPath(installed: ReadonlyMap<string, LockEntry>, from: string, name: string): string | undefined {
+  const path = join(from, 'node_modules', name);
+  if (installed.has(path)) return path;
+  if (from === '') return undefined;
+  return findPath(installed, from.slice(0, Math.max(0, from.lastIndexOf('/node_modules/'))), name);
+}
+
+export async function addModules(project: string, release: string): Promise<void> {
+  const installed = await readInstalled(project);
+  const paths = new Set(EXTERNAL.map((name) => `node_modules/${name}`));
+  // The loop also visits the paths that it adds.
+  for (const path of paths) {
+    const entry = installed.get(path);
+    for (const name of Object.keys({ ...entry?.dependencies, ...entry?.optionalDependencies })) {
+      const found = findPath(installed, path, name);
+      if (found !== undefined) paths.add(found);
+    }
+    await cp(join(project, path), join(release, path), {
+      recursive: true,
+      filter: (file) => !UNUSED.test(file),
+    });
+  }
+}
+
+/** Returns the name, licence and licence text of every npm package that the programs or the pages may contain. */
+export async function renderNotices(project: string): Promise<string> {
+  const notices: string[] = [];
+  for (const [path, { version = '', license = 'see below', dev }] of await readInstalled(project)) {
+    if (dev === true) continue;
+    const files = await readdir(join(project, path), { withFileTypes: true });
+    const texts = files
+      .filter((file) => file.isFile() && /^(licen[cs]e|copying|notice)/i.test(file.name))
+      .map(({ name }) => readFile(join(project, path, name), 'utf8'));
+    const title = `${path.replace(/^.*node_modules\//, '')} ${version} (${license})`;
+    notices.push([title, '='.repeat(title.length), ...(await Promise.all(texts))].join('\n'));
+  }
+  return `${notices.join('\n\n')}\n`;
+}

@@ -1,0 +1,49 @@
+/**
+ * Entry point of `npm run package` (docs/developer/packaging.md).
+ *
+ *     npm run package -- [--node ARCHIVE --node-sha256 HEX] [--rqlited ARCHIVE --rqlited-sha256 HEX]
+ */
+import { stat } from 'node:fs/promises';
+import { resolve } from 'node:path';
+import { parseArgs } from 'node:util';
+import { RealClock } from '../../cluster/base/clock.js';
+import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
+import { buildPackage } from './build-package.js';
+import { packageErrors } from './errors.js';
+import type { PinnedArchive } from './runtimes.js';
+
+function findArchive(
+  option: string,
+  path: string | undefined,
+  sha256: string | undefined,
+): PinnedArchive | undefined {
+  if (path === undefined && sha256 === undefined) return undefined;
+  if (path === undefined || sha256 === undefined)
+    throw packageErrors.PACKAGE_BAD_INPUT({
+      option,
+      problem: `it must be given together with ${option}-sha256`,
+    });
+  // npm runs the script in the root of the repository.
+  return { path: resolve(process.env['INIT_CWD'] ?? '.', path), sha256 };
+}
+
+try {
+  const text = { type: 'string' } as const;
+  const { values } = parseArgs({
+    options: { node: text, 'node-sha256': text, rqlited: text, 'rqlited-sha256': text },
+  });
+  const project = resolve(import.meta.dirname, '../../..');
+  const { path, labOnlyReasons } = await buildPackage({
+    project,
+    outputFolder: `${project}/artefacts/package`,
+    node: findArchive('--node', values.node, values['node-sha256']),
+    rqlited: findArchive('--rqlited', values.rqlited, values['rqlited-sha256']),
+    clock: new RealClock(),
+  });
+  const { size } = await stat(path);
+  process.stdout.write(`${path} (${(size / 2 ** 20).toFixed(1)} MiB)\n`);
+  for (const reason of labOnlyReasons) process.stdout.write(`lab only: ${reason}\n`);
+} catch (error) {
+  process.stderr.write(`${describeErrorChain(error)}${isOperatingError(error) ? `\n${error.action}` : ''}\n`);
+  process.exitCode = 1;
+}

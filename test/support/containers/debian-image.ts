@@ -1,0 +1,35 @@
+/** A clean Debian 12 root file system with the package's dependencies, built once and cached outside the repository. */
+import { createHash } from 'node:crypto';
+import { existsSync } from 'node:fs';
+import { mkdir, rename, rm } from 'node:fs/promises';
+import type { Clock } from '../../../cluster/base/clock.js';
+import { run } from '../../../ops/lab/shell.js';
+import { DEBIAN_DEPENDENCIES } from '../../../ops/package/dependencies.js';
+
+const CACHE = '/var/cache/wardline-test';
+const SOURCES = ['/etc/apt/sources.list.d/debian.sources', '/etc/apt/sources.list'];
+const BUILD_DEADLINE_MS = 15 * 60_000;
+
+/**
+ * Returns the image's folder. The first call takes a few minutes and downloads from this machine's apt sources. Debian's
+ * own Redis, rtpengine and keepalived are enabled in it, as they are after apt has installed them.
+ */
+export async function ensureDebianImage(clock: Clock): Promise<string> {
+  const packages = DEBIAN_DEPENDENCIES.join(',');
+  const image = `${CACHE}/bookworm-${createHash('sha256').update(packages).digest('hex').slice(0, 12)}`;
+  if (existsSync(image)) return image;
+  const partial = `${image}.${String(process.pid)}`;
+  await mkdir(CACHE, { recursive: true });
+  const options = ['--mode=root', '--variant=apt', '--dpkgopt=force-unsafe-io', `--include=${packages}`];
+  const sources = SOURCES.filter((path) => existsSync(path));
+  try {
+    await run(['unshare', '--mount', 'mmdebstrap', ...options, 'bookworm', partial, ...sources], {
+      clock,
+      deadlineMs: BUILD_DEADLINE_MS,
+    });
+    await rename(partial, image);
+  } finally {
+    await rm(partial, { recursive: true, force: true });
+  }
+  return image;
+}

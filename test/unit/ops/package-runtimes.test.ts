@@ -1,0 +1,38 @@
+import { mkdtemp, rm, writeFile } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { RealClock } from '../../../cluster/base/clock.js';
+import { addNode, decideLabOnlyReasons } from '../../../ops/package/runtimes.js';
+import { assert, assertRejects, spec } from '../../support/spec.js';
+
+const NODE = { version: 'v24.16.0', sha256: 'a', isPinned: true };
+const RQLITED = { version: 'rqlited v8.26.8 linux amd64 (commit 1a2b3c)', sha256: 'b', isPinned: true };
+const NOW = Date.parse('2027-01-01');
+
+spec('the runtimes of the package', (it) => {
+  it("accepts a pinned LTS release of Node and the makers' rqlited for production", () => {
+    assert.equal(decideLabOnlyReasons(NODE, RQLITED, NOW), []);
+  });
+
+  it('marks every other combination as lab-only', () => {
+    const reasons = [
+      decideLabOnlyReasons({ ...NODE, version: 'v20.20.2' }, RQLITED, NOW),
+      decideLabOnlyReasons({ ...NODE, version: 'v25.1.0' }, RQLITED, NOW),
+      decideLabOnlyReasons(NODE, RQLITED, Date.parse('2028-05-01')),
+      decideLabOnlyReasons({ ...NODE, isPinned: false }, RQLITED, NOW),
+      decideLabOnlyReasons(NODE, { ...RQLITED, version: 'rqlited 8 (commit unknown)' }, NOW),
+    ];
+    assert.equal(
+      reasons.map(({ length }) => length),
+      [1, 1, 1, 1, 1],
+    );
+  });
+
+  it('refuses an archive with another checksum', async (t) => {
+    const scratch = await mkdtemp(`${tmpdir()}/wardline-runtimes-`);
+    t.defer(() => rm(scratch, { recursive: true }));
+    const path = `${scratch}/node.tar`;
+    await writeFile(path, 'tampered');
+    const options = { release: scratch, scratch, clock: new RealClock() };
+    await assertRejects(() => addNode({ path, sha256: '0'.repeat(64) }, options), /has the checksum/);
+  });
+});
