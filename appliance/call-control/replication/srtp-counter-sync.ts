@@ -46,12 +46,19 @@ const BATCH_DELAY_MS = 100;
  * partner takes longer than this to return.
  */
 const BATCH_DELAY_NO_PARTNER_MS = 2000;
+/**
+ * rtpengine writes a call when it is negotiated, before the new streams have counters, and never again if their
+ * sources are pinned (docs/adr/0053). The call is therefore saved once more after this delay.
+ */
+const SETTLE_MS = 2000;
 
 export class SrtpCounterSync {
   readonly #options: SrtpCounterSyncOptions;
   readonly #written = new Set<string>();
   /** When the counters were last made available to the partner, keyed by media call ID. */
   readonly #syncedMs = new Map<string, number>();
+  /** The media call IDs whose next write was requested here, and so does not follow a negotiation. */
+  readonly #requested = new Set<string>();
   #isStopped = false;
   #timer: Timer | undefined;
 
@@ -95,7 +102,10 @@ export class SrtpCounterSync {
     const { partner, clock, log } = this.#options;
     let undecided: readonly CallState[] = calls.filter(isEncrypted);
     // These records were written before this process knew about the calls.
-    for (const mediaCallId of idsOf(undecided)) this.onWritten(mediaCallId);
+    for (const mediaCallId of idsOf(undecided)) {
+      this.#requested.add(mediaCallId);
+      this.onWritten(mediaCallId);
+    }
     try {
       // Read only once, because a partner that is still up deletes its records shortly.
       const before = await partner?.read(idsOf(undecided));
@@ -159,17 +169,23 @@ export class SrtpCounterSync {
   }
 
   async #complete(): Promise<void> {
-    const { own, clock, log } = this.#options;
+    const { own, clock, log, isPartnerUp } = this.#options;
     const due = this.#encrypted().filter(({ mediaCallId }) => this.#written.has(mediaCallId));
+    const negotiated = new Set(idsOf(due).filter((id) => !this.#requested.has(id)));
+    for (const id of this.#written) this.#requested.delete(id);
     this.#written.clear();
+    // Without a partner the next poll is soon enough.
+    if (negotiated.size > 0 && isPartnerUp())
+      clock.schedule(SETTLE_MS, () => void this.#persistEach((id) => negotiated.has(id)));
     try {
       const records = await own.read(idsOf(due));
       for (const call of due) {
         const record = records.get(call.mediaCallId);
         if (record === undefined) continue;
         const missing = missingCounters(record, srtpLegTags(call));
-        if (missing !== undefined) await own.complete(call.mediaCallId, record, missing);
-        this.#syncedMs.set(call.mediaCallId, clock.monotonicMs());
+        if (missing === undefined) continue;
+        await own.complete(call.mediaCallId, record, missing);
+        if (!negotiated.has(call.mediaCallId)) this.#syncedMs.set(call.mediaCallId, clock.monotonicMs());
       }
     } catch (error) {
       log.debug({ err: error }, 'failed to replicate SRTP counters to the partner');
@@ -180,12 +196,17 @@ export class SrtpCounterSync {
     const { clock } = this.#options;
     const isOpen = new Set(idsOf(this.#encrypted()));
     for (const id of this.#syncedMs.keys()) if (!isOpen.has(id)) this.#syncedMs.delete(id);
+    for (const id of this.#requested) if (!isOpen.has(id)) this.#requested.delete(id);
     const isOld = (id: string): boolean =>
       clock.monotonicMs() - (this.#syncedMs.get(id) ?? -Infinity) >= STALE_AFTER_MS;
-    // Save one call at a time so that other rtpengine commands are not delayed.
-    for (const call of this.#encrypted())
-      if (!this.#isStopped && isOld(call.mediaCallId)) await this.#persistCall(call);
+    await this.#persistEach(isOld);
     if (!this.#isStopped) this.start();
+  }
+
+  /** Saves one call at a time so that other rtpengine commands are not delayed. */
+  async #persistEach(isDue: (mediaCallId: string) => boolean): Promise<void> {
+    for (const call of this.#encrypted())
+      if (!this.#isStopped && isDue(call.mediaCallId)) await this.#persistCall(call);
   }
 
   /**
@@ -194,10 +215,12 @@ export class SrtpCounterSync {
    */
   async #persistCall({ mediaCallId }: CallState): Promise<boolean> {
     const { media, log } = this.#options;
+    this.#requested.add(mediaCallId);
     try {
       await media.persistCall(mediaCallId);
       return true;
     } catch (error) {
+      this.#requested.delete(mediaCallId);
       log.debug({ err: error, mediaCallId }, 'rtpengine failed to save the SRTP counters of a call');
       return false;
     }

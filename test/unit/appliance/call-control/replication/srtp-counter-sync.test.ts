@@ -117,13 +117,27 @@ spec('SRTP counter sync', (it) => {
     bench.own.set('waits', record(70_000));
     bench.counters.onWritten('waits');
     await bench.clock.advance(1.5 * ROUND_MS);
-    assert.equal(bench.writtenDown, ['sealed'], 'the other call is already in sync');
+    assert.equal(bench.writtenDown, ['waits', 'sealed'], 'the other call was saved before the poll');
     await bench.clock.advance(30 * ROUND_MS);
-    assert.is(bench.writtenDown.filter((id) => id === 'waits').length, 1);
+    assert.is(bench.writtenDown.filter((id) => id === 'waits').length, 2);
     const { length } = bench.writtenDown;
     bench.counters.stop();
     await bench.clock.advance(30 * ROUND_MS);
     assert.is(bench.writtenDown.length, length);
+  });
+
+  it('saves a call again after its negotiation, and until it has counters', async () => {
+    const bench = new Bench();
+    bench.calls = CALLS.slice(0, 1);
+    bench.counters.start();
+    bench.own.set('sealed', record(0));
+    bench.counters.onWritten('sealed');
+    await bench.clock.advance(3000);
+    assert.equal(bench.writtenDown, ['sealed']);
+    bench.own.set('sealed', record(70_000));
+    await bench.clock.advance(5 * ROUND_MS);
+    assert.equal(bench.writtenDown, ['sealed', 'sealed']);
+    assert.match(bench.own.get('sealed') ?? '', /"ssrc_table":.*70000/);
   });
 
   it('batches for longer while the partner is unavailable', async () => {
