@@ -16,6 +16,8 @@ export class ApiError extends Error {
 
 export function toApiError(error: unknown): ApiError {
   if (error instanceof ApiError) return error;
+  // The deadline can also expire while the response body is being read.
+  if (error instanceof DOMException && error.name === 'TimeoutError') return new ApiError(0, NO_ANSWER);
   const message = error instanceof Error ? error.message : String(error);
   return new ApiError(0, { code: 'PAGE', message, action: '', retryable: false });
 }
