@@ -15,6 +15,7 @@ import { serveRpc } from './base/local-rpc.js';
 import { openLog, type Log } from './base/log.js';
 import { systemRng } from './base/rng.js';
 import { openServiceNotify } from './base/service-notify.js';
+import { votersOf } from './base/site-layout.js';
 import { implement, socketClient, type Handlers } from './contracts/contract.js';
 import { NODE_SERVICE_CONTRACT, type NodeServiceContract } from './contracts/node-service.js';
 import { findPartner, virtualRouterId } from '../firmware-config/derive/site-nodes.js';
@@ -230,7 +231,8 @@ async function openSiteRole(
   isPartnerFull: () => boolean,
 ): Promise<SiteRoleMonitor | undefined> {
   if (own.location === 'dr') return undefined;
-  const drSite = site.nodes.filter(({ location: endpoint, role }) => endpoint === 'dr' && role === 'full');
+  // A DR node without a vote cannot be promoted, so this node need not wait to hear from it.
+  const drSite = votersOf(site.nodes).filter(({ location }) => location === 'dr');
   const watch = new SiteRoleMonitor({
     file: siteRoleFile(node),
     hasDrSite: drSite.length > 0,

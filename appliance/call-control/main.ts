@@ -358,7 +358,14 @@ async function main(): Promise<void> {
     credentialsOf: (id) => secrets.get(id),
     onReplicas: (listeners) => void reconciler.onPartner(listeners),
     ...siteRoleChecks(configs),
-    openToneParty: (hz) => ToneParty.open(own.address, hz, clock, rng),
+    openToneParty: (hz) =>
+      ToneParty.open(
+        own.address,
+        hz,
+        clock,
+        rng,
+        own.publicAddress === undefined ? undefined : own.serviceAddress,
+      ),
   });
   await media.start();
   startCalls(control, clock);

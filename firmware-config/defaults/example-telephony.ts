@@ -6,6 +6,7 @@
  * - Agents: 1001 to 1012, with PINs 4001 to 4012.
  */
 import { createHash } from 'node:crypto';
+import type { Layout } from '../../cluster/base/site-layout.js';
 import { hashPin, makeHa1, type ScryptCost } from '../secrets/telephony-secrets.js';
 
 const REALM = 'wardline.example';
@@ -41,7 +42,7 @@ const SEATS: Readonly<Record<string, readonly string[]>> = {
 /** Every third seat has the English skill. */
 const skillsOf = (index: number): readonly string[] => (index % 3 === 2 ? ['english'] : []);
 
-function makeSeat(extension: string, index: number) {
+function makeSeat(extension: string, index: number, layout: Layout) {
   return {
     id: `seat-${extension}`,
     extension,
@@ -52,7 +53,7 @@ function makeSeat(extension: string, index: number) {
     departments: SEATS[extension],
     skills: skillsOf(index),
     takesEmergencies: index < 4,
-    dispatchNode: index % 2 === 0 ? 'a' : 'b',
+    dispatchNode: index % 2 === 0 || layout === 'single' ? 'a' : 'b',
   };
 }
 
@@ -98,13 +99,13 @@ const TRUNK = {
 } as const;
 
 /** Returns a telephony config as input for `parseTelephony`. It matches `exampleRouting` and `exampleSite`. */
-export function exampleTelephony(): unknown {
+export function exampleTelephony(layout: Layout = 'pair+dr'): unknown {
   return structuredClone({
     version: 1,
     realm: REALM,
     // As public as the demo passwords.
     sharedSecret: createHash('sha256').update(REALM).digest('hex'),
-    seats: Object.keys(SEATS).map(makeSeat),
+    seats: Object.keys(SEATS).map((extension, index) => makeSeat(extension, index, layout)),
     // The simulated phones, and real phones on an attached LAN. The HIS host, 10.77.0.30, is in neither network.
     phoneNetworks: ['10.77.0.96/27', '10.77.0.128/26'],
     agents: NAMES.map(makeAgent),

@@ -1,7 +1,7 @@
 /** Which hosts may send media to a node, and which streams are pinned to their SDP address (docs/adr/0053). Pure. */
 import type { Telephony } from '../schema/telephony.js';
 import { addressToNumber, parseSubnet } from './ipv4.js';
-import type { Site } from './site-nodes.js';
+import { addressesOfNode, type Site } from './site-nodes.js';
 
 /** The placeholder peer is on loopback, and 0.0.0.0 is the legacy form of hold. Neither ever sends from the LAN. */
 const LOCAL_NETWORKS = ['127.0.0.0/8', '0.0.0.0'];
@@ -16,9 +16,7 @@ export function phoneNetworksOf(site: Site, { phoneNetworks }: Telephony): reado
  */
 export function mediaNetworksOf(site: Site, telephony: Telephony): readonly string[] {
   const trunks = telephony.trunks.flatMap((trunk) => trunk.mediaNetworks ?? trunk.allowedSources);
-  const nodes = site.nodes.flatMap(({ address, serviceAddress }) =>
-    serviceAddress === undefined ? [] : [address, serviceAddress],
-  );
+  const nodes = site.nodes.filter(({ role }) => role === 'full').flatMap(addressesOfNode);
   return [...new Set([...phoneNetworksOf(site, telephony), ...trunks, ...nodes])];
 }
 

@@ -79,6 +79,11 @@ export function serviceAddressesOf(site: Site, nodeId: string): ReadonlyMap<stri
   );
 }
 
+/** Returns every address under which a node is reached. */
+export function addressesOfNode({ address, serviceAddress, publicAddress }: SiteNode): readonly string[] {
+  return [...new Set([address, serviceAddress ?? address, publicAddress ?? address])];
+}
+
 /** Returns the name of the rtpengine interface on a home node's service address. Both partners have it. */
 export function relayInterfaceOf(homeNodeId: string): string {
   return `v${homeNodeId}`;

@@ -3,6 +3,7 @@
  * Pure.
  */
 import { salvagePorts } from '../../cluster/base/epoch-ports.js';
+import { countNodesAt, layoutOf, LAYOUTS } from '../../cluster/base/site-layout.js';
 import { DEFAULTS } from '../defaults/defaults.js';
 import { isHostIn, overlap, parseSubnet } from '../derive/ipv4.js';
 import { checkAgainstSchema } from '../validate/check-schema.js';
@@ -10,12 +11,6 @@ import { checkSignIn } from '../validate/check-sign-in.js';
 import { deepFreeze, invalidConfig, type Problem } from '../validate/problems.js';
 import { SiteConfigSchema, type SiteNode } from '../schema/site.js';
 import type { Site } from '../derive/site-nodes.js';
-
-/** Number of nodes per location in each layout. Every layout has an odd number of voters. */
-const LAYOUTS = {
-  'pair+dr': { site: 2, dr: 1, witness: 0 },
-  'two-two-one': { site: 2, dr: 2, witness: 1 },
-} as const;
 
 function checkLocations(site: Site): Problem[] {
   const problems: Problem[] = [];
@@ -114,9 +109,9 @@ function checkUnique(site: Site): Problem[] {
       });
     }
     names.set(node.id, path);
-    for (const field of ['address', 'serviceAddress'] as const) {
+    for (const field of ['address', 'serviceAddress', 'publicAddress'] as const) {
       const address = node[field];
-      if (address === undefined) continue;
+      if (address === undefined || (field === 'serviceAddress' && address === node.address)) continue;
       const taken = addresses.get(address);
       if (taken !== undefined) {
         problems.push({
@@ -146,6 +141,8 @@ function checkVaults(site: Site): Problem[] {
       return report('location', `"${location}" already has a vault`, 'List one vault for each location.');
     if (earlier.some((other) => other.id === id))
       return report('id', `"${id}" is listed twice`, 'Use a separate host for each vault.');
+    if (countNodesAt(site.nodes, location) === 0)
+      return report('location', `"${location}" has no node`, 'Remove this vault.');
     const node = site.nodes.find((candidate) => candidate.id === id);
     if (node !== undefined) {
       if (node.location !== location)
@@ -166,19 +163,37 @@ function checkVaults(site: Site): Problem[] {
   });
 }
 
-function checkLayout(site: Site): Problem[] {
-  return Object.entries(LAYOUTS[site.layout]).flatMap(([location, wanted]) => {
-    const count = site.nodes.filter((node) => node.location === location).length;
-    if (count === wanted) return [];
-    const problem = `layout "${site.layout}" requires ${String(wanted)} node(s) at "${location}", but the config has ${String(count)}`;
-    return [
-      {
-        path: 'nodes',
-        problem,
-        fix: 'Change the nodes or the layout. An even number of voters can lose quorum in a partition.',
-      },
-    ];
+function checkLayout({ layout, nodes }: Site): Problem[] {
+  const actual = layoutOf(nodes);
+  return Object.entries(LAYOUTS[layout]).flatMap(([location, wanted]) => {
+    const count = countNodesAt(nodes, location);
+    if (wanted.includes(count)) return [];
+    const problem = `layout "${layout}" requires ${wanted.join(' or ')} node(s) at "${location}", but the config has ${String(count)}`;
+    const fix =
+      actual === undefined
+        ? 'Change the nodes or the layout. An even number of voters can lose quorum in a partition.'
+        : `Change the nodes, or set the layout to "${actual}".`;
+    return [{ path: 'nodes', problem, fix }];
   });
+}
+
+/** The service address of a node with a partner moves, so it can be neither a fixed address nor behind NAT. */
+function checkPairAddresses(site: Site, node: SiteNode, path: string): Problem[] {
+  const isAlone = node.role === 'full' && countNodesAt(site.nodes, node.location) === 1;
+  const problems: Problem[] = [];
+  if (!isAlone && node.serviceAddress === node.address)
+    problems.push({
+      path: `${path}.serviceAddress`,
+      problem: `${node.address} is already used by ${path}.address`,
+      fix: 'Enter an unused address. Only a node without a partner may use one address for both.',
+    });
+  if (!isAlone && node.publicAddress !== undefined)
+    problems.push({
+      path: `${path}.publicAddress`,
+      problem: 'only a full node without a partner can be behind NAT',
+      fix: 'Remove it.',
+    });
+  return problems;
 }
 
 function checkPorts(site: Site): Problem[] {
@@ -266,6 +281,7 @@ export function parseSite(input: unknown): Site {
   const found = [
     ...checkLocations(site),
     ...site.nodes.flatMap((node, index) => checkNodeLocation(site, node, `nodes[${String(index)}]`)),
+    ...site.nodes.flatMap((node, index) => checkPairAddresses(site, node, `nodes[${String(index)}]`)),
     ...checkUnique(site),
     ...checkVaults(site),
     ...checkLayout(site),

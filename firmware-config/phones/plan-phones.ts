@@ -30,7 +30,7 @@ export interface PhoneSecret {
 function addressesOf(site: Site, location: 'site' | 'dr', first: string | undefined): readonly string[] {
   const nodes = site.nodes.filter((node) => node.location === location && node.serviceAddress !== undefined);
   const inOrder = nodes.toSorted((a, b) => Number(b.id === first) - Number(a.id === first));
-  return inOrder.flatMap(({ serviceAddress }) => (serviceAddress === undefined ? [] : [serviceAddress]));
+  return inOrder.flatMap(({ serviceAddress, publicAddress }) => publicAddress ?? serviceAddress ?? []);
 }
 
 function findProblem(

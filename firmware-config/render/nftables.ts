@@ -19,7 +19,9 @@ export function nftablesPath(node: NodeConfig): string {
 }
 
 function addressSet(name: string, addresses: readonly string[]): string[] {
-  return [`  set ${name} {`, '    type ipv4_addr', `    elements = { ${addresses.join(', ')} }`, '  }'];
+  // nft rejects an empty list.
+  const elements = addresses.length === 0 ? [] : [`    elements = { ${addresses.join(', ')} }`];
+  return [`  set ${name} {`, '    type ipv4_addr', ...elements, '  }'];
 }
 
 /** The service addresses that this node holds or may take over. */
@@ -28,23 +30,37 @@ function serviceAddresses(site: Site, node: NodeConfig): string[] {
   return homeNodes.flatMap((homeNode) => homeNode?.serviceAddress ?? []);
 }
 
-/** The addresses of all other nodes in the site config, each of which is a voter. */
+/** The addresses of all other nodes in the site config, each of which has a replica of the store. */
 function voters(site: Site, node: NodeConfig): string[] {
   return site.nodes.filter((other) => other.id !== node.nodeId).map((other) => other.address);
 }
 
-const UNTRACKED_CHAINS = [
-  '  # Service addresses bypass connection tracking, so call packets cannot be dropped by a full tracking table or by',
-  '  # the empty table of a node that has just taken over.',
-  '  chain untracked-in {',
-  '    type filter hook prerouting priority raw; policy accept;',
-  '    ip daddr @service notrack',
-  '  }',
-  '  chain untracked-out {',
-  '    type filter hook output priority raw; policy accept;',
-  '    ip saddr @service notrack',
-  '  }',
-];
+/** Whether the service address is also the machine's own, which carries SSH, the store and outgoing connections. */
+function hasOneAddress(site: Site, node: NodeConfig): boolean {
+  const { address, serviceAddress } = getNode(site, node.nodeId);
+  return address === serviceAddress;
+}
+
+function rtpPorts({ rtp }: Site): string {
+  return `${String(rtp.portMin)}-${String(rtp.portMax)}`;
+}
+
+function untrackedChains(site: Site, node: NodeConfig): string[] {
+  const only = (port: 'dport' | 'sport'): string =>
+    hasOneAddress(site, node) ? ` udp ${port} { ${String(site.ports.sip)}, ${rtpPorts(site)} }` : '';
+  return [
+    '  # Service addresses bypass connection tracking, so call packets cannot be dropped by a full tracking table or by',
+    '  # the empty table of a node that has just taken over.',
+    '  chain untracked-in {',
+    '    type filter hook prerouting priority raw; policy accept;',
+    `    ip daddr @service${only('dport')} notrack`,
+    '  }',
+    '  chain untracked-out {',
+    '    type filter hook output priority raw; policy accept;',
+    `    ip saddr @service${only('sport')} notrack`,
+    '  }',
+  ];
+}
 
 /** ICMP is accepted by type, because an error about untracked traffic is not related to any connection. */
 const ICMP = [
@@ -61,7 +77,8 @@ function pairRules(site: Site, node: NodeConfig): string[] {
   return [
     '    # Only the partner is allowed: live state contains SRTP keys, and VRRP advertisements decide address ownership.',
     `${from} tcp dport { ${String(site.ports.redisLink)}, ${String(site.ports.callLink)} } accept`,
-    `${from} ip protocol vrrp accept`,
+    '    # 112 is VRRP. Its name would need /etc/protocols, which a minimal Debian lacks.',
+    `${from} ip protocol 112 accept`,
   ];
 }
 
@@ -114,7 +131,7 @@ function serviceChain(site: Site): string[] {
   return [
     '  # Rules in this chain must not depend on connection state.',
     '  chain to-service {',
-    `    udp dport ${String(site.rtp.portMin)}-${String(site.rtp.portMax)} goto media`,
+    `    udp dport ${rtpPorts(site)} goto media`,
     `    ${ports.udp} accept`,
     '    # Any segment other than an initial SYN belongs to a local connection or to one that the partner had. The kernel',
     '    # answers the latter with RST.',
@@ -140,6 +157,7 @@ function vaultRules(site: Site, hostId: string): string[] {
   if (findVault(site, hostId) === undefined) return [];
   const clients = [...site.nodes.filter(({ role }) => role === 'full'), ...vaultsOf(site)];
   const addresses = new Set(clients.filter(({ id }) => id !== hostId).map(({ address }) => address));
+  if (addresses.size === 0) return [];
   return [`    ip saddr { ${[...addresses].join(', ')} } tcp dport ${String(site.ports.vault)} accept`];
 }
 
@@ -147,6 +165,7 @@ function inputChain(site: Site, node: NodeConfig): string[] {
   const { rqliteHttp, rqliteRaft, nodeLink, recorder } = site.ports;
   const { role } = getHost(site, node.nodeId);
   const isFull = role === 'full';
+  const onlyMedia = isFull && hasOneAddress(site, node) ? ` udp dport ${rtpPorts(site)}` : '';
   const raftOfEpochs = `${String(rqliteRaft)}-${String(lastEpochRaftPort(rqliteRaft))}`;
   const voterPorts = isFull ? [rqliteHttp, raftOfEpochs, nodeLink, recorder] : [rqliteHttp, rqliteRaft];
   return [
@@ -154,7 +173,7 @@ function inputChain(site: Site, node: NodeConfig): string[] {
     '    type filter hook input priority filter; policy drop;',
     '    iif lo accept',
     ...ICMP,
-    ...(isFull ? ['    ip daddr @service goto to-service'] : []),
+    ...(isFull ? [`    ip daddr @service${onlyMedia} goto to-service`] : []),
     '    ct state established,related accept',
     ...(role === 'vault' ? [] : [`    ip saddr @voters tcp dport { ${voterPorts.join(', ')} } accept`]),
     ...(isFull ? fullNodeRules(site, node) : []),
@@ -169,7 +188,7 @@ function serviceRules(site: Site, node: NodeConfig, telephony: Telephony | undef
     throw new RangeError(`node ${node.nodeId} handles calls but has no telephony config`);
   return [
     ...addressSet('service', serviceAddresses(site, node)),
-    ...UNTRACKED_CHAINS,
+    ...untrackedChains(site, node),
     ...mediaChain(mediaNetworksOf(site, telephony)),
     ...serviceChain(site),
   ];

@@ -1,4 +1,6 @@
 /** Command-line arguments for rqlited and its Raft guard. Pure. */
+import { lastEpochRaftPort } from '../../cluster/base/epoch-ports.js';
+import { votersOf } from '../../cluster/base/site-layout.js';
 import { getNode, type Site } from '../derive/site-nodes.js';
 import { rqlitedFiles } from '../paths/store-files.js';
 import type { NodeConfig } from '../schema/node.js';
@@ -37,21 +39,32 @@ function securityArguments(node: NodeConfig): readonly string[] {
   ].flat();
 }
 
+function membershipArguments(site: Site, isVoter: boolean): readonly string[] {
+  const voters = votersOf(site.nodes).map(({ address }) => `${address}:${String(site.ports.rqliteRaft)}`);
+  const join = ['-join', voters.join(',')];
+  // rqlited exits after its last attempt, and the voter may be unreachable for days.
+  if (!isVoter) return ['-raft-non-voter', '-join-attempts=100000000', '-join-interval=2s', ...join];
+  // A sole voter bootstraps itself.
+  return voters.length === 1 ? [] : ['-bootstrap-expect', String(voters.length), ...join];
+}
+
 export function rqlitedArguments(site: Site, node: NodeConfig): readonly string[] {
   const { rqliteHttp, rqliteRaft } = site.ports;
   const { address } = getNode(site, node.nodeId);
   const heartbeatFlag =
     node.rqlitedMajor >= HEARTBEAT_RENAMED_IN ? '-raft-heartbeat-timeout' : '-raft-timeout';
-  const voters = site.nodes.map((voter) => `${voter.address}:${String(rqliteRaft)}`);
+  const isVoter = votersOf(site.nodes).some(({ id }) => id === node.nodeId);
+  // When the site grows, the non-voter gets its vote by rejoining from another port (cluster/base/epoch-ports.ts).
+  const raftPort = String(isVoter ? rqliteRaft : lastEpochRaftPort(rqliteRaft));
   return [
     '-node-id',
     node.nodeId,
     '-http-addr',
     `${address}:${String(rqliteHttp)}`,
     '-raft-addr',
-    `${raftLoopback(site, node)}:${String(rqliteRaft)}`,
+    `${raftLoopback(site, node)}:${raftPort}`,
     '-raft-adv-addr',
-    `${address}:${String(rqliteRaft)}`,
+    `${address}:${raftPort}`,
     // The timers must be equal on every voter, including DR. A voter with longer timers delays the replacement of a
     // failed leader (measured: 2.6-4.1 s).
     heartbeatFlag,
@@ -63,10 +76,7 @@ export function rqlitedArguments(site: Site, node: NodeConfig): readonly string[
     ...securityArguments(node),
     '-join-as',
     JOIN_USER,
-    '-bootstrap-expect',
-    String(voters.length),
-    '-join',
-    voters.join(','),
+    ...membershipArguments(site, isVoter),
     `${node.paths.data}/rqlite`,
   ];
 }

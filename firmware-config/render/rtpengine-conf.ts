@@ -33,10 +33,13 @@ function recorderInterface(site: Site, nodeId: string): string {
 
 /**
  * Lists rtpengine's interfaces. The first is the default for media that belongs to no service address. Interface names
- * are stored with each call, so they must exist on both partners.
+ * are stored with each call, so they must exist on both partners. An address after "!" is the one advertised in SDP.
  */
 function interfaces(site: Site, nodes: readonly SiteNode[]): string {
-  const service = nodes.map((node) => `${relayInterfaceOf(node.id)}/${node.serviceAddress ?? ''}`);
+  const service = nodes.map(
+    ({ id, serviceAddress = '', publicAddress }) =>
+      `${relayInterfaceOf(id)}/${serviceAddress}${publicAddress === undefined ? '' : `!${publicAddress}`}`,
+  );
   return [...service, ...nodes.map((node) => recorderInterface(site, node.id))].join(';');
 }
 

@@ -36,13 +36,16 @@ function serviceAddresses(site: Site, node: NodeConfig): ServiceAddress[] {
     .toSorted((one, other) => (one.id < other.id ? -1 : 1));
 }
 
-function listens(site: Site, node: NodeConfig): string[] {
+function listens(site: Site, node: NodeConfig): (string | object)[] {
   const { sip, sipTls } = site.ports;
-  return serviceAddresses(site, node).flatMap(({ address }) => [
-    `udp:${address}:${String(sip)}`,
-    `tcp:${address}:${String(sip)}`,
-    `tls:${address}:${String(sipTls)}`,
-  ]);
+  const { publicAddress } = getNode(site, node.nodeId);
+  return serviceAddresses(site, node).flatMap(({ address }) =>
+    Object.entries({ udp: sip, tcp: sip, tls: sipTls }).map(([protocol, port]) =>
+      publicAddress === undefined
+        ? `${protocol}:${address}:${String(port)}`
+        : { protocol, address, port, externalAddress: publicAddress },
+    ),
+  );
 }
 
 /**
@@ -67,6 +70,7 @@ export function renderSipEngineJson(
   // address.
   const carriers = [...new Set(telephony.trunks.flatMap(({ allowedSources }) => allowedSources))];
   const trunkHosts = telephony.trunks.map(({ host }) => host);
+  const { publicAddress } = getNode(site, node.nodeId);
   const configuration = {
     control: [`${LOOPBACK}:${String(site.ports.control)}`],
     secretFile: files.controlSecret,
@@ -90,7 +94,12 @@ export function renderSipEngineJson(
     // These addresses are reserved, because a phone that registered one of them as its contact would receive the calls
     // sent there.
     peers: [
-      ...new Set([...carriers, ...trunkHosts, ...serviceAddresses(site, node).map(({ address }) => address)]),
+      ...new Set([
+        ...carriers,
+        ...trunkHosts,
+        ...serviceAddresses(site, node).map(({ address }) => address),
+        ...(publicAddress === undefined ? [] : [publicAddress]),
+      ]),
     ],
     // Never switch to TCP for large messages. UDP phones and carriers accept large datagrams and many have no TCP, so
     // trying it first would delay ringing by five seconds.

@@ -22,7 +22,8 @@ export function sipFallback(site: Site, node: NodeConfig, telephony: Telephony, 
   const users = emergencies.flatMap(({ number }) => dialledForms(number, routing.numberPlan));
   if (users.length === 0) return undefined;
   const partner = findPartner(site, node.nodeId)?.serviceAddress;
-  const ownHost = getNode(site, node.nodeId).serviceAddress ?? node.nodeId;
+  const own = getNode(site, node.nodeId);
+  const ownHost = own.publicAddress ?? own.serviceAddress ?? node.nodeId;
   const externalTargets = emergencyTrunks(telephony).map((trunk) => {
     const write = (number: string): string => writeNumber(number, routing.numberPlan, trunk.numberFormat);
     return {

@@ -3,6 +3,7 @@
  * keys are rejected. A field's `description` is the fix that is shown when its value is invalid.
  */
 import Type, { type Static } from 'typebox';
+import { LAYOUT_NAMES } from '../../cluster/base/site-layout.js';
 import { DEFAULTS } from '../defaults/defaults.js';
 import { address, count, milliseconds, path, port, strict, version } from './fields.js';
 import { SignInSchema } from './sign-in.js';
@@ -31,6 +32,8 @@ export const SiteNodeSchema = Type.Object(
     }),
     address: address("the node's fixed address"),
     serviceAddress: Type.Optional(address("the node's home service address")),
+    /** The address that a 1:1 NAT maps to the service address. It is advertised in SIP and SDP. */
+    publicAddress: Type.Optional(address("the node's public address")),
   },
   strict,
 );
@@ -65,14 +68,16 @@ export const SiteConfigSchema = Type.Object(
       pattern: '^[a-z][a-z0-9-]{0,31}$',
       description: 'Use a short name of a-z, 0-9 and "-".',
     }),
-    layout: Type.Enum(['pair+dr', 'two-two-one'], { description: 'Use "pair+dr" or "two-two-one".' }),
+    layout: Type.Enum([...LAYOUT_NAMES], {
+      description: 'Use "single", "pair", "pair+dr" or "two-two-one".',
+    }),
     locations: Type.Array(LocationSchema, {
-      minItems: 2,
+      minItems: 1,
       maxItems: 3,
-      description: 'List the locations "site" and "dr".',
+      description: 'List each location that has a node.',
     }),
     nodes: Type.Array(SiteNodeSchema, {
-      minItems: 3,
+      minItems: 1,
       maxItems: 5,
       description: 'List every node of the layout.',
     }),

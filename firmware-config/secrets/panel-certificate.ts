@@ -8,7 +8,7 @@ import { createECDH, createHash, createPrivateKey, createPublicKey } from 'node:
 import { p256 } from '@noble/curves/nist.js';
 import { certificatePem, commonName, der, NO_EXPIRY, SEQUENCE } from './der.js';
 import type { DerivedCertificate } from './deterministic-certificate.js';
-import type { Site } from '../derive/site-nodes.js';
+import { addressesOfNode, type Site } from '../derive/site-nodes.js';
 
 const ECDSA_SHA256 = der(SEQUENCE, Buffer.from('06082a8648ce3d040302', 'hex'));
 const VERSION_3 = Buffer.from('a003020102', 'hex');
@@ -43,10 +43,7 @@ function keyOf(seed: Buffer): ReturnType<typeof createPrivateKey> {
 /** @param seed 32 secret bytes. */
 export function makePanelCertificate(seed: Buffer, { nodes, hostName }: Site): DerivedCertificate {
   const names = ['localhost', 'wardline', ...(hostName === undefined ? [] : [hostName])];
-  const own = nodes.flatMap(({ address, serviceAddress }) =>
-    serviceAddress === undefined ? [address] : [address, serviceAddress],
-  );
-  const addresses = ['127.0.0.1', ...own];
+  const addresses = ['127.0.0.1', ...nodes.flatMap(addressesOfNode)];
   const key = keyOf(seed);
   const subject = commonName('Wardline');
   const rest = Buffer.concat([

@@ -20,7 +20,7 @@ export function makeCertificate(
   { key, certificate, user }: OwnCertificate,
 ): Command[] {
   const { id, address, serviceAddress } = getNode(site, node.nodeId);
-  const services = site.nodes.flatMap((one) => one.serviceAddress ?? []);
+  const services = site.nodes.flatMap((one) => [one.serviceAddress ?? [], one.publicAddress ?? []].flat());
   const names = [
     'DNS:localhost',
     'DNS:wardline',

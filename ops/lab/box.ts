@@ -80,7 +80,7 @@ const runStep: StepRunner = async (work) => {
 
 function demonstrationHospital({ site, hasDemoLogin = false, guestNetwork }: BoxOptions): CallConfigs {
   const routing = parseRouting(exampleRouting);
-  const example = parseTelephony(exampleTelephony(), { routing, site });
+  const example = parseTelephony(exampleTelephony(site.layout), { routing, site });
   const telephony =
     guestNetwork === undefined
       ? example

@@ -20,6 +20,6 @@ export function parseExampleCalls(site: Site, isAllDay = false, hasRecordingPoli
   }));
   const routing = parseRouting({ ...exampleRouting, departments });
   // Disable periodic test calls, which would interfere with the test.
-  const calm = { ...(exampleTelephony() as object), testCallsEverySeconds: 0 };
+  const calm = { ...(exampleTelephony(site.layout) as object), testCallsEverySeconds: 0 };
   return { routing, telephony: parseTelephony(calm, { routing, site }) };
 }

@@ -1,4 +1,5 @@
 /** Derives the active alarms, most severe first. The pages have a description and a next action for each code. Pure. */
+import { votersOf } from '../../cluster/base/site-layout.js';
 import { servingNodesOf } from './model/serving-site.js';
 import type {
   Alarm,
@@ -185,7 +186,7 @@ function storeAlarms(nodes: readonly SnapshotNode[], nowWallMs: number): readonl
   const sinceWallMs = since.length === 0 ? undefined : Math.max(...since);
   const isLasting = hasLasted(sinceWallMs ?? 0, nowWallMs, NO_QUORUM_GRACE_MS);
   const offline = nodes.filter(({ state }) => state === 'silent');
-  const code = 2 * offline.length > nodes.length ? 'noQuorum' : 'storeUnavailable';
+  const code = 2 * offline.length >= nodes.length ? 'noQuorum' : 'storeUnavailable';
   return isLasting ? [alarm(code, 'warning', {}, sinceWallMs)] : [];
 }
 
@@ -467,7 +468,7 @@ export function decideAlarms(input: AlarmInput): readonly Alarm[] {
     ...drSite.map(({ nodeId, seenWallMs }) => alarm('drOffline', 'warning', { node: nodeId }, seenWallMs)),
     ...takeoverAlarms(takeovers, nowWallMs),
     // A promoted DR site has its own store, in which the primary site has no vote.
-    ...storeAlarms(isDrServing ? servingNodesOf(nodes) : nodes, nowWallMs),
+    ...storeAlarms(isDrServing ? servingNodesOf(nodes) : votersOf(nodes), nowWallMs),
     ...trunkAlarms(trunks),
     ...registrationAlarms(trunks, nowWallMs),
     ...trunkCapacityAlarms(trunks, nowWallMs),

@@ -21,6 +21,7 @@ export class ToneParty {
   #sequence: number;
   #timestamp: number;
   #timer: Timer | undefined;
+  #relayAddress: string | undefined;
 
   /** This endpoint's SDP, used as both offer and answer. */
   readonly sdp: string;
@@ -54,9 +55,16 @@ export class ToneParty {
    * Opens an endpoint on a free port.
    * @param address An address of this node.
    * @param hz A multiple of 50 from 300 to 3400.
+   * @param relayAddress Where to send instead of the address in the SDP, which behind NAT is not on this node.
    * @throws The system error if the socket cannot be bound.
    */
-  static async open(address: string, hz: number, clock: Clock, rng: Rng): Promise<ToneParty> {
+  static async open(
+    address: string,
+    hz: number,
+    clock: Clock,
+    rng: Rng,
+    relayAddress?: string,
+  ): Promise<ToneParty> {
     const socket = createSocket('udp4');
     await new Promise<void>((resolve, reject) => {
       socket.once('error', reject);
@@ -65,12 +73,14 @@ export class ToneParty {
     socket.removeAllListeners('error');
     // Ignore send errors: the tone is then not detected, which is the test result.
     socket.on('error', () => undefined);
-    return new ToneParty(socket, address, hz, clock, rng);
+    const party = new ToneParty(socket, address, hz, clock, rng);
+    party.#relayAddress = relayAddress;
+    return party;
   }
 
   /** Sends the tone to the address in this SDP until the endpoint is closed. */
   sendToneTo(sdp: string): void {
-    const address = /^c=IN IP4 (\S+)/m.exec(sdp)?.[1];
+    const address = this.#relayAddress ?? /^c=IN IP4 (\S+)/m.exec(sdp)?.[1];
     const port = Number(/^m=audio (\d+) /m.exec(sdp)?.[1] ?? 0);
     if (address === undefined || port === 0 || port > 65_535 || this.#timer !== undefined) return;
     const send = (): void => {

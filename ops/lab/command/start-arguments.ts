@@ -1,4 +1,5 @@
 /** Parses the arguments of `npm start`. Pure. */
+import { LAYOUT_NAMES } from '../../../cluster/base/site-layout.js';
 import { isIPv4 } from 'node:net';
 import type { SiteConfig } from '../../../firmware-config/schema/site.js';
 import type { AttachOptions } from '../attach.js';
@@ -27,6 +28,7 @@ export const START_HELP = `Starts a lab site (a "box") in the foreground. Ctrl-C
   --box ID                  id of the box, 1 to 8 of a-z and 0-9; default: one that is free
   --layout LAYOUT           pair+dr (default): nodes a, b and the DR node d
                             two-two-one: nodes a, b, two DR nodes d, e and the witness w
+                            single: only node a; pair: nodes a and b
   --calls N                 simulated patient calls per minute, 0 to 120; default: 12, plus one emergency
                             call a minute; 0: no calls, and phones 8005 to 8012 are free for you to use
   --attach INTERFACE        lets real phones on the LAN of this host interface reach the service
@@ -108,7 +110,7 @@ export function parseStartArguments(args: readonly string[]): StartArguments {
   const panelListen = textOption(values, 'panel-listen');
   return {
     ...(box === undefined ? {} : { box }),
-    layout: choiceOption(values, 'layout', ['pair+dr', 'two-two-one']) ?? 'pair+dr',
+    layout: choiceOption(values, 'layout', LAYOUT_NAMES) ?? 'pair+dr',
     ...(attach === undefined ? {} : { attach: parseAttach(attach, attachAddress) }),
     ...(panelListen === undefined ? {} : { panelListen: parsePanelListen(panelListen) }),
     callsPerMinute: parseCalls(textOption(values, 'calls')),

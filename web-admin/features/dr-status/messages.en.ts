@@ -18,6 +18,18 @@ export const en: Record<keyof typeof zh, string> = {
   'drStatus.guarantees': 'What this layout ({layout}) guarantees',
   'drStatus.oneNode': 'One node fails',
   'drStatus.oneNode.text': 'The partner takes over its calls automatically. No committed data is lost.',
+  'drStatus.oneNode.single':
+    'There is no takeover. Calls drop, and the hospital cannot be reached until the node is back. Ask the carrier to forward calls to another number while the trunk is down.',
+  'drStatus.oneNode.pair':
+    'The partner takes over its calls automatically. Until both nodes run again, changes cannot be saved and CDRs wait on the node’s disk.',
+  'drStatus.noDrNode':
+    'This site has no DR node, so nothing is replicated off-site. Add one, or keep backups at another location.',
+  'drStatus.siteData.none':
+    'Everything since the last off-site backup is lost, and so are the recordings that are not in S3.',
+  'drStatus.siteData.single':
+    'The DR node holds an asynchronous copy and has no vote. Whatever has not reached it is lost.',
+  'drStatus.siteCalls.single':
+    'Calls in progress drop. The DR node answers emergency calls only. It cannot be promoted in this layout: rebuild the node from a backup.',
   'drStatus.siteData': 'Primary site lost: data',
   'drStatus.siteData.pair+dr':
     'The RPO is not 0. The two on-premises nodes can commit a write alone, so whatever has not reached the DR site is lost. That amount grows while the WAN is down.',

@@ -16,6 +16,14 @@ export const zh = {
   'drStatus.guarantees': '当前部署形态（{layout}）的保障',
   'drStatus.oneNode': '单个节点故障',
   'drStatus.oneNode.text': '对端节点自动接管通话，已提交的数据不丢失。',
+  'drStatus.oneNode.single':
+    '没有接管能力。通话会中断，节点恢复之前无法接听来电。建议请运营商在中继中断时将来电转至其他号码。',
+  'drStatus.oneNode.pair': '对端节点自动接管通话。两个节点都恢复之前无法保存更改，话单暂存在节点磁盘上。',
+  'drStatus.noDrNode': '本站点没有灾备节点，数据未复制到异地。请添加灾备节点，或将备份保存在异地。',
+  'drStatus.siteData.none': '最近一次异地备份之后的数据全部丢失，未存入 S3 的录音也会丢失。',
+  'drStatus.siteData.single': '灾备节点保存异步副本，不参与投票。尚未复制到灾备节点的数据会丢失。',
+  'drStatus.siteCalls.single':
+    '进行中的通话会中断。灾备节点仅受理急救来电；此部署形态不支持灾备切换，须从备份重建节点。',
   'drStatus.siteData': '主站点损毁：数据',
   'drStatus.siteData.pair+dr':
     'RPO 不为 0。两个院内节点即可提交写入，尚未复制到灾备站点的数据会丢失；广域网中断期间，这部分数据持续增加。',

@@ -1,4 +1,5 @@
 /** Predicts what would happen if a node failed now, from the current site snapshot. Pure. */
+import { votersOf } from '../../../cluster/base/site-layout.js';
 import type { SiteSnapshot, SnapshotNode } from '../site-snapshot.js';
 
 export interface FailureImpact {
@@ -50,10 +51,10 @@ function votersLeft(
   node: SnapshotNode,
   snapshot: SiteSnapshot,
 ): { readonly left: number; readonly all: number } {
-  const all = snapshot.nodes.length;
+  const voters = votersOf(snapshot.nodes);
   const isVoting = (one: SnapshotNode): boolean => one.state === 'voter' || isInState(one, 'rqlited', 'up');
-  const left = snapshot.nodes.filter((one) => one.nodeId !== node.nodeId && isVoting(one)).length;
-  return { left, all };
+  const left = voters.filter((one) => one.nodeId !== node.nodeId && isVoting(one)).length;
+  return { left, all: voters.length };
 }
 
 function pairImpact(node: SnapshotNode, snapshot: SiteSnapshot): readonly FailureImpact[] {
@@ -78,5 +79,9 @@ export function decideFailureImpact(node: SnapshotNode, snapshot: SiteSnapshot):
   if (node.state === 'silent') return [{ code: 'already', params: {} }];
   const { left, all } = votersLeft(node, snapshot);
   const quorum: FailureImpact = { code: left * 2 > all ? 'quorumKept' : 'quorumLost', params: { left, all } };
-  return [...(node.location === 'site' ? pairImpact(node, snapshot) : []), quorum];
+  // Without its only voter the site is down, so the quorum is beside the point.
+  return [
+    ...(node.location === 'site' ? pairImpact(node, snapshot) : []),
+    ...(all === 1 && left === 0 ? [] : [quorum]),
+  ];
 }

@@ -153,7 +153,7 @@ const REFUSALS: readonly Refusal[] = [
       }),
     ),
     path: 'nodes',
-    fix: /even number of voters/,
+    fix: /set the layout to "two-two-one"/,
   },
   {
     title: 'rejects overlapping subnets',

@@ -48,7 +48,7 @@ spec('the packet filter', (it) => {
 
   it('allows only the partner to reach Redis and send VRRP', () => {
     const fromPartner = (text: string): string[] =>
-      text.split('\n').filter((line) => /vrrp|6379|6381/.test(line) && line.includes('accept'));
+      text.split('\n').filter((line) => /protocol 112|6379|6381/.test(line) && line.includes('accept'));
     assert.ok(fromPartner(rules('b')).every((line) => line.includes('ip saddr 10.77.0.1 ')));
     assert.is(fromPartner(rules('b')).length, 2);
     assert.equal(fromPartner(rules('d')), []);

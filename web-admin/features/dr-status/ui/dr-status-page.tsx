@@ -43,7 +43,7 @@ function Rpo({ rpo: { storeMs, recordingsMs }, trend }: DrStatus): ReactNode {
   );
 }
 
-function Guarantees(): ReactNode {
+function Guarantees({ hasDrNode }: { readonly hasDrNode: boolean }): ReactNode {
   const t = useTexts();
   const { layout } = useSite().settings;
   return (
@@ -54,10 +54,24 @@ function Guarantees(): ReactNode {
         colon={false}
         column={1}
         items={[
-          { label: t('drStatus.oneNode'), children: t('drStatus.oneNode.text') },
-          { label: t('drStatus.siteData'), children: codeText(t, 'drStatus.siteData', layout) },
-          { label: t('drStatus.siteRecordings'), children: t('drStatus.siteRecordings.text') },
-          { label: t('drStatus.siteCalls'), children: t('drStatus.siteCalls.text') },
+          {
+            label: t('drStatus.oneNode'),
+            children: t(
+              layout === 'single' || layout === 'pair'
+                ? `drStatus.oneNode.${layout}`
+                : 'drStatus.oneNode.text',
+            ),
+          },
+          ...(hasDrNode
+            ? [
+                { label: t('drStatus.siteData'), children: codeText(t, 'drStatus.siteData', layout) },
+                { label: t('drStatus.siteRecordings'), children: t('drStatus.siteRecordings.text') },
+                {
+                  label: t('drStatus.siteCalls'),
+                  children: t(layout === 'single' ? 'drStatus.siteCalls.single' : 'drStatus.siteCalls.text'),
+                },
+              ]
+            : [{ label: t('drStatus.siteData'), children: t('drStatus.siteData.none') }]),
         ]}
       />
     </Card>
@@ -106,17 +120,18 @@ function Replicas({ replicas }: DrStatus): ReactNode {
 
 export default function DrStatusPage(): ReactNode {
   const t = useTexts();
-  const { account } = useSite();
+  const { account, settings } = useSite();
   const query = useQuery({
     queryKey: ['dr-status'],
     queryFn: () => callApi('GET /api/dr-status'),
     refetchInterval: REFRESH_MS,
   });
+  const hasDrNode = query.data?.replicas.some(({ location }) => location === 'dr') ?? true;
   return (
     <>
       <div className="page-head">
         <h1>{t('nav.drStatus')}</h1>
-        {hasRole(account, ...OPERATION_READERS) ? (
+        {hasRole(account, ...OPERATION_READERS) && hasDrNode && settings.layout !== 'single' ? (
           <Button href="#/promotion">{t('nav.promotion')}</Button>
         ) : null}
       </div>
@@ -124,10 +139,14 @@ export default function DrStatusPage(): ReactNode {
         {(status) => (
           <Row gutter={[14, 14]}>
             <Col xs={24} lg={14}>
-              <Rpo {...status} />
+              {hasDrNode ? (
+                <Rpo {...status} />
+              ) : (
+                <Alert type="info" showIcon title={t('drStatus.noDrNode')} />
+              )}
             </Col>
             <Col xs={24} lg={10}>
-              <Guarantees />
+              <Guarantees hasDrNode={hasDrNode} />
             </Col>
             <Col span={24}>
               <Replicas {...status} />
