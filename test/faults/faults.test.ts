@@ -45,6 +45,9 @@ const EXPECTED: readonly RegExp[] = [
   /^sip-engine\.log: .*"msg":"(dialog replication state changed|the partner did not acknowledge replicated records in time)/,
   // The panel queries the panel of every node, and the failed one does not respond.
   /^admin\.log: .*"PANEL_NODE_UNAVAILABLE"/,
+  /^admin\.log: .*"msg":"cannot have the audit log co-signed by node \w+; retrying"/,
+  // At start-up, rqlited sends an HTTP request to each join address to make sure that it is not an API port.
+  /^raft-guard\.log: refused a Raft connection: .*:http request:/,
   // Call control loses and regains the link to its partner.
   /^calls\.log: .*"msg":"(node link is down|seat dispatch moved to the holder of the service address)"/,
   // Booting a whole node on two cores delays replies. The requests are retried at the next heartbeat.
