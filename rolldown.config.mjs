@@ -18,6 +18,7 @@ const PROGRAMS = {
   node: 'cluster/main',
   'raft-guard': 'cluster/store/raft-guard-main',
   host: 'ops/host/main',
+  shadow: 'ops/shadow/main',
   admin: 'web-admin/main',
   wardline: 'ops/cli/main',
   'reset-account': 'web-admin/reset-account-main',

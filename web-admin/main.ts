@@ -33,7 +33,8 @@ import { planPanelStatements } from '../cluster/store/identity/plan-panel-statem
 import { RefusedFile } from '../cluster/store/refused-file.js';
 import { RqliteCdrs } from '../cluster/store/cdr/rqlite-cdrs.js';
 import { RqliteConfigVersions } from '../cluster/store/config/rqlite-config-versions.js';
-import { openStore, openStoreNode } from '../cluster/store/open-store.js';
+import { openStore, openStoreNode, readStoreEndpoint } from '../cluster/store/open-store.js';
+import { downloadDatabase } from '../cluster/store/database-file.js';
 import { RqliteIdentity } from '../cluster/store/identity/rqlite-identity.js';
 import { RqliteRecordUpkeep } from '../cluster/store/cdr/rqlite-cdr-upkeep.js';
 import { vaultsOf } from '../firmware-config/derive/vaults.js';
@@ -41,11 +42,13 @@ import { pkiFiles } from '../firmware-config/paths/recording-files.js';
 import { dataKeyFile, storeLogin } from '../firmware-config/paths/store-files.js';
 import { panelFiles } from '../firmware-config/paths/panel-files.js';
 import { readConfigs, type Configs } from '../firmware-config/load/read-config.js';
+import { shadowFiles } from '../firmware-config/paths/shadow-files.js';
 import { siteRoleFile } from '../firmware-config/paths/site-role-file.js';
 import { callRecordsTask } from '../ops/schedule/cdr-task.js';
 import { startSchedule, type Task } from '../ops/schedule/schedule.js';
 import { testCallsTask, type TestCallsTaskOptions } from '../ops/schedule/test-calls-task.js';
 import { findTaskRunner } from '../ops/schedule/choose-runner.js';
+import { serveGateway } from '../ops/shadow/gateway.js';
 import { AlertService } from './features/alerts/alert-service.js';
 import { sendMessage } from './features/alerts/send-message.js';
 import type { StorePort } from '../cluster/store/store-port.js';
@@ -330,6 +333,20 @@ function openReplicas({ site, node, clock }: Parts): (nodeId: string) => StorePo
   };
 }
 
+/** Never rejects, because the panel of a DR node must start even if no drill can run. */
+async function serveShadow({ site, node, own, log }: Parts, vaults: Vaults): Promise<void> {
+  const vault = vaults.all.find(({ location }) => location === 'dr');
+  if (own.location !== 'dr' || vault === undefined) return;
+  await serveGateway({
+    files: shadowFiles(node),
+    openBackup: async (signal) =>
+      downloadDatabase(await readStoreEndpoint(own, { site, login: storeLogin(node, 'admin') }), signal),
+    vault: vault.ask,
+  }).catch((error: unknown) => {
+    log.error({ err: error }, 'cannot serve the shadow service; shadow drills will fail');
+  });
+}
+
 async function findPages(folder: string): Promise<Pick<PanelOptions, 'pages'>> {
   const template = await readFile(`${folder}/index.html`, 'utf8').catch(() => undefined);
   return template === undefined ? {} : { pages: { folder, template } };
@@ -465,6 +482,7 @@ async function main(): Promise<void> {
   await prompts.start();
   // The features add their tasks while the server loads.
   await server.ready();
+  await serveShadow(parts, vaults);
   await operations.open();
   await serveRpc(files.socket, operations.commands);
   const tasks = startSchedule(scheduled, clock, log.child({ part: 'schedule' }));

@@ -26,6 +26,7 @@ import { Refusals } from './access/refusals.js';
 import { decideAlarms } from './alarms.js';
 import { refusal, vaultErrors } from './errors.js';
 import { Journal } from './journal/journal.js';
+import { DrillKey } from './keys/drill-key.js';
 import { CERTIFICATE_NAMES, duePeriod } from './keys/key-plan.js';
 import { Keyring } from './keys/keyring.js';
 import { Retention } from './keys/retention.js';
@@ -118,6 +119,7 @@ function createParts(options: VaultOptions) {
     accesses,
     certificates,
     rewrapper,
+    drillKey: new DrillKey(token, journal),
   };
 }
 
@@ -163,7 +165,7 @@ function rotate(
 }
 
 function panelHandlers(parts: Parts, peer: string): Handlers<KeyVaultContract> {
-  const { seal, approvers, retention, witness, accesses, rewrapper } = parts;
+  const { seal, approvers, retention, witness, accesses, rewrapper, drillKey } = parts;
   const whenUnsealed =
     <Params, Result>(handle: (params: Params) => Result) =>
     (params: Params): Result => {
@@ -177,6 +179,10 @@ function panelHandlers(parts: Parts, peer: string): Handlers<KeyVaultContract> {
     openAccess: whenUnsealed((request) => accesses.open(peer, request)),
     releaseKeys: whenUnsealed((request) => ({ keys: accesses.releaseKeys(peer, request) })),
     signExport: whenUnsealed((request) => ({ signature: accesses.signExport(peer, request) })),
+    drillCertificate: whenUnsealed(() => ({ certificate: drillKey.certificate() })),
+    unwrapDrillKey: whenUnsealed(({ keyPacket }) => ({
+      sessionKey: drillKey.unwrap(peer, keyPacket).toString('base64'),
+    })),
     enrolApprover: ({ credential, endorsements }) => approvers.enrol(credential, endorsements),
     revokeApprover: ({ credentialId }) => {
       approvers.revoke(peer, credentialId);

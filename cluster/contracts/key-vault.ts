@@ -204,6 +204,18 @@ export const KEY_VAULT_CONTRACT = {
   signExport: method({ accessId: text(64), digest: text(64) }).returns<{ readonly signature: string }>(),
 
   /**
+   * Returns the armoured certificate of the drill key, to which only shadow drills record.
+   * @throws VAULT_SEALED
+   */
+  drillCertificate: method({}).returns<{ readonly certificate: string }>(),
+  /**
+   * Returns the session key of a drill's recording in base64, without a grant.
+   * @throws VAULT_REFUSED for a packet that is encrypted to any other key.
+   * @throws VAULT_SEALED
+   */
+  unwrapDrillKey: method({ keyPacket }).returns<{ readonly sessionKey: string }>(),
+
+  /**
    * Adds a credential as pending, and pins it once two other pinned people have endorsed it. Idempotent. In the lab's
    * demo mode it is pinned at once.
    */

@@ -4,6 +4,7 @@ import type { SiteNode } from '../../firmware-config/schema/site.js';
 import type { Clock } from '../base/clock.js';
 import { formatServiceName, readCredentials, type Credentials } from '../pki/credentials.js';
 import { pkiErrors } from '../pki/errors.js';
+import type { StoreEndpoint } from './database-file.js';
 import { FailoverStore } from './failover-store.js';
 import { RqliteClient, type StoreCredentials } from './rqlite-client.js';
 
@@ -23,12 +24,28 @@ export interface OpenStoreOptions {
 }
 
 /** @throws PKI_UNREADABLE */
-async function readLogin(login: StoreLogin): Promise<StoreCredentials> {
+export async function readLogin(login: StoreLogin): Promise<StoreCredentials> {
   const tls = await readCredentials(login);
   const password = await readFile(login.password, 'utf8').catch((error: unknown) => {
     throw pkiErrors.PKI_UNREADABLE({ path: login.password, problem: (error as Error).message }, error);
   });
   return { tls, username: login.user, password: password.trim() };
+}
+
+/**
+ * Returns what database-file.ts needs to reach the rqlited of one node.
+ * @throws PKI_UNREADABLE
+ */
+export async function readStoreEndpoint(
+  { id, address }: Pick<SiteNode, 'id' | 'address'>,
+  { site, login }: Omit<OpenStoreOptions, 'clock'>,
+): Promise<StoreEndpoint> {
+  return {
+    host: address,
+    port: site.ports.rqliteHttp,
+    serverName: formatServiceName({ service: 'store', hostId: id }),
+    credentials: await readLogin(login),
+  };
 }
 
 /** Opens the rqlited of one node. */

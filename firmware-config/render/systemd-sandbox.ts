@@ -82,6 +82,10 @@ const NEEDS: Readonly<Record<SandboxNeed, Relaxation>> = {
     reason: "The service reads the machine's CPU, memory and network counters.",
     lines: ['ProcSubset=all'],
   },
+  privateNetwork: {
+    reason: 'A drill must not reach a patient, a carrier or the production services.',
+    lines: ['PrivateNetwork=yes'],
+  },
   sharedFiles: {
     reason: "Other users' processes read the files that this service writes.",
     lines: ['UMask=0022'],

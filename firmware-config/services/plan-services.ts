@@ -3,6 +3,7 @@
  *
  * - Full node: redis-own, raft-guard, rqlited, rtpengine, sip-engine, calls, recorder, node, admin. With a partner it also runs
  *   redis-partner and keepalived. One node of a location runs the vault, unless that has a separate host.
+ *   A DR node also runs shadow.
  * - Witness: raft-guard, rqlited.
  * - Vault host: vault.
  *
@@ -20,6 +21,7 @@ import { restartFolder } from '../paths/restart-commands.js';
 import { rqlitedFiles } from '../paths/store-files.js';
 import { planHost } from './plan-host.js';
 import { planRecorder, planVault } from './plan-recording.js';
+import { planShadow, shadowGatewayFolder } from './plan-shadow.js';
 import { planCalls, planSipEngine } from './plan-telephony.js';
 import { REALTIME } from './realtime.js';
 import { rejectDuplicateNode } from './reject-duplicate-node.js';
@@ -292,6 +294,7 @@ function installFirstCodeKey(node: NodeConfig): Command {
 function planAdmin(site: Site, node: NodeConfig): ServiceSpec {
   const { folder, runFolder, recordings } = panelFiles(node);
   const folders = [folder, `${folder}/journal`, runFolder];
+  const gateway = getNode(site, node.nodeId).location === 'dr' ? [shadowGatewayFolder(node)] : [];
   return {
     ...COMMON,
     name: 'admin',
@@ -316,14 +319,15 @@ function planAdmin(site: Site, node: NodeConfig): ServiceSpec {
       ...folders.map((path) => ({ path, mode: 0o700, owner: ADMIN_USER, group: ADMIN_USER })),
       // World-readable, because rtpengine plays the recordings and call control selects them.
       { path: recordings, mode: 0o755, owner: ADMIN_USER, group: ADMIN_USER },
+      ...gateway,
     ],
-    writablePaths: [folder, runFolder, recordings],
+    writablePaths: [folder, runFolder, recordings, ...gateway.map(({ path }) => path)],
   };
 }
 
 /** @throws CONFIG_INVALID when the site has no such node */
 export function planServices(site: Site, node: NodeConfig): readonly ServiceSpec[] {
-  const { role } = getHost(site, node.nodeId);
+  const { role, location } = getHost(site, node.nodeId);
   if (role === 'witness') return [planRaftGuard(site, node), planRqlited(site, node), planHost(node)];
   if (role === 'vault') return [planVault(node), planHost(node)];
   const hasPartner = findPartner(site, node.nodeId) !== undefined;
@@ -340,6 +344,7 @@ export function planServices(site: Site, node: NodeConfig): readonly ServiceSpec
     planHost(node),
     planNodeService(node, hasPartner),
     ...(findVault(site, node.nodeId) === undefined ? [] : [planVault(node)]),
+    ...(location === 'dr' ? [planShadow(node)] : []),
     planAdmin(site, node),
   ];
 }

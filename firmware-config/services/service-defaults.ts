@@ -4,7 +4,7 @@ import type { NodeConfig } from '../schema/node.js';
 import type { Command, ServiceSpec } from './service-spec.js';
 
 /**
- * OOM scores. The panel is killed first because users can do without it briefly, and then the store because calls never
+ * OOM scores. A drill is killed first, then the panel because users can do without it briefly, and then the store because calls never
  * wait for a durable write. keepalived is last, because nothing else can move addresses in time.
  */
 export const OUT_OF_MEMORY = {
@@ -17,6 +17,7 @@ export const OUT_OF_MEMORY = {
   recorder: -500,
   store: -300,
   panel: 200,
+  shadow: 800,
 };
 
 /**
@@ -32,6 +33,7 @@ export const NICENESS = {
   calls: -10,
   recorder: -5,
   store: -5,
+  shadow: 5,
 } as const;
 
 /**
@@ -111,7 +113,7 @@ export const NODE_FLAGS = [...YOUNG_GENERATION, ONE_HELPER_THREAD];
  */
 export function ourProgram(
   node: NodeConfig,
-  name: 'admin' | 'calls' | 'host' | 'node' | 'recorder' | 'sip-engine' | 'vault',
+  name: 'admin' | 'calls' | 'host' | 'node' | 'recorder' | 'shadow' | 'sip-engine' | 'vault',
   flags: readonly string[] = NODE_FLAGS,
 ): Command {
   return [node.paths.node, ...flags, `${node.paths.wardline}/artefacts/programs/${name}.js`];

@@ -20,11 +20,19 @@ export interface DirectorySpec {
  * - packets: sends link-layer or raw packets.
  * - arping: runs arping, which drops its other privileges at start.
  * - otherProcesses: checks whether other users' processes are running.
+ * - privateNetwork: must have no network but its own loopback interface. The lab enforces this too.
  * - sharedFiles: writes files that other users' processes read.
  * - machineStatistics: reads the CPU, memory and network counters in /proc.
  */
 export type SandboxNeed =
-  'nodejs' | 'interfaces' | 'packets' | 'arping' | 'otherProcesses' | 'sharedFiles' | 'machineStatistics';
+  | 'nodejs'
+  | 'interfaces'
+  | 'packets'
+  | 'arping'
+  | 'otherProcesses'
+  | 'privateNetwork'
+  | 'sharedFiles'
+  | 'machineStatistics';
 
 export type Command = readonly [string, ...string[]];
 

@@ -27,6 +27,11 @@ const SECTION_OF: Readonly<Record<string, SectionId>> = {
   promotion: 'takeover',
   failback: 'return',
   moveCallsAway: 'takeover',
+  restoreCopy: 'takeover',
+  startInstance: 'takeover',
+  fenceSiteInCopy: 'takeover',
+  recoverStoreInCopy: 'takeover',
+  openCallsInCopy: 'takeover',
   restartService: 'return',
   moveCallsBack: 'return',
 };

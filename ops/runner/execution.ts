@@ -11,7 +11,7 @@ export interface ExecutionOptions {
   readonly log: Log;
 }
 
-function toFailure(error: unknown): Failure {
+export function toFailure(error: unknown): Failure {
   if (isOperatingError(error)) {
     const { code, message, action } = error;
     const details = Object.entries(error.details).flatMap(([name, value]): [string, string][] =>

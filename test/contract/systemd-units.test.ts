@@ -37,6 +37,7 @@ const EXPOSURE_MAX: Readonly<Record<string, number>> = {
   calls: 15,
   recorder: 15,
   vault: 15,
+  shadow: 15,
   rtpengine: 20,
   revival: 15,
   restart: 15,

@@ -7,12 +7,15 @@ import type { NodeServiceContract } from '../../cluster/contracts/node-service.j
 import type { DrContract } from '../../ops/dr/contract.js';
 import type { DrillsContract } from '../../ops/drill/contract.js';
 import type { OperationsContract } from '../../ops/runner/contract.js';
+import type { ShadowContract } from '../../ops/shadow/contract.js';
 
 /** The contracts that the panel uses, keyed by service name. */
 export interface Contracts {
   readonly calls: CallControlContract;
   readonly node: NodeServiceContract;
   readonly host: HostContract;
+  /** Only on DR nodes. */
+  readonly shadow: ShadowContract;
   /** The panel itself. */
   readonly admin: OperationsContract & DrContract & DrillsContract;
 }

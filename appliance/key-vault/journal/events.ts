@@ -38,7 +38,11 @@ export type VaultEvent =
       readonly packets: string;
     }
   | { readonly type: 'rotationRequested'; readonly peer: string }
-  | { readonly type: 'destructionStarted'; readonly peer: string; readonly fingerprint: string }
+  | {
+      readonly type: 'destructionStarted' | 'drillKeyUsed';
+      readonly peer: string;
+      readonly fingerprint: string;
+    }
   | {
       readonly type: 'keyDestroyed';
       readonly fingerprint: string;

@@ -10,6 +10,7 @@ import type { Command, ServiceSpec } from '../../../firmware-config/services/ser
 import type { ServiceAction } from '../../host/service-manager-port.js';
 import { run, withNiceness } from '../shell.js';
 import { openNotifyReceiver, type NotifyReceiver } from './notify-receiver.js';
+import { sendSignal } from './send-signal.js';
 import {
   nextServiceState,
   SERVICE_STOPPED,
@@ -25,6 +26,7 @@ import {
 const READY_DEADLINE_MS = 60_000;
 const LOG_TAIL_LINES = 3;
 const PATH = '/usr/sbin:/usr/bin:/sbin:/bin';
+const PRIVATE_NETWORK = ['unshare', '--net', 'sh', '-c', 'ip link set lo up && exec "$@"', 'sh'];
 
 export interface ServiceReport {
   readonly service: string;
@@ -237,6 +239,9 @@ class SupervisedService {
   #end(child: ChildProcess, how: string): void {
     if (this.#child !== child) return;
     this.#child = undefined;
+    // systemd kills what a service leaves behind, which would otherwise keep the namespace alive.
+    if (this.spec.needs.includes('privateNetwork') && child.pid !== undefined)
+      sendSignal(-child.pid, 'SIGKILL');
     this.#readyTimer?.cancel();
     this.#watchdogTimer?.cancel();
     void this.#cleanUp().then(() => {
@@ -256,7 +261,8 @@ class SupervisedService {
     const { openFilesMax, niceness, user, group, moreGroups, capabilities, command } = this.spec;
     const openFiles = Math.min(openFilesMax ?? Infinity, this.#options.openFilesHardMax);
     const files = openFilesMax === undefined ? [] : ['prlimit', `--nofile=${String(openFiles)}`];
-    const limits = withNiceness(niceness, files);
+    const network = this.spec.needs.includes('privateNetwork') ? PRIVATE_NETWORK : [];
+    const limits = withNiceness(niceness, [...network, ...files]);
     if (user === 'root') return [...limits, ...command];
     const caps = capabilities.map((name) => `+${name}`).join(',');
     const keep = caps === '' ? [] : ['--inh-caps', caps, '--ambient-caps', caps];

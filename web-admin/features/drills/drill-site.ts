@@ -16,7 +16,7 @@ export interface DrillSite {
   readonly command: PeerCommandsPort['command'];
   readonly archives: Pick<Archives, 'refresh'>;
   readonly vaults: Pick<Vaults, 'refresh'>;
-  readonly store: Pick<StorePort, 'execute'>;
+  readonly store: StorePort;
   readonly clock: Clock;
 }
 

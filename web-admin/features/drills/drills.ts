@@ -9,6 +9,7 @@ import { drillErrors } from './errors.js';
 import { healthCheckSteps } from './health-check.js';
 import type { DrillSchedule } from './model/drill-schedule.js';
 import { findPartnerId, nodeFailoverSteps } from './node-failover.js';
+import { findDrNodeId, shadowSteps } from './shadow.js';
 
 export interface Drill {
   /** The parameters with which it can run at this site. The schedule uses them in turn. */
@@ -32,6 +33,11 @@ export const DRILLS: Readonly<Record<string, Drill>> = {
         .map(({ nodeId }) => ({ node: nodeId })),
     steps: (site, { node = '' }) => nodeFailoverSteps(site, node),
     defaultSchedule: { every: 'never', day: 1, time: '03:00' },
+  },
+  shadow: {
+    choices: (snapshot) => (findDrNodeId(snapshot) === undefined ? [] : [{}]),
+    steps: shadowSteps,
+    defaultSchedule: { every: 'never', day: 7, time: '04:00' },
   },
 };
 

@@ -47,6 +47,27 @@ export const drillErrors = defineErrors({
     action: 'Run "wardline vault status" on its host, and do what its alarms say.',
     retryable: false,
   },
+  DRILL_DR_SERVING: {
+    message: 'the DR site is serving the hospital',
+    action: 'Run the drill after the failback.',
+    retryable: false,
+  },
+  DRILL_DR_DISK_FULL: {
+    message: 'the DR node {node} has {freeMib} MiB of usable disk space, and the drill needs {neededMib} MiB',
+    action: 'Free space on its data disk, then repeat the drill.',
+    retryable: false,
+  },
+  DRILL_DR_MEDIA_BROKEN: {
+    message: 'the media relay of the DR node {node} does not work: {problem}',
+    action:
+      'Restart rtpengine on the Nodes page and check its log. Calls at the DR site would have no audio.',
+    retryable: false,
+  },
+  DRILL_COPY_DIFFERS: {
+    message: 'the restored copy differs from production: {differences}',
+    action: 'Run the replica check on the DR page.',
+    retryable: false,
+  },
   DRILL_TEST_CALL_FAILED: {
     message: 'the test call through node {node} failed: {problem}',
     action: 'Check the node on the Nodes page, and the test calls on the Trunks page.',

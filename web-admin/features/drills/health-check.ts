@@ -10,7 +10,7 @@ const STORE_LAG_MS_MAX = 10_000;
 const STORE_POLL_INTERVAL_MS = 20;
 const RECORDING_LAG_MS_MAX = 300_000;
 
-function checkServices(site: DrillSite, node: string, { signal }: StepContext): Promise<Findings> {
+export function checkServices(site: DrillSite, node: string, { signal }: StepContext): Promise<Findings> {
   return retryFor(site.clock, PATIENCE_MS, signal, async () => {
     const found = (await site.poll(signal)).nodes.filter(({ nodeId }) => nodeId === node);
     assertHealthy(found);
@@ -33,7 +33,7 @@ async function checkCertificates(site: DrillSite): Promise<Findings> {
 }
 
 /** Measures from the start of a write until the node's own replica returns it, which is an upper bound of the lag. */
-async function checkStore(
+export async function checkStore(
   site: DrillSite,
   node: string,
   { operationId, signal }: StepContext,
@@ -53,7 +53,7 @@ async function checkStore(
   return { storeLagMs: Math.round(clock.monotonicMs() - startMs) };
 }
 
-async function checkRecordings({ archives }: DrillSite): Promise<Findings> {
+export async function checkRecordings({ archives }: DrillSite): Promise<Findings> {
   const waiting = (await archives.refresh()).flatMap(({ id: node, status }) => {
     if (status === undefined) throw drillErrors.DRILL_NODE_UNHEALTHY({ node, parts: 'recorder' });
     // Moving old recordings to S3 is not replication.
@@ -69,8 +69,11 @@ async function checkRecordings({ archives }: DrillSite): Promise<Findings> {
   };
 }
 
-async function checkVaults({ vaults }: DrillSite): Promise<Findings> {
-  const all = await vaults.refresh();
+/** @param location Default: both sites. */
+export async function checkVaults({ vaults }: DrillSite, location?: string): Promise<Findings> {
+  const all = (await vaults.refresh()).filter(
+    (vault) => location === undefined || vault.location === location,
+  );
   for (const { id: vault, status } of all) {
     const alarm = status?.alarms.find(
       ({ code }) => code === 'vaultKeyMissing' || code === 'vaultJournalFailed',

@@ -6,6 +6,9 @@ export const en: Record<keyof typeof zh, string> = {
   'drill.healthCheck': 'Health check',
   'drill.healthCheck.help':
     'Checks services, certificates, replication and key vaults, and places a test call through each node. It takes less than a minute and does not affect calls.',
+  'drill.shadow': 'Shadow drill',
+  'drill.shadow.help':
+    'Restores the latest data into an isolated copy at the DR site, promotes the copy, places and records calls in it, and measures RTO and RPO. It takes about a minute and does not affect calls.',
   'drill.nodeFailover': 'Node failover',
   'drill.nodeFailover.help':
     'Moves the calls of a node to its partner, restarts its services, tests it and fails back. Calls continue, but the site has no redundancy for about two minutes.',
@@ -44,6 +47,7 @@ export const en: Record<keyof typeof zh, string> = {
   'drills.day': 'Day',
   'drills.time': 'Time ({zone})',
   'operationKind.healthCheck': 'Health check',
+  'operationKind.shadow': 'Shadow drill',
   'operationKind.nodeFailover': 'Failover of node {node}',
   'operationStep.checkServices': 'Check the services of node {node}',
   'operationStep.checkCertificates': 'Check the certificates',
@@ -51,6 +55,23 @@ export const en: Record<keyof typeof zh, string> = {
   'operationStep.checkRecordings': 'Check the replication of recordings',
   'operationStep.checkVaults': 'Check the tokens of the key vaults',
   'operationStep.checkCalls': 'Place a test call through node {node}',
+  'operationStep.checkDrRoom': 'Check the role and the disk space of DR node {node}',
+  'operationStep.checkDrMedia': 'Test the media relay of DR node {node}',
+  'operationStep.checkDrToken': "Check the token of the DR site's key vault",
+  'operationStep.readProduction': 'Count the records in production',
+  'operationStep.measureRpo': 'Measure the RPO',
+  'operationStep.createInstance': 'Create an isolated instance',
+  'operationStep.restoreCopy': "Restore a backup of the DR node's store into it",
+  'operationStep.compareCopy': 'Compare the copy with production',
+  'operationStep.startInstance': 'Start the services of the instance',
+  'operationStep.fenceSiteInCopy': 'Promote the instance',
+  'operationStep.recoverStoreInCopy': "Recover the instance's store",
+  'operationStep.openCallsInCopy': 'Open call handling in the instance',
+  'operationStep.placeSiteTestCallInCopy': 'Place a test call over a simulated trunk',
+  'operationStep.placeQueueCall': 'Call a simulated agent through a queue',
+  'operationStep.placeEmergencyCall': 'Place and record a simulated emergency call',
+  'operationStep.decryptRecording': 'Decrypt the recording with the drill key in the DR token',
+  'operationStep.removeInstance': 'Stop the instance and delete its data',
   'operationStep.checkReady': 'Check that all nodes are healthy',
   'operationStep.moveCallsAway': 'Move the calls of node {node} to its partner',
   'operationStep.restartService': 'Restart {name} on node {node}',
@@ -68,6 +89,24 @@ export const en: Record<keyof typeof zh, string> = {
   'finding.isTrunkTested': 'Tested over a trunk: {value}',
   'finding.testedTrunk': 'Two-way audio over the trunk {value}',
   'finding.testCallMs': 'The call returned after {value}',
+  'finding.freeMib': 'Usable disk space: {value} MiB',
+  'finding.neededMib': 'Needed: {value} MiB',
+  'finding.countedSinceWallMs': 'Counted since {value}',
+  'finding.callRecords': 'CDRs: {value}',
+  'finding.recordingParts': 'Recording parts: {value}',
+  'finding.auditEntries': 'Audit entries: {value}',
+  'finding.configDigest': 'Digest of configuration and accounts: {value}',
+  'finding.journalLagMs': 'Oldest record waiting at the primary site: {value}',
+  'finding.rpoMs.measureRpo': 'RPO of the store and the CDRs, at most: {value}',
+  'finding.rtoMs.placeQueueCall': 'RTO, from the start of the restore until the agent answered: {value}',
+  'finding.hasRouteOut': 'Route to any network: {value}',
+  'finding.departments': 'Departments: {value}',
+  'finding.numberRules': 'Number rules: {value}',
+  'finding.dialled': 'Dialled: {value}',
+  'finding.department': 'Department: {value}',
+  'finding.hasCallRecord': 'CDR stored: {value}',
+  'finding.decryptedMs': 'Audio with both parties: {value}',
+  'finding.drillKey': 'Drill key: {value}',
   'finding.callsOnNode': 'Calls on the node: {value}',
   'finding.panelInstance': 'Panel instance: {value}',
   'finding.callsMoved': 'Calls moved: {value}',
@@ -93,6 +132,25 @@ export const en: Record<keyof typeof zh, string> = {
     'A write did not reach the store on node {node} within {seconds} s. Check its store service and its network link.',
   'error.DRILL_RECORDINGS_BEHIND':
     'Recordings of node {node} have been waiting {seconds} s to be copied to {target}. Check the Recording storage page.',
+  'error.DRILL_DR_SERVING': 'The DR site is serving the hospital. Run the drill after the failback.',
+  'error.DRILL_DR_DISK_FULL':
+    'The DR node {node} has {freeMib} MiB of usable disk space, and the drill needs {neededMib} MiB. Free space on its data disk, then repeat the drill.',
+  'error.DRILL_DR_MEDIA_BROKEN':
+    'The media relay of the DR node {node} does not work ({problem}), so calls there would have no audio. Restart rtpengine on the Nodes page and check its log.',
+  'error.DRILL_COPY_DIFFERS':
+    'The restored copy differs from production ({differences}). Run the replica check on the DR page.',
+  'error.SHADOW_NOT_ISOLATED':
+    'The shadow service can use the network interface {name}, so nothing was started. Check that the unit wardline-shadow runs with PrivateNetwork=yes.',
+  'error.SHADOW_INSTANCE_LOST':
+    'The isolated instance no longer exists, because its service restarted or lost contact with the drill. Repeat the drill.',
+  'error.SHADOW_SERVICE_FAILED':
+    '{service} does not run in the isolated instance ({problem}), and may not survive its next restart on the DR node. Check the log of wardline-shadow there.',
+  'error.SHADOW_RESTORE_FAILED':
+    "The DR node's replica cannot be restored ({problem}). Check its store and disk, and run the replica check on the DR page.",
+  'error.SHADOW_CALL_FAILED':
+    'The drill call to {number} failed ({problem}). Check the routing of that number, and the log of wardline-shadow on the DR node.',
+  'error.SHADOW_RECORDING_FAILED':
+    'The recording of the drill call is unusable ({problem}). Check the log of wardline-shadow on the DR node.',
   'error.DRILL_VAULT_NOT_READY':
     'The key vault {vault} cannot release keys ({state}). Run "wardline vault status" on its host.',
   'error.DRILL_TEST_CALL_FAILED':

@@ -40,6 +40,7 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
   ]),
   host: new Set<MethodName<Contracts['host']>>(['services', 'controlService']),
   node: new Set<MethodName<Contracts['node']>>(['move', 'restart', 'confirm', 'drStatus']),
+  shadow: new Set<MethodName<Contracts['shadow']>>(['runStep', 'removeInstance']),
 };
 
 const HEAD = {

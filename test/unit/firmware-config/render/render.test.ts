@@ -114,6 +114,7 @@ spec('rendered configuration', (it) => {
       'host',
       'node',
       'vault',
+      'shadow',
       'admin',
     ]);
     assert.throws(() => renderKeepalivedConf(site, node('d')), /no partner/);

@@ -3,7 +3,7 @@
  *
  *     operationKind.<kind>    the title, with the operation's parameters
  *     operationStep.<id>      a step; for the ID `restart:a:calls`, {node} is A and {name} is calls
- *     finding.<name>          a finding, with {value}
+ *     finding.<name>          a finding, with {value}; finding.<name>.<id> overrides it for one step
  *     findingValue.<value>    optional, for a finding whose value is a code
  *     error.<code>            a failure, with {message}, {action} and the error's details
  *
@@ -42,11 +42,12 @@ export function describeKind(
   );
 }
 
-function describeFinding(name: string, raw: Findings[string], texts: OperationTexts): string {
+function describeFinding(stepId: string, name: string, raw: Findings[string], texts: OperationTexts): string {
   let value = texts.find(`findingValue.${String(raw)}`) ?? String(raw);
   if (typeof raw === 'number' && name.endsWith('WallMs')) value = wallTimeText(raw, texts);
   else if (typeof raw === 'number' && name.endsWith('Ms')) value = secondsText(raw, texts);
-  return texts.find(`finding.${name}`, { value }) ?? `${name}: ${value}`;
+  const text = texts.find(`finding.${name}.${stepId}`, { value }) ?? texts.find(`finding.${name}`, { value });
+  return text ?? `${name}: ${value}`;
 }
 
 function describeFailure({ code, message, action, details }: Failure, texts: OperationTexts): string {
@@ -62,7 +63,7 @@ export function describeStep(step: StepRecord, texts: OperationTexts): StepText 
     state,
     title: texts.find(`operationStep.${word}`, { node: node.toUpperCase(), name }) ?? id,
     duration: durationMs === undefined ? '' : secondsText(durationMs, texts),
-    findings: Object.entries(findings).map(([key, value]) => describeFinding(key, value, texts)),
+    findings: Object.entries(findings).map(([key, value]) => describeFinding(word, key, value, texts)),
     failure: failure === undefined ? '' : describeFailure(failure, texts),
   };
 }

@@ -123,6 +123,7 @@ class Site {
       archives: services(() => ({ backlog: [] })),
       vaults: services(() => ({ state: this.vaultState, alarms: [] })),
       store: {
+        query: async () => [],
         execute: async ([statement]) => {
           this.#marker = statement?.[1];
         },
