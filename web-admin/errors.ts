@@ -270,6 +270,9 @@ export const HTTP_STATUS: Readonly<Record<string, number>> = {
 /** The form field on which each error is shown. Unlisted errors apply to the whole form. */
 export const FIELD_OF_ERROR: Readonly<Record<string, string>> = {
   DRILL_BAD_DAY: 'day',
+  KIT_DAMAGED: 'kit',
+  KIT_WEAK_PASSPHRASE: 'passphrase',
+  KIT_WRONG_PASSPHRASE: 'passphrase',
   PANEL_NAME_TAKEN: 'name',
   PANEL_NUMBER_TAKEN: 'id',
   PANEL_WEAK_PASSWORD: 'password',

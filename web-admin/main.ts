@@ -44,6 +44,7 @@ import { panelFiles } from '../firmware-config/paths/panel-files.js';
 import { readConfigs, type Configs } from '../firmware-config/load/read-config.js';
 import { shadowFiles } from '../firmware-config/paths/shadow-files.js';
 import { siteRoleFile } from '../firmware-config/paths/site-role-file.js';
+import { backupHostOf } from '../ops/backup/backup-host.js';
 import { callRecordsTask } from '../ops/schedule/cdr-task.js';
 import { startSchedule, type Task } from '../ops/schedule/schedule.js';
 import { testCallsTask, type TestCallsTaskOptions } from '../ops/schedule/test-calls-task.js';
@@ -460,6 +461,8 @@ async function main(): Promise<void> {
       replicaOf: openReplicas(parts),
       records,
       prompts,
+      promptFiles: new RecordingFolder(files),
+      backupHost: backupHostOf(parts),
       store,
       dataKey,
       operations,

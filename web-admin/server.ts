@@ -31,6 +31,7 @@ import { addAlertRoutes } from './features/alerts/routes.js';
 import { addDrStatusRoutes } from './features/dr-status/routes.js';
 import { addMetricsRoutes } from './features/metrics/routes.js';
 import { addAuditRoutes } from './features/audit/routes.js';
+import { addBackupRoutes } from './features/backups/routes.js';
 import { addCallRoutes } from './features/calls/routes.js';
 import { addDrillRoutes } from './features/drills/routes.js';
 import { addKeyRoutes } from './features/keys/routes.js';
@@ -242,6 +243,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addDrStatusRoutes(routes, parts);
     addMetricsRoutes(routes, parts);
     addAuditRoutes(routes, parts);
+    addBackupRoutes(routes, parts);
     addCallRoutes(routes, parts);
     addDrillRoutes(routes, parts);
     addKeyRoutes(routes, parts);

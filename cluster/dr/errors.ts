@@ -13,7 +13,7 @@ export const drErrors = defineErrors({
     retryable: false,
   },
   DR_TWO_PEOPLE: {
-    message: 'promotion and failback need two different people',
+    message: 'this operation needs two different people',
     action: 'Name one person with --by and another with --confirmed-by. Nothing was changed.',
     retryable: false,
   },

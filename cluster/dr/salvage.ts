@@ -5,7 +5,7 @@
 import type { Row, SqlValue, Statement, StorePort } from '../store/store-port.js';
 import type { SalvageReport, UnmergedRows } from './epoch-state.js';
 
-interface MergeRule {
+export interface MergeRule {
   /** Selects the rows since a time, which is the parameter. */
   readonly since: string;
   /** The columns that order the versions of a row (continuity rule 15). Without them a row is only inserted. */
@@ -20,7 +20,7 @@ const OF_RECENT_PART = 'part_id IN (SELECT part_id FROM recording_parts WHERE st
 const ALWAYS = '? IS NOT NULL';
 
 /** In the order of merging. */
-const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
+export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
   calls: {
     since: 'MAX(opened_wall_ms, COALESCE(disposition_wall_ms, 0)) >= ?',
     version: ['generation', 'revision'],
@@ -48,7 +48,7 @@ const KEYS_LISTED = 10;
 /** The first page of a table without an index on its time reads the whole table. */
 const DEADLINE_MS = 120_000;
 
-interface Table {
+export interface Table {
   readonly name: string;
   readonly columns: readonly string[];
   readonly key: readonly string[];
@@ -65,7 +65,7 @@ const listOf = (columns: readonly string[], prefix = ''): string =>
   columns.map((column) => `${prefix}"${column}"`).join(', ');
 const marksOf = (columns: readonly string[]): string => `(${columns.map(() => '?').join(', ')})`;
 
-async function readTables(store: StorePort): Promise<readonly Table[]> {
+export async function readTables(store: StorePort): Promise<readonly Table[]> {
   const sql = `SELECT t.name AS tab, c.name, c.pk FROM sqlite_master t, pragma_table_info(t.name) c
     WHERE t.type = 'table' AND t.name NOT LIKE 'sqlite_%' ORDER BY c.pk`;
   const rows = await store.query([sql], 'weak', DEADLINE_MS);
@@ -79,21 +79,25 @@ async function readTables(store: StorePort): Promise<readonly Table[]> {
   });
 }
 
-/** Yields pages of outdated rows, each paired with the current row of the same key. */
-async function* comparePages(
+/**
+ * Yields pages of outdated rows, each paired with the current row of the same key.
+ * @param sinceWallMs If absent, all rows are compared.
+ */
+export async function* comparePages(
   { outdated, current }: Stores,
   { name, columns, key }: Table,
-  sinceWallMs: number,
+  sinceWallMs?: number,
 ): AsyncGenerator<readonly (readonly [Row, Row | undefined])[]> {
   const select = `SELECT ${listOf(columns)} FROM "${name}"`;
   const idOf = (row: Row): string => JSON.stringify(valuesOf(row, key));
+  const since = sinceWallMs === undefined ? ALWAYS : (MERGE_RULES[name]?.since ?? ALWAYS);
   let last: Row | undefined;
   for (;;) {
     const after = last === undefined ? '' : `AND (${listOf(key)}) > ${marksOf(key)}`;
-    const sql = `${select} WHERE ${MERGE_RULES[name]?.since ?? ALWAYS} ${after}
+    const sql = `${select} WHERE ${since} ${after}
       ORDER BY ${listOf(key)} LIMIT ${String(PAGE_ROWS)}`;
     const from = last === undefined ? [] : valuesOf(last, key);
-    const rows = await outdated.query([sql, sinceWallMs, ...from], 'weak', DEADLINE_MS);
+    const rows = await outdated.query([sql, sinceWallMs ?? 0, ...from], 'weak', DEADLINE_MS);
     last = rows.at(-1);
     if (last === undefined) return;
     // SQLite scans the whole table for IN (VALUES ...) with several columns, but uses the index for a subquery.
@@ -114,7 +118,12 @@ function isLater(row: Row, other: Row, columns: readonly string[]): boolean {
 }
 
 /** Each statement repeats its condition, because call control may write the row in the meantime. */
-function planMerge(table: Table, rule: MergeRule, row: Row, known: Row | undefined): readonly Statement[] {
+export function planMerge(
+  table: Table,
+  rule: Omit<MergeRule, 'since'>,
+  row: Row,
+  known: Row | undefined,
+): readonly Statement[] {
   const { name, columns, key } = table;
   const { version = [], separate = [] } = rule;
   const update = (changed: readonly string[], order: readonly string[]): Statement[] => {

@@ -51,7 +51,7 @@ async function* readAgain(read: ExportInput['read'], sha384: Buffer): AsyncGener
   if (!hash.digest().equals(sha384)) throw new Error('the export changed after it was signed');
 }
 
-function streamOf(chunks: AsyncIterator<Uint8Array>): ReadableStream<Uint8Array> {
+export function streamOf(chunks: AsyncIterator<Uint8Array>): ReadableStream<Uint8Array> {
   return new ReadableStream({
     pull: async (controller) => {
       const next = await chunks.next();

@@ -1,13 +1,17 @@
 /** Field encryption with the site data key (docs/adr/0054). */
 
 /** The encrypted fields. A ciphertext is valid only in the field for which it was made. */
-export type EncryptedField =
-  | 'accounts.totpKey'
-  | 'alert_channels.sealed'
-  | 'calls.caller'
-  | 'calls.dialled'
-  | 'call_steps.number'
-  | 'queue_entries.number';
+export const ENCRYPTED_FIELDS = [
+  'accounts.totpKey',
+  'alert_channels.sealed',
+  'backup_keys.sealed',
+  'call_steps.number',
+  'calls.caller',
+  'calls.dialled',
+  'queue_entries.number',
+] as const;
+
+export type EncryptedField = (typeof ENCRYPTED_FIELDS)[number];
 
 export interface DataKeyPort {
   /** False if the key could not be loaded. The methods then throw DATA_KEY_MISSING. */

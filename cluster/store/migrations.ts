@@ -335,6 +335,18 @@ const MONITORING = [
   'CREATE TABLE replica_checks (ended_wall_ms INTEGER NOT NULL PRIMARY KEY, body TEXT NOT NULL)',
 ];
 
+/** The backup keys, encrypted with the site data key, and the schedule. The backups themselves are files (ops/backup). */
+const BACKUPS = [
+  `CREATE TABLE backup_keys (
+  key_id TEXT NOT NULL PRIMARY KEY,
+  sealed TEXT NOT NULL,
+  is_own INTEGER NOT NULL,
+  created_wall_ms INTEGER NOT NULL,
+  kit_wall_ms INTEGER
+)`,
+  'CREATE TABLE backup_settings (name TEXT NOT NULL PRIMARY KEY, value TEXT NOT NULL)',
+];
+
 export const MIGRATIONS: readonly Migration[] = [
   {
     version: 1,
@@ -377,6 +389,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 9, statements: [SEAT_LOGINS] },
   { version: 10, statements: FIELD_ENCRYPTION },
   { version: 11, statements: MONITORING },
+  { version: 12, statements: BACKUPS },
 ];
 
 const SCHEMA_VERSION =

@@ -6,6 +6,7 @@
 import { Command } from 'commander';
 import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
 import { addAuditCommands } from './audit.js';
+import { addBackupCommands } from './backup.js';
 import { addCaCommands } from './ca.js';
 import { addStoreCommands } from './store.js';
 import { addDrCommands } from './dr.js';
@@ -20,6 +21,7 @@ addAuditCommands(program);
 addCaCommands(program);
 addStoreCommands(program);
 addDrCommands(program);
+addBackupCommands(program);
 addVaultCommands(program);
 
 try {

@@ -39,6 +39,14 @@ export function panelClient<C extends Contract>({ socket }: PanelOptions): Clien
   return socketClient<C>({ path: socket, deadlineMs: DEADLINE_MS, clock: new RealClock() });
 }
 
+export function printResult(
+  { json }: Pick<PanelOptions, 'json'>,
+  result: unknown,
+  lines: readonly string[],
+): void {
+  process.stdout.write(`${json === true ? JSON.stringify(result, null, 2) : lines.join('\n')}\n`);
+}
+
 /** The name under which a command appears among the participants of an operation. */
 export function consoleUser(): string {
   // eslint-disable-next-line no-restricted-properties -- Only sudo knows who ran the command.

@@ -2,13 +2,16 @@
 import type { Command } from 'commander';
 import { RealClock } from '../../cluster/base/clock.js';
 import type { DrillsContract, SiteStatus } from '../drill/contract.js';
-import { addPanelCommand, consoleUser, followOperation, panelClient, type PanelOptions } from './panel.js';
+import {
+  addPanelCommand,
+  consoleUser,
+  followOperation,
+  panelClient,
+  printResult,
+  type PanelOptions,
+} from './panel.js';
 
 const DRAIN_POLL_INTERVAL_MS = 1000;
-
-function print({ json }: PanelOptions, result: unknown, lines: readonly string[]): void {
-  process.stdout.write(`${json === true ? JSON.stringify(result, null, 2) : lines.join('\n')}\n`);
-}
 
 function formatStatus({ siteId, node, nodes, addresses, alarms, operations }: SiteStatus): readonly string[] {
   return [
@@ -36,7 +39,7 @@ function formatStatus({ siteId, node, nodes, addresses, alarms, operations }: Si
 
 async function status(options: PanelOptions): Promise<void> {
   const result = await panelClient<DrillsContract>(options)('status');
-  print(options, result, formatStatus(result));
+  printResult(options, result, formatStatus(result));
   if (result.alarms.some(({ severity }) => severity === 'critical')) process.exitCode = 2;
 }
 
@@ -52,14 +55,14 @@ async function drill(
       const usage = kind.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
       return [`wardline drill ${usage}${nodes === '' ? '' : ` --node ${nodes}`}`, `    ${description}`];
     });
-    print(options, drills, lines);
+    printResult(options, drills, lines);
     return;
   }
   const kind = name.replaceAll(/-(\w)/g, (_, letter: string) => letter.toUpperCase());
   const request = options.node === undefined ? { kind } : { kind, node: options.node };
   if (options.dryRun === true) {
     const steps = await panel('previewDrill', request);
-    print(options, steps, steps);
+    printResult(options, steps, steps);
     return;
   }
   const { operationId } = await panel('startDrill', { ...request, by: consoleUser() });
@@ -86,7 +89,7 @@ async function drain(
   const text = isDraining
     ? `Node ${node} is draining, and accepts only emergency calls. Calls in progress: ${String(calls)}.`
     : `Node ${node} accepts new calls.`;
-  print(options, { ...result, calls }, [text]);
+  printResult(options, { ...result, calls }, [text]);
 }
 
 export function addSiteCommands(program: Command): void {

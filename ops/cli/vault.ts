@@ -1,12 +1,11 @@
 /** `wardline vault`: the key ceremony and the console of the key vault on this host. */
-import { createInterface } from 'node:readline';
-import { Writable } from 'node:stream';
 import { Option, type Command } from 'commander';
 import { RealClock } from '../../cluster/base/clock.js';
 import { socketClient, type Client } from '../../cluster/contracts/contract.js';
 import type { VaultConsoleContract } from '../../cluster/contracts/vault-console.js';
 import { DEFAULTS } from '../../firmware-config/defaults/defaults.js';
 import { opsErrors } from '../errors.js';
+import { readSecret } from './read-secret.js';
 import { formatApprovers, formatCeremony, formatJournal, formatKeys, formatStatus } from './vault-text.js';
 
 /** A hardware token may take minutes for the keys of a ceremony. */
@@ -23,32 +22,8 @@ interface Options {
 
 type Vault = Client<VaultConsoleContract>;
 
-/** Reads a line from standard input, without echo on a terminal. A PIN in an argument would be visible to every user. */
-async function readPin(isConfirmed: boolean): Promise<string> {
-  const { stdin, stderr } = process;
-  const output = new Writable({
-    write: (_chunk, _encoding, done) => {
-      done();
-    },
-  });
-  const reader = createInterface({ input: stdin, output, terminal: stdin.isTTY, historySize: 0 });
-  const lines = reader[Symbol.asyncIterator]();
-  const ask = async (prompt: string): Promise<string> => {
-    if (stdin.isTTY) stderr.write(prompt);
-    const line = await lines.next();
-    if (stdin.isTTY) stderr.write('\n');
-    if (line.done === true || line.value === '')
-      throw opsErrors.VAULT_PIN_INPUT({ problem: 'no PIN was entered' });
-    return line.value;
-  };
-  try {
-    const pin = await ask('Token PIN: ');
-    if (isConfirmed && stdin.isTTY && (await ask('Repeat the PIN: ')) !== pin)
-      throw opsErrors.VAULT_PIN_INPUT({ problem: 'the two PINs differ' });
-    return pin;
-  } finally {
-    reader.close();
-  }
+function readPin(isConfirmed: boolean): Promise<string> {
+  return readSecret('PIN', isConfirmed, opsErrors.VAULT_PIN_INPUT);
 }
 
 function custodianOption(): Option {

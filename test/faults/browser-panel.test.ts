@@ -32,6 +32,7 @@ const ROUTES = [
   'routing',
   'trunks',
   'prompts',
+  'backups',
   'approvals',
   'accounts',
   'settings',

@@ -32,6 +32,7 @@ story(
       'routing',
       'trunks',
       'prompts',
+      'backups',
       'accounts',
       'settings',
     ]) {

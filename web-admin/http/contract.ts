@@ -4,6 +4,7 @@ import { ALERTS_API } from '../features/alerts/api.js';
 import { DR_STATUS_API } from '../features/dr-status/api.js';
 import { METRICS_API } from '../features/metrics/api.js';
 import { AUDIT_API } from '../features/audit/api.js';
+import { BACKUPS_API } from '../features/backups/api.js';
 import { CALLS_API } from '../features/calls/api.js';
 import type { PartOf } from './endpoint.js';
 import { STAFF_API } from '../features/agents/api.js';
@@ -27,6 +28,7 @@ export const CONTRACT = {
   ...DR_STATUS_API,
   ...METRICS_API,
   ...AUDIT_API,
+  ...BACKUPS_API,
   ...SITE_API,
   ...CALLS_API,
   ...DRILLS_API,

@@ -7,6 +7,8 @@ import type { CdrReadPort } from '../../cluster/store/cdr/cdr-read-port.js';
 import type { Log } from '../../cluster/base/log.js';
 import type { Credentials } from '../../cluster/pki/credentials.js';
 import type { StorePort } from '../../cluster/store/store-port.js';
+import type { PromptFiles } from '../../ops/backup/backup-file.js';
+import type { BackupHost } from '../../ops/backup/backup-host.js';
 import type { Task } from '../../ops/schedule/schedule.js';
 import { securityOf } from './access.js';
 import {
@@ -43,6 +45,9 @@ export interface PanelDependencies {
   readonly alerts: AlertService;
   readonly records: CdrReadPort;
   readonly prompts: PromptsPort;
+  /** The audio of the custom prompts, which backups include. */
+  readonly promptFiles: PromptFiles;
+  readonly backupHost: BackupHost;
   /** For a feature's own tables (cluster/store/migrations.ts). */
   readonly store: StorePort;
   /** For patient data in those tables. */

@@ -18,6 +18,7 @@ import {
   MoonOutlined,
   PhoneOutlined,
   PlayCircleOutlined,
+  SaveOutlined,
   SettingOutlined,
   SoundOutlined,
   SunOutlined,
@@ -118,6 +119,13 @@ const PAGES: readonly Page[] = [
     title: 'nav.drills',
     icon: <ExperimentOutlined />,
     component: lazyPage(() => import('../features/drills/ui/drills-page.tsx')),
+    roles: OPERATION_READERS,
+  },
+  {
+    route: 'backups',
+    title: 'nav.backups',
+    icon: <SaveOutlined />,
+    component: lazyPage(() => import('../features/backups/ui/backups-page.tsx')),
     roles: OPERATION_READERS,
   },
   {

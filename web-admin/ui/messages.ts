@@ -14,6 +14,8 @@ import { en as drStatusEn } from '../features/dr-status/messages.en.js';
 import { zh as drStatusZh } from '../features/dr-status/messages.zh.js';
 import { en as auditEn } from '../features/audit/messages.en.js';
 import { zh as auditZh } from '../features/audit/messages.zh.js';
+import { en as backupsEn } from '../features/backups/messages.en.js';
+import { zh as backupsZh } from '../features/backups/messages.zh.js';
 import { en as callsEn } from '../features/calls/messages.en.js';
 import { zh as callsZh } from '../features/calls/messages.zh.js';
 import { en as configVersionsEn } from '../features/config-versions/messages.en.js';
@@ -56,6 +58,7 @@ export const zh = {
   ...alertsZh,
   ...drStatusZh,
   ...auditZh,
+  ...backupsZh,
   ...callsZh,
   ...configVersionsZh,
   ...drillsZh,
@@ -83,6 +86,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...alertsEn,
   ...drStatusEn,
   ...auditEn,
+  ...backupsEn,
   ...callsEn,
   ...configVersionsEn,
   ...drillsEn,

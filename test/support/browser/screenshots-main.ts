@@ -25,6 +25,7 @@ const PAGES = [
   'agents',
   'nodes',
   'drills',
+  'backups',
   'routing',
   'trunks',
   'prompts',

@@ -11,7 +11,9 @@ import type { CallFilter, CallHistory, Cdr, CdrReadPort } from '../../../cluster
 import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../../firmware-config/load/parse-site.js';
-import type { Site } from '../../../firmware-config/derive/site-nodes.js';
+import { getNode, type Site } from '../../../firmware-config/derive/site-nodes.js';
+import { parseNode } from '../../../firmware-config/load/parse-node.js';
+import { backupHostOf } from '../../../ops/backup/backup-host.js';
 import { IdentityCache } from '../../../web-admin/auth/identity-cache.js';
 import { Identity, type IdentityProviders } from '../../../web-admin/auth/identity.js';
 import type { PasskeysPort } from '../../../web-admin/auth/passkeys.js';
@@ -60,6 +62,8 @@ export const FRESH: NodeStatus = {
 };
 export const FIRST_CODE = 'ABCD-EFGH-2345-6723-AAAA';
 export const WALL_MS = 1_800_000_000_000;
+
+const NO_FOLDER = '/nonexistent/wardline';
 
 /** Stores passwords in plain text, because argon2 would take half a second per hash. */
 const plainPasswords: PasswordsPort = {
@@ -361,6 +365,12 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
       dataKey,
       records: makeRecords(records, filters),
       prompts,
+      promptFiles: { list: async () => new Set(), find: async () => undefined, put: async () => undefined },
+      backupHost: backupHostOf({
+        site,
+        node: parseNode({ version: 1, nodeId, paths: { config: NO_FOLDER, data: NO_FOLDER } }),
+        own: getNode(site, nodeId),
+      }),
       store: database,
       alerts,
       replicaOf: () => database,

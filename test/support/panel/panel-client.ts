@@ -11,6 +11,8 @@ const JSON_TYPE = 'application/json';
 const TONE_AMPLITUDE = 8000;
 
 export class PanelClient {
+  /** The TOTP secret of an account that this client has created. */
+  totpKey = '';
   readonly #box: Box;
   readonly #url: string;
 
@@ -26,7 +28,20 @@ export class PanelClient {
     await panel.post('session/first', { ...first, password: PASSWORD });
     const { key } = JSON.parse(await panel.post('session/totp/enrol', {})) as { readonly key: string };
     await panel.post('session/totp', { code: totpCode(decodeBase32(key), totpStepOf(clock.wallMs())) });
+    panel.totpKey = key;
     return panel;
+  }
+
+  /** Logs in to the account that `openFirst` has created, possibly on another site. */
+  static async logIn(box: Box, node: SiteNodeId, totpKey: string): Promise<PanelClient> {
+    const panel = new PanelClient(box, node);
+    await panel.post('session', { name: 'li.na', password: PASSWORD });
+    await panel.post('session/totp', { code: totpCode(decodeBase32(totpKey), totpStepOf(clock.wallMs())) });
+    return panel;
+  }
+
+  put(path: string, body: object): Promise<string> {
+    return this.#send(path, JSON_TYPE, JSON.stringify(body), 'PUT');
   }
 
   /**
@@ -52,13 +67,13 @@ export class PanelClient {
   }
 
   /**
-   * Posts with curl.
+   * Sends a request with curl.
    * @param data In curl's syntax: `@` followed by a path, or the body itself.
    */
-  #send(path: string, type: string, data: string): Promise<string> {
+  #send(path: string, type: string, data: string, method = 'POST'): Promise<string> {
     const cookies = `${this.#box.stateFolder}/panel-cookies`;
     const words = ['curl', '-sk', '-m', '5', '--fail-with-body', '-b', cookies, '-c', cookies];
-    const headers = ['-H', 'X-Wardline: 1', '-H', `Content-Type: ${type}`];
+    const headers = ['-X', method, '-H', 'X-Wardline: 1', '-H', `Content-Type: ${type}`];
     return this.#box.runIn('his', [...words, ...headers, '--data-binary', data, `${this.#url}/${path}`]);
   }
 }

@@ -15,6 +15,10 @@ export interface ApprovalContext {
   readonly isDrNode: (nodeId: string) => boolean;
   /** Starts a promotion or a failback on the DR node. Rejects if its preconditions are not met. */
   readonly startDrOperation: (action: DrAction, requesterId: string, approverId: string) => Promise<unknown>;
+  readonly backups: {
+    has(backupId: string): Promise<boolean>;
+    restore(backupId: string, requesterId: string, approverId: string): Promise<unknown>;
+  };
   readonly holds: {
     isActive(holdId: string): Promise<boolean>;
     release(holdId: string, approverId: string): Promise<void>;
@@ -26,7 +30,7 @@ export interface ApprovalAction {
   /** Roles that may approve. The requester never may, regardless of role. */
   readonly approvers: readonly Role[];
   /** The kind of object that `subject` identifies. If absent, `subject` is free text. */
-  readonly about?: 'node' | 'hold';
+  readonly about?: 'node' | 'hold' | 'backup';
   /** The description stored in the record. The pages show a translated text instead. */
   readonly summary: (subject: string) => string;
   /** Validates the subject before the request is accepted. */
@@ -82,6 +86,15 @@ export const APPROVAL_ACTIONS = {
     (node) => `promote the DR node ${node} although the primary site responds`,
   ),
   failback: drAction('failback', (node) => `fail back from the DR node ${node} to the primary site`),
+  restore: {
+    requesters: OPERATOR_ROLES,
+    approvers: OPERATOR_ROLES,
+    about: 'backup',
+    summary: (backupId) => `restore backup ${backupId}`,
+    isKnown: (backupId, { backups }) => backups.has(backupId),
+    execute: (backupId, { backups }, approverId, requesterId) =>
+      backups.restore(backupId, requesterId, approverId),
+  },
   releaseHold: {
     requesters: ['complianceOfficer'],
     approvers: RETENTION_APPROVER_ROLES,

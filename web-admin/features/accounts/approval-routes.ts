@@ -20,6 +20,7 @@ import {
 import { mergeApprovals } from '../../auth/identity-cache.js';
 import type { Identity, Session } from '../../auth/identity.js';
 import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
+import { hasBackup, startRestore } from '../backups/routes.js';
 import { findDrNodeId, startDrOperation } from '../promotion/routes.js';
 import { Holds } from '../retention/holds.js';
 
@@ -79,6 +80,7 @@ function contextOf(parts: RouteParts): ApprovalContext {
   const { commands, peers, settings, live } = parts;
   return {
     holds: new Holds(parts),
+    backups: { has: (id) => hasBackup(parts, id), restore: (...args) => startRestore(parts, ...args) },
     isNode: (id) => live.siteSnapshot().nodes.some(({ nodeId }) => nodeId === id),
     isDrNode: (id) => id === findDrNodeId(parts),
     startDrOperation: (...args) => startDrOperation(parts, ...args),

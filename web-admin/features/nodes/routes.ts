@@ -33,6 +33,9 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
   ]),
   admin: new Set<MethodName<Contracts['admin']>>([
     'abortHere',
+    'nodeBackups',
+    'copyBackups',
+    'readNodeBackup',
     'startDrOperation',
     'panelInstance',
     'clusterCertificate',

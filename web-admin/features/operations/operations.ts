@@ -112,6 +112,11 @@ export class Operations {
     return operation;
   }
 
+  /** The recent operations of this node, latest first. */
+  get own(): readonly Operation[] {
+    return this.#log.own;
+  }
+
   /** Works without the store. */
   findUnfinished(): Promise<readonly Operation[]> {
     return this.#log.findUnfinished();

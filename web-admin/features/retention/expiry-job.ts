@@ -118,7 +118,12 @@ export class ExpiryJob {
     await this.#erase();
   }
 
-  async #check({ years }: Cutoff): Promise<void> {
+  async #check({ years, nowWallMs }: Cutoff): Promise<void> {
+    const pauseWallMs = await this.#ledger.readPauseWallMs();
+    if (nowWallMs < pauseWallMs)
+      throw blocked(
+        `it is paused until ${new Date(pauseWallMs).toISOString()}, because a restore may lack legal holds`,
+      );
     const [vaults, archives] = await Promise.all([
       this.#deps.vaults.refresh(),
       this.#deps.archives.refresh(),

@@ -78,6 +78,13 @@ export class ExpiryLedger {
     return (await this.#tables.read<{ fingerprint: string }>('strong', [sql])).map((row) => row.fingerprint);
   }
 
+  /** Returns the time until which a restore onto an empty store has paused the job (ops/backup/backup-plans.ts). */
+  async readPauseWallMs(): Promise<number> {
+    const sql = "SELECT value FROM backup_settings WHERE name = 'expiryPausedUntil'";
+    const [row] = await this.#tables.read<{ value: string }>('strong', [sql]);
+    return Number(row?.value ?? 0);
+  }
+
   /** Returns true if a recording is waiting to be erased, or its hold was released after it expired. */
   async hasErasures(cutoff: Cutoff): Promise<boolean> {
     const sql = `SELECT 1 FROM expired_recordings WHERE erased_wall_ms IS NULL UNION ALL

@@ -1,0 +1,244 @@
+/**
+ * Writes and opens backup files. A backup is a signed and encrypted OpenPGP message that holds a gzipped tar archive of
+ * `manifest.json`, `prompts/<SHA-256>.wav` and `store.sqlite`, in that order.
+ */
+import { spawn } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import { createReadStream, createWriteStream } from 'node:fs';
+import { mkdir, rm, stat, writeFile } from 'node:fs/promises';
+import { buffer, text } from 'node:stream/consumers';
+import { pipeline } from 'node:stream/promises';
+import { findJson } from '../../cluster/audit/verify-log.js';
+import type { Clock } from '../../cluster/base/clock.js';
+import { describeErrorChain, errorChain, isOperatingError } from '../../cluster/base/errors.js';
+import * as schema from '../../cluster/contracts/params.js';
+import type { BackupKey } from '../../cluster/openpgp/backup.js';
+import { downloadDatabase } from '../../cluster/store/database-file.js';
+import { applyMigrations, MIGRATIONS } from '../../cluster/store/migrations.js';
+import { readLogin } from '../../cluster/store/open-store.js';
+import type { StorePort } from '../../cluster/store/store-port.js';
+import { ID_PATTERN, type BackupFolder } from './backup-folder.js';
+import type { BackupHost } from './backup-host.js';
+import { backupErrors } from './errors.js';
+import { loadOpenPgp } from './recovery-kit.js';
+import { startTrialStore, type TrialStore } from './trial-store.js';
+
+/** The custom prompts on this node, by SHA-256. */
+export interface PromptFiles {
+  list(): Promise<ReadonlySet<string>>;
+  find(sha256: string): Promise<Buffer | undefined>;
+  put(sha256: string, wav: Buffer): Promise<void>;
+}
+
+export interface BackupFileOptions {
+  readonly host: BackupHost;
+  readonly folder: BackupFolder;
+  readonly prompts: PromptFiles;
+  readonly release: string;
+  readonly clock: Clock;
+}
+
+const MANIFEST = {
+  format: schema.integer(1),
+  backupId: schema.text(64),
+  siteId: schema.text(200),
+  release: schema.text(64),
+  createdWallMs: schema.number(0, 8e15),
+  /** The SHA-256 of the cluster CA's certificate. */
+  ca: schema.text(64),
+  storeBytes: schema.integer(0),
+  prompts: schema.array(schema.text(64)),
+};
+type Manifest = schema.ObjectOf<typeof MANIFEST>;
+
+export interface OpenedBackup {
+  readonly manifest: Manifest;
+  readonly keyId: string;
+  readonly isOfOtherCa: boolean;
+  /** A copy with this release's schema, which may be changed. */
+  readonly store: StorePort;
+  readonly calls: number;
+  readonly accounts: number;
+  readonly readPrompt: (sha256: string) => Promise<Buffer>;
+  readonly close: () => Promise<void>;
+}
+
+const FORMAT = 1;
+/** rqlited holds the loaded file, its database and a snapshot. */
+export const STORE_COPIES = 3;
+const SMALL_MEMBER_BYTES_MAX = 4 * 1024 * 1024;
+const QUERY_TIMEOUT_MS = 3_600_000;
+
+const sha256Of = (content: Buffer | string): string => createHash('sha256').update(content).digest('hex');
+const damaged = (problem: string, cause?: unknown): Error => backupErrors.BACKUP_DAMAGED({ problem }, cause);
+
+/** Yields what tar prints. Archives are only read this way, so that a forged one cannot create files. */
+async function* tar(
+  args: readonly string[],
+  signal: AbortSignal,
+  bytesMax = Infinity,
+): AsyncGenerator<Buffer> {
+  const child = spawn('tar', args, { stdio: ['ignore', 'pipe', 'pipe'], signal });
+  const ended = Promise.all([text(child.stderr), once(child, 'close')]);
+  ended.catch(() => undefined);
+  try {
+    let bytes = 0;
+    for await (const chunk of child.stdout as AsyncIterable<Buffer>) {
+      bytes += chunk.length;
+      if (bytes > bytesMax) throw new Error('a part is larger than it should be');
+      yield chunk;
+    }
+    const [problem] = await ended;
+    if (child.exitCode !== 0) throw new Error(problem.trim().split('\n')[0]);
+  } finally {
+    child.kill();
+  }
+}
+
+async function readCa({ login }: BackupHost): Promise<string> {
+  return sha256Of((await readLogin(login)).tls.ca.trim());
+}
+
+/**
+ * Writes a backup of this node's replica into the work folder.
+ * @returns The path of the file.
+ * @throws STORE_UNAVAILABLE
+ */
+export async function writeBackupFile(
+  { host, prompts, release }: BackupFileOptions,
+  request: Pick<Manifest, 'backupId' | 'createdWallMs'> & { readonly key: BackupKey; readonly work: string },
+  signal: AbortSignal,
+): Promise<string> {
+  const { backupId, createdWallMs, key, work } = request;
+  const database = await downloadDatabase(
+    { ...host.replica, credentials: await readLogin(host.login) },
+    signal,
+  );
+  await pipeline(database, createWriteStream(`${work}/store.sqlite`, { mode: 0o600 }), { signal });
+  await mkdir(`${work}/prompts`);
+  const included: string[] = [];
+  for (const sha256 of await prompts.list()) {
+    const wav = await prompts.find(sha256);
+    if (wav === undefined || sha256Of(wav) !== sha256) continue;
+    await writeFile(`${work}/prompts/${sha256}.wav`, wav);
+    included.push(sha256);
+  }
+  const manifest: Manifest = {
+    format: FORMAT,
+    backupId,
+    siteId: host.siteId,
+    release,
+    createdWallMs,
+    ca: await readCa(host),
+    storeBytes: (await stat(`${work}/store.sqlite`)).size,
+    prompts: included,
+  };
+  await writeFile(`${work}/manifest.json`, `${JSON.stringify(manifest, null, 2)}\n`);
+  const archive = tar(['-czf', '-', '-C', work, 'manifest.json', 'prompts', 'store.sqlite'], signal);
+  const file = createWriteStream(`${work}/backup`, { mode: 0o600, flush: true });
+  await pipeline((await loadOpenPgp()).encryptBackup(archive, key), file, { signal });
+  await rm(`${work}/store.sqlite`);
+  return `${work}/backup`;
+}
+
+function parseManifest(json: string, { host, release }: BackupFileOptions): Manifest {
+  const value = findJson(json);
+  const { format = 0, release: made = '' } = (value ?? {}) as Partial<Manifest>;
+  if (format > FORMAT || made.localeCompare(release, 'en', { numeric: true }) > 0)
+    throw backupErrors.BACKUP_NEWER_RELEASE({ release: made });
+  const manifest = value as Manifest;
+  if (
+    schema.findInvalidParam(schema.object(MANIFEST), value) !== undefined ||
+    !ID_PATTERN.test(manifest.backupId)
+  )
+    throw damaged('its manifest is invalid');
+  if (manifest.siteId !== host.siteId)
+    throw backupErrors.BACKUP_OTHER_SITE({ siteId: manifest.siteId, ownSiteId: host.siteId });
+  return manifest;
+}
+
+/** Checks every page and index, upgrades the schema, and counts the calls and accounts. */
+async function checkDatabase(
+  store: StorePort,
+  { release }: Manifest,
+  clock: Clock,
+): Promise<Pick<OpenedBackup, 'calls' | 'accounts'>> {
+  const read = async (sql: string): Promise<unknown> =>
+    Object.values((await store.query([sql], 'weak', QUERY_TIMEOUT_MS))[0] ?? {})[0];
+  const verdict = await read('SELECT * FROM pragma_integrity_check');
+  if (verdict !== 'ok') throw damaged(`its database is inconsistent: ${String(verdict).slice(0, 200)}`);
+  const version = Number(await read('SELECT MAX(version) FROM schema_version'));
+  if (version > (MIGRATIONS.at(-1)?.version ?? 0)) throw backupErrors.BACKUP_NEWER_RELEASE({ release });
+  await applyMigrations(store, { nowWallMs: clock.wallMs(), deadlineMs: QUERY_TIMEOUT_MS });
+  return {
+    calls: Number(await read('SELECT COUNT(*) FROM calls')),
+    accounts: Number(await read('SELECT COUNT(*) FROM accounts')),
+  };
+}
+
+/** Keeps the errors that say more than that the file could not be read. */
+function explain(error: unknown): unknown {
+  const isSpecific = (one: unknown): boolean =>
+    isOperatingError(one) ? !one.code.startsWith('STORE_') : (one as { code?: unknown }).code === 'ENOSPC';
+  return errorChain(error).find(isSpecific) ?? damaged(describeErrorChain(error), error);
+}
+
+/**
+ * Decrypts a backup, verifies its signature and restores it into a temporary store. The caller must close it.
+ * @throws BACKUP_DAMAGED, BACKUP_UNKNOWN_KEY, BACKUP_OTHER_SITE, BACKUP_NEWER_RELEASE, BACKUP_DISK_FULL,
+ *   BACKUP_TRIAL_FAILED
+ */
+export async function openBackupFile(
+  options: BackupFileOptions,
+  path: string,
+  keys: readonly BackupKey[],
+  signal: AbortSignal,
+): Promise<OpenedBackup> {
+  const { host, folder, clock } = options;
+  await folder.assertSpace((await stat(path)).size);
+  const work = await folder.createWork();
+  const archive = `${work}/archive`;
+  const lifetime = new AbortController();
+  const member = (name: string, bytesMax = SMALL_MEMBER_BYTES_MAX): AsyncIterable<Buffer> =>
+    tar(['-xzOf', archive, '--occurrence=1', '--', name], lifetime.signal, bytesMax);
+  const readPrompt = async (sha256: string): Promise<Buffer> => {
+    const wav = await buffer(member(`prompts/${sha256}.wav`));
+    if (sha256Of(wav) !== sha256) throw damaged('a prompt does not match its checksum');
+    return wav;
+  };
+  const file = createReadStream(path);
+  let trial: TrialStore | undefined;
+  const close = async (): Promise<void> => {
+    lifetime.abort();
+    file.destroy();
+    await trial?.stop();
+    await folder.removeWork(work);
+  };
+  const interrupt = (): void => void close().catch(() => undefined);
+  signal.addEventListener('abort', interrupt);
+  try {
+    let keyId = '';
+    const content = (await loadOpenPgp()).decryptBackup(file, (wanted) => {
+      const key = keys.find((one) => one.keyId === wanted);
+      if (key === undefined) throw backupErrors.BACKUP_UNKNOWN_KEY({ keyId: wanted });
+      ({ keyId } = key);
+      return key;
+    });
+    await pipeline(content, createWriteStream(archive, { mode: 0o600 }), { signal });
+    const manifest = parseManifest(await text(member('manifest.json')), options);
+    for (const sha256 of manifest.prompts) await readPrompt(sha256);
+    await folder.assertSpace(STORE_COPIES * manifest.storeBytes);
+    trial = await startTrialStore(host, work, clock);
+    await trial.load(member('store.sqlite', manifest.storeBytes), signal);
+    const counts = await checkDatabase(trial.store, manifest, clock);
+    const isOfOtherCa = manifest.ca !== (await readCa(host));
+    signal.throwIfAborted();
+    return { ...counts, manifest, keyId, isOfOtherCa, store: trial.store, readPrompt, close };
+  } catch (error) {
+    await close();
+    throw explain(error);
+  } finally {
+    signal.removeEventListener('abort', interrupt);
+  }
+}

@@ -1,0 +1,70 @@
+/**
+ * How each table is restored (docs/adr/0058). For a table that is not named here, the missing rows are added and the
+ * others are kept.
+ */
+import type { MergeRule } from '../../cluster/dr/salvage.js';
+
+/** These tables describe the present, or have their own procedure. */
+export const NOT_COPIED: readonly string[] = [
+  'accounts',
+  'backup_keys',
+  'config_versions',
+  'drill_marker',
+  'panel_nodes',
+  'provisioning_requests',
+  'replica_checks',
+  'replica_samples',
+  'schema_version',
+  'seat_logins',
+  'site_lease',
+];
+
+/** Settings, whose rows return to the backup's. Rows that were added later stay. */
+export const SETTINGS: readonly string[] = [
+  'alert_channels',
+  'backup_settings',
+  'drill_schedules',
+  'failback_setting',
+];
+
+/** These protect recordings and accounts, so they are restored before anything else. */
+export const PROTECTIONS: readonly string[] = [
+  'legal_holds',
+  'raised_classes',
+  'session_revocations',
+  'approval_keys',
+];
+
+/** Orders the versions of a row, in addition to the rules of cluster/dr/salvage.ts. The later version stays. */
+export const VERSIONS: Readonly<Record<string, Omit<MergeRule, 'since'>>> = {
+  approval_keys: { version: ['revoked_wall_ms'] },
+  approvals: { version: ['revision'] },
+  legal_holds: { version: ['released_wall_ms'] },
+};
+
+const PLANNED = 'SELECT fingerprint FROM key_destructions WHERE certificate IS NULL';
+
+/**
+ * Removes unfinished work from the copy of the backup. It has been finished or cancelled since, and must not start
+ * again. In particular, a planned destruction could erase a recording that has since been placed on hold.
+ */
+export const DROP_UNFINISHED: readonly string[] = [
+  "DELETE FROM operations WHERE state IN ('running', 'undoing')",
+  `DELETE FROM key_destruction_calls WHERE fingerprint IN (${PLANNED})`,
+  'DELETE FROM key_destructions WHERE certificate IS NULL',
+  'DELETE FROM expired_recordings WHERE erased_wall_ms IS NULL AND call_id NOT IN (SELECT call_id FROM key_destruction_calls)',
+  "DELETE FROM retention_changes WHERE state = 'pending'",
+  "DELETE FROM backup_settings WHERE name <> 'schedule'",
+  "UPDATE alerts SET body = json_set(body, '$.clearedWallMs', raised_wall_ms) WHERE json_extract(body, '$.clearedWallMs') IS NULL",
+];
+
+const LISTED = '(SELECT value FROM json_each(?))';
+const OF_LISTED_CALLS = `part_id IN (SELECT part_id FROM recording_parts WHERE call_id IN ${LISTED})`;
+
+/** Removes the recordings that have been erased since from the copy. The parameter is a JSON array of call IDs. */
+export const DROP_ERASED: readonly string[] = [
+  `DELETE FROM recording_copies WHERE ${OF_LISTED_CALLS}`,
+  `DELETE FROM recording_keys WHERE ${OF_LISTED_CALLS}`,
+  `DELETE FROM recording_parts WHERE call_id IN ${LISTED}`,
+  `DELETE FROM rewrapped_calls WHERE call_id IN ${LISTED}`,
+];

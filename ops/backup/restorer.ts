@@ -1,0 +1,331 @@
+/**
+ * Copies the content of a backup into the running store (docs/adr/0058). It deletes nothing, and every method is safe to
+ * repeat.
+ */
+import type { Clock } from '../../cluster/base/clock.js';
+import { isOperatingError } from '../../cluster/base/errors.js';
+import { comparePages, MERGE_RULES, planMerge, readTables, type Table } from '../../cluster/dr/salvage.js';
+import { encryptCallNumbers } from '../../cluster/store/cdr/call-numbers.js';
+import {
+  ENCRYPTED_FIELDS,
+  type DataKeyPort,
+  type EncryptedField,
+} from '../../cluster/store/data-key-port.js';
+import type { AccountRecord } from '../../cluster/store/identity/identity-port.js';
+import { retryDuringElection } from '../../cluster/store/retry-during-election.js';
+import type { Row, SqlValue, Statement, StorePort } from '../../cluster/store/store-port.js';
+import type { Findings } from '../runner/plan.js';
+import {
+  DROP_ERASED,
+  DROP_UNFINISHED,
+  NOT_COPIED,
+  PROTECTIONS,
+  SETTINGS,
+  VERSIONS,
+} from './restore-rules.js';
+
+export interface RestorerOptions {
+  /** The temporary copy, which is changed. */
+  readonly backup: StorePort;
+  readonly createdWallMs: number;
+  readonly store: StorePort;
+  readonly dataKey: DataKeyPort;
+  /** The data keys from recovery kits. */
+  readonly formerKey: DataKeyPort | undefined;
+  readonly clock: Clock;
+  readonly signal: AbortSignal;
+}
+
+const DEADLINE_MS = 600_000;
+/** A write blocks all others, and a large Raft entry delays the heartbeats. */
+const BATCH_BYTES = 256 * 1024;
+const PAGE_ROWS = 1000;
+const CLOCK_MARGIN_MS = 86_400_000;
+const ENCRYPTED = /enc:([0-9a-f]{8}):[\w-]{38,}/g;
+const NAME_LENGTH_KEPT = 24;
+
+const accountsOf = (rows: readonly Row[]): AccountRecord[] =>
+  rows.map((row) => JSON.parse(String(row['json'])) as AccountRecord);
+
+function planInsert(
+  { name, columns }: Table,
+  rows: readonly Row[],
+  onConflict: 'IGNORE' | 'REPLACE',
+): Statement[] {
+  const sql = `INSERT OR ${onConflict} INTO "${name}" ("${columns.join('", "')}") VALUES `;
+  const marks = `(${columns.map(() => '?').join(',')})`;
+  const batches: SqlValue[][][] = [];
+  let bytes = Infinity;
+  for (const row of rows) {
+    const values = columns.map((column) => (row[column] ?? null) as SqlValue);
+    if (bytes > BATCH_BYTES) {
+      batches.push([]);
+      bytes = 0;
+    }
+    batches.at(-1)?.push(values);
+    bytes += JSON.stringify(values).length;
+  }
+  return batches.map((batch) => [`${sql}${batch.map(() => marks).join(',')}`, ...batch.flat()]);
+}
+
+export class Restorer {
+  readonly #options: RestorerOptions;
+  readonly #store: StorePort;
+  readonly #ownKeyId: string | undefined;
+  #unreadable = 0;
+  /** The most recently matched come first, because a failed attempt is slow. */
+  #fields: readonly EncryptedField[] = ENCRYPTED_FIELDS;
+
+  constructor(options: RestorerOptions) {
+    const { store, dataKey, clock, signal } = options;
+    const retry = <T>(work: () => Promise<T>): Promise<T> => {
+      signal.throwIfAborted();
+      return retryDuringElection(clock, work);
+    };
+    this.#options = options;
+    this.#store = {
+      query: (...request) => retry(() => store.query(...request)),
+      execute: (...request) => retry(() => store.execute(...request)),
+    };
+    this.#ownKeyId = dataKey.encrypt('calls.caller', '').split(':')[1];
+  }
+
+  /**
+   * Restores legal holds, revocations and accounts. The later version of each stays, so no disabled account returns.
+   * @param cached The accounts in this panel's cache, which outlives a lost store.
+   */
+  async restoreAccess(cached: readonly AccountRecord[]): Promise<Findings> {
+    const { backup, createdWallMs } = this.#options;
+    const restoredRows = await this.#copyTables((name) => PROTECTIONS.includes(name));
+    const read = (store: StorePort): Promise<readonly Row[]> =>
+      store.query(['SELECT json FROM accounts'], 'weak', DEADLINE_MS);
+    const saved = accountsOf((await read(backup)).map((row) => this.#convert(row)));
+    const present = accountsOf(await read(this.#store));
+    const latest = new Map<string, AccountRecord>();
+    for (const account of [...saved, ...present, ...cached])
+      if (account.revision >= (latest.get(account.accountId)?.revision ?? 0))
+        latest.set(account.accountId, account);
+    // An account that was created on the empty site gives up its name to the backup's, which comes first.
+    const all = [...latest.values()];
+    const renamed: string[] = [];
+    const accounts = all.map((account) => {
+      const { name, revision, accountId } = account;
+      if (all.find((one) => one.name === name) === account) return account;
+      const newName = `${name.slice(0, NAME_LENGTH_KEPT)}-${accountId.slice(-4).toLowerCase()}`;
+      renamed.push(newName);
+      return { ...account, name: newName, revision: revision + 1 };
+    });
+    const changed = accounts.filter(
+      ({ accountId, revision }) =>
+        !present.some((one) => one.accountId === accountId && one.revision >= revision),
+    );
+    const sql = `INSERT INTO accounts (account_id, name, revision, json) VALUES (?, ?, ?, ?) ON CONFLICT (account_id)
+      DO UPDATE SET name = excluded.name, revision = excluded.revision, json = excluded.json WHERE excluded.revision > revision`;
+    for (const account of changed.toReversed()) {
+      const { accountId, name, revision } = account;
+      await this.#store.execute([[sql, accountId, name, revision, JSON.stringify(account)]], DEADLINE_MS);
+    }
+    return this.#withProblems({
+      restoredAccounts: changed.length,
+      restoredRows,
+      laterAccounts: accounts.filter(({ changedWallMs }) => changedWallMs > createdWallMs).length,
+      laterHolds: await this.#countLater('legal_holds', 'placed_wall_ms'),
+      ...(renamed.length === 0 ? {} : { renamedAccounts: renamed.join(', ') }),
+    });
+  }
+
+  /**
+   * Activates the backup's version of each configuration in one transaction. The replaced versions stay in the history.
+   * @param withHistory Also adds the backup's inactive versions.
+   */
+  async restoreConfiguration(withHistory: boolean, by: string): Promise<Findings> {
+    const { backup, clock } = this.#options;
+    const ids = await backup.query(
+      [
+        'SELECT kind, version FROM config_versions WHERE is_active OR ? ORDER BY version',
+        Number(withHistory),
+      ],
+      'weak',
+      DEADLINE_MS,
+    );
+    const activations: Statement[] = [];
+    const kinds: string[] = [];
+    for (const { kind, version } of ids as readonly { kind: string; version: number }[]) {
+      const select = 'SELECT * FROM config_versions WHERE kind = ? AND version = ?';
+      const [saved = {}] = await backup.query([select, kind, version], 'weak', DEADLINE_MS);
+      // The column sha256 only identifies a version. It stays as it is, so that a second restore adds nothing.
+      const row = this.#convert(saved);
+      const columns = Object.keys(row).filter((name) => name !== 'version' && name !== 'is_active');
+      const add = `INSERT INTO config_versions (version, ${columns.join(', ')})
+        SELECT COALESCE(MAX(version), 0) + 1, ${columns.map(() => '?').join(', ')} FROM config_versions WHERE kind = ?
+        ON CONFLICT (kind, sha256) DO NOTHING`;
+      await this.#store.execute([[add, ...columns.map((name) => row[name] as SqlValue), kind]], DEADLINE_MS);
+      if (row['is_active'] !== 1) continue;
+      const sha256 = String(row['sha256']);
+      kinds.push(kind);
+      activations.push(
+        [
+          'UPDATE config_versions SET is_active = 0 WHERE kind = ? AND is_active AND sha256 <> ?',
+          kind,
+          sha256,
+        ],
+        [
+          `UPDATE config_versions SET is_active = 1, activated_by = ?, activated_wall_ms = ?, rolled_back_wall_ms = NULL
+            WHERE kind = ? AND sha256 = ? AND NOT is_active`,
+          by,
+          Math.floor(clock.wallMs()),
+          kind,
+          sha256,
+        ],
+      );
+    }
+    if (activations.length > 0) await this.#store.execute(activations, DEADLINE_MS);
+    await this.#dropUnfinished();
+    const restoredRows = await this.#copyTables((name) => SETTINGS.includes(name));
+    const active = await this.#store.query(
+      ['SELECT kind FROM config_versions WHERE is_active'],
+      'weak',
+      DEADLINE_MS,
+    );
+    const others = active.map((row) => String(row['kind'])).filter((kind) => !kinds.includes(kind));
+    return this.#withProblems({
+      restoredConfigs: kinds.toSorted().join(', '),
+      restoredRows,
+      ...(others.length === 0 ? {} : { keptConfigs: others.join(', ') }),
+    });
+  }
+
+  /** Adds the CDRs, audit entries and other records that the store lacks. */
+  async restoreRecords(): Promise<Findings> {
+    const { backup, createdWallMs } = this.#options;
+    await this.#dropUnfinished();
+    await this.#dropErased();
+    // A callback that was waiting at the time of the backup must not ring the patient days later.
+    const open = "queue_entries WHERE state IN ('waiting', 'calling')";
+    const waiting = await backup.query([`SELECT entry_id FROM ${open}`], 'weak', DEADLINE_MS);
+    const [known] = await this.#store.query(
+      [
+        'SELECT COUNT(*) AS count FROM queue_entries WHERE entry_id IN (SELECT value FROM json_each(?))',
+        JSON.stringify(waiting.map((row) => row['entry_id'])),
+      ],
+      'weak',
+      DEADLINE_MS,
+    );
+    const close = `UPDATE queue_entries SET state = 'givenUp', revision = 0, generation = 0, changed_wall_ms = ?
+      WHERE entry_id IN (SELECT entry_id FROM ${open})`;
+    await backup.execute([[close, createdWallMs]], DEADLINE_MS);
+    const closedCallbacks = waiting.length - Number(known?.['count']);
+    const restoredRows = await this.#copyTables((name) => ![...PROTECTIONS, ...SETTINGS].includes(name));
+    return this.#withProblems({
+      restoredRows,
+      laterCalls: await this.#countLater('calls', 'opened_wall_ms'),
+      ...(closedCallbacks > 0 ? { closedCallbacks } : {}),
+    });
+  }
+
+  #withProblems(findings: Findings): Findings {
+    return this.#unreadable === 0 ? findings : { ...findings, unreadableValues: this.#unreadable };
+  }
+
+  async #countLater(table: string, column: string): Promise<number> {
+    const sql = `SELECT COUNT(*) AS count FROM ${table} WHERE ${column} > ?`;
+    const [row] = await this.#store.query([sql, this.#options.createdWallMs], 'weak', DEADLINE_MS);
+    return Number(row?.['count']);
+  }
+
+  #dropUnfinished(): Promise<void> {
+    return this.#options.backup.execute(
+      DROP_UNFINISHED.map((sql) => [sql]),
+      DEADLINE_MS,
+    );
+  }
+
+  async #dropErased(): Promise<void> {
+    const { backup, createdWallMs } = this.#options;
+    const sql =
+      'SELECT call_id FROM expired_recordings WHERE erased_wall_ms >= ? AND call_id > ? ORDER BY call_id LIMIT ?';
+    for (let after: string | undefined = ''; after !== undefined;) {
+      const statement: Statement = [sql, createdWallMs - CLOCK_MARGIN_MS, after, PAGE_ROWS];
+      const callIds = (await this.#store.query(statement, 'weak', DEADLINE_MS)).map((row) =>
+        String(row['call_id']),
+      );
+      await backup.execute(
+        DROP_ERASED.map((drop) => [drop, JSON.stringify(callIds)]),
+        DEADLINE_MS,
+      );
+      after = callIds[PAGE_ROWS - 1];
+    }
+  }
+
+  /** @returns The number of rows that were added or changed. */
+  async #copyTables(isWanted: (name: string) => boolean): Promise<number> {
+    const stores = { outdated: this.#options.backup, current: this.#store };
+    let count = 0;
+    for (const table of await readTables(stores.outdated)) {
+      const { name, columns } = table;
+      if (!isWanted(name) || NOT_COPIED.includes(name)) continue;
+      const isSettings = SETTINGS.includes(name);
+      const rule = VERSIONS[name] ?? MERGE_RULES[name] ?? {};
+      for await (const page of comparePages(stores, table)) {
+        const differing = page
+          .filter(
+            ([row, known]) => known === undefined || columns.some((column) => row[column] !== known[column]),
+          )
+          .map(([row, known]) => [this.#convert(row), known] as const);
+        const added = differing.flatMap(([row, known]) => (known === undefined || isSettings ? [row] : []));
+        const updates = differing
+          .map(([row, known]) => (known === undefined ? [] : planMerge(table, rule, row, known)))
+          .filter((plan) => plan.length > 0);
+        for (const statement of planInsert(table, added, isSettings ? 'REPLACE' : 'IGNORE'))
+          await this.#store.execute([statement], DEADLINE_MS);
+        if (updates.length > 0) await this.#store.execute(updates.flat(), DEADLINE_MS);
+        count += added.length + updates.length;
+      }
+    }
+    return count;
+  }
+
+  /** Encrypts a row's fields again if they were encrypted with the data key of an earlier installation. */
+  #convert(row: Row): Row {
+    const { dataKey } = this.#options;
+    const convert = (value: unknown): unknown =>
+      typeof value === 'string'
+        ? value.replaceAll(ENCRYPTED, (stored, keyId) =>
+            keyId === this.#ownKeyId ? stored : this.#reencrypt(stored),
+          )
+        : value;
+    const converted = Object.fromEntries(Object.entries(row).map(([name, value]) => [name, convert(value)]));
+    if (typeof row['number_hashes'] !== 'string' || converted['caller'] === row['caller']) return converted;
+    const [caller = '', dialled = ''] = (['caller', 'dialled'] as const).map(
+      (name) => this.#findPlain(String(row[name]), [`calls.${name}`])?.text,
+    );
+    return { ...converted, number_hashes: encryptCallNumbers(dataKey, caller, dialled).number_hashes };
+  }
+
+  #reencrypt(stored: string): string {
+    const plain = this.#findPlain(stored);
+    if (plain === undefined) {
+      this.#unreadable += 1;
+      return stored;
+    }
+    this.#fields = [...new Set([plain.field, ...this.#fields])];
+    return this.#options.dataKey.encrypt(plain.field, plain.text);
+  }
+
+  /** A ciphertext does not name its field, but only the right one authenticates. */
+  #findPlain(
+    stored: string,
+    fields: readonly EncryptedField[] = this.#fields,
+  ): { readonly field: EncryptedField; readonly text: string } | undefined {
+    const { dataKey, formerKey } = this.#options;
+    for (const key of [formerKey, dataKey])
+      for (const field of fields) {
+        try {
+          if (key !== undefined) return { field, text: key.decrypt(field, stored) };
+        } catch (error) {
+          if (!isOperatingError(error, 'DATA_KEY_DAMAGED_VALUE')) break;
+        }
+      }
+    return undefined;
+  }
+}
