@@ -34,6 +34,7 @@ import { addAuditRoutes } from './features/audit/routes.js';
 import { addBackupRoutes } from './features/backups/routes.js';
 import { addCallRoutes } from './features/calls/routes.js';
 import { addDrillRoutes } from './features/drills/routes.js';
+import { addMembershipRoutes } from './features/membership/routes.js';
 import { addKeyRoutes } from './features/keys/routes.js';
 import { addOperationRoutes } from './features/operations/routes.js';
 import { addPromotionRoutes } from './features/promotion/routes.js';
@@ -247,6 +248,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addCallRoutes(routes, parts);
     addDrillRoutes(routes, parts);
     addKeyRoutes(routes, parts);
+    addMembershipRoutes(routes, parts);
     addOperationRoutes(routes, parts);
     addPromotionRoutes(routes, parts);
     addRetentionRoutes(routes, parts);

@@ -15,7 +15,7 @@ import { openServiceNotify } from '../../cluster/base/service-notify.js';
 import { socketClient } from '../../cluster/contracts/contract.js';
 import type { KeyVaultContract } from '../../cluster/contracts/key-vault.js';
 import type { VaultConsoleContract } from '../../cluster/contracts/vault-console.js';
-import { readCredentials, type Credentials } from '../../cluster/pki/credentials.js';
+import { followCredentials, type Credentials } from '../../cluster/pki/credentials.js';
 import { createMtlsServer, mtlsClient } from '../../cluster/pki/mtls-rpc.js';
 import type { Site } from '../../firmware-config/derive/site-nodes.js';
 import { findVault, vaultsOf } from '../../firmware-config/derive/vaults.js';
@@ -59,7 +59,7 @@ async function main(): Promise<void> {
   if (config === undefined) throw vaultErrors.VAULT_NOT_CONFIGURED({ hostId: node.nodeId });
   const clock = new RealClock();
   const log = openLog({ name: 'vault', node: config.id });
-  const credentials = await readCredentials(pkiFiles(node, 'vault'));
+  const credentials = await followCredentials(pkiFiles(node, 'vault'), clock);
   const { folder, socket } = vaultFiles(node);
   process.umask(0o077);
 

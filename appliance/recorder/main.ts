@@ -17,7 +17,7 @@ import { implement } from '../../cluster/contracts/contract.js';
 import type { KeyVaultContract } from '../../cluster/contracts/key-vault.js';
 import { RECORDER_CONTRACT, type RecorderStatus } from '../../cluster/contracts/recorder.js';
 import { sealSegment } from '../../cluster/openpgp/segment.js';
-import { expiresWallMsOf, readCredentials, type Credentials } from '../../cluster/pki/credentials.js';
+import { expiresWallMsOf, followCredentials, type Credentials } from '../../cluster/pki/credentials.js';
 import { createMtlsServer, mtlsClient } from '../../cluster/pki/mtls-rpc.js';
 import { findPartner, recorderAddressOf } from '../../firmware-config/derive/site-nodes.js';
 import { vaultsOf } from '../../firmware-config/derive/vaults.js';
@@ -141,16 +141,21 @@ async function main(): Promise<void> {
   const clock = new RealClock();
   const log = openLog({ name: 'recorder', node: own.id, level: node.logLevel });
   const nextId = createIdSource({ node: own.id, clock, rng: systemRng() });
-  const { credentials, certificate } = await readCredentials(pkiFiles(node, 'recorder')).then(
-    (read) => ({ credentials: read, certificate: { expiresWallMs: expiresWallMsOf(read) } }),
-    (error: unknown) => ({ credentials: undefined, certificate: { problem: describeErrorChain(error) } }),
+  const { credentials, problem } = await followCredentials(pkiFiles(node, 'recorder'), clock).then(
+    (read) => ({ credentials: read, problem: '' }),
+    (error: unknown) => ({ credentials: undefined, problem: describeErrorChain(error) }),
   );
+  const certificateAlarms = (): RecorderStatus['alarms'] =>
+    decideCertificateAlarms(
+      credentials === undefined ? { problem } : { expiresWallMs: expiresWallMsOf(credentials) },
+      clock.wallMs(),
+    );
   const context = { ...configs, credentials, clock, log };
 
   const keys = createKeySupply(context);
   const captureStatus = (): Pick<RecorderStatus, 'activeCalls' | 'alarms'> => ({
     activeCalls: capture.activeCalls,
-    alarms: [...decideCertificateAlarms(certificate, clock.wallMs()), ...keys.alarms, ...sender.alarms],
+    alarms: [...certificateAlarms(), ...keys.alarms, ...sender.alarms],
   });
   const archive = await openArchive({ site, node, credentials, captureStatus, clock, log });
   const sealer = new PartSealer({

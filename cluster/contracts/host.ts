@@ -4,6 +4,7 @@
  * HOST_BAD_COMMAND.
  */
 import { method } from './contract.js';
+import { MEMBERSHIP_CONTRACT } from './membership.js';
 import { oneOf, text } from './params.js';
 
 export interface HostServiceStatus {
@@ -15,6 +16,7 @@ export interface HostServiceStatus {
 }
 
 export const HOST_CONTRACT = {
+  ...MEMBERSHIP_CONTRACT,
   services: method({}).returns<readonly HostServiceStatus[]>(),
   /** Starts, stops or restarts a Wardline service. It returns at once; `services` shows the progress. */
   controlService: method({

@@ -13,6 +13,11 @@ export const pkiErrors = defineErrors({
       "Check that each service uses its own certificate, and that the host is in this node's site config.",
     retryable: false,
   },
+  PKI_REVOKED: {
+    message: 'the certificate of {peer} is revoked, because the host was replaced',
+    action: 'Erase this machine. To use it again, install it anew and join it with a new token.',
+    retryable: false,
+  },
   PKI_PEER_UNREACHABLE: {
     message: 'cannot reach {peer} at {address}: {problem}',
     action: 'Check that the service is running, the network is up and both certificates are valid.',

@@ -5,13 +5,20 @@
 import { X509Certificate } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { Agent, createServer, request, type Server } from 'node:https';
-import { TLSSocket } from 'node:tls';
+import { TLSSocket, type PeerCertificate } from 'node:tls';
 import { baseErrors } from '../base/base-errors.js';
 import { isOperatingError, OperatingError, type OperatingErrorFields } from '../base/errors.js';
 import type { RpcMethods, RpcParams } from '../base/local-rpc.js';
 import type { Log } from '../base/log.js';
 import { createClient, type Client, type Contract } from '../contracts/contract.js';
-import { findServiceName, formatServiceName, type Credentials, type ServiceName } from './credentials.js';
+import {
+  checkPinnedServer,
+  findServiceName,
+  fingerprintOf,
+  formatServiceName,
+  type Credentials,
+  type ServiceName,
+} from './credentials.js';
 import { pkiErrors } from './errors.js';
 
 const BODY_BYTES_MAX = 16 * 1024 * 1024;
@@ -22,7 +29,8 @@ const CLIENT_IDLE_MS = 30_000;
 
 type Reply = { readonly result: unknown } | { readonly error: OperatingErrorFields };
 
-async function readJson(message: IncomingMessage): Promise<unknown> {
+/** @throws If the body is too large or not JSON. */
+export async function readJson(message: IncomingMessage): Promise<unknown> {
   const chunks: Buffer[] = [];
   let bytes = 0;
   for await (const chunk of message as AsyncIterable<Buffer>) {
@@ -37,26 +45,48 @@ export interface MtlsServerOptions {
   readonly credentials: Credentials;
   /** Returns the methods that an authenticated peer may call, usually built with `implement`. */
   readonly methodsFor: (peer: ServiceName) => RpcMethods;
+  /** The methods for a client without a valid certificate. By default its handshake fails. */
+  readonly anonymousMethods?: RpcMethods;
   readonly log: Log;
 }
 
-/** Parsing a certificate costs more than a small request, and TLS 1.3 cannot change it within a connection. */
-const PEERS = new WeakMap<object, ServiceName | undefined>();
+interface Peer {
+  readonly name: ServiceName;
+  readonly fingerprint: string;
+}
 
-function findPeer({ socket }: IncomingMessage): ServiceName | undefined {
-  if (socket instanceof TLSSocket && !PEERS.has(socket))
-    PEERS.set(socket, findServiceName(new X509Certificate(socket.getPeerCertificate().raw)));
+/** Parsing a certificate costs more than a small request, and TLS 1.3 cannot change it within a connection. */
+const PEERS = new WeakMap<object, Peer | undefined>();
+
+function findPeer({ socket }: IncomingMessage): Peer | undefined {
+  if (socket instanceof TLSSocket && !PEERS.has(socket)) {
+    // A resumed session without a certificate counts as authorised.
+    const { raw }: Partial<PeerCertificate> = socket.authorized ? socket.getPeerCertificate() : {};
+    const certificate = raw && new X509Certificate(raw);
+    const name = certificate && findServiceName(certificate);
+    PEERS.set(socket, name && { name, fingerprint: fingerprintOf(certificate.publicKey) });
+  }
   return PEERS.get(socket);
 }
 
-async function dispatch(message: IncomingMessage, { methodsFor }: MtlsServerOptions): Promise<unknown> {
+/** The pins are checked for each request, so that a revocation also ends the use of an open connection. */
+function methodsOf(peer: Peer | undefined, options: MtlsServerOptions): RpcMethods {
+  if (peer === undefined) return options.anonymousMethods ?? {};
+  const { members } = options.credentials;
+  const name = formatServiceName(peer.name);
+  if (members === undefined || members.pins[name] === peer.fingerprint) return options.methodsFor(peer.name);
+  if (members.revoked.includes(peer.fingerprint)) throw pkiErrors.PKI_REVOKED({ peer: name });
+  return {};
+}
+
+async function dispatch(message: IncomingMessage, options: MtlsServerOptions): Promise<unknown> {
   const peer = findPeer(message);
   const method = (message.url ?? '').slice(1);
-  const methods = peer === undefined ? {} : methodsFor(peer);
+  const methods = methodsOf(peer, options);
   const handle = Object.hasOwn(methods, method) ? methods[method] : undefined;
   if (handle === undefined) {
     throw pkiErrors.PKI_FORBIDDEN({
-      peer: peer === undefined ? 'the peer' : formatServiceName(peer),
+      peer: peer === undefined ? 'the peer' : formatServiceName(peer.name),
       method,
     });
   }
@@ -82,7 +112,7 @@ export function createMtlsServer(options: MtlsServerOptions): Server {
     {
       ...options.credentials,
       requestCert: true,
-      rejectUnauthorized: true,
+      rejectUnauthorized: options.anonymousMethods === undefined,
       minVersion: 'TLSv1.3',
       handshakeTimeout: HANDSHAKE_TIMEOUT_MS,
     },
@@ -95,6 +125,12 @@ export function createMtlsServer(options: MtlsServerOptions): Server {
         .then((reply) => response.setHeader('content-type', 'application/json').end(JSON.stringify(reply)));
     },
   );
+  let { cert } = options.credentials;
+  server.prependListener('connection', () => {
+    if (cert === options.credentials.cert) return;
+    ({ cert } = options.credentials);
+    server.setSecureContext({ ...options.credentials, minVersion: 'TLSv1.3' });
+  });
   server.keepAliveTimeout = SERVER_IDLE_MS;
   return server;
 }
@@ -118,17 +154,29 @@ export interface MtlsClientOptions {
 export function mtlsClient<C extends Contract>(options: MtlsClientOptions): Client<C> {
   const { credentials, address, port } = options;
   const peer = formatServiceName(options.peer);
-  const agent = new Agent({
-    ...credentials,
-    servername: peer,
-    keepAlive: true,
-    timeout: CLIENT_IDLE_MS,
-    noDelay: true,
-  });
+  let current: { readonly agent: Agent; readonly credentials: Credentials } | undefined;
+  const getAgent = (): Agent => {
+    if (
+      current?.credentials.cert !== credentials.cert ||
+      current.credentials.members !== credentials.members
+    ) {
+      const agent = new Agent({
+        ...credentials,
+        servername: peer,
+        checkServerIdentity: checkPinnedServer(credentials),
+        keepAlive: true,
+        timeout: CLIENT_IDLE_MS,
+        noDelay: true,
+      });
+      current = { agent, credentials: { ...credentials } };
+    }
+    return current.agent;
+  };
   const post = (method: string, params: RpcParams): Promise<unknown> =>
     new Promise((resolve, reject) => {
       const deadlineMs = options.methodDeadlinesMs?.[method] ?? options.deadlineMs;
       const signal = AbortSignal.timeout(deadlineMs);
+      const agent = getAgent();
       request({ agent, host: address, port, method: 'POST', path: `/${method}`, signal }, (response) => {
         readJson(response).then(resolve, reject);
       })

@@ -10,7 +10,7 @@ import { createSecureContext } from 'node:tls';
 import { DataApiClient } from 'rqlite-js';
 import type { Clock } from '../base/clock.js';
 import { clusterErrors } from '../errors.js';
-import { expiresWallMsOf, type Credentials } from '../pki/credentials.js';
+import { checkPinnedServer, expiresWallMsOf, type Credentials } from '../pki/credentials.js';
 import { refusalOf } from './refusal.js';
 import type { ReadLevel, Row, Statement, StorePort } from './store-port.js';
 
@@ -197,6 +197,7 @@ export class RqliteClient implements StorePort {
       const httpsAgent = new Agent({
         secureContext: createSecureContext(tls),
         servername: access.serverName,
+        checkServerIdentity: checkPinnedServer(tls),
         keepAlive: true,
         timeout: IDLE_MS,
         noDelay: true,

@@ -60,6 +60,8 @@ export const DEFAULTS = {
     recorderRtp: 7000,
     /** mTLS port of the key vault. */
     vault: 7446,
+    /** mTLS port of the host service, for the site's membership. */
+    host: 7447,
   },
   rtp: { portMin: 30_000, portMax: 39_999 },
   media: {

@@ -7,3 +7,8 @@ export function hostFiles({
   const runFolder = `${paths.run}/host`;
   return { folder: `${paths.data}/host`, runFolder, socket: `${runFolder}/admin.sock` };
 }
+
+/** The site's membership, which only root can read. It is empty on a site whose configs were written by hand. */
+export function membershipFolder(node: NodeConfig): string {
+  return `${node.paths.data}/site`;
+}

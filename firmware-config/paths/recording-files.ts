@@ -1,7 +1,19 @@
 /** Paths of the cluster certificates, the recorder and the key vault on a host. Pure. */
 import type { NodeConfig } from '../schema/node.js';
 
-export type PkiService = 'admin' | 'calls' | 'node' | 'operator' | 'raft' | 'recorder' | 'store' | 'vault';
+export const PKI_SERVICES = [
+  'admin',
+  'calls',
+  'host',
+  'node',
+  'operator',
+  'raft',
+  'recorder',
+  'store',
+  'vault',
+] as const;
+
+export type PkiService = (typeof PKI_SERVICES)[number];
 
 export function pkiFolder(node: NodeConfig): string {
   return `${node.paths.config}/pki`;

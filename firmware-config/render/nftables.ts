@@ -10,7 +10,7 @@ import { lastEpochRaftPort } from '../../cluster/base/epoch-ports.js';
 import type { NodeConfig } from '../schema/node.js';
 import type { Telephony } from '../schema/telephony.js';
 import { mediaNetworksOf } from '../derive/media-networks.js';
-import { findPartner, getHost, getNode, type Site } from '../derive/site-nodes.js';
+import { findPartner, getHost, getNode, hostsOf, type Site } from '../derive/site-nodes.js';
 import { findVault, vaultsOf } from '../derive/vaults.js';
 
 /** Path of the file on a node, from which the packet filter unit loads it. */
@@ -161,6 +161,17 @@ function vaultRules(site: Site, hostId: string): string[] {
   return [`    ip saddr { ${[...addresses].join(', ')} } tcp dport ${String(site.ports.vault)} accept`];
 }
 
+/** The host service adds an address to this set while a join token for it is valid. */
+export const JOINING_SET = 'joining';
+
+/** Opens the host service's port to the site's hosts, and to a machine that is about to join. */
+function hostRules(site: Site): string[] {
+  const addresses = hostsOf(site).map(({ address }) => address);
+  return [`{ ${addresses.join(', ')} }`, `@${JOINING_SET}`].map(
+    (source) => `    ip saddr ${source} tcp dport ${String(site.ports.host)} accept`,
+  );
+}
+
 function inputChain(site: Site, node: NodeConfig): string[] {
   const { rqliteHttp, rqliteRaft, nodeLink, recorder } = site.ports;
   const { role } = getHost(site, node.nodeId);
@@ -178,6 +189,7 @@ function inputChain(site: Site, node: NodeConfig): string[] {
     ...(role === 'vault' ? [] : [`    ip saddr @voters tcp dport { ${voterPorts.join(', ')} } accept`]),
     ...(isFull ? fullNodeRules(site, node) : []),
     ...vaultRules(site, node.nodeId),
+    ...hostRules(site),
     `    tcp dport ${String(node.sshPort)} accept`,
     '  }',
   ];
@@ -207,6 +219,7 @@ export function renderNftables(site: Site, node: NodeConfig, telephony: Telephon
     'table inet wardline {',
     ...(role === 'vault' ? [] : addressSet('voters', voters(site, node))),
     ...(role === 'full' ? serviceRules(site, node, telephony) : []),
+    `  set ${JOINING_SET} { type ipv4_addr; flags timeout; }`,
     ...inputChain(site, node),
     '}',
   ];

@@ -3,7 +3,7 @@ import { getHost, type Site } from '../derive/site-nodes.js';
 import { findVault } from '../derive/vaults.js';
 import type { PkiService } from '../paths/recording-files.js';
 import type { StoreUser } from '../paths/store-files.js';
-import { deriveRaftCa, issueCertificate, RAFT_NAME } from '../secrets/cluster-ca.js';
+import { certifyKey, deriveRaftCa, issueCertificate, RAFT_NAME } from '../secrets/cluster-ca.js';
 import type { DerivedCertificate } from '../secrets/deterministic-certificate.js';
 import { deriveStorePassword, renderStoreUsers } from '../secrets/store-users.js';
 import type { RenderedFile } from './render-node.js';
@@ -17,6 +17,10 @@ export interface PkiRequest {
   /** The host's pki folder, or a folder whose files will be copied there. */
   readonly folder: string;
   readonly nowWallMs: number;
+  /** The host's own public keys. By default, new private keys are among the files. */
+  readonly publicKeys?: Readonly<Record<PkiService, string>>;
+  /** The private key from which the Raft CA and the store's passwords are derived. Default: the CA's. */
+  readonly storeKey?: string;
 }
 
 /**
@@ -30,6 +34,8 @@ export function renderPki({
   dataKey,
   folder,
   nowWallMs,
+  publicKeys,
+  storeKey = ca.key,
 }: PkiRequest): readonly RenderedFile[] {
   const { role } = getHost(site, hostId);
   const secret = (name: string, content: string): RenderedFile => ({
@@ -38,15 +44,19 @@ export function renderPki({
     isSecret: true,
   });
   const issue = (service: PkiService, issuer = ca, name = `${service}.${hostId}`): RenderedFile[] => {
+    const path = `${folder}/${service}.pem`;
+    if (publicKeys !== undefined)
+      return [{ path, content: certifyKey(issuer, name, publicKeys[service], nowWallMs) }];
     const { certificate, key } = issueCertificate(issuer, name, nowWallMs);
-    return [{ path: `${folder}/${service}.pem`, content: certificate }, secret(`${service}-key.pem`, key)];
+    return [{ path, content: certificate }, secret(`${service}-key.pem`, key)];
   };
   const common = [
     { path: `${folder}/ca.pem`, content: ca.certificate },
     ...(findVault(site, hostId) === undefined ? [] : issue('vault')),
+    ...(publicKeys === undefined ? [] : issue('host')),
   ];
   if (role === 'vault') return common;
-  const raftCa = deriveRaftCa(ca);
+  const raftCa = deriveRaftCa({ key: storeKey });
   const users: StoreUser[] =
     role === 'full' ? ['operator', 'calls', 'admin', 'recorder', 'node'] : ['operator'];
   return [
@@ -55,10 +65,10 @@ export function renderPki({
     { path: `${folder}/raft-ca.pem`, content: raftCa.certificate },
     ...issue('raft', raftCa, RAFT_NAME),
     ...(role === 'full' ? [secret('calls-data-key', dataKey), secret('admin-data-key', dataKey)] : []),
-    secret('store-users.json', renderStoreUsers(ca)),
+    secret('store-users.json', renderStoreUsers({ key: storeKey })),
     ...users.flatMap((user) => [
       ...issue(user),
-      secret(`${user}-store-password`, deriveStorePassword(ca, user)),
+      secret(`${user}-store-password`, deriveStorePassword({ key: storeKey }, user)),
     ]),
   ];
 }

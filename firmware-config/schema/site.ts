@@ -138,6 +138,7 @@ export const SiteConfigSchema = Type.Object(
         recorder: port(DEFAULTS.ports.recorder),
         recorderRtp: port(DEFAULTS.ports.recorderRtp),
         vault: port(DEFAULTS.ports.vault),
+        host: port(DEFAULTS.ports.host),
       },
       { ...strict, default: {} },
     ),

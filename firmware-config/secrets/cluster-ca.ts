@@ -1,6 +1,6 @@
 /**
  * The cluster CA, which issues the certificates for mTLS between hosts (cluster/pki). All keys are ECDSA P-256. The
- * CA's key is random and is not needed on a running node, so no service can issue certificates.
+ * CA's key is random and only root can read it, so no other service can issue certificates.
  */
 import {
   createECDH,
@@ -49,15 +49,15 @@ interface CertificateFields {
   readonly key?: KeyObject;
 }
 
-function createCertificate({
-  name,
-  validity,
-  extensions,
-  issuer,
-  key,
-}: CertificateFields): DerivedCertificate {
-  const privateKey = key ?? generateKeyPairSync('ec', { namedCurve: 'prime256v1' }).privateKey;
-  const publicKey = createPublicKey(privateKey);
+export function createKey(): KeyObject {
+  return generateKeyPairSync('ec', { namedCurve: 'prime256v1' }).privateKey;
+}
+
+function signCertificate(
+  { name, validity, extensions, issuer }: CertificateFields,
+  publicKey: KeyObject,
+  signingKey: KeyObject | string,
+): string {
   const issuerName =
     issuer === undefined ? name : new X509Certificate(issuer.certificate).subject.replace('CN=', '');
   const signed = der(
@@ -72,10 +72,15 @@ function createCertificate({
     publicKey.export({ format: 'der', type: 'spki' }),
     der(0xa3, der(SEQUENCE, extensions)),
   );
-  const signature = sign('sha256', signed, issuer?.key ?? privateKey);
+  const signature = sign('sha256', signed, signingKey);
+  return certificatePem(der(SEQUENCE, signed, ECDSA_SHA256, der(0x03, Buffer.from([0]), signature)));
+}
+
+function createCertificate(fields: CertificateFields): DerivedCertificate {
+  const { issuer, key = createKey() } = fields;
   return {
-    certificate: certificatePem(der(SEQUENCE, signed, ECDSA_SHA256, der(0x03, Buffer.from([0]), signature))),
-    key: privateKey.export({ format: 'pem', type: 'pkcs8' }).toString(),
+    certificate: signCertificate(fields, createPublicKey(key), issuer?.key ?? key),
+    key: key.export({ format: 'pem', type: 'pkcs8' }).toString(),
   };
 }
 
@@ -89,7 +94,7 @@ export function createClusterCa(siteId: string): DerivedCertificate {
 }
 
 /** Derives 32 secret bytes that only the holder of the CA's key can compute. */
-export function deriveFromCa(ca: DerivedCertificate, purpose: string): Buffer {
+export function deriveFromCa(ca: Pick<DerivedCertificate, 'key'>, purpose: string): Buffer {
   const { d = '' } = createPrivateKey(ca.key).export({ format: 'jwk' });
   return Buffer.from(hkdfSync('sha256', Buffer.from(d, 'base64url'), '', `wardline ${purpose}`, 32));
 }
@@ -98,7 +103,7 @@ export function deriveFromCa(ca: DerivedCertificate, purpose: string): Buffer {
  * Derives the CA for Raft. rqlited lets every certificate of its CA speak Raft, whatever its name, so the cluster CA
  * itself would admit a recorder or a vault host. Each call returns another certificate for the same name and key.
  */
-export function deriveRaftCa(ca: DerivedCertificate): DerivedCertificate {
+export function deriveRaftCa(ca: Pick<DerivedCertificate, 'key'>): DerivedCertificate {
   const secret = deriveFromCa(ca, 'Raft CA');
   const curve = createECDH('prime256v1');
   curve.setPrivateKey(secret);
@@ -121,6 +126,20 @@ export function deriveRaftCa(ca: DerivedCertificate): DerivedCertificate {
 /** rqlited expects one name in the certificates of all its peers. */
 export const RAFT_NAME = 'raft';
 
+function serviceFields(ca: DerivedCertificate, name: string, nowWallMs: number): CertificateFields {
+  const altName = der(SEQUENCE, SUBJECT_ALT_NAME, der(0x04, der(SEQUENCE, der(0x82, Buffer.from(name)))));
+  return {
+    name,
+    validity: der(
+      SEQUENCE,
+      encodeTime(nowWallMs - DAY_MS),
+      encodeTime(nowWallMs + SERVICE_VALIDITY_DAYS * DAY_MS),
+    ),
+    extensions: Buffer.concat([SERVICE_EXTENSIONS, altName]),
+    issuer: ca,
+  };
+}
+
 /**
  * Issues a certificate that is valid from a day before `nowWallMs`, to tolerate clock differences, for 825 days.
  * @param name `<service>.<host ID>`, or `RAFT_NAME`.
@@ -130,15 +149,15 @@ export function issueCertificate(
   name: string,
   nowWallMs: number,
 ): DerivedCertificate {
-  const altName = der(SEQUENCE, SUBJECT_ALT_NAME, der(0x04, der(SEQUENCE, der(0x82, Buffer.from(name)))));
-  return createCertificate({
-    name,
-    validity: der(
-      SEQUENCE,
-      encodeTime(nowWallMs - DAY_MS),
-      encodeTime(nowWallMs + SERVICE_VALIDITY_DAYS * DAY_MS),
-    ),
-    extensions: Buffer.concat([SERVICE_EXTENSIONS, altName]),
-    issuer: ca,
-  });
+  return createCertificate(serviceFields(ca, name, nowWallMs));
+}
+
+/** Like `issueCertificate`, for a public key in PEM whose private key stays on its host. */
+export function certifyKey(
+  ca: DerivedCertificate,
+  name: string,
+  publicKey: string,
+  nowWallMs: number,
+): string {
+  return signCertificate(serviceFields(ca, name, nowWallMs), createPublicKey(publicKey), ca.key);
 }

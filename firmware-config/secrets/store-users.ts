@@ -20,12 +20,12 @@ const PERMISSIONS: Readonly<Record<StoreUser | typeof JOIN_USER, readonly string
   [JOIN_USER]: ['join', 'join-read-only'],
 };
 
-export function deriveStorePassword(ca: DerivedCertificate, user: string): string {
+export function deriveStorePassword(ca: Pick<DerivedCertificate, 'key'>, user: string): string {
   return deriveFromCa(ca, `store password ${user}`).toString('hex');
 }
 
 /** Renders the file for rqlited's `-auth` flag. */
-export function renderStoreUsers(ca: DerivedCertificate): string {
+export function renderStoreUsers(ca: Pick<DerivedCertificate, 'key'>): string {
   const users = Object.entries(PERMISSIONS).map(([username, perms]) => ({
     username,
     password: deriveStorePassword(ca, username),

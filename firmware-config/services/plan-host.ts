@@ -1,5 +1,5 @@
 /** Plans the host service, which does the few things that need root. Pure. */
-import { hostFiles } from '../paths/host-files.js';
+import { hostFiles, membershipFolder } from '../paths/host-files.js';
 import type { NodeConfig } from '../schema/node.js';
 import { ADMIN_USER, COMMON, ourCommand, OUT_OF_MEMORY } from './service-defaults.js';
 import type { ServiceSpec } from './service-spec.js';
@@ -26,7 +26,8 @@ export function planHost(node: NodeConfig): ServiceSpec {
       // The socket inherits the directory's group, so that the panel can use it.
       { path: runFolder, mode: 0o2750, owner: 'root', group: ADMIN_USER },
       { path: folder, mode: 0o700, owner: 'root', group: 'root' },
+      { path: membershipFolder(node), mode: 0o700, owner: 'root', group: 'root' },
     ],
-    writablePaths: [runFolder, folder],
+    writablePaths: [runFolder, folder, membershipFolder(node)],
   };
 }

@@ -10,11 +10,13 @@ import { addBackupCommands } from './backup.js';
 import { addCaCommands } from './ca.js';
 import { addStoreCommands } from './store.js';
 import { addDrCommands } from './dr.js';
+import { addMembershipCommands } from './membership.js';
 import { addReportCommands } from './report.js';
 import { addSiteCommands } from './site.js';
 import { addVaultCommands } from './vault.js';
 
 const program = new Command('wardline').description('Administers a Wardline site.').showHelpAfterError();
+addMembershipCommands(program);
 addSiteCommands(program);
 addReportCommands(program);
 addAuditCommands(program);

@@ -21,6 +21,7 @@ import { planServices } from '../../firmware-config/services/plan-services.js';
 import { hostErrors } from './errors.js';
 import type { HostContext } from './host-context.js';
 import { labManager } from './lab-manager.js';
+import { openMembership } from './membership.js';
 import { serviceControl } from './service-control.js';
 import { systemdManager } from './systemd-manager.js';
 
@@ -40,6 +41,7 @@ async function main(): Promise<void> {
   };
   const handlers: Handlers<HostContract> = {
     ...serviceControl(context),
+    ...(await openMembership(context)),
   };
   const methods = implement(HOST_CONTRACT, handlers, ({ field, expected }) =>
     hostErrors.HOST_BAD_COMMAND({ field, problem: `expected ${expected}` }),

@@ -68,12 +68,12 @@ export interface BootedSystemd {
 }
 
 /** Returns the cgroup v2 mount point, or undefined if there is none. */
-async function findControlGroups(): Promise<string | undefined> {
+export async function findControlGroups(): Promise<string | undefined> {
   const mounts = (await readFile('/proc/mounts', 'utf8')).split('\n').map((line) => line.split(' '));
   return mounts.find(([, , type]) => type === 'cgroup2')?.[1];
 }
 
-async function removeControlGroup(path: string): Promise<void> {
+export async function removeControlGroup(path: string): Promise<void> {
   const entries = await readdir(path, { withFileTypes: true });
   for (const entry of entries) if (entry.isDirectory()) await removeControlGroup(join(path, entry.name));
   await rmdir(path);

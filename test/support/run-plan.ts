@@ -20,6 +20,9 @@ const STORIES = 'test/stories/';
 const STORIES_MAIN = 'dist/test/support/site/stories-main.js';
 const TOGETHER_TIMEOUT_MS = 120_000;
 const ALONE_TIMEOUT_MS = 300_000;
+/** These files install whole machines, and the first one may have to build their image. */
+const CONTAINER_TESTS = 'test/faults/package-';
+const CONTAINER_TIMEOUT_MS = 900_000;
 
 function suiteOf(source: string): RunOptions['suite'] {
   return (['faults', 'interop'] as const).find((suite) => source.startsWith(`test/${suite}/`)) ?? 'main';
@@ -44,7 +47,12 @@ export function planRun(sources: readonly string[], options: RunOptions): RunPla
     .filter((source) => words.length === 0 || words.some((word) => source.includes(word)))
     .sort();
   if (suite !== 'main')
-    return { together: [], alone: selected.map((source) => plan(source, ALONE_TIMEOUT_MS)) };
+    return {
+      together: [],
+      alone: selected.map((source) =>
+        plan(source, source.startsWith(CONTAINER_TESTS) ? CONTAINER_TIMEOUT_MS : ALONE_TIMEOUT_MS),
+      ),
+    };
 
   // All stories run in one process, so that they share one lab site.
   const stories = selected.filter((source) => source.startsWith(STORIES));

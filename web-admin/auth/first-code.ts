@@ -3,17 +3,10 @@
  * derived from a site secret, so a code read on one node works on any other.
  */
 import { timingSafeEqual } from 'node:crypto';
-import { encodeBase32 } from './totp.js';
+import { formatCode, normaliseCode } from '../../cluster/base/base32.js';
 
 export interface FirstCodePort {
   matches(code: string): boolean;
-}
-
-/** 20 base32 characters, or 100 bits. */
-const CODE_LENGTH = 20;
-
-function normalised(code: string): Buffer {
-  return Buffer.from(code.toUpperCase().replaceAll(/[^A-Z2-7]/g, ''));
 }
 
 export class FirstCode implements FirstCodePort {
@@ -22,13 +15,11 @@ export class FirstCode implements FirstCodePort {
 
   /** @param key The site's secret, as 64 hexadecimal digits. */
   constructor(key: string) {
-    this.text = encodeBase32(Buffer.from(key, 'hex'))
-      .slice(0, CODE_LENGTH)
-      .replaceAll(/(.{4})(?=.)/g, '$1-');
+    this.text = formatCode(Buffer.from(key, 'hex'));
   }
 
   matches(code: string): boolean {
-    const [wanted, given] = [normalised(this.text), normalised(code)];
+    const [wanted, given] = [Buffer.from(normaliseCode(this.text)), Buffer.from(normaliseCode(code))];
     return wanted.length === given.length && timingSafeEqual(wanted, given);
   }
 }

@@ -35,7 +35,8 @@ import { PasswordStrength } from './password-strength.js';
 import type { PasswordsPort } from './passwords.js';
 import { findApiClient } from './api-keys.js';
 import type { SessionClaims, SessionTokens, Step } from './session-tokens.js';
-import { decodeBase32, encodeBase32, findTotpStep, TOTP_KEY_BYTES, totpUri } from './totp.js';
+import { encodeBase32 } from '../../cluster/base/base32.js';
+import { decodeBase32, findTotpStep, TOTP_KEY_BYTES, totpUri } from './totp.js';
 import type { DataKeyPort } from '../../cluster/store/data-key-port.js';
 
 /** The hospital's identity providers. If neither is configured, only local accounts exist. */

@@ -3,6 +3,7 @@
  * authenticator supports. Pure.
  */
 import { createHmac, timingSafeEqual } from 'node:crypto';
+import { BASE32 } from '../../cluster/base/base32.js';
 
 const STEP_SECONDS = 30;
 const DIGITS = 6;
@@ -10,16 +11,6 @@ const DIGITS = 6;
 const DRIFT_STEPS = 1;
 /** 160 bits (RFC 4226 section 4, R6). */
 export const TOTP_KEY_BYTES = 20;
-
-const BASE32 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
-
-/** Encodes base32 without padding (RFC 4648 section 6). */
-export function encodeBase32(bytes: Uint8Array): string {
-  const bits = [...bytes].map((byte) => byte.toString(2).padStart(8, '0')).join('');
-  return (bits.match(/.{1,5}/g) ?? [])
-    .map((chunk) => BASE32.charAt(Number.parseInt(chunk.padEnd(5, '0'), 2)))
-    .join('');
-}
 
 /**
  * Decodes unpadded base32 in either letter case.

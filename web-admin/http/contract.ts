@@ -12,6 +12,7 @@ import { DRILLS_API } from '../features/drills/api.js';
 import { KEYS_API } from '../features/keys/api.js';
 import { OPERATIONS_API } from '../features/operations/api.js';
 import { RETENTION_API } from '../features/retention/api.js';
+import { MEMBERSHIP_API } from '../features/membership/api.js';
 import { PROMOTION_API } from '../features/promotion/api.js';
 import { PROMPTS_API } from '../features/prompts/api.js';
 import { RECORDING_STORAGE_API } from '../features/recording-storage/api.js';
@@ -39,6 +40,7 @@ export const CONTRACT = {
   ...ROUTING_API,
   ...SETTINGS_API,
   ...RECORDING_STORAGE_API,
+  ...MEMBERSHIP_API,
   ...PROMOTION_API,
   ...PROMPTS_API,
   ...STAFF_API,

@@ -57,7 +57,7 @@ const NO_ANSWER: ErrorBody = {
   retryable: true,
 };
 
-async function errorOf(response: Response): Promise<ApiError> {
+export async function errorOf(response: Response): Promise<ApiError> {
   try {
     const { error } = (await response.json()) as { error: ErrorBody };
     return new ApiError(response.status, error);

@@ -3,7 +3,7 @@ import { App as AntApp, ConfigProvider, theme } from 'antd';
 import enUS from 'antd/locale/en_US';
 import zhCN from 'antd/locale/zh_CN';
 import 'antd/dist/antd.css';
-import { StrictMode, useCallback, useMemo, useState, type ReactNode } from 'react';
+import { lazy, StrictMode, Suspense, useCallback, useMemo, useState, type ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { Router } from 'wouter';
 import { useHashLocation } from 'wouter/use-hash-location';
@@ -52,6 +52,10 @@ const DARK_SIDE = '#0d141c';
 /** Respects the user's reduced-motion preference (WCAG 2.3.3). */
 const prefersReducedMotion = window.matchMedia('(prefers-reduced-motion: reduce)').matches;
 
+/** Only `wardline init` serves this path, before there is a panel. */
+const isSetup = window.location.pathname === '/setup';
+const SetupWizard = lazy(() => import('../features/setup/ui/setup-wizard.tsx'));
+
 function Root(): ReactNode {
   const [language, setLanguage] = useState<Language>(() => readPreference('language', ['zh', 'en'], 'zh'));
   const [isDark, setDark] = useState(() => readPreference('theme', ['dark', 'light'], 'dark') === 'dark');
@@ -98,7 +102,13 @@ function Root(): ReactNode {
         <LanguageProvider language={language} setLanguage={changeLanguage}>
           {/* The route is kept in the URL fragment, which never reaches a server or its logs. */}
           <Router hook={useHashLocation}>
-            <Gate isDark={isDark} setDark={changeTheme} />
+            {isSetup ? (
+              <Suspense>
+                <SetupWizard />
+              </Suspense>
+            ) : (
+              <Gate isDark={isDark} setDark={changeTheme} />
+            )}
           </Router>
         </LanguageProvider>
       </AntApp>

@@ -26,6 +26,8 @@ import { en as keysEn } from '../features/keys/messages.en.js';
 import { zh as keysZh } from '../features/keys/messages.zh.js';
 import { en as loginEn } from '../features/login/messages.en.js';
 import { zh as loginZh } from '../features/login/messages.zh.js';
+import { en as membershipEn } from '../features/membership/messages.en.js';
+import { zh as membershipZh } from '../features/membership/messages.zh.js';
 import { en as nodesEn } from '../features/nodes/messages.en.js';
 import { zh as nodesZh } from '../features/nodes/messages.zh.js';
 import { en as operationsEn } from '../features/operations/messages.en.js';
@@ -44,6 +46,8 @@ import { en as routingEn } from '../features/routing/messages.en.js';
 import { zh as routingZh } from '../features/routing/messages.zh.js';
 import { en as settingsEn } from '../features/settings/messages.en.js';
 import { zh as settingsZh } from '../features/settings/messages.zh.js';
+import { en as setupEn } from '../features/setup/messages.en.js';
+import { zh as setupZh } from '../features/setup/messages.zh.js';
 import { en as storageEn } from '../features/recording-storage/messages.en.js';
 import { zh as storageZh } from '../features/recording-storage/messages.zh.js';
 import { en as trunksEn } from '../features/trunks/messages.en.js';
@@ -64,6 +68,7 @@ export const zh = {
   ...drillsZh,
   ...keysZh,
   ...loginZh,
+  ...membershipZh,
   ...nodesZh,
   ...operationsZh,
   ...overviewZh,
@@ -73,6 +78,7 @@ export const zh = {
   ...recordingsZh,
   ...routingZh,
   ...settingsZh,
+  ...setupZh,
   ...storageZh,
   ...trunksZh,
 };
@@ -92,6 +98,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...drillsEn,
   ...keysEn,
   ...loginEn,
+  ...membershipEn,
   ...nodesEn,
   ...operationsEn,
   ...overviewEn,
@@ -101,6 +108,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...recordingsEn,
   ...routingEn,
   ...settingsEn,
+  ...setupEn,
   ...storageEn,
   ...trunksEn,
 };

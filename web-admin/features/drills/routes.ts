@@ -23,7 +23,7 @@ function getDrill(kind: string): Drill {
   return drill;
 }
 
-function openSite({
+export function openDrillSite({
   live,
   commands,
   peers,
@@ -117,7 +117,7 @@ function addCommands(parts: RouteParts, site: DrillSite): void {
 
 export function addDrillRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { operations, identity, live, schedule } = parts;
-  const site = openSite(parts);
+  const site = openDrillSite(parts);
   const scheduler = new DrillScheduler(parts);
   for (const [kind, drill] of Object.entries(DRILLS)) operations.register(kind, planOf(drill, site));
   addCommands(parts, site);

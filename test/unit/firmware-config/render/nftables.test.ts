@@ -68,12 +68,17 @@ spec('the packet filter', (it) => {
     );
   });
 
-  it('opens nothing on a witness but the store, ICMP and ssh', () => {
+  it('opens nothing on a witness but the store, the host service, ICMP and ssh', () => {
     const input = block(rules('w', wide), 'input').split('\n');
     const accepted = input.filter((line) => line.includes('accept') && !/icmp|iif lo|ct state/.test(line));
     assert.equal(
       accepted.map((line) => line.trim()),
-      ['ip saddr @voters tcp dport { 4001, 4002 } accept', 'tcp dport 22 accept'],
+      [
+        'ip saddr @voters tcp dport { 4001, 4002 } accept',
+        'ip saddr { 10.77.0.1, 10.77.0.2, 10.78.0.1, 10.78.0.2, 10.79.0.1 } tcp dport 7447 accept',
+        'ip saddr @joining tcp dport 7447 accept',
+        'tcp dport 22 accept',
+      ],
     );
   });
 
@@ -89,7 +94,7 @@ spec('the packet filter', (it) => {
     );
   });
 
-  it('opens nothing on a vault host but the vault, ICMP and ssh', () => {
+  it('opens nothing on a vault host but the vault, the host service, ICMP and ssh', () => {
     const accepted = rules('v', withVaultHost)
       .split('\n')
       .filter((line) => line.includes('dport'));
@@ -97,6 +102,8 @@ spec('the packet filter', (it) => {
       accepted.map((line) => line.trim()),
       [
         `ip saddr { 10.77.0.1, 10.77.0.2, 10.78.0.1 } tcp dport ${String(site.ports.vault)} accept`,
+        'ip saddr { 10.77.0.1, 10.77.0.2, 10.78.0.1, 10.77.0.40 } tcp dport 7447 accept',
+        'ip saddr @joining tcp dport 7447 accept',
         'tcp dport 22 accept',
       ],
     );

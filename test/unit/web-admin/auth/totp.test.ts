@@ -1,6 +1,6 @@
+import { encodeBase32 } from '../../../../cluster/base/base32.js';
 import {
   decodeBase32,
-  encodeBase32,
   findTotpStep,
   totpCode,
   totpStepOf,

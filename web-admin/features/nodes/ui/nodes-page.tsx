@@ -13,6 +13,7 @@ import { severityOf } from '../../overview/ui/site-topology.tsx';
 import { decideFailureImpact } from '../../../site-state/model/decide-failure-impact.ts';
 import { daemonDetail } from './daemon-texts.ts';
 import { IsolationNotice } from './isolation-notice.tsx';
+import { MembershipCard } from '../../membership/ui/membership-card.tsx';
 import { ServiceAddresses } from './service-addresses.tsx';
 
 const MOODS = { up: 'green', starting: 'gold', down: 'red' } as const;
@@ -302,6 +303,7 @@ export default function NodesPage(): ReactNode {
     <>
       <h1>{t('nav.nodes')}</h1>
       <ServiceAddresses snapshot={snapshot} />
+      <MembershipCard />
       <div className="nodes">
         {snapshot.nodes.map((node) => (
           <NodeCard key={node.nodeId} node={node} snapshot={snapshot} />

@@ -1,0 +1,75 @@
+/** Connects the membership service (ops/membership) to this machine. */
+import { runCommand } from '../../cluster/base/run-command.js';
+import type { Handlers } from '../../cluster/contracts/contract.js';
+import type { MembershipContract } from '../../cluster/contracts/membership.js';
+import { followCredentials } from '../../cluster/pki/credentials.js';
+import { getHost } from '../../firmware-config/derive/site-nodes.js';
+import { pkiFiles } from '../../firmware-config/paths/recording-files.js';
+import { JOINING_SET } from '../../firmware-config/render/nftables.js';
+import type { Versions } from '../membership/contract.js';
+import { applyCommand, readVersions } from '../membership/installed.js';
+import { MembershipService } from '../membership/membership-service.js';
+import { stateFile } from '../membership/state-files.js';
+import type { HostContext } from './host-context.js';
+
+const MAINTENANCE_INTERVAL_MS = 10_000;
+const VERSIONS_CACHE_MS = 60_000;
+
+export async function openMembership({
+  site,
+  node,
+  clock,
+  log,
+}: HostContext): Promise<Handlers<MembershipContract>> {
+  // The other methods of the host service must work even if these files are damaged.
+  const credentials = await stateFile(node)
+    .find()
+    .then((state) => state && followCredentials(pkiFiles(node, 'host'), clock))
+    .catch((error: unknown) => {
+      log.error({ err: error }, 'cannot read the membership; this host follows no change of the site');
+      return undefined;
+    });
+  let cached: { readonly versions: Versions; readonly atMs: number } | undefined;
+  const service = new MembershipService({
+    node,
+    credentials,
+    // It runs in a unit of its own, because it writes outside this service's sandbox and may restart this service.
+    startApply: async () => {
+      const options = ['--unit=wardline-apply', '--collect', '--no-block', '--quiet'];
+      await runCommand(['systemd-run', ...options, ...applyCommand(node)], { clock }).catch(
+        (error: unknown) => {
+          if (!/already (exists|loaded)/.test(String(error))) throw error;
+        },
+      );
+    },
+    openFirewall: async (address) => {
+      const element = (timeout: string): string =>
+        `element inet wardline ${JOINING_SET} { ${address}${timeout} }`;
+      // Adding an element that exists would not extend its timeout.
+      const input = `add ${element('')}\ndelete ${element('')}\nadd ${element(' timeout 1m')}\n`;
+      await runCommand(['/usr/sbin/nft', '-f', '-'], { clock, input });
+    },
+    readVersions: async () => {
+      if (cached === undefined || clock.monotonicMs() - cached.atMs > VERSIONS_CACHE_MS)
+        cached = { versions: await readVersions(clock), atMs: clock.monotonicMs() };
+      return cached.versions;
+    },
+    clock,
+    log,
+  });
+  if (credentials === undefined) return service.handlers;
+
+  const server = service.createServer(credentials);
+  server.on('error', (error) => {
+    log.error({ err: error }, 'cannot serve the other hosts; retrying');
+  });
+  const maintain = async (): Promise<void> => {
+    if (!server.listening) server.listen(site.ports.host, getHost(site, node.nodeId).address);
+    await service.maintain().catch((error: unknown) => {
+      log.warn({ err: error }, "cannot update this host's membership; retrying");
+    });
+    clock.schedule(MAINTENANCE_INTERVAL_MS, () => void maintain());
+  };
+  void maintain();
+  return service.handlers;
+}

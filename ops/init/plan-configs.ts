@@ -1,0 +1,85 @@
+/** Turns the answers into the configs of a `single` site. Pure. */
+import { isIPv4 } from 'node:net';
+import { DEFAULTS } from '../../firmware-config/defaults/defaults.js';
+import type { Site } from '../../firmware-config/derive/site-nodes.js';
+import { parseRouting } from '../../firmware-config/load/parse-routing.js';
+import { parseSite } from '../../firmware-config/load/parse-site.js';
+import { parseTelephony } from '../../firmware-config/load/parse-telephony.js';
+import { refuseLeadingZeros } from '../../firmware-config/preflight/leading-zeros.js';
+import type { CallConfigs } from '../../firmware-config/render/render-node.js';
+import type { Answers, SetupDefaults } from './answers.js';
+
+const TRUNK_ID = 'main';
+
+/** Drops the fields that are undefined, as a file would not have them. */
+function asJson(config: object): unknown {
+  return JSON.parse(JSON.stringify(config));
+}
+
+function planRouting({ countryCode = '86', areaCode, departments, trunk }: Answers): object {
+  // Domestic numbers, and public and business services. International calls would make toll fraud expensive.
+  const allowed = { country: `+${countryCode}*`, 'public-services': '1*', 'business-services': '9*' };
+  return {
+    version: 1,
+    numberPlan: { countryCode, areaCode, nationalPrefix: '0', internationalPrefix: '00' },
+    departments: departments.map(({ id, names, isEmergency, isRecorded }) => ({
+      id,
+      names,
+      recording: isRecorded
+        ? { mode: 'always', retentionClass: isEmergency ? 'emergency' : 'outpatient' }
+        : undefined,
+    })),
+    numbers: departments.flatMap(({ id: departmentId, numbers, isEmergency }) =>
+      numbers.map((number) => ({
+        id: `number-${number.replace('+', '')}`,
+        number,
+        departmentId,
+        isEmergency,
+      })),
+    ),
+    outbound: trunk && Object.entries(allowed).map(([id, number]) => ({ id, number, trunkIds: [TRUNK_ID] })),
+  };
+}
+
+function planTrunks({ trunk }: Answers): object {
+  if (trunk === undefined) return {};
+  const { password, ...fields } = trunk;
+  const first = {
+    id: TRUNK_ID,
+    kind: trunk.user === undefined ? 'static' : 'registering',
+    allowedSources: isIPv4(trunk.host) ? [trunk.host] : undefined,
+    ...fields,
+    passwordFile: password === undefined ? undefined : `${DEFAULTS.paths.config}/trunk-password`,
+    isEmergencyTrunk: true,
+    drWay: 'manual',
+  };
+  return { trunks: [first], emergencyExternal: { trunkIds: [TRUNK_ID], number: '120' } };
+}
+
+/** @throws CONFIG_INVALID */
+export function planConfigs(
+  answers: Answers,
+  defaults: SetupDefaults,
+  sharedSecret: string,
+): CallConfigs & { readonly site: Site; readonly nodeId: string } {
+  const { siteId = 'hospital', nodeId = 'a', hostName, timeZone, hospital, publicAddress } = answers;
+  const { address = defaults.address, subnet = defaults.subnet, gateway = defaults.gateway } = answers;
+  const { serviceAddress = address } = answers;
+  const site = parseSite(
+    asJson({
+      version: 1,
+      siteId,
+      layout: 'single',
+      hostName,
+      timeZone,
+      locations: [{ id: 'site', subnet, gateway }],
+      nodes: [{ id: nodeId, location: 'site', role: 'full', address, serviceAddress, publicAddress }],
+    }),
+  );
+  const routing = parseRouting(asJson(planRouting(answers)));
+  const input = { version: 1, realm: `${siteId}.wardline`, sharedSecret, hospital, ...planTrunks(answers) };
+  const telephony = parseTelephony(asJson(input), { site, routing });
+  refuseLeadingZeros('site', site);
+  refuseLeadingZeros('telephony', telephony);
+  return { site, nodeId, routing, telephony };
+}

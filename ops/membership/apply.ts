@@ -1,0 +1,171 @@
+/**
+ * `wardline apply`: renders this machine's configuration, certificates and units from the site state, and restarts the
+ * services whose files have changed. It is safe to repeat, also after a power cut.
+ */
+import { existsSync } from 'node:fs';
+import { chmod, chown, mkdir, readdir, rename, rm, stat, writeFile } from 'node:fs/promises';
+import { basename, dirname } from 'node:path';
+import { findFileText } from '../../cluster/audit/durable-file.js';
+import type { Clock } from '../../cluster/base/clock.js';
+import { describeErrorChain } from '../../cluster/base/errors.js';
+import { runCommand } from '../../cluster/base/run-command.js';
+import { MEMBERS_FILE } from '../../cluster/pki/credentials.js';
+import { getHost } from '../../firmware-config/derive/site-nodes.js';
+import { parseSite } from '../../firmware-config/load/parse-site.js';
+import { readCallConfigs } from '../../firmware-config/load/read-config.js';
+import { PKI_SERVICES, pkiFiles, pkiFolder } from '../../firmware-config/paths/recording-files.js';
+import { renderNode, type RenderedFile } from '../../firmware-config/render/render-node.js';
+import { renderSystem } from '../../firmware-config/render/render-system.js';
+import { unitName } from '../../firmware-config/render/systemd-unit.js';
+import type { NodeConfig } from '../../firmware-config/schema/node.js';
+import { planServices } from '../../firmware-config/services/plan-services.js';
+import { CALLS_USER } from '../../firmware-config/services/plan-telephony.js';
+import { planRestarts } from './plan-restarts.js';
+import {
+  isRenewalDue,
+  issueFiles,
+  keysFile,
+  membersOf,
+  outcomeFile,
+  revokedFile,
+  StateFile,
+  stateFile,
+  type SiteState,
+} from './state-files.js';
+
+type Run = (...command: [string, ...string[]]) => Promise<string>;
+
+const UNITS = '/etc/systemd/system';
+const TIME_SOURCES = '/etc/chrony/sources.d/wardline.sources';
+const PACKET_FILTER = 'wardline-packet-filter.service';
+const COMMAND_DEADLINE_MS = 240_000;
+
+async function renderPkiFolder(
+  state: SiteState,
+  node: NodeConfig,
+  nowWallMs: number,
+): Promise<RenderedFile[]> {
+  const { secrets, site } = state;
+  const folder = pkiFolder(node);
+  const keys = await keysFile(node).get();
+  const { stamp, files } = (secrets && issueFiles({ ...state, secrets }, node.nodeId, nowWallMs)) ??
+    state.issued ?? { stamp: '', files: [] };
+  const isStale =
+    (await findFileText(`${folder}/stamp`)) !== stamp || (await isRenewalDue(site, node, nowWallMs));
+  const issued = files.map((file) => ({ ...file, path: `${folder}/${basename(file.path)}` }));
+  const renewedLast = ({ path }: RenderedFile): number => Number(path === pkiFiles(node, 'host').cert);
+  return [
+    ...PKI_SERVICES.map((service) => ({
+      path: pkiFiles(node, service).key,
+      content: keys[service],
+      isSecret: true,
+    })),
+    { path: `${folder}/${MEMBERS_FILE}`, content: `${JSON.stringify(membersOf(state))}\n` },
+    // The two files that mark the folder as current are written last.
+    ...issued
+      .filter(({ path }) => isStale || !existsSync(path))
+      .toSorted((one, other) => renewedLast(one) - renewedLast(other)),
+    { path: `${folder}/stamp`, content: stamp, isSecret: true },
+  ];
+}
+
+async function renderAll(state: SiteState, node: NodeConfig, nowWallMs: number): Promise<RenderedFile[]> {
+  const { site, secrets, timeServer } = state;
+  const { config } = node.paths;
+  const paths = { telephony: `${config}/telephony.json`, routing: `${config}/routing.json` };
+  const read = secrets && (await readCallConfigs(paths, site));
+  const calls = read && { ...read, telephony: { ...read.telephony, sharedSecret: secrets.sharedSecret } };
+  return [
+    ...(await renderPkiFolder(state, node, nowWallMs)),
+    ...renderNode(site, node, calls),
+    ...renderSystem(site, node, calls?.telephony),
+    ...(timeServer === undefined
+      ? []
+      : [{ path: TIME_SOURCES, content: `server ${timeServer} iburst prefer\n` }]),
+  ];
+}
+
+/** Replaces a file atomically. It keeps its group and mode, so that a running service can still read it. */
+export async function replaceRendered({ path, content, isSecret = false }: RenderedFile): Promise<void> {
+  const old = await stat(path).catch(() => undefined);
+  const temporary = `${dirname(path)}/.${basename(path)}.new`;
+  await mkdir(dirname(path), { recursive: true });
+  await writeFile(temporary, content, { mode: 0o600, flush: true });
+  if (old !== undefined) await chown(temporary, old.uid, old.gid);
+  await chmod(temporary, old?.mode ?? (isSecret ? 0o600 : 0o644));
+  await rename(temporary, path);
+}
+
+async function listUnits(): Promise<string[]> {
+  return (await readdir(UNITS)).filter((name) => /^wardline-.*\.(service|timer|path|socket)$/.test(name));
+}
+
+async function applyState(state: SiteState, node: NodeConfig, run: Run, clock: Clock): Promise<void> {
+  const files = await renderAll(state, node, clock.wallMs());
+  const changed: RenderedFile[] = [];
+  for (const file of files) if ((await findFileText(file.path)) !== file.content) changed.push(file);
+  // Noted first, so that the services still restart if this process is interrupted after writing their files.
+  const pending = new StateFile<readonly string[]>(node, 'changed');
+  const paths = [...new Set([...((await pending.find()) ?? []), ...changed.map(({ path }) => path)])];
+  await pending.write(paths);
+  for (const file of changed) await replaceRendered(file);
+
+  const units = files.filter(({ path }) => dirname(path) === UNITS);
+  for (const name of await listUnits()) {
+    if (units.some(({ path }) => basename(path) === name)) continue;
+    await run('systemctl', 'disable', '--now', name);
+    await rm(`${UNITS}/${name}`);
+  }
+  await run('systemd-sysusers');
+  const password = `${node.paths.config}/trunk-password`;
+  if (existsSync(password)) {
+    await run('chgrp', CALLS_USER, password);
+    await chmod(password, 0o640);
+  }
+  const enabled = units
+    .filter(({ content }) => content.includes('\n[Install]\n'))
+    .map(({ path }) => basename(path));
+  // This also reloads the unit files.
+  await run('systemctl', 'enable', ...enabled);
+  if (paths.some((path) => path.startsWith('/etc/sysctl.d/')))
+    await run('systemctl', 'restart', 'systemd-sysctl');
+  if (paths.includes(TIME_SOURCES)) await run('systemctl', 'try-restart', 'chrony');
+  await run('systemctl', 'reload-or-restart', PACKET_FILTER);
+
+  const restarts = planRestarts(planServices(state.site, node), paths);
+  await run('systemctl', 'reset-failed', 'wardline-*');
+  // A service that fails must not have the others restarted again at every retry.
+  if (restarts.length > 0) await run('systemctl', 'restart', '--no-block', ...restarts);
+  await pending.write([]);
+  await run('systemctl', 'start', ...enabled);
+}
+
+/** Stops a replaced machine for good, without deleting anything. */
+async function retire({ site }: SiteState, node: NodeConfig, run: Run): Promise<void> {
+  const units = (await listUnits()).filter((name) => name !== PACKET_FILTER);
+  await run('systemctl', 'disable', ...units);
+  // The host service goes last, because it repeats this until it has worked.
+  await run('systemctl', 'stop', ...units.filter((name) => name !== unitName('host') && !name.includes('@')));
+  const { address, serviceAddress = address } = getHost(site, node.nodeId);
+  if (serviceAddress !== address)
+    await run('ip', 'address', 'flush', 'dev', node.interface, 'to', `${serviceAddress}/32`);
+  await run('systemctl', 'stop', unitName('host'));
+}
+
+/** @throws SITE_NOT_MANAGED, or the reason of a failure, which is also saved for the host service. */
+export async function applySite(node: NodeConfig, clock: Clock): Promise<void> {
+  // Root's umask could make the folders unreadable for the services.
+  process.umask(0o022);
+  const run: Run = (...command) => runCommand(command, { clock, deadlineMs: COMMAND_DEADLINE_MS });
+  const state = await stateFile(node).get();
+  if ((await revokedFile(node).find()) === true) return retire(state, node, run);
+  const { revision } = state;
+  try {
+    // A newer release may add defaults.
+    await applyState({ ...state, site: parseSite(state.site) }, node, run, clock);
+  } catch (error) {
+    await outcomeFile(node).write({ revision, problem: describeErrorChain(error) });
+    throw error;
+  }
+  await outcomeFile(node).write({ revision });
+}

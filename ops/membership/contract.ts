@@ -1,0 +1,64 @@
+/** The contracts of the host service's network port. */
+import { method } from '../../cluster/contracts/contract.js';
+import type { SyncStatus } from '../../cluster/contracts/membership.js';
+import { boolean, integer, object, text } from '../../cluster/contracts/params.js';
+import type { Site } from '../../firmware-config/derive/site-nodes.js';
+import type { SiteState } from './state-files.js';
+import type { SponsorIdentity } from './token.js';
+
+/** The software that must be equal on all hosts. */
+export interface Versions {
+  readonly wardline: string;
+  readonly redis: string;
+  readonly rtpengine: string;
+}
+
+export interface Admission {
+  readonly state: SiteState;
+  /** The contents of a full node's initial call configs, keyed by file name. */
+  readonly seeds: Readonly<Record<string, string>>;
+}
+
+const key = text(500);
+const applicant = {
+  secret: text(32),
+  /** See join-key.ts. */
+  proof: text(100),
+  versions: object({ wardline: text(100), redis: text(100), rtpengine: text(100) }),
+  wallMs: integer(0),
+  publicKeys: object({
+    admin: key,
+    calls: key,
+    host: key,
+    node: key,
+    operator: key,
+    raft: key,
+    recorder: key,
+    store: key,
+    vault: key,
+  }),
+};
+
+/** For a machine that has no certificate yet. */
+export const JOIN_CONTRACT = {
+  identity: method({}).returns<SponsorIdentity>(),
+  /** Returns what the machine would become, so that it can check itself. The token is not used up. */
+  preview: method(applicant).returns<{ readonly hostId: string; readonly site: Site }>(),
+  /** Binds the token to the machine's keys. Returns null until the machine is admitted. */
+  join: method(applicant).returns<Admission | null>(),
+};
+
+/** For the host services of the site. */
+export const PEER_CONTRACT = {
+  ping: method({}).returns<null>(),
+  /**
+   * Returns the state for the caller if it is newer than `revision`.
+   * @param isRequested The caller was asked to fetch. Otherwise nothing is returned while hosts are updated in turn.
+   */
+  fetchState: method({ revision: integer(0), isRequested: boolean }).returns<SiteState | null>(),
+  /** Has the host fetch a revision from the caller, and apply it. */
+  sync: method({ revision: integer(0) }).returns<SyncStatus>(),
+};
+
+export type JoinContract = typeof JOIN_CONTRACT;
+export type PeerContract = typeof PEER_CONTRACT;

@@ -1,0 +1,89 @@
+/** Computes the site config and the membership that result from admitting a machine. */
+import { randomBytes } from 'node:crypto';
+import { layoutOf } from '../../cluster/base/site-layout.js';
+import type { InvitationRequest } from '../../cluster/contracts/membership.js';
+import { getHost, hostsOf, type Site } from '../../firmware-config/derive/site-nodes.js';
+import { invalidConfig } from '../../firmware-config/validate/problems.js';
+import { createPrivatePem, fingerprintOfPem, type FullState, type HostKeys } from './state-files.js';
+
+const LOCATIONS = { node: 'site', vault: 'site', dr: 'dr', drVault: 'dr', witness: 'witness' } as const;
+
+function refuse(path: string, problem: string, fix: string): never {
+  throw invalidConfig('site', [{ path, problem, fix }]);
+}
+
+/** Reports the mistakes that `parseSite` would describe in terms of the file instead of the request. */
+function checkUnused(site: Site, request: InvitationRequest): void {
+  const hosts = hostsOf(site);
+  if (hosts.some(({ id }) => id === request.hostId))
+    refuse('hostId', `"${request.hostId}" is already a host of the site`, 'Use a unique name for each node.');
+  for (const field of ['address', 'serviceAddress', 'partnerServiceAddress'] as const) {
+    const wanted = request[field];
+    const holder = hosts.find(
+      (host) => wanted !== undefined && [host.address, host.serviceAddress].includes(wanted),
+    );
+    if (holder !== undefined)
+      refuse(field, `${String(wanted)} is already used by ${holder.id}`, 'Enter an unused address.');
+  }
+}
+
+/** @throws CONFIG_INVALID */
+export async function planSite(site: Site, request: InvitationRequest): Promise<Site> {
+  const { kind, hostId: id, address, serviceAddress, partnerServiceAddress, subnet, gateway } = request;
+  if (kind === 'replacement') {
+    getHost(site, id);
+    return site;
+  }
+  checkUnused(site, request);
+  // The validator takes half a second to load, and the host service rarely needs it.
+  const { parseSite } = await import('../../firmware-config/load/parse-site.js');
+  const location = LOCATIONS[kind];
+  const parse = (config: object): Site => parseSite(JSON.parse(JSON.stringify(config)));
+  if (kind === 'vault' || kind === 'drVault')
+    return parse({ ...site, vaults: [...(site.vaults ?? []), { id, location, address }] });
+  const nodes = [
+    ...site.nodes.map((node) =>
+      node.location === location && node.serviceAddress === node.address
+        ? { ...node, serviceAddress: partnerServiceAddress ?? node.address }
+        : node,
+    ),
+    { id, location, role: kind === 'witness' ? 'witness' : 'full', address, serviceAddress },
+  ];
+  const layout = layoutOf(nodes);
+  if (layout === undefined)
+    refuse(
+      'kind',
+      'the site has no place for such a node',
+      'Add nodes in this order: the partner, a DR node, a second DR node, the witness.',
+    );
+  const isKnown = site.locations.some((one) => one.id === location);
+  const locations = isKnown ? site.locations : [...site.locations, { id: location, subnet, gateway }];
+  return parse({ ...site, layout, locations, nodes });
+}
+
+/**
+ * Returns the next revision. A replacement revokes the old host's keys and changes every secret with which its disk
+ * could still reach the store or its partner.
+ * @throws CONFIG_INVALID
+ */
+export async function admitHost(
+  state: FullState,
+  request: InvitationRequest,
+  keys: HostKeys,
+): Promise<FullState> {
+  const site = await planSite(state.site, request);
+  const old = state.publicKeys[request.hostId];
+  const replacedRole = old && getHost(site, request.hostId).role;
+  return {
+    ...state,
+    revision: state.revision + 1,
+    site,
+    publicKeys: { ...state.publicKeys, [request.hostId]: keys },
+    revoked: [...state.revoked, ...Object.values(old ?? {}).map(fingerprintOfPem)],
+    secrets: {
+      ...state.secrets,
+      ...(replacedRole === 'full' || replacedRole === 'witness' ? { storeKey: createPrivatePem() } : {}),
+      ...(replacedRole === 'full' ? { sharedSecret: randomBytes(32).toString('hex') } : {}),
+    },
+  };
+}

@@ -1,0 +1,114 @@
+/** The joining machine's side of the protocol. */
+import { request } from 'node:https';
+import type { Clock } from '../../cluster/base/clock.js';
+import { isOperatingError } from '../../cluster/base/errors.js';
+import type { Client } from '../../cluster/contracts/contract.js';
+import { pkiErrors } from '../../cluster/pki/errors.js';
+import { mtlsClient, readJson } from '../../cluster/pki/mtls-rpc.js';
+import type { Site } from '../../firmware-config/derive/site-nodes.js';
+import type { Admission, JoinContract, Versions } from './contract.js';
+import { membershipErrors } from './errors.js';
+import { signClaim } from './join-key.js';
+import { sha256, type HostKeys } from './state-files.js';
+import { parseToken, pinOf, verificationWords, type JoinToken, type SponsorIdentity } from './token.js';
+
+export interface JoinOptions<Checked> {
+  readonly token: string;
+  readonly joinKey: string;
+  readonly publicKeys: HostKeys;
+  readonly versions: Versions;
+  /** Checks that this machine can be that host. If it throws, the token stays unused. */
+  readonly check: (site: Site, hostId: string) => Promise<Checked>;
+  readonly onWaiting: (hostId: string, words: string) => void;
+  readonly clock: Clock;
+}
+
+const DEADLINE_MS = 10_000;
+const POLL_INTERVAL_MS = 1000;
+/** The other side restarts while it applies the new site config. */
+const SILENCE_MS_MAX = 300_000;
+
+/** Nothing secret is sent here. The answer is trusted only if it matches the token's pin. */
+function fetchIdentity({ address, port }: JoinToken): Promise<Partial<{ result: SponsorIdentity }>> {
+  return new Promise<unknown>((resolve, reject) => {
+    const options = {
+      host: address,
+      port,
+      method: 'POST',
+      path: '/identity',
+      rejectUnauthorized: false,
+      agent: false,
+    };
+    request({ ...options, signal: AbortSignal.timeout(DEADLINE_MS) }, (response) => {
+      readJson(response).then(resolve, reject);
+    })
+      .on('error', reject)
+      .end('{}');
+  }).then(
+    (reply) => reply ?? {},
+    (error: unknown) => {
+      const problem = 'no answer; a node answers only the address for which the token was created';
+      throw pkiErrors.PKI_PEER_UNREACHABLE(
+        { peer: 'the site', address: `${address}:${String(port)}`, problem },
+        error,
+      );
+    },
+  );
+}
+
+async function connect(token: JoinToken): Promise<Client<JoinContract>> {
+  const { result: identity } = await fetchIdentity(token);
+  if (identity === undefined || pinOf(identity) !== token.pin)
+    throw membershipErrors.JOIN_TOKEN_INVALID({
+      problem: `${token.address} is not the node that created it`,
+    });
+  const { hostId, ca, fingerprint } = identity;
+  return mtlsClient<JoinContract>({
+    credentials: {
+      ca,
+      cert: '',
+      key: '',
+      members: { pins: { [`host.${hostId}`]: fingerprint }, revoked: [] },
+    },
+    peer: { service: 'host', hostId },
+    address: token.address,
+    port: token.port,
+    deadlineMs: DEADLINE_MS,
+  });
+}
+
+/**
+ * Presents the token, and waits until an operator has admitted this machine.
+ * @throws JOIN_..., PKI_PEER_UNREACHABLE, and the errors of `check`.
+ */
+export async function requestAdmission<Checked>(
+  options: JoinOptions<Checked>,
+): Promise<{ readonly admission: Admission; readonly checked: Checked }> {
+  const { joinKey, publicKeys, versions, clock } = options;
+  const token = parseToken(options.token);
+  const sponsor = await connect(token);
+  const proof = signClaim(joinKey, { ...token, publicKeys });
+  const applicant = () => ({
+    secret: token.secret,
+    proof,
+    publicKeys,
+    versions,
+    wallMs: Math.floor(clock.wallMs()),
+  });
+  const { hostId, site } = await sponsor('preview', applicant());
+  const checked = await options.check(site, hostId);
+  let admission = await sponsor('join', applicant());
+  options.onWaiting(hostId, verificationWords(sha256(token.secret), publicKeys));
+  let answeredMs = clock.monotonicMs();
+  while (admission === null) {
+    await clock.sleep(POLL_INTERVAL_MS);
+    try {
+      admission = await sponsor('join', applicant());
+      answeredMs = clock.monotonicMs();
+    } catch (error) {
+      const isSilent = isOperatingError(error) && error.code === 'PKI_PEER_UNREACHABLE';
+      if (!isSilent || clock.monotonicMs() - answeredMs > SILENCE_MS_MAX) throw error;
+    }
+  }
+  return { admission, checked };
+}

@@ -1,0 +1,246 @@
+/**
+ * Keeps a host's copy of the site's membership current. It takes newer revisions from the full nodes, has them applied,
+ * renews the host's certificates, and serves the other hosts and the machines that join.
+ */
+import type { Server } from 'node:https';
+import type { Clock } from '../../cluster/base/clock.js';
+import { isOperatingError } from '../../cluster/base/errors.js';
+import type { RpcMethods } from '../../cluster/base/local-rpc.js';
+import type { Log } from '../../cluster/base/log.js';
+import { implement, type Client, type Handlers } from '../../cluster/contracts/contract.js';
+import type { MembershipContract, MembershipStatus, SyncStatus } from '../../cluster/contracts/membership.js';
+import type { InvalidParam } from '../../cluster/contracts/params.js';
+import type { Credentials, ServiceName } from '../../cluster/pki/credentials.js';
+import { createMtlsServer, mtlsClient } from '../../cluster/pki/mtls-rpc.js';
+import { getHost, hostsOf } from '../../firmware-config/derive/site-nodes.js';
+import type { NodeConfig } from '../../firmware-config/schema/node.js';
+import { hostErrors } from '../host/errors.js';
+import { JOIN_CONTRACT, PEER_CONTRACT, type PeerContract, type Versions } from './contract.js';
+import { Invitations } from './invitations.js';
+import {
+  getFullState,
+  isRenewalDue,
+  outcomeFile,
+  revokedFile,
+  stateFile,
+  stateFor,
+  type SiteState,
+} from './state-files.js';
+
+export interface MembershipOptions {
+  readonly node: NodeConfig;
+  /** Undefined if the site is not managed. */
+  readonly credentials: Credentials | undefined;
+  /** Starts `wardline apply` unless it is running, and does not wait for it. */
+  readonly startApply: () => Promise<void>;
+  /** Lets an address reach this service for a short while. */
+  readonly openFirewall: (address: string) => Promise<void>;
+  readonly readVersions: () => Promise<Versions>;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+const PEER_DEADLINE_MS = 3000;
+/** After a failed apply, and while a renewal is due. */
+const RETRY_MS = 60_000;
+
+function invalidParam({ field, expected }: InvalidParam): Error {
+  return hostErrors.HOST_BAD_COMMAND({ field, problem: `expected ${expected}` });
+}
+
+export class MembershipService {
+  readonly #options: MembershipOptions;
+  readonly #invitations: Invitations;
+  readonly #clients = new Map<string, Client<PeerContract>>();
+  #queue: Promise<unknown> = Promise.resolve();
+  #retriedMs = -Infinity;
+
+  constructor(options: MembershipOptions) {
+    this.#options = options;
+    this.#invitations = new Invitations({ ...options, isRunning: (hostId) => this.#isRunning(hostId) });
+  }
+
+  /** The methods for the panel. */
+  get handlers(): Handlers<MembershipContract> {
+    const invitations = this.#invitations;
+    const done = (work: () => Promise<void>): Promise<null> => this.#inTurn(work).then(() => null);
+    return {
+      membership: () => this.#status(),
+      invite: async (request) => {
+        const created = await this.#inTurn(() => invitations.create(request));
+        await this.#openFirewall();
+        return created;
+      },
+      removeInvitation: ({ invitationId }) => done(() => invitations.remove(invitationId)),
+      checkAdmission: async ({ invitationId }) => {
+        // The next revision must be based on the newest one.
+        await this.#fetchFromAll();
+        return { release: await invitations.check(invitationId) };
+      },
+      admit: ({ invitationId, words }) => done(() => invitations.admit(invitationId, words)),
+      releaseInvitation: ({ invitationId }) => done(() => invitations.release(invitationId)),
+      syncHost: async ({ hostId }) => {
+        const { node } = this.#options;
+        const state = await getFullState(node);
+        if (hostId === node.nodeId) return this.#ensureApplied();
+        return this.#clientOf(state, hostId)('sync', { revision: state.revision });
+      },
+    };
+  }
+
+  /** Creates the server for other machines, which is not listening yet. */
+  createServer(credentials: Credentials): Server {
+    const invitations = this.#invitations;
+    const anonymousMethods = implement(
+      JOIN_CONTRACT,
+      {
+        identity: () => invitations.identity(),
+        preview: (applicant) => invitations.preview(applicant),
+        join: (applicant) => this.#inTurn(() => invitations.join(applicant)),
+      },
+      invalidParam,
+    );
+    const methodsFor = (peer: ServiceName): RpcMethods =>
+      peer.service === 'host' ? this.#peerMethods(peer.hostId) : {};
+    return createMtlsServer({ credentials, methodsFor, anonymousMethods, log: this.#options.log });
+  }
+
+  /** Call it every few seconds. */
+  async maintain(): Promise<void> {
+    const { node, startApply, clock } = this.#options;
+    await this.#fetchFromAll();
+    if ((await revokedFile(node).find()) === true) return startApply();
+    await this.#openFirewall();
+    const { site, secrets } = await stateFile(node).get();
+    const { problem } = await this.#ensureApplied();
+    if (clock.monotonicMs() - this.#retriedMs < RETRY_MS) return;
+    const isDue = await isRenewalDue(site, node, clock.wallMs());
+    if (problem === undefined && !isDue) return;
+    this.#retriedMs = clock.monotonicMs();
+    if (isDue && secrets === undefined) await this.#fetchFromAll(0);
+    await startApply();
+  }
+
+  #inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(work);
+    this.#queue = result.catch(() => undefined);
+    return result;
+  }
+
+  async #status(): Promise<MembershipStatus> {
+    const state = await stateFile(this.#options.node).find();
+    const all = state === undefined ? [] : hostsOf(state.site);
+    const summarise = (hosts: typeof all): MembershipStatus['hosts'] =>
+      hosts.map(({ id, location, role, address }) => ({ id, location, role, address }));
+    const nowWallMs = this.#options.clock.wallMs();
+    return {
+      isManaged: state !== undefined,
+      hosts: summarise(all),
+      needsServiceAddress: summarise(all.filter(({ address, serviceAddress }) => address === serviceAddress)),
+      invitations: (await this.#invitations.list()).filter(({ expiresWallMs }) => expiresWallMs > nowWallMs),
+    };
+  }
+
+  #peerMethods(hostId: string): RpcMethods {
+    const { node, clock } = this.#options;
+    return implement(
+      PEER_CONTRACT,
+      {
+        ping: () => null,
+        fetchState: async ({ revision, isRequested }) => {
+          const state = await getFullState(node);
+          if (state.revision <= revision) return null;
+          const { invitations } = await this.#status();
+          const admitted = invitations.filter((one) => one.state === 'admitted');
+          // The pins of this process are those of the last apply, so they may still name the replaced host.
+          if (state.publicKeys[hostId] === undefined || !this.#isPinned(state, hostId)) return null;
+          return admitted.length > 0 && !isRequested ? null : stateFor(state, hostId, clock.wallMs());
+        },
+        sync: async ({ revision }) => {
+          const state = await stateFile(node).get();
+          if (state.revision < revision) await this.#fetch(state, hostId, state.revision, true);
+          const { isCurrent, problem } = await this.#ensureApplied();
+          return { isCurrent: isCurrent && (await stateFile(node).get()).revision >= revision, problem };
+        },
+      },
+      invalidParam,
+    );
+  }
+
+  /** Whether the key that this process accepts for a host is the host's key in this state. */
+  #isPinned({ revoked }: SiteState, hostId: string): boolean {
+    const pin = this.#options.credentials?.members?.pins[`host.${hostId}`];
+    return pin !== undefined && !revoked.includes(pin);
+  }
+
+  #clientOf({ site }: SiteState, hostId: string): Client<PeerContract> {
+    const { credentials = { ca: '', cert: '', key: '' } } = this.#options;
+    const client =
+      this.#clients.get(hostId) ??
+      mtlsClient<PeerContract>({
+        credentials,
+        peer: { service: 'host', hostId },
+        address: getHost(site, hostId).address,
+        port: site.ports.host,
+        deadlineMs: PEER_DEADLINE_MS,
+        methodDeadlinesMs: { sync: 2 * PEER_DEADLINE_MS },
+      });
+    this.#clients.set(hostId, client);
+    return client;
+  }
+
+  async #isRunning(hostId: string): Promise<boolean> {
+    const { node } = this.#options;
+    if (hostId === node.nodeId) return true;
+    return this.#clientOf(
+      await stateFile(node).get(),
+      hostId,
+    )('ping').then(
+      () => true,
+      () => false,
+    );
+  }
+
+  /** @param revision Default: this host's. With 0, a witness or vault host gets new certificates. */
+  async #fetchFromAll(revision?: number): Promise<void> {
+    const { node, log } = this.#options;
+    const state = await stateFile(node).get();
+    await Promise.all(
+      state.site.nodes.map(({ id }) =>
+        this.#fetch(state, id, revision ?? state.revision, false).catch(async (error: unknown) => {
+          if (!isOperatingError(error) || error.code !== 'PKI_REVOKED') return;
+          log.error({ err: error }, 'this machine was replaced; stopping all services');
+          await this.#inTurn(() => revokedFile(node).write(true));
+        }),
+      ),
+    );
+  }
+
+  /** Only another full node is a source: a witness or vault host must not be able to change the site. */
+  async #fetch(known: SiteState, hostId: string, revision: number, isRequested: boolean): Promise<void> {
+    const { node } = this.#options;
+    if (hostId === node.nodeId || getHost(known.site, hostId).role !== 'full') return;
+    if (!this.#isPinned(known, hostId)) return;
+    const state = await this.#clientOf(known, hostId)('fetchState', { revision, isRequested });
+    if (state === null) return;
+    await this.#inTurn(async () => {
+      if (state.revision >= (await stateFile(node).get()).revision) await stateFile(node).write(state);
+    });
+  }
+
+  async #ensureApplied(): Promise<SyncStatus> {
+    const { node, startApply } = this.#options;
+    const [{ revision }, outcome] = [await stateFile(node).get(), await outcomeFile(node).find()];
+    if (outcome?.revision === revision)
+      return outcome.problem === undefined
+        ? { isCurrent: true }
+        : { isCurrent: false, problem: outcome.problem };
+    await startApply();
+    return { isCurrent: false };
+  }
+
+  /** Includes expired tokens, so that their users get an answer instead of a timeout. */
+  async #openFirewall(): Promise<void> {
+    for (const { host } of await this.#invitations.list()) await this.#options.openFirewall(host.address);
+  }
+}

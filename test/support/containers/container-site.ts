@@ -1,0 +1,103 @@
+/**
+ * Clean Debian machines on the lab's two subnets, and the package to install on them. The router's namespace also holds
+ * the carrier, the phones and the browser.
+ */
+import { mkdir, mkdtemp, rm, stat, writeFile } from 'node:fs/promises';
+import { basename } from 'node:path';
+import { RealClock } from '../../../cluster/base/clock.js';
+import { inNamespace, run } from '../../../ops/lab/shell.js';
+import { buildPackage } from '../../../ops/package/build-package.js';
+import { findControlGroups } from '../booted-systemd.js';
+import { logArchive } from '../daemon-logs.js';
+import { projectRoot } from '../project-files.js';
+import { Container } from './container.js';
+import { ensureDebianImage } from './debian-image.js';
+
+export const CARRIER_ADDRESS = '10.77.0.20';
+
+export const clock = new RealClock();
+
+const NETWORK = `
+set -e
+ip link set lo up
+sysctl -qw net.ipv4.ip_forward=1
+for net in 77 78; do
+  ip link add br$net address 02:00:00:00:00:$net type bridge
+  ip address add 10.$net.0.254/24 dev br$net
+  ip link set br$net up
+done
+ip address add ${CARRIER_ADDRESS}/24 dev br77
+`;
+
+export interface BuiltPackage {
+  readonly version: string;
+  /** As the machines see it. */
+  readonly path: string;
+  readonly bytes: number;
+}
+
+export class ContainerSite {
+  readonly router = `wardline-router-${String(process.pid)}`;
+  readonly folder: string;
+  readonly #machines: Container[] = [];
+
+  private constructor(folder: string) {
+    this.folder = folder;
+  }
+
+  /** The caller must call `stop`. */
+  static async start(): Promise<ContainerSite> {
+    // A machine's disk needs 2 GiB of free space, which /tmp may lack.
+    const site = new ContainerSite(await mkdtemp('/var/tmp/wardline-containers-'));
+    await mkdir(`${site.folder}/shared`);
+    await run(['ip', 'netns', 'add', site.router], { clock });
+    await site.runInRouter('sh', '-c', NETWORK);
+    return site;
+  }
+
+  /** Builds a package from the current `artefacts`. Each call gives another version. */
+  async buildPackage(): Promise<BuiltPackage> {
+    const { version, path } = await buildPackage({
+      project: projectRoot,
+      outputFolder: `${this.folder}/shared`,
+      clock,
+    });
+    return { version, path: `/mnt/${basename(path)}`, bytes: (await stat(path)).size };
+  }
+
+  /** Boots a new machine and installs a package on it, which is the first of the two commands that a node needs. */
+  async addMachine(name: string, address: string, { path }: BuiltPackage): Promise<Container> {
+    const groups = await findControlGroups();
+    if (groups === undefined) throw new Error('the containers need cgroup v2');
+    const machine = new Container({
+      name,
+      address,
+      image: await ensureDebianImage(clock),
+      folder: `${this.folder}/${name}`,
+      shared: `${this.folder}/shared`,
+      controlGroup: `${groups}/wardline-test-${String(process.pid)}-${name}`,
+      router: this.router,
+      clock,
+    });
+    this.#machines.push(machine);
+    await machine.powerOn();
+    await machine.run(`apt-get install -y --no-install-recommends ${path}`);
+    return machine;
+  }
+
+  runInRouter(...command: readonly string[]): Promise<string> {
+    return run(inNamespace(this.router, command), { clock, deadlineMs: 30_000 });
+  }
+
+  /** Removes everything. The journals go to WARDLINE_LOG_ARCHIVE, if that is set. */
+  async stop(): Promise<void> {
+    await Promise.allSettled(this.#machines.map((machine) => machine.powerOff()));
+    if (logArchive !== undefined) {
+      await mkdir(logArchive, { recursive: true });
+      for (const machine of this.#machines)
+        await writeFile(`${logArchive}/${machine.name}.log`, await machine.readJournal().catch(String));
+    }
+    await run(['ip', 'netns', 'delete', this.router], { clock });
+    await rm(this.folder, { recursive: true, force: true });
+  }
+}

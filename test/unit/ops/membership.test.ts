@@ -1,0 +1,248 @@
+/** Joining and replacing hosts, with real host services on loopback addresses. Only `wardline apply` is left out. */
+import { once } from 'node:events';
+import { mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { RealClock } from '../../../cluster/base/clock.js';
+import type { InvitationRequest } from '../../../cluster/contracts/membership.js';
+import type { Credentials } from '../../../cluster/pki/credentials.js';
+import { mtlsClient } from '../../../cluster/pki/mtls-rpc.js';
+import { getHost } from '../../../firmware-config/derive/site-nodes.js';
+import { parseNode } from '../../../firmware-config/load/parse-node.js';
+import { parseSite } from '../../../firmware-config/load/parse-site.js';
+import { createClusterCa, issueCertificate } from '../../../firmware-config/secrets/cluster-ca.js';
+import { planServices } from '../../../firmware-config/services/plan-services.js';
+import { parseAnswers } from '../../../ops/init/answers.js';
+import { planConfigs } from '../../../ops/init/plan-configs.js';
+import type { PeerContract } from '../../../ops/membership/contract.js';
+import { requestAdmission, type JoinOptions } from '../../../ops/membership/join-client.js';
+import { createJoinKey } from '../../../ops/membership/join-key.js';
+import { MembershipService } from '../../../ops/membership/membership-service.js';
+import { planRestarts } from '../../../ops/membership/plan-restarts.js';
+import {
+  createPrivatePem,
+  getFullState,
+  issueFiles,
+  mapKeys,
+  membersOf,
+  revokedFile,
+  stateFile,
+  toPublicPem,
+  type SiteState,
+} from '../../../ops/membership/state-files.js';
+import { formatToken, parseToken } from '../../../ops/membership/token.js';
+import { openLog } from '../../../cluster/base/log.js';
+import { assert, assertRejects, spec, type TestContext } from '../../support/spec.js';
+
+const VERSIONS = { wardline: '1', redis: '7.0', rtpengine: '10.5' };
+const PARTNER: InvitationRequest = {
+  kind: 'node',
+  hostId: 'b',
+  address: '127.77.0.2',
+  serviceAddress: '127.77.0.12',
+};
+const VAULT: InvitationRequest = { kind: 'vault', hostId: 'v', address: '127.77.0.40' };
+const log = openLog({ name: 'test', level: 'error' });
+
+/** Its wall clock can jump, and a joining machine polls without delay. */
+class TestClock extends RealClock {
+  aheadMs = 0;
+  override wallMs(): number {
+    return super.wallMs() + this.aheadMs;
+  }
+  override sleep(): Promise<void> {
+    return super.sleep(1);
+  }
+}
+
+async function makeMachine(t: TestContext, nodeId: string) {
+  const folder = await mkdtemp(`${tmpdir()}/wardline-membership-`);
+  t.defer(() => rm(folder, { recursive: true }));
+  const keys = mapKeys(createPrivatePem);
+  const node = parseNode({ version: 1, nodeId, paths: { data: folder, config: folder } });
+  return { node, keys, publicKeys: mapKeys((service) => toPublicPem(keys[service])) };
+}
+
+type Machine = Awaited<ReturnType<typeof makeMachine>>;
+
+function credentialsOf({ node, keys }: Machine, state: SiteState): Credentials {
+  const { secrets } = state;
+  const issued =
+    secrets === undefined ? state.issued : issueFiles({ ...state, secrets }, node.nodeId, Date.now());
+  const read = (path: string): string => issued?.files.find((file) => file.path === path)?.content ?? '';
+  return { ca: read('/ca.pem'), cert: read('/host.pem'), key: keys.host, members: membersOf(state) };
+}
+
+async function openSite(t: TestContext) {
+  const clock = new TestClock();
+  const a = await makeMachine(t, 'a');
+  const { joinKey, joinVerifier } = createJoinKey();
+  const site = parseSite({
+    version: 1,
+    siteId: 'test',
+    layout: 'single',
+    locations: [{ id: 'site', subnet: '127.77.0.0/24', gateway: '127.77.0.254' }],
+    nodes: [
+      { id: 'a', location: 'site', role: 'full', address: '127.77.0.1', serviceAddress: '127.77.0.11' },
+    ],
+    ports: { host: 10_000 + (process.pid % 10_000) },
+  });
+  const secrets = {
+    ca: createClusterCa('test'),
+    dataKey: 'k',
+    storeKey: createPrivatePem(),
+    sharedSecret: 's',
+    joinVerifier,
+  };
+  await stateFile(a.node).write({ revision: 1, site, publicKeys: { a: a.publicKeys }, revoked: [], secrets });
+
+  const open = async (machine: Machine) => {
+    const credentials = credentialsOf(machine, await stateFile(machine.node).get());
+    const done = () => Promise.resolve();
+    const readVersions = () => Promise.resolve(VERSIONS);
+    const options = {
+      node: machine.node,
+      credentials,
+      startApply: done,
+      openFirewall: done,
+      readVersions,
+      clock,
+      log,
+    };
+    return { credentials, service: new MembershipService(options) };
+  };
+  const { credentials, service } = await open(a);
+  const server = service.createServer(credentials);
+  await once(server.listen(site.ports.host, getHost(site, 'a').address), 'listening');
+  t.defer(async () => {
+    server.closeAllConnections();
+    await once(server.close(), 'close');
+  });
+  const panel = service.handlers;
+
+  const ask = (token: string, { publicKeys }: Machine, more: Partial<JoinOptions<void>> = {}) =>
+    requestAdmission({
+      token,
+      joinKey: joinKey.toLowerCase(),
+      publicKeys,
+      versions: VERSIONS,
+      check: () => Promise.resolve(),
+      onWaiting: () => assert.unreachable('the machine must not wait'),
+      clock,
+      ...more,
+    });
+  const join = async (
+    request: InvitationRequest,
+    machine: Machine,
+    meanwhile?: (token: string) => Promise<unknown>,
+  ) => {
+    const { invitationId, token } = await panel.invite(request);
+    let asked: ReturnType<typeof ask> | undefined;
+    const words = await new Promise<string>((resolve, reject) => {
+      asked = ask(token, machine, {
+        onWaiting: (_id, shown) => {
+          resolve(shown);
+        },
+      });
+      asked.catch(reject);
+    });
+    await meanwhile?.(token);
+    await panel.admit({ invitationId, words });
+    Object.assign(credentials, credentialsOf(a, await stateFile(a.node).get()));
+    await panel.releaseInvitation({ invitationId });
+    const state = (await asked)?.admission.state;
+    assert.ok(state);
+    await stateFile(machine.node).write(state);
+    return state;
+  };
+  return { a, site, secrets, clock, panel, open, ask, join };
+}
+
+spec('joining a site', (it) => {
+  it('refuses bad attempts without using up the token or changing the site', async (t) => {
+    const { a, clock, panel, ask } = await openSite(t);
+    const b = await makeMachine(t, 'b');
+    await assertRejects(
+      async () => panel.invite({ ...PARTNER, address: '127.77.0.11' }),
+      /already used by a/,
+    );
+    await assertRejects(async () => panel.invite({ kind: 'replacement', hostId: 'a' }), /still running/);
+    const { invitationId, token } = await panel.invite(PARTNER);
+    const forged = (field: 'pin' | 'secret') =>
+      formatToken({ ...parseToken(token), [field]: '0'.repeat(32) });
+    await assertRejects(ask(token.slice(0, -3), b), /incomplete/);
+    await assertRejects(ask(forged('pin'), b), /not the node that created it/);
+    await assertRejects(ask(forged('secret'), b), /unknown/);
+    await assertRejects(ask(token, b, { joinKey: createJoinKey().joinKey }), /join key is wrong/);
+    await assertRejects(
+      ask(token, b, { versions: { ...VERSIONS, redis: '8.0' } }),
+      /redis 8.0, but the site runs 7.0/,
+    );
+    await assertRejects(ask(token, b, { check: () => Promise.reject(new Error('unfit')) }), /unfit/);
+    await assertRejects(async () => panel.admit({ invitationId, words: '' }), /no machine/);
+    assert.is((await panel.membership({})).invitations[0]?.state, 'issued');
+    clock.aheadMs = 31 * 60_000;
+    await assertRejects(ask(token, b), /expired/);
+    assert.is((await getFullState(a.node)).revision, 1);
+  });
+
+  it('admits one machine for each token, and gives a vault host no secret of the site', async (t) => {
+    const { ask, join } = await openSite(t);
+    const other = await makeMachine(t, 'v');
+    const state = await join(VAULT, await makeMachine(t, 'v'), (token) =>
+      assertRejects(ask(token, other), /already used/),
+    );
+    assert.is(state.secrets, undefined);
+    assert.equal(
+      state.issued?.files.map(({ path }) => path),
+      ['/ca.pem', '/vault.pem', '/host.pem'],
+    );
+  });
+
+  it("revokes a replaced node, even if it uses the CA's key on its disk", async (t) => {
+    const { site, secrets, open, join } = await openSite(t);
+    const old = await makeMachine(t, 'b');
+    assert.is((await join(PARTNER, old)).site.layout, 'pair');
+    const state = await join({ kind: 'replacement', hostId: 'b' }, await makeMachine(t, 'b'));
+    assert.is.not(state.secrets?.storeKey, secrets.storeKey);
+    assert.is.not(state.secrets?.sharedSecret, secrets.sharedSecret);
+
+    await (await open(old)).service.maintain();
+    assert.is(await revokedFile(old.node).find(), true);
+    assert.is((await stateFile(old.node).get()).revision, 2);
+    const { certificate: cert, key } = issueCertificate(secrets.ca, 'host.b', Date.now());
+    const thief = mtlsClient<PeerContract>({
+      credentials: { ca: secrets.ca.certificate, cert, key },
+      peer: { service: 'host', hostId: 'a' },
+      address: '127.77.0.1',
+      port: site.ports.host,
+      deadlineMs: 5000,
+    });
+    await assertRejects(thief('fetchState', { revision: 0, isRequested: true }), /may not call/);
+  });
+});
+
+spec('the first node', (it) => {
+  const departments = [
+    { id: 'emergency', names: { zh: '急诊', en: 'Emergency' }, numbers: ['120'], isEmergency: true },
+  ];
+  const defaults = { address: '10.0.0.5', subnet: '10.0.0.0/24', gateway: '10.0.0.1', labOnlyReasons: [] };
+  const plan = (more: object) =>
+    planConfigs(parseAnswers({ areaCode: '10', departments, ...more }), defaults, '0'.repeat(64));
+
+  it("needs only an area code and a department, and then serves on the machine's own address", () => {
+    assert.is(plan({}).site.nodes[0]?.serviceAddress, '10.0.0.5');
+    assert.throws(() => plan({ serviceAddress: '10.9.9.9' }), /serviceAddress: 10.9.9.9 is outside/);
+    assert.throws(() => plan({ keys: { custodians: ['Li', 'Li'], pin: '12345678' } }), /keys.custodians/);
+  });
+
+  it('restarts only the store for renewed certificates', () => {
+    const node = parseNode({ version: 1, nodeId: 'a' });
+    const paths = ['store', 'raft', 'recorder', 'vault', 'calls', 'admin'].map(
+      (name) => `/etc/wardline/pki/${name}.pem`,
+    );
+    assert.equal(planRestarts(planServices(plan({}).site, node), paths), [
+      'wardline-raft-guard.service',
+      'wardline-rqlited.service',
+    ]);
+  });
+});
