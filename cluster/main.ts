@@ -31,7 +31,8 @@ import { storeLogin } from '../firmware-config/paths/store-files.js';
 import { vrrpFiles, vrrpInstance } from '../firmware-config/paths/vrrp-files.js';
 import { DrControl } from './dr/dr-control.js';
 import { EpochFile } from './dr/epoch-file.js';
-import { EpochKeeper } from './dr/epoch-keeper.js';
+import { EpochKeeper, type PeerStatus } from './dr/epoch-keeper.js';
+import { SiteLease } from './dr/site-lease.js';
 import { clusterErrors } from './errors.js';
 import {
   HealthMonitor,
@@ -63,7 +64,7 @@ import { VrrpListener } from './ownership/vrrp-listener.js';
 import { VrrpNotify } from './ownership/vrrp-notify.js';
 import { drRoleOf, queryNode, serveDrQueries } from './site-role/dr-query.js';
 import { SiteRoleMonitor } from './site-role/site-role-monitor.js';
-import { openStoreNode } from './store/open-store.js';
+import { openStore, openStoreNode } from './store/open-store.js';
 
 const HEALTH_INTERVAL_MS = 1000;
 /** Each attempt waits up to 5 s. */
@@ -75,6 +76,7 @@ const STRANDED_INTERVAL_MS = 100;
 const LIVENESS_TIMEOUT_MS = 1000;
 /** keepalived counts its start-up delay in whole seconds, from shortly before its first notification. */
 const LISTEN_MARGIN_MS = 300;
+const LEASE_ROLE_INTERVAL_MS = 500;
 const LOOPBACK = '127.0.0.1';
 
 interface NodeContext extends Configs {
@@ -175,11 +177,14 @@ async function trackConnections(
 interface Epochs {
   readonly keeper: EpochKeeper;
   readonly control: DrControl;
+  /** Only in the two-two-one layout. */
+  readonly lease: SiteLease | undefined;
 }
 
 /** Reads the epoch file, and starts exchanging reports with the other nodes (continuity rule 22). */
 async function openEpochs(
   context: NodeContext,
+  replicas: () => ReplicaMonitor,
   onFenceChanged: (isFenced: boolean) => void,
 ): Promise<Epochs> {
   const { site, node, own, password: siteKey, clock, log } = context;
@@ -206,12 +211,24 @@ async function openEpochs(
     clock,
     log,
   });
-  const control = new DrControl({
+  const otherIds = peers.filter(({ location }) => location !== own.location).map(({ id }) => id);
+  const shared = {
     nodeId: own.id,
     isDrNode: own.location === 'dr',
-    layout: site.layout,
     file,
+    readOtherSite: async (): Promise<readonly PeerStatus[]> =>
+      (await keeper.peers()).filter(({ nodeId }) => otherIds.includes(nodeId)),
+  };
+  const ownSite = { ...site, nodes: site.nodes.filter(({ location }) => location === own.location) };
+  const leaseStore = openStore(own, { ...opening, site: ownSite, isClosed: () => Promise.resolve(false) });
+  const lease =
+    site.layout === 'two-two-one' ? new SiteLease({ ...shared, store: leaseStore, clock, log }) : undefined;
+  const control = new DrControl({
+    ...shared,
+    layout: site.layout,
+    lease,
     keeper,
+    measureLoss: () => replicas().measureLoss(own.id, otherIds),
     store,
     roleFile: siteRoleFile(node),
     readFreeBytes: () => statfs(files.folder).then(({ bavail, bsize }) => bavail * bsize),
@@ -221,13 +238,14 @@ async function openEpochs(
   await control.publishRole().catch(() => undefined);
   serveDrQueries(link, () => keeper.report());
   keeper.start();
-  return { keeper, control };
+  lease?.start();
+  return { keeper, control, lease };
 }
 
 /** Starts the site role monitor. Returns undefined on a DR node, whose role is its phase. */
 async function openSiteRole(
   { site, node, own, clock, log }: NodeContext,
-  keeper: EpochKeeper,
+  { keeper, lease }: Epochs,
   isPartnerFull: () => boolean,
 ): Promise<SiteRoleMonitor | undefined> {
   if (own.location === 'dr') return undefined;
@@ -245,7 +263,9 @@ async function openSiteRole(
         () => true,
         () => false,
       ),
+    ...(lease === undefined ? {} : { pollIntervalMs: LEASE_ROLE_INTERVAL_MS }),
     queryDrSite: async () => {
+      if (lease !== undefined) return lease.findDrRole();
       const reports = await Promise.all(drSite.map((peer) => keeper.query(peer)));
       // A DR node that has lost its disk knows nothing until it has joined the current epoch.
       const { epoch } = keeper.report();
@@ -520,12 +540,15 @@ async function main(): Promise<void> {
     () => live,
   );
   const late: { ownership?: Ownership | null; siteRole?: SiteRoleMonitor | undefined } = {};
-  const { keeper, control: dr } = await openEpochs(context, (isFenced) =>
-    late.siteRole?.onFenceChanged(isFenced),
+  const epochs = await openEpochs(
+    context,
+    () => monitors.replicas,
+    (isFenced) => late.siteRole?.onFenceChanged(isFenced),
   );
+  const { keeper, control: dr, lease } = epochs;
   // Determine the site role before publishing anything to the partner: two nodes that boot together must not vouch for
   // each other.
-  const siteRole = await openSiteRole(context, keeper, () => late.ownership?.isPartnerFull === true);
+  const siteRole = await openSiteRole(context, epochs, () => late.ownership?.isPartnerFull === true);
   late.siteRole = siteRole;
   const majority = new QuorumMonitor(clock);
   const ownership = await openOwnership(context, readiness, siteRole, majority);
@@ -533,7 +556,7 @@ async function main(): Promise<void> {
   const live = openRedis(context, configs.site.ports.redisOwn);
   const health = openHealthMonitor(context, live);
   const handOver = ownership === null ? null : new HandOver({ ownership, newMoveId: nextId, log });
-  const monitors = {
+  const monitors: Monitors = {
     health,
     majority,
     voters: openVoterMonitor(context),
@@ -544,6 +567,7 @@ async function main(): Promise<void> {
   };
   const handlers: Handlers<NodeServiceContract> = {
     confirm: () => {
+      if (siteRole !== undefined) void lease?.confirm();
       siteRole?.confirm();
       return { confirmed: own.id };
     },
@@ -551,7 +575,8 @@ async function main(): Promise<void> {
     move: ({ homeNodeId }) => move(ownership, homeNodeId, nextId()),
     restart: ({ service }) => restart(context, service),
     drStatus: () => dr.status(),
-    promote: ({ promotionId, isOverride }) => dr.promote(promotionId, isOverride).then(() => keeper.report()),
+    promote: ({ promotionId, isOverride, isDrill }) =>
+      dr.promote(promotionId, isOverride, isDrill).then(() => keeper.report()),
     advanceDr: ({ phase }) => dr.advance(phase).then(() => keeper.report()),
   };
   const methods = implement(NODE_SERVICE_CONTRACT, handlers, ({ field, expected }) =>
@@ -580,6 +605,7 @@ async function main(): Promise<void> {
     ownership?.stop();
     siteRole?.stop();
     keeper.stop();
+    lease?.stop();
     notify.stop();
     void admin.close().then(() => process.exit(0));
   });

@@ -168,6 +168,8 @@ export interface ControlDrStatus {
   readonly unregisteredTrunkIds: readonly string[];
   /** Connected, ringing and queued calls. A failback waits for 0. */
   readonly calls: number;
+  /** The calls with a CDR that this process has opened. */
+  readonly opened: number;
   /** Ready agents whose phones are registered here. */
   readonly seatsReady: number;
   /** What was taken over from the store since the promotion; null until the store has been read. */

@@ -2,9 +2,10 @@
 import type { PeerStatus } from '../dr/epoch-keeper.js';
 import type { EpochReport } from '../dr/epoch-state.js';
 import type { NodeReport } from '../health/node-report.js';
+import type { LossWindow } from '../health/replica-monitor.js';
 import type { OwnershipStatus } from '../ownership/ownership.js';
 import { method } from './contract.js';
-import { boolean, oneOf, string, text } from './params.js';
+import { boolean, oneOf, optional, string, text } from './params.js';
 
 export interface NodeServiceStatus extends NodeReport {
   /** Empty if the node has no partner. */
@@ -17,8 +18,13 @@ export interface DrStatus {
   readonly isDrNode: boolean;
   readonly layout: string;
   readonly own: EpochReport;
+  /** The nodes of the other site. */
   readonly peers: readonly PeerStatus[];
   readonly hasLeader: boolean;
+  /** Why this node's rqlited cannot be queried. */
+  readonly storeProblem?: string;
+  /** The loss of the other site; absent if that has not responded since the node service started. */
+  readonly loss?: LossWindow;
   /** The time since the local replica was last in sync; null if it has not been since the node service started. */
   readonly outOfSyncMs: number | null;
   /** The start of the newest call in the local replica. */
@@ -36,10 +42,16 @@ export const NODE_SERVICE_CONTRACT = {
   /** Requests the restart of a service, and returns once the request has been picked up. */
   restart: method({ service: string }).returns<{ readonly restarted: string }>(),
   drStatus: method({}).returns<DrStatus>(),
-  /** Raises the epoch on the DR node, once for each `promotionId`. This cannot be undone. */
-  promote: method({ promotionId: text(64), isOverride: boolean }).returns<EpochReport>(),
+  /** Starts a promotion on a DR node, once for each `promotionId`. Only a failback reverses it. */
+  promote: method({
+    promotionId: text(64),
+    isOverride: boolean,
+    isDrill: optional(boolean),
+  }).returns<EpochReport>(),
   /** Moves a promoted DR node to a later phase. */
-  advanceDr: method({ phase: oneOf('serving', 'returning', 'waiting') }).returns<EpochReport>(),
+  advanceDr: method({
+    phase: oneOf('serving', 'returning', 'handingBack', 'waiting'),
+  }).returns<EpochReport>(),
 };
 
 export type NodeServiceContract = typeof NODE_SERVICE_CONTRACT;

@@ -1,10 +1,12 @@
 /** The commands with which the promotion and failback plans change the DR node's phase. Each is safe to repeat. */
 import { rename, writeFile } from 'node:fs/promises';
 import type { Clock } from '../base/clock.js';
+import { describeErrorChain } from '../base/errors.js';
 import type { DrStatus } from '../contracts/node-service.js';
+import type { LossWindow } from '../health/replica-monitor.js';
 import type { RqliteClient } from '../store/rqlite-client.js';
 import type { EpochFile } from './epoch-file.js';
-import type { EpochKeeper } from './epoch-keeper.js';
+import type { EpochKeeper, PeerStatus } from './epoch-keeper.js';
 import type { DrPhase } from './epoch-state.js';
 import { drErrors } from './errors.js';
 import { assertMayFailBack, assertMayPromote, assertIsDrNode } from './preconditions.js';
@@ -14,7 +16,12 @@ export interface DrControlOptions {
   readonly isDrNode: boolean;
   readonly layout: string;
   readonly file: EpochFile;
+  /** Changes the phase in the two-two-one layout, where it is shared through the store. */
+  readonly lease?: Pick<EpochFile, 'update'> | undefined;
   readonly keeper: EpochKeeper;
+  /** The nodes of the other site. */
+  readonly readOtherSite: () => Promise<readonly PeerStatus[]>;
+  readonly measureLoss: () => LossWindow | undefined;
   readonly store: RqliteClient;
   /** firmware-config/paths/site-role-file.ts */
   readonly roleFile: string;
@@ -29,7 +36,7 @@ export class DrControl {
   readonly #options: DrControlOptions;
   #inSyncAtMs: number | undefined;
   #promotingSinceMs: number | undefined;
-  #publishedPhase: DrPhase | undefined;
+  #publishedRole: string | undefined;
   #publishing: Promise<unknown> = Promise.resolve();
 
   constructor(options: DrControlOptions) {
@@ -46,29 +53,40 @@ export class DrControl {
     const nowMs = clock.monotonicMs();
     if (isInSync) this.#inSyncAtMs = nowMs;
     this.#promotingSinceMs = file.state.phase === 'promoting' ? (this.#promotingSinceMs ?? nowMs) : undefined;
+    await this.publishRole();
     if (nowMs - (this.#promotingSinceMs ?? nowMs) >= PROMOTING_MS_MAX) await this.advance('serving');
-    if (this.#publishedPhase !== file.state.phase) await this.publishRole();
   }
 
   /** Tells the DR node's other processes the phase. Their store is closed while it is `promoting`. */
   publishRole(): Promise<void> {
-    const { isDrNode, roleFile, file } = this.#options;
+    const { isDrNode, roleFile } = this.#options;
     const published = this.#publishing.then(async () => {
-      const { phase } = file.state;
       if (!isDrNode) return;
-      await writeFile(`${roleFile}.new`, phase === 'returning' ? 'serving' : phase);
+      const role = await this.#decideRole();
+      if (role === this.#publishedRole) return;
+      await writeFile(`${roleFile}.new`, role);
       await rename(`${roleFile}.new`, roleFile);
-      this.#publishedPhase = phase;
+      this.#publishedRole = role;
     });
     this.#publishing = published.catch(() => undefined);
     return published;
   }
 
+  async #decideRole(): Promise<string> {
+    const { file, readOtherSite } = this.#options;
+    const { phase, isDrill } = file.state;
+    if (phase === 'waiting' || phase === 'promoting') return phase;
+    // A drill becomes a real promotion when the primary site stops responding.
+    const isSiteRunning = isDrill === true && (await readOtherSite()).some(({ report }) => report !== null);
+    return isSiteRunning ? 'drill' : 'serving';
+  }
+
   async status(): Promise<DrStatus> {
-    const { nodeId, isDrNode, layout, keeper, store, readFreeBytes, clock } = this.#options;
+    const { nodeId, isDrNode, layout, keeper, readOtherSite, measureLoss, store, readFreeBytes, clock } =
+      this.#options;
     const [peers, raft, rows, freeBytes] = await Promise.all([
-      keeper.peers(),
-      store.raftStatus(STORE_TIMEOUT_MS).catch(() => undefined),
+      readOtherSite(),
+      store.raftStatus(STORE_TIMEOUT_MS).catch(describeErrorChain),
       store
         .query(
           [
@@ -82,13 +100,16 @@ export class DrControl {
       readFreeBytes(),
     ]);
     const newest = rows[0]?.['newest'];
+    const loss = measureLoss();
     return {
       nodeId,
       isDrNode,
       layout,
       own: keeper.report(),
       peers,
-      hasLeader: raft !== undefined && raft.leaderId !== '',
+      hasLeader: typeof raft !== 'string' && raft.leaderId !== '',
+      ...(typeof raft === 'string' ? { storeProblem: raft } : {}),
+      ...(loss === undefined ? {} : { loss }),
       outOfSyncMs: this.#inSyncAtMs === undefined ? null : Math.round(clock.monotonicMs() - this.#inSyncAtMs),
       newestCallWallMs: typeof newest === 'number' ? newest : null,
       storeBytes: Number(rows[0]?.['bytes'] ?? 0),
@@ -97,12 +118,14 @@ export class DrControl {
   }
 
   /**
-   * Raises the epoch, which fences every node that hears of it. The keeper then recovers the store.
+   * Raises the epoch, which fences every node that hears of it. The keeper then recovers the store. In the two-two-one
+   * layout only the phase changes.
    * @throws The errors of `assertMayPromote`, and DR_EPOCH_FILE.
    */
-  async promote(promotionId: string, isOverride: boolean): Promise<void> {
+  async promote(promotionId: string, isOverride: boolean, isDrill = false): Promise<void> {
+    const { file, lease = file } = this.#options;
     const status = await this.status();
-    await this.#options.file.update((state) => {
+    await lease.update((state) => {
       if (state.promotionId === promotionId) return state;
       assertMayPromote({ ...status, own: { ...status.own, ...state } }, isOverride);
       return {
@@ -113,6 +136,7 @@ export class DrControl {
         isFenced: false,
         replicatedWallMs: Math.min(status.newestCallWallMs ?? 0, status.own.wallMs),
         promotionId,
+        isDrill,
       };
     });
     await this.publishRole();
@@ -123,13 +147,14 @@ export class DrControl {
    * @throws DR_NOT_PROMOTED, and the errors of `assertMayFailBack`.
    */
   async advance(phase: Exclude<DrPhase, 'promoting'>): Promise<void> {
+    const { file, lease = file } = this.#options;
     const status = await this.status();
     assertIsDrNode(status);
-    await this.#options.file.update((state) => {
+    await lease.update((state) => {
       if (state.phase === phase) return state;
       if (state.phase === 'waiting') throw drErrors.DR_NOT_PROMOTED();
       if (phase === 'serving') return state.phase === 'promoting' ? { ...state, phase } : state;
-      assertMayFailBack(status, phase === 'waiting' ? 'voter' : 'replica');
+      assertMayFailBack(status, phase === 'returning' ? 'replica' : 'voter');
       // The restart as an ordinary voter also moves the leadership to the primary site.
       return { ...state, phase, storeMode: phase === 'waiting' ? 'voter' : state.storeMode };
     });

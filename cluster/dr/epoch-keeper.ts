@@ -42,7 +42,7 @@ export interface PeerStatus {
   readonly report: EpochReport | null;
 }
 
-const POLL_INTERVAL_MS = 2000;
+const POLL_INTERVAL_MS = 1500;
 /** Long enough that one lost query does not make a peer look dead. */
 const SILENCE_MS = 6000;
 const WORK_INTERVAL_MS = 500;
@@ -66,9 +66,9 @@ export class EpochKeeper {
 
   start(): void {
     const { topology } = this.#options;
-    const poll = (): Promise<unknown> => Promise.all(topology.peers.map((peer) => this.query(peer)));
-    this.#firstPoll = poll();
-    void this.#repeat(POLL_INTERVAL_MS, poll);
+    this.#firstPoll = Promise.all(topology.peers.map((peer) => this.query(peer)));
+    // Each peer has its own loop, so that a dead one does not make the others look silent.
+    for (const peer of topology.peers) void this.#repeat(POLL_INTERVAL_MS, () => this.query(peer));
     void this.#repeat(WORK_INTERVAL_MS, () => this.#work());
   }
 

@@ -4,15 +4,24 @@
  * The epoch counts promotions. Each epoch has its own Raft port and node IDs, so rqlited processes of different epochs
  * cannot reach each other.
  *
- *     DR node:      waiting ──► promoting ──► serving ──► returning ──► waiting
- *       its store:  voter       sole          sole        sole          voter
+ *     DR node:      waiting ──► promoting ──► serving ──► returning ──► handingBack ──► waiting
+ *       its store:  voter       sole          sole        sole          sole            voter
  *
- *     other nodes:  voter ──higher epoch──► salvage ──merged──► replica ──DR returning or waiting──► voter
+ *     other nodes:  voter ──higher epoch──► salvage ──merged──► replica ──failback──► voter
  */
 import { epochPorts, salvagePorts } from '../base/epoch-ports.js';
 
-/** - promoting: the old site is fenced and the store is being recovered. - returning: the voters are being restored. */
-export type DrPhase = 'waiting' | 'promoting' | 'serving' | 'returning';
+/**
+ * - promoting: the old site may no longer write, and the store is being recovered.
+ * - returning: the voters are being restored.
+ * - handingBack: the fence is lifted. The DR site accepts calls until the primary site does.
+ */
+export type DrPhase = 'waiting' | 'promoting' | 'serving' | 'returning' | 'handingBack';
+
+/** Whether the primary site may serve the hospital while the DR site is in this phase. */
+export function isPrimarySiteActive(phase: DrPhase): boolean {
+  return phase === 'waiting' || phase === 'handingBack';
+}
 
 /**
  * - sole: recovered from this node's replica as the only voter.
@@ -47,6 +56,8 @@ export interface EpochState {
   readonly replicatedWallMs: number;
   /** The operation that promoted this node. */
   readonly promotionId?: string;
+  /** That promotion is a drill, so the primary site keeps its calls and callbacks. */
+  readonly isDrill?: boolean;
   readonly salvage?: SalvageReport;
 }
 
@@ -71,7 +82,7 @@ export interface EpochReport extends EpochState {
 /** Returns the state of a node that has heard from another node. */
 export function decideAfterReport(own: EpochState, other: EpochState, isFromDrNode: boolean): EpochState {
   if (other.epoch < own.epoch) return own;
-  const isFenced = isFromDrNode ? other.phase !== 'waiting' : own.isFenced;
+  const isFenced = isFromDrNode ? !isPrimarySiteActive(other.phase) : own.isFenced;
   if (other.epoch > own.epoch) {
     const isNext = other.epoch === own.epoch + 1 && own.storeMode !== 'salvage';
     return {
@@ -85,7 +96,7 @@ export function decideAfterReport(own: EpochState, other: EpochState, isFromDrNo
   }
   // The DR node itself, when it has been rebuilt, follows the voters of the primary site.
   const mayVote = isFromDrNode
-    ? other.phase === 'returning' || other.phase === 'waiting'
+    ? other.phase === 'returning' || !isFenced
     : other.storeMode === 'voter' && !other.isFenced;
   const storeMode = own.storeMode === 'replica' && mayVote ? 'voter' : own.storeMode;
   return storeMode === own.storeMode && isFenced === own.isFenced ? own : { ...own, isFenced, storeMode };

@@ -7,23 +7,26 @@ const MIB = 1024 * 1024;
 /** Recovery writes a working copy of the database and a snapshot of it. */
 const STORE_COPIES = 2;
 const SPARE_BYTES = 32 * MIB;
+const CLOCK_TOLERANCE_MS = 30_000;
 
 /** @throws DR_WRONG_NODE, DR_LAYOUT_UNSUPPORTED */
 export function assertIsDrNode({ nodeId, isDrNode, layout }: DrStatus): void {
-  if (layout !== 'pair+dr') throw drErrors.DR_LAYOUT_UNSUPPORTED({ layout });
+  if (layout !== 'pair+dr' && layout !== 'two-two-one') throw drErrors.DR_LAYOUT_UNSUPPORTED({ layout });
   if (!isDrNode) throw drErrors.DR_WRONG_NODE({ node: nodeId });
 }
 
 /**
  * A failback that has lost its quorum may be replaced by a new promotion.
- * @throws DR_ALREADY_PROMOTED, DR_DISK_FULL, DR_SITE_ANSWERS, and the errors of `assertIsDrNode`.
+ * @throws DR_ALREADY_PROMOTED, DR_DISK_FULL, DR_NO_QUORUM, DR_SITE_ANSWERS, and the errors of `assertIsDrNode`.
  */
 export function assertMayPromote(status: DrStatus, isOverride: boolean): void {
   const { own, peers, hasLeader, storeBytes, freeBytes } = status;
   assertIsDrNode(status);
-  if (own.phase !== 'waiting' && (own.phase !== 'returning' || hasLeader))
-    throw drErrors.DR_ALREADY_PROMOTED({ epoch: own.epoch });
-  const neededBytes = STORE_COPIES * storeBytes + SPARE_BYTES;
+  const isAutomatic = status.layout === 'two-two-one';
+  const isFailbackBroken = !isAutomatic && !hasLeader && ['returning', 'handingBack'].includes(own.phase);
+  if (own.phase !== 'waiting' && !isFailbackBroken) throw drErrors.DR_ALREADY_PROMOTED();
+  if (isAutomatic && !hasLeader) throw drErrors.DR_NO_QUORUM({});
+  const neededBytes = (isAutomatic ? 0 : STORE_COPIES * storeBytes) + SPARE_BYTES;
   if (freeBytes < neededBytes)
     throw drErrors.DR_DISK_FULL({
       freeMib: Math.floor(freeBytes / MIB),
@@ -31,7 +34,7 @@ export function assertMayPromote(status: DrStatus, isOverride: boolean): void {
     });
   const evidence = [
     ...peers.filter(({ report }) => report !== null).map(({ nodeId }) => `node ${nodeId} is running`),
-    ...(hasLeader ? ['the store has a quorum'] : []),
+    ...(hasLeader && !isAutomatic ? ['the store has a quorum'] : []),
   ];
   if (evidence.length > 0 && !isOverride) throw drErrors.DR_SITE_ANSWERS({ evidence: evidence.join(', ') });
 }
@@ -42,6 +45,8 @@ export type RejoinState = 'silent' | 'outdated' | 'merging' | 'catchingUp' | 're
 export function decideRejoinState({ report }: PeerStatus, epoch: number): RejoinState {
   if (report === null) return 'silent';
   if (report.epoch !== epoch) return 'outdated';
+  // No node reports on its store in the first epoch.
+  if (epoch === 0) return 'voter';
   if (report.storeMode === 'salvage') return 'merging';
   if (!report.isStoreReady) return 'catchingUp';
   return report.storeMode === 'replica' ? 'replica' : 'voter';
@@ -68,4 +73,13 @@ export function assertMayFailBack(status: DrStatus, needed: 'replica' | 'voter')
     const problem = peer.report?.problem ?? PROBLEMS[state];
     throw drErrors.DR_NODE_NOT_REJOINED({ node: peer.nodeId, problem });
   }
+}
+
+/** Compares the DR node's clock with the last ones that it saw, and with the newest call. Returns 0 if it seems right. */
+export function decideClockErrorMs({ own, peers, newestCallWallMs }: DrStatus): number {
+  const errorMs = Math.max(
+    (newestCallWallMs ?? 0) - own.wallMs,
+    ...peers.map(({ clockAheadMs }) => Math.abs(clockAheadMs)),
+  );
+  return errorMs > CLOCK_TOLERANCE_MS ? errorMs : 0;
 }

@@ -39,7 +39,14 @@ export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
 };
 
 /** These tables describe the present, so their outdated rows are of no use. */
-const IGNORED = ['schema_version', 'panel_nodes', 'seat_logins', 'replica_samples', 'replica_checks'];
+const IGNORED = [
+  'schema_version',
+  'site_lease',
+  'panel_nodes',
+  'seat_logins',
+  'replica_samples',
+  'replica_checks',
+];
 
 /** How far before the last replicated call the history tables are compared. Older rows had reached the DR site. */
 const MARGIN_MS = 7 * 24 * 3_600_000;

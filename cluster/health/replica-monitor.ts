@@ -25,6 +25,14 @@ export interface WatchedReplica {
   readonly store: { raftStatus(deadlineMs: number): Promise<RaftStatus> };
 }
 
+/** What was measured about the loss of some nodes. */
+export interface LossWindow {
+  /** Since the last of those nodes responded. */
+  readonly respondedMs: number;
+  /** An upper bound: from the last moment at which the replica had every write, to the first poll that they all missed. */
+  readonly rpoMs: number | null;
+}
+
 const POLL_INTERVAL_MS = 1000;
 /** Allows for a TLS handshake and a retransmission on the WAN. */
 const DEADLINE_MS = 2000;
@@ -36,8 +44,12 @@ export class ReplicaMonitor {
   readonly #replicas: readonly WatchedReplica[];
   readonly #clock: Clock;
   readonly #answers = new Map<string, RaftStatus & { readonly atMs: number }>();
-  /** When the leader was first seen at each index, oldest first. */
-  #heads: { readonly index: number; readonly atMs: number }[] = [];
+  /** When the leader was first seen at each index, oldest first, and when it had last been seen at a lower one. */
+  #heads: { readonly index: number; readonly atMs: number; readonly afterMs: number | undefined }[] = [];
+  /** The start of the last poll that a leader answered. */
+  #leaderAskedMs: number | undefined;
+  /** The start of the first poll that each store has missed since its last answer. */
+  readonly #missedMs = new Map<string, number>();
 
   constructor(replicas: readonly WatchedReplica[], clock: Clock) {
     this.#replicas = replicas;
@@ -60,6 +72,24 @@ export class ReplicaMonitor {
     }));
   }
 
+  /**
+   * Measures what a replica lacks of the writes of other nodes. If one of them still responds, the loss is taken to be now.
+   * @returns Undefined if none of them has responded since this process started.
+   */
+  measureLoss(replicaId: string, lostIds: readonly string[]): LossWindow | undefined {
+    const nowMs = this.#clock.monotonicMs();
+    const known = [...this.#answers].filter(([id]) => lostIds.includes(id));
+    if (known.length === 0) return undefined;
+    const lostMs = Math.max(...known.map(([id]) => this.#missedMs.get(id) ?? nowMs));
+    const applied = this.#answers.get(replicaId)?.appliedIndex ?? -1;
+    const missing = this.#heads.find(({ index }) => index > applied);
+    const completeMs = missing === undefined ? this.#leaderAskedMs : missing.afterMs;
+    return {
+      respondedMs: Math.round(nowMs - Math.max(...known.map(([, { atMs }]) => atMs))),
+      rpoMs: completeMs === undefined ? null : Math.max(0, Math.round(lostMs - completeMs)),
+    };
+  }
+
   /** Polls each store independently, for the life of the process. */
   start(): void {
     for (const replica of this.#replicas) void this.#pollLoop(replica);
@@ -67,10 +97,16 @@ export class ReplicaMonitor {
 
   async #pollLoop({ id, store }: WatchedReplica): Promise<void> {
     for (;;) {
+      const askedMs = this.#clock.monotonicMs();
       const status = await store.raftStatus(DEADLINE_MS).catch(() => undefined);
       const atMs = this.#clock.monotonicMs();
       if (status !== undefined) this.#answers.set(id, { ...status, atMs });
-      if (status?.state === 'Leader') this.#noteHead(status.appliedIndex, atMs);
+      if (status !== undefined) this.#missedMs.delete(id);
+      else if (!this.#missedMs.has(id)) this.#missedMs.set(id, askedMs);
+      if (status?.state === 'Leader') {
+        this.#noteHead(status.appliedIndex, atMs);
+        this.#leaderAskedMs = askedMs;
+      }
       await this.#clock.sleep(POLL_INTERVAL_MS);
     }
   }
@@ -78,7 +114,7 @@ export class ReplicaMonitor {
   #noteHead(index: number, atMs: number): void {
     // A promotion or a restore can start the log again at a lower index.
     this.#heads = this.#heads.filter((head) => head.index <= index);
-    if (this.#heads.at(-1)?.index !== index) this.#heads.push({ index, atMs });
+    if (this.#heads.at(-1)?.index !== index) this.#heads.push({ index, atMs, afterMs: this.#leaderAskedMs });
     if (this.#heads.length <= HEADS_MAX) return;
     // Keep the head that dates each replica's lag, however long that replica has been away.
     const dating = [...this.#answers.values()].map(({ appliedIndex }) =>

@@ -6,7 +6,8 @@
  *
  * - Island (isolated): no source that stayed up has confirmed that the DR site did not take over meanwhile. The node
  *   serves emergency calls, internal calls and calls from carriers that need no registration. It neither writes to the
- *   store nor registers with carriers.
+ *   store nor registers with carriers. A running node is also isolated while the DR site is being promoted, or may be
+ *   (rule 24).
  * - Full: the partner kept running, the DR site reports that it is not serving, or two operators have confirmed that it
  *   is not.
  * - Fenced: the DR site has reported that it serves the hospital. As when isolated, but new calls from carriers are
@@ -17,8 +18,8 @@
  */
 export type SiteRole = 'full' | 'isolated' | 'fenced';
 
-/** The role that a DR site reports: on standby, or promoted and serving the hospital. */
-export type DrRole = 'waiting' | 'serving';
+/** The role of a DR site: on standby, being promoted but not yet accepting calls, or serving the hospital. */
+export type DrRole = 'waiting' | 'promoting' | 'serving';
 
 export interface SiteRoleView {
   /** The current role. A node is isolated when it boots. */
@@ -37,6 +38,7 @@ export function decideSiteRole(view: SiteRoleView): SiteRole {
   const { before, hasDrSite, isPartnerFull, drSite, isConfirmed } = view;
   // The DR site's own report overrides the partner and the operators, who may not know of the promotion.
   if (drSite === 'serving') return 'fenced';
+  if (drSite === 'promoting') return before === 'fenced' ? 'fenced' : 'isolated';
   if (drSite === 'waiting' || isConfirmed || !hasDrSite) return 'full';
   return before === 'isolated' && isPartnerFull ? 'full' : before;
 }

@@ -6,7 +6,7 @@ import { createHmac } from 'node:crypto';
 import { connect, createServer, type ConnectionOptions } from 'node:tls';
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
-import { FIRST_EPOCH, type EpochReport } from '../dr/epoch-state.js';
+import { FIRST_EPOCH, isPrimarySiteActive, type EpochReport } from '../dr/epoch-state.js';
 import { LINK_TLS } from '../node-link/node-link.js';
 import type { DrRole } from './decide-site-role.js';
 
@@ -19,7 +19,8 @@ export interface DrQueryOptions {
   readonly log: Log;
 }
 
-const QUERY_TIMEOUT_MS = 1000;
+/** A query takes four round trips, and a WAN may lose a packet. */
+const QUERY_TIMEOUT_MS = 2000;
 const LISTEN_RETRY_MS = 1000;
 const LENGTH_MAX = 65_536;
 
@@ -28,7 +29,8 @@ function keyOf(siteKey: string): Buffer {
 }
 
 export function drRoleOf({ phase }: Pick<EpochReport, 'phase'>): DrRole {
-  return phase === 'waiting' ? 'waiting' : 'serving';
+  if (phase === 'promoting') return phase;
+  return isPrimarySiteActive(phase) ? 'waiting' : 'serving';
 }
 
 /** A release that predates epochs sends only `siteRole`. */
@@ -55,7 +57,8 @@ export function serveDrQueries(options: DrQueryOptions, readReport: () => EpochR
   server.on('secureConnection', (socket) => {
     socket.on('error', () => socket.destroy());
     const report = readReport();
-    socket.end(`${JSON.stringify({ siteRole: drRoleOf(report), report })}\n`);
+    const siteRole = isPrimarySiteActive(report.phase) ? 'waiting' : 'serving';
+    socket.end(`${JSON.stringify({ siteRole, report })}\n`);
   });
   server.on('tlsClientError', (error) => {
     log.debug({ err: error }, 'rejected a DR status query');
@@ -75,7 +78,7 @@ export function serveDrQueries(options: DrQueryOptions, readReport: () => EpochR
 
 /**
  * Queries another node.
- * @returns Undefined if no authenticated response arrives within a second.
+ * @returns Undefined if no authenticated response arrives within two seconds.
  */
 export function queryNode(
   { own, port, siteKey, clock }: DrQueryOptions,

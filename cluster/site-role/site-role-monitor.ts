@@ -19,6 +19,8 @@ export interface SiteRoleMonitorOptions {
   readonly isPartnerFull: () => boolean;
   /** Never rejects. */
   readonly queryDrSite: () => Promise<DrRole | undefined>;
+  /** Replaces the intervals that suit a query over the WAN. */
+  readonly pollIntervalMs?: number;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -31,6 +33,9 @@ const POLL_INTERVAL_MS: Readonly<Record<SiteRole, number>> = { isolated: 500, fe
  * The panel's alarm has the same delay.
  */
 const STARTING_MS = 10_000;
+
+/** A node accepts calls for this long after the DR site has begun to, because the carrier must first learn of that. */
+const OVERLAP_MS = 4000;
 
 const LOG_MESSAGES: Readonly<Record<SiteRole, string>> = {
   full: 'this node is fully operational',
@@ -46,7 +51,7 @@ const LOG_MESSAGES: Readonly<Record<SiteRole, string>> = {
 export function findSiteRole(file: string): SiteRole | undefined {
   try {
     const text = readFileSync(file, 'utf8');
-    if (text === 'serving' || text === 'waiting') return 'full';
+    if (text === 'serving' || text === 'drill' || text === 'waiting') return 'full';
     return text === 'full' || text === 'fenced' ? text : 'isolated';
   } catch {
     return undefined;
@@ -58,10 +63,19 @@ export function findSiteRole(file: string): SiteRole | undefined {
  * its phase. It changes while processes run, in both directions, so read it each time.
  */
 export function isDrServing(file: string): boolean {
+  return ['serving', 'drill'].includes(readRoleText(file));
+}
+
+/** Returns whether this DR node serves in a drill, during which the primary site keeps its calls and callbacks. */
+export function isDrDrill(file: string): boolean {
+  return readRoleText(file) === 'drill';
+}
+
+function readRoleText(file: string): string {
   try {
-    return readFileSync(file, 'utf8') === 'serving';
+    return readFileSync(file, 'utf8');
   } catch {
-    return false;
+    return '';
   }
 }
 
@@ -79,6 +93,7 @@ export class SiteRoleMonitor {
   #published: SiteRole | undefined;
   #isConfirmed = false;
   #hasHeardOfPromotion = false;
+  #overlapEndMs = 0;
   readonly #stopping = new AbortController();
   #waking = new AbortController();
 
@@ -120,18 +135,23 @@ export class SiteRoleMonitor {
     this.#waking.abort();
   }
 
-  #decide(drSite: DrRole | undefined): void {
-    const { hasDrSite, isPartnerFull } = this.#options;
+  #decide(answer: DrRole | undefined): void {
+    const { hasDrSite, isPartnerFull, clock } = this.#options;
+    const nowMs = clock.monotonicMs();
+    const drSite = answer ?? (this.#hasHeardOfPromotion ? 'serving' : undefined);
+    if (drSite === 'promoting' || (drSite === 'serving' && this.#role === 'full'))
+      this.#overlapEndMs = nowMs + OVERLAP_MS;
+    const isOverlap = drSite === 'serving' && nowMs < this.#overlapEndMs;
     const view = {
       before: this.#role,
       hasDrSite,
-      drSite: drSite ?? (this.#hasHeardOfPromotion ? ('serving' as const) : undefined),
+      drSite: isOverlap ? ('promoting' as const) : drSite,
       isPartnerFull: isPartnerFull(),
       isConfirmed: this.#isConfirmed,
     };
     this.#role = decideSiteRole(view);
     this.#isConfirmed = false;
-    this.#hasHeardOfPromotion = false;
+    this.#hasHeardOfPromotion = isOverlap || (this.#hasHeardOfPromotion && drSite === 'promoting');
     if (this.#role === 'full') this.#isolatedSinceWallMs = null;
     else this.#isolatedSinceWallMs ??= this.#options.clock.wallMs();
   }
@@ -151,7 +171,7 @@ export class SiteRoleMonitor {
         log[siteRole === 'full' ? 'info' : 'error']({}, LOG_MESSAGES[siteRole]);
         logged = siteRole;
       }
-      const intervalMs = POLL_INTERVAL_MS[this.#published ?? 'isolated'];
+      const intervalMs = this.#options.pollIntervalMs ?? POLL_INTERVAL_MS[this.#published ?? 'isolated'];
       await clock.sleep(intervalMs, this.#waking.signal).catch(() => undefined);
     }
   }

@@ -347,6 +347,18 @@ const BACKUPS = [
   'CREATE TABLE backup_settings (name TEXT NOT NULL PRIMARY KEY, value TEXT NOT NULL)',
 ];
 
+/** One row, which only the two-two-one layout uses (cluster/dr/site-lease.ts). */
+const SITE_LEASE = [
+  `CREATE TABLE site_lease (
+  id INTEGER PRIMARY KEY CHECK (id = 1),
+  renewals INTEGER NOT NULL,
+  phase TEXT NOT NULL,
+  promotion_id TEXT NOT NULL,
+  is_drill INTEGER NOT NULL
+)`,
+  "INSERT INTO site_lease VALUES (1, 0, 'waiting', '', 0)",
+];
+
 export const MIGRATIONS: readonly Migration[] = [
   {
     version: 1,
@@ -390,6 +402,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 10, statements: FIELD_ENCRYPTION },
   { version: 11, statements: MONITORING },
   { version: 12, statements: BACKUPS },
+  { version: 13, statements: SITE_LEASE },
 ];
 
 const SCHEMA_VERSION =

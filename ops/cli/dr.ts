@@ -1,4 +1,4 @@
-/** `wardline promote` and `wardline failback`, for root on the DR node. */
+/** `wardline promote`, `wardline failback` and `wardline full-site-drill`, for root on the DR node. */
 import type { Command } from 'commander';
 import type { DrAction, DrContract } from '../dr/contract.js';
 import { addPanelCommand, followOperation, panelClient, type PanelOptions } from './panel.js';
@@ -33,4 +33,9 @@ export function addDrCommands(program: Command): void {
   addDrCommand(program, 'failback', 'Return the service to the primary site. Run it on the DR node.').action(
     (options: DrOptions) => start('failback', options),
   );
+  addDrCommand(
+    program,
+    'full-site-drill',
+    'Promote the DR site and fail back, as a drill. Run it on the DR node.',
+  ).action((options: DrOptions) => start('fullSite', options));
 }

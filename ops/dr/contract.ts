@@ -2,7 +2,7 @@
 import { method } from '../../cluster/contracts/contract.js';
 import { array, oneOf, optional, text } from '../../cluster/contracts/params.js';
 
-export type DrAction = 'promote' | 'promoteOverride' | 'failback';
+export type DrAction = 'promote' | 'promoteOverride' | 'failback' | 'fullSite';
 
 export const DR_CONTRACT = {
   /**
@@ -10,7 +10,7 @@ export const DR_CONTRACT = {
    * `actor` is the approver's account, if another node's panel has taken the approval.
    */
   startDrOperation: method({
-    action: oneOf<DrAction>('promote', 'promoteOverride', 'failback'),
+    action: oneOf<DrAction>('promote', 'promoteOverride', 'failback', 'fullSite'),
     participants: array(text(200)),
     actor: optional(text(200)),
   }).returns<{ readonly operationId: string }>(),

@@ -11,6 +11,8 @@ export interface SiteNodeState {
   /** Call control, the SIP engine and the media relay respond. */
   readonly canServe: boolean;
   readonly isIsolated: boolean;
+  /** It responds and is not fenced. */
+  readonly takesCalls: boolean;
   /** Records in the journal that the store does not have yet. */
   readonly backlog: number;
 }
@@ -20,6 +22,8 @@ export interface DrServices {
   readonly node: Client<NodeServiceContract>;
   readonly calls: Client<CallControlContract>;
   readonly readSiteNodes: () => readonly SiteNodeState[];
+  /** The layout is two-two-one, whose store needs no recovery. */
+  readonly isAutomatic?: boolean;
   readonly clock: Clock;
 }
 
@@ -28,11 +32,28 @@ const RETRY_INTERVAL_MS = 200;
 const LAST_ATTEMPT_MS = 15_000;
 
 /**
- * Returns a step that repeats its attempt while that fails with a retryable error, for example because a process is
- * restarting. After `patienceMs` it fails with the last error.
+ * Repeats an attempt while it fails with a retryable error, for example because a process is restarting.
+ * @throws The last error, after `patienceMs`.
  */
-export function retryingStep(
+export async function retry<T>(
   { clock }: DrServices,
+  patienceMs: number,
+  signal: AbortSignal,
+  attempt: () => Promise<T>,
+): Promise<T> {
+  const endMs = clock.monotonicMs() + patienceMs;
+  for (;;) {
+    try {
+      return await attempt();
+    } catch (error) {
+      if (!isOperatingError(error) || !error.retryable || clock.monotonicMs() >= endMs) throw error;
+    }
+    await clock.sleep(RETRY_INTERVAL_MS, signal);
+  }
+}
+
+export function retryingStep(
+  services: DrServices,
   id: string,
   patienceMs: number,
   attempt: (context: StepContext) => Promise<Findings>,
@@ -40,16 +61,6 @@ export function retryingStep(
   return {
     id,
     deadlineMs: patienceMs + LAST_ATTEMPT_MS,
-    run: async (context) => {
-      const endMs = clock.monotonicMs() + patienceMs;
-      for (;;) {
-        try {
-          return await attempt(context);
-        } catch (error) {
-          if (!isOperatingError(error) || !error.retryable || clock.monotonicMs() >= endMs) throw error;
-        }
-        await clock.sleep(RETRY_INTERVAL_MS, context.signal);
-      }
-    },
+    run: (context) => retry(services, patienceMs, context.signal, () => attempt(context)),
   };
 }

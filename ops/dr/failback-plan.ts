@@ -1,12 +1,12 @@
 /**
- * The plan that returns the service to the primary site. It runs on the DR node. The old nodes have merged their records
+ * The plan that returns the service to the primary site. It runs on the DR node. In pair+dr, the old nodes have merged their records
  * and rejoined as non-voters by themselves (cluster/dr/epoch-keeper.ts).
  */
 import type { DrStatus } from '../../cluster/contracts/node-service.js';
 import { drErrors } from '../../cluster/dr/errors.js';
 import { assertMayFailBack } from '../../cluster/dr/preconditions.js';
 import type { Findings, Plan, Step } from '../runner/plan.js';
-import { retryingStep, type DrServices, type SiteNodeState } from './dr-steps.js';
+import { retry, retryingStep, type DrServices, type SiteNodeState } from './dr-steps.js';
 
 /** How long the plan waits for the calls at the DR site. They continue afterwards too. */
 const LAST_CALLS_MS = 300_000;
@@ -34,14 +34,15 @@ function describeSalvage({ peers }: DrStatus): Findings {
   };
 }
 
-function waitForLastCalls({ calls, clock }: DrServices): Step {
+function waitForLastCalls(services: DrServices): Step {
+  const { calls, clock } = services;
   return {
     id: 'finishDrCalls',
     deadlineMs: LAST_CALLS_MS + 15_000,
     run: async ({ signal }) => {
       const endMs = clock.monotonicMs() + LAST_CALLS_MS;
       for (;;) {
-        const status = await calls('drStatus');
+        const status = await retry(services, 10_000, signal, () => calls('drStatus'));
         if (status.calls === 0 || clock.monotonicMs() >= endMs) return { remainingDrCalls: status.calls };
         await clock.sleep(1000, signal);
       }
@@ -49,34 +50,41 @@ function waitForLastCalls({ calls, clock }: DrServices): Step {
   };
 }
 
-function failbackSteps(services: DrServices): readonly Step[] {
-  const { node, calls } = services;
+/** @param rejoinMs How long to wait for the old nodes. */
+export function failbackSteps(services: DrServices, rejoinMs = 20_000): readonly Step[] {
+  const { node, calls, isAutomatic } = services;
+  const restoreVoters: Step = {
+    ...retryingStep(services, 'restoreVoters', 90_000, async () => {
+      // A failback that is started again may already be past this phase.
+      if ((await node('drStatus')).own.phase === 'serving') await node('advanceDr', { phase: 'returning' });
+      assertMayFailBack(await node('drStatus'), 'voter');
+      return {};
+    }),
+    isPointOfNoReturn: true,
+  };
   return [
-    retryingStep(services, 'checkRejoined', 20_000, async () => {
+    retryingStep(services, 'checkRejoined', rejoinMs, async () => {
       const status = await node('drStatus');
       assertMayFailBack(status, 'replica');
       assertEvery(services, ({ canServe }) => canServe, 'its call handling is not running');
-      return describeSalvage(status);
+      return isAutomatic === true ? {} : describeSalvage(status);
     }),
+    ...(isAutomatic === true ? [] : [restoreVoters]),
     {
-      ...retryingStep(services, 'restoreVoters', 90_000, async () => {
-        await node('advanceDr', { phase: 'returning' });
-        assertMayFailBack(await node('drStatus'), 'voter');
+      ...retryingStep(services, 'handBack', 60_000, async () => {
+        await node('advanceDr', { phase: 'handingBack' });
+        assertEvery(services, ({ isIsolated }) => !isIsolated, 'it is still fenced');
         return {};
       }),
       isPointOfNoReturn: true,
     },
-    retryingStep(services, 'handBack', 60_000, async () => {
-      await node('advanceDr', { phase: 'waiting' });
-      assertEvery(services, ({ isIsolated }) => !isIsolated, 'it is still fenced');
-      return {};
-    }),
     {
       ...retryingStep(services, 'returnToStandby', 60_000, async () => {
+        const { epoch, isStoreReady } = await node('advanceDr', { phase: 'waiting' });
         const { registeredTrunkIds } = await calls('drStatus');
         if (registeredTrunkIds.length > 0)
           throw drErrors.DR_NOT_READY({ what: registeredTrunkIds.join(', ') });
-        if (!(await node('drStatus')).own.isStoreReady) throw drErrors.DR_NOT_READY({ what: 'rqlited' });
+        if (epoch > 0 && !isStoreReady) throw drErrors.DR_NOT_READY({ what: 'rqlited' });
         return {};
       }),
       continuesOnFailure: true,

@@ -1,18 +1,34 @@
-/** The plan that makes the DR site serve the hospital. It runs on the DR node and needs no quorum. */
+/** The plan that makes the DR site serve the hospital. It runs on the DR node, and in pair+dr needs no quorum. */
+import type { DrStatus } from '../../cluster/contracts/node-service.js';
 import { drErrors } from '../../cluster/dr/errors.js';
-import { assertMayPromote } from '../../cluster/dr/preconditions.js';
+import { assertMayPromote, decideClockErrorMs } from '../../cluster/dr/preconditions.js';
+import { LEASE_MS } from '../../cluster/dr/site-lease.js';
 import type { Findings, Plan, Step, StepContext } from '../runner/plan.js';
 import { retryingStep, type DrServices } from './dr-steps.js';
 
-async function recordEvidence({ node }: DrServices, isOverride: boolean): Promise<Findings> {
-  const status = await node('drStatus');
-  assertMayPromote(status, isOverride);
-  const { own, outOfSyncMs, newestCallWallMs } = status;
+interface Promotion {
+  /** Promotes although the primary site responds. */
+  readonly isOverride: boolean;
+  readonly isDrill?: boolean;
+}
+
+/** A figure that was not measured is left out. */
+function describeEvidence(status: DrStatus): Findings {
+  const { own, loss, outOfSyncMs, newestCallWallMs } = status;
+  const clockErrorMs = decideClockErrorMs(status);
   return {
-    ...(isOverride ? { isOverride } : {}),
+    ...(loss === undefined ? {} : { lastResponseWallMs: own.wallMs - loss.respondedMs }),
+    ...(typeof loss?.rpoMs === 'number' ? { rpoMs: loss.rpoMs } : {}),
     ...(outOfSyncMs === null ? {} : { lastSyncWallMs: own.wallMs - outOfSyncMs }),
     ...(newestCallWallMs === null ? {} : { newestCallWallMs }),
+    ...(clockErrorMs === 0 ? {} : { clockErrorMs }),
   };
+}
+
+async function recordEvidence({ node }: DrServices, { isOverride }: Promotion): Promise<Findings> {
+  const status = await node('drStatus');
+  assertMayPromote(status, isOverride);
+  return { ...(isOverride ? { isOverride } : {}), ...describeEvidence(status) };
 }
 
 async function checkTrunks({ calls }: DrServices): Promise<Findings> {
@@ -31,35 +47,25 @@ async function checkTrunks({ calls }: DrServices): Promise<Findings> {
   );
 }
 
-async function placeTestCall({ calls, clock }: DrServices, { findings }: StepContext): Promise<Findings> {
+async function placeTestCall(services: DrServices, { findings }: StepContext): Promise<Findings> {
+  const { calls, readSiteNodes, clock } = services;
+  // The carrier would return the call to such a node, where it would ring an agent.
+  const unfenced = readSiteNodes().find(({ takesCalls }) => takesCalls);
+  if (unfenced !== undefined) throw drErrors.DR_NODE_NOT_FENCED({ node: unfenced.nodeId });
   const { number, trunkId, outcome } = await calls('runSiteTestCall', {});
   if (outcome !== 'ok') throw drErrors.DR_TEST_CALL_FAILED({ number, trunk: trunkId, outcome });
   const { seatsReady } = await calls('drStatus');
-  const lostWallMs = findings['recordEvidence']?.['lastSyncWallMs'];
-  const rto = typeof lostWallMs === 'number' ? { rtoMs: Math.round(clock.wallMs() - lostWallMs) } : {};
+  const { lastResponseWallMs, clockErrorMs } = findings['recordEvidence'] ?? {};
+  // A wrong clock may have been corrected in the meantime.
+  const isMeasured = typeof lastResponseWallMs === 'number' && clockErrorMs === undefined;
+  const rto = isMeasured ? { rtoMs: Math.round(clock.wallMs() - lastResponseWallMs) } : {};
   return { testedNumber: number, seatsReady, ...rto };
 }
 
-function promotionSteps(services: DrServices, isOverride: boolean): readonly Step[] {
+/** The steps from the opening of call handling onwards. */
+function openingSteps(services: DrServices): readonly Step[] {
   const { node, calls } = services;
   return [
-    { id: 'recordEvidence', deadlineMs: 15_000, run: () => recordEvidence(services, isOverride) },
-    {
-      ...retryingStep(services, 'fenceSite', 20_000, async ({ operationId }) => {
-        const { epoch } = await node('promote', { promotionId: operationId, isOverride });
-        return { epoch };
-      }),
-      isPointOfNoReturn: true,
-    },
-    {
-      ...retryingStep(services, 'recoverStore', 30_000, async () => {
-        const { own } = await node('drStatus');
-        if (!own.isStoreReady) throw drErrors.DR_NOT_READY({ what: 'rqlited' });
-        return {};
-      }),
-      // Calls never wait for the store. The node service keeps recovering it.
-      continuesOnFailure: true,
-    },
     retryingStep(services, 'openCalls', 60_000, async () => {
       await node('advanceDr', { phase: 'serving' });
       if (!(await calls('drStatus')).isServing) throw drErrors.DR_NOT_READY({ what: 'calls' });
@@ -69,15 +75,51 @@ function promotionSteps(services: DrServices, isOverride: boolean): readonly Ste
       ...retryingStep(services, 'registerTrunks', 30_000, () => checkTrunks(services)),
       continuesOnFailure: true,
     },
-    retryingStep(services, 'placeSiteTestCall', 15_000, (context) => placeTestCall(services, context)),
+    retryingStep(services, 'placeSiteTestCall', 30_000, (context) => placeTestCall(services, context)),
+  ];
+}
+
+export function promotionSteps(services: DrServices, promotion: Promotion): readonly Step[] {
+  const { node, isAutomatic } = services;
+  const recoverStore: Step = {
+    ...retryingStep(services, 'recoverStore', 20_000, async () => {
+      const { own, storeProblem = own.problem ?? 'it has no leader yet' } = await node('drStatus');
+      if (!own.isStoreReady) throw drErrors.DR_STORE_NOT_READY({ problem: storeProblem });
+      return {};
+    }),
+    // Calls never wait long for the store. The node service keeps recovering it.
+    continuesOnFailure: true,
+  };
+  return [
+    { id: 'recordEvidence', deadlineMs: 15_000, run: () => recordEvidence(services, promotion) },
+    {
+      ...retryingStep(services, 'fenceSite', 20_000, async ({ operationId }) => {
+        const { epoch } = await node('promote', { promotionId: operationId, ...promotion });
+        return isAutomatic === true ? {} : { epoch };
+      }),
+      isPointOfNoReturn: true,
+    },
+    ...(isAutomatic === true ? [] : [recoverStore]),
+    ...openingSteps(services),
   ];
 }
 
 /** The parameter `isOverride: 'true'` promotes although the primary site responds. */
 export function promotionPlan(services: DrServices): Plan {
   return {
-    steps: (params) => promotionSteps(services, params['isOverride'] === 'true'),
+    steps: (params) => promotionSteps(services, { isOverride: params['isOverride'] === 'true' }),
     isLocal: true,
     isUrgent: true,
   };
+}
+
+/** Checks and records a promotion that the node service has made by itself (cluster/dr/site-lease.ts). */
+export function automaticPromotionPlan(services: DrServices): Plan {
+  const evidence = retryingStep(services, 'recordEvidence', 15_000, async () => {
+    const { loss, ...status } = await services.node('drStatus');
+    // If the primary site has responded again, the measurement is no longer that of its loss.
+    const isStillLost = loss !== undefined && loss.respondedMs >= LEASE_MS;
+    return describeEvidence(isStillLost ? { ...status, loss } : status);
+  });
+  return { steps: () => [evidence, ...openingSteps(services)], isLocal: true, isUrgent: true };
 }

@@ -84,7 +84,7 @@ spec('the store across a promotion', { deadlineMs: 120_000 }, (it, before) => {
     await d.powerOff();
     await d.powerOn();
     await d.control.promote('first', false);
-    await assertRejects(d.control.promote('second', true), /already been promoted \(epoch 1\)/);
+    await assertRejects(d.control.promote('second', true), /already been promoted/);
     await write(d, putCall('during'), putCall('resumed', 3));
     await d.control.advance('serving');
     assert.is(await callsAt(d), 'before:1 changed:1 during:1 resumed:3');

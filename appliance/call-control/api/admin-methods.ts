@@ -174,6 +174,7 @@ function drStatusOf({ control, siteRecovery }: AdminParts): ControlDrStatus {
     registeredTrunkIds: trunkIdsWhere(true),
     unregisteredTrunkIds: trunkIdsWhere(false),
     calls: control.calls.states.length,
+    opened: control.calls.opened,
     seatsReady: countReadySeats(control),
     recovered: siteRecovery.recovered ?? null,
   };

@@ -1,5 +1,5 @@
 /** Wires site recovery to the site role file, live state and the store. */
-import { findSiteRole, isDrServing } from '../../../cluster/site-role/site-role-monitor.js';
+import { findSiteRole, isDrDrill, isDrServing } from '../../../cluster/site-role/site-role-monitor.js';
 import type { ApplianceConfigs } from '../../../firmware-config/load/read-config.js';
 import { siteRoleFile } from '../../../firmware-config/paths/site-role-file.js';
 import type { OpenedRecords } from '../cdr/open-cdr-store.js';
@@ -29,6 +29,7 @@ export function openSiteRecovery(
     node: own.id,
     lostNodeIds: isDrSite ? primaryNodeIds : [],
     isInService: () => (isDrSite ? isDrServing(file) : (findSiteRole(file) ?? 'full') === 'full'),
+    isDrill: () => isDrDrill(file),
     wasSiteOff: async () => {
       if (!(await past).wasEmpty) return false;
       if (parts.control.seats.nodes.length === 1) return true;

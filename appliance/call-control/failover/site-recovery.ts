@@ -3,7 +3,7 @@
  * for it.
  *
  * - Promotion: the DR site registers its trunks, restores logins, takes the primary site's callback requests, and calls
- *   back the callers whose CDRs are still open.
+ *   back the callers whose CDRs are still open. In a drill it takes only the logins.
  * - Failback: the DR site unregisters and gives its callback requests back. The primary site takes them and restores
  *   the logins.
  * - Power cut of a whole site: each node restores logins and calls back the callers that it had.
@@ -31,6 +31,8 @@ export interface SiteRecoveryOptions {
   readonly lostNodeIds: readonly string[];
   /** Whether this site serves the hospital: a promoted DR site, or a primary site that is neither isolated nor fenced. */
   readonly isInService: () => boolean;
+  /** Whether the DR site serves in a drill. The primary site then keeps its calls and callback requests. */
+  readonly isDrill: () => boolean;
   /** Whether this node has just booted and no partner kept its calls. */
   readonly wasSiteOff: () => Promise<boolean>;
   readonly control: {
@@ -66,6 +68,8 @@ const POLL_INTERVAL_MS = 250;
 const READ_INTERVAL_MS = 2000;
 /** After a change of role the store is read repeatedly, because the other site's last writes may still arrive. */
 const READ_WINDOW_MS = 30_000;
+/** Some carriers keep one registration for an account, and remove it when the other site unregisters. */
+const REGISTER_AGAIN_MS = 20_000;
 /** An older open CDR belongs to no call that this outage cut off. */
 const CALLBACK_AGE_MS_MAX = 24 * 3_600_000;
 
@@ -79,6 +83,8 @@ export class SiteRecovery {
   #isInService: boolean;
   /** The DR site is on standby again but still has agents for its last calls. */
   #isFinishing = false;
+  #wasDrill = false;
+  #registerAgainMs = Infinity;
   #isReadDue = true;
   #hasRoleChanged = false;
   #readUntilMs = 0;
@@ -121,7 +127,14 @@ export class SiteRecovery {
   }
 
   #followRole(): void {
-    const { isInService, lostNodeIds, control, log } = this.#options;
+    const { isInService, isDrill, lostNodeIds, control, clock, log } = this.#options;
+    // The primary site may have failed during a drill.
+    if (this.#wasDrill && !isDrill()) this.#isReadDue = true;
+    this.#wasDrill = isDrill();
+    if (clock.monotonicMs() >= this.#registerAgainMs) {
+      this.#registerAgainMs = Infinity;
+      control.registrar.refresh();
+    }
     if (isInService() === this.#isInService) return;
     this.#isInService = !this.#isInService;
     this.#isReadDue = true;
@@ -130,7 +143,10 @@ export class SiteRecovery {
     this.#logins.clear();
     // The other site may have replaced this site's registration at the carrier.
     control.registrar.refresh();
-    if (lostNodeIds.length === 0) return;
+    if (lostNodeIds.length === 0) {
+      this.#registerAgainMs = clock.monotonicMs() + REGISTER_AGAIN_MS;
+      return;
+    }
     log.warn(
       {},
       this.#isInService ? 'promoted: accepting all calls' : 'on standby: accepting only emergency calls',
@@ -174,7 +190,8 @@ export class SiteRecovery {
   }
 
   async #read(): Promise<void> {
-    const { store, control, lostNodeIds, node, clock } = this.#options;
+    const { store, control, isDrill, node, clock } = this.#options;
+    const lostNodeIds = isDrill() ? [] : this.#options.lostNodeIds;
     // One node of the site takes the calls over: the holder of its first address.
     const [firstNodeId = node] = control.seats.nodes;
     const isFirst = control.seats.isHolder(firstNodeId);

@@ -106,6 +106,8 @@ export class EpochNode {
       layout: 'pair+dr',
       file,
       keeper,
+      readOtherSite: () => keeper.peers(),
+      measureLoss: () => undefined,
       store: this.store,
       roleFile: `${this.#folder}/role`,
       readFreeBytes: () => Promise.resolve(2 ** 40),

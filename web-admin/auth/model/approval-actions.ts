@@ -13,7 +13,7 @@ export interface ApprovalContext {
   /** Sends a command to a node's node service. Rejects if the command fails. */
   readonly commandNode: (nodeId: string, method: 'confirm') => Promise<unknown>;
   readonly isDrNode: (nodeId: string) => boolean;
-  /** Starts a promotion or a failback on the DR node. Rejects if its preconditions are not met. */
+  /** Starts a promotion, a failback or a full-site drill on the DR node. Rejects if its preconditions are not met. */
   readonly startDrOperation: (action: DrAction, requesterId: string, approverId: string) => Promise<unknown>;
   readonly backups: {
     has(backupId: string): Promise<boolean>;
@@ -86,6 +86,10 @@ export const APPROVAL_ACTIONS = {
     (node) => `promote the DR node ${node} although the primary site responds`,
   ),
   failback: drAction('failback', (node) => `fail back from the DR node ${node} to the primary site`),
+  fullSite: drAction(
+    'fullSite',
+    (node) => `run a full-site drill: promote the DR node ${node} and fail back`,
+  ),
   restore: {
     requesters: OPERATOR_ROLES,
     approvers: OPERATOR_ROLES,

@@ -21,7 +21,7 @@ import { mergeApprovals } from '../../auth/identity-cache.js';
 import type { Identity, Session } from '../../auth/identity.js';
 import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
 import { hasBackup, startRestore } from '../backups/routes.js';
-import { findDrNodeId, startDrOperation } from '../promotion/routes.js';
+import { startDrOperation } from '../promotion/routes.js';
 import { Holds } from '../retention/holds.js';
 
 const HOUR_MS = 3_600_000;
@@ -82,7 +82,8 @@ function contextOf(parts: RouteParts): ApprovalContext {
     holds: new Holds(parts),
     backups: { has: (id) => hasBackup(parts, id), restore: (...args) => startRestore(parts, ...args) },
     isNode: (id) => live.siteSnapshot().nodes.some(({ nodeId }) => nodeId === id),
-    isDrNode: (id) => id === findDrNodeId(parts),
+    isDrNode: (id) =>
+      live.siteSnapshot().nodes.some(({ nodeId, location }) => nodeId === id && location === 'dr'),
     startDrOperation: (...args) => startDrOperation(parts, ...args),
     commandNode: (id, method) =>
       id === settings.node ? commands.ask('node', method) : peers.command(id, 'node', method, {}),

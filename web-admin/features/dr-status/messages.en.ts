@@ -40,7 +40,9 @@ export const en: Record<keyof typeof zh, string> = {
     'Recordings are copied asynchronously. Audio that has not been copied is lost.',
   'drStatus.siteCalls': 'Primary site lost: calls',
   'drStatus.siteCalls.text':
-    'Calls in progress drop. Until it is promoted, the DR site answers emergency calls only.',
+    'Calls in progress drop. Until two people promote it, the DR site answers emergency calls only.',
+  'drStatus.siteCalls.two-two-one':
+    'Calls in progress drop. The DR site promotes itself after about 25 s, if both its nodes and the witness are up. A primary site that reaches neither stops registering trunks after 10 s. Failback needs two people.',
   'drStatus.replicas': 'Replicas',
   'drStatus.node': 'Node',
   'drStatus.role': 'Database',

@@ -32,7 +32,9 @@ export const zh = {
   'drStatus.siteRecordings': '主站点损毁：录音',
   'drStatus.siteRecordings.text': '录音为异步复制，尚未复制的部分会丢失。',
   'drStatus.siteCalls': '主站点损毁：通话',
-  'drStatus.siteCalls.text': '进行中的通话会中断。启用灾备站点之前，它仅受理急救来电。',
+  'drStatus.siteCalls.text': '进行中的通话会中断。双人确认切换之前，灾备站点仅受理急救来电。',
+  'drStatus.siteCalls.two-two-one':
+    '进行中的通话会中断。两个灾备节点和仲裁节点均在线时，约 25 秒后自动切换到灾备站点。主站点与两者均失联 10 秒后停止注册中继。回切需双人确认。',
   'drStatus.replicas': '各节点副本',
   'drStatus.node': '节点',
   'drStatus.role': '数据库',

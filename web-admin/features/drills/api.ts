@@ -24,6 +24,9 @@ const DrillView = frozen(
     choices: Type.Array(Type.Object({ node: Type.Optional(Type.String()) }), {
       description: 'The parameters with which the drill can be started.',
     }),
+    needsApproval: Type.Boolean({
+      description: 'It is started by an approval of the same kind, with the node as subject.',
+    }),
     schedule: nullable(Schedule),
     nextWallMs: nullable(
       Type.Number({ description: 'The next scheduled start (Unix time in milliseconds).' }),

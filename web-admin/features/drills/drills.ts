@@ -14,7 +14,8 @@ import { findDrNodeId, shadowSteps } from './shadow.js';
 export interface Drill {
   /** The parameters with which it can run at this site. The schedule uses them in turn. */
   readonly choices: (snapshot: SiteSnapshot) => readonly Params[];
-  readonly steps: (site: DrillSite, params: Params) => readonly Step[];
+  /** Absent if two people start the drill through an approval. Its schedule then only reminds them. */
+  readonly steps?: (site: DrillSite, params: Params) => readonly Step[];
   readonly defaultSchedule: DrillSchedule;
 }
 
@@ -39,6 +40,14 @@ export const DRILLS: Readonly<Record<string, Drill>> = {
     steps: shadowSteps,
     defaultSchedule: { every: 'never', day: 7, time: '04:00' },
   },
+  // The plan is in ops/dr, and features/promotion registers it.
+  fullSite: {
+    choices: (snapshot) => {
+      const node = findDrNodeId(snapshot);
+      return node === undefined ? [] : [{ node }];
+    },
+    defaultSchedule: { every: 'never', day: 1, time: '03:00' },
+  },
 };
 
 export function planOf(drill: Drill, site: DrillSite): Plan {
@@ -47,7 +56,7 @@ export function planOf(drill: Drill, site: DrillSite): Plan {
       const nodes = drill.choices(site.snapshot()).map(({ node }) => node);
       if (!nodes.includes(params['node']))
         throw drillErrors.DRILL_BAD_NODE({ choices: nodes.join(' or ') || 'no node' });
-      return drill.steps(site, params);
+      return drill.steps?.(site, params) ?? [];
     },
   };
 }

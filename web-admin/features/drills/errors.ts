@@ -7,6 +7,11 @@ export const drillErrors = defineErrors({
     action: 'Use {choices}.',
     retryable: false,
   },
+  DRILL_NEEDS_APPROVAL: {
+    message: 'this drill needs two people',
+    action: 'Request it on the Drills page, or run "wardline full-site-drill" on the DR node.',
+    retryable: false,
+  },
   DRILL_BAD_DAY: {
     message: 'the field "day" is not a day of the week',
     action: 'Enter a day of the week from 1 (Monday) to 7, or a day of the month from 1 to 28.',

@@ -12,6 +12,13 @@ export const en: Record<keyof typeof zh, string> = {
   'drill.nodeFailover': 'Node failover',
   'drill.nodeFailover.help':
     'Moves the calls of a node to its partner, restarts its services, tests it and fails back. Calls continue, but the site has no redundancy for about two minutes.',
+  'drill.fullSite': 'Full site',
+  'drill.fullSite.help':
+    'Really promotes the DR site and fails back. Calls in progress continue, and agents take new calls on the DR line for a few minutes. It needs two people, so its schedule only reminds you.',
+  'alarm.drillAnnounced': 'A full-site drill is running: the service moves to the DR site and back',
+  'alarm.drillAnnounced.next':
+    'Keep answering calls; some arrive on the DR line. Alarms about fenced nodes are expected. To stop it, abort it on the Drills page.',
+  'error.DRILL_NEEDS_APPROVAL': 'This drill needs two people. Request it on the Drills page.',
   'drills.run': 'Run drill',
   'drills.start': 'Start',
   'drills.chooseNode': 'Node to fail over',

@@ -10,6 +10,13 @@ export const zh = {
   'drill.nodeFailover': '节点切换',
   'drill.nodeFailover.help':
     '将一个节点的通话切换到对端节点，重启其服务，自检后回切。通话不中断，但站点约有两分钟没有冗余。',
+  'drill.fullSite': '整站演练',
+  'drill.fullSite.help':
+    '真实切换到灾备站点后再回切。进行中的通话不受影响，坐席在几分钟内通过灾备线路接听新来电。需双人确认，因此定时计划仅用于提醒。',
+  'alarm.drillAnnounced': '正在进行整站演练：业务将切换到灾备站点后回切',
+  'alarm.drillAnnounced.next':
+    '请照常接听，部分来电将从灾备线路呼入。节点被隔离的告警属正常现象。如需停止，请在“演练”页面中止。',
+  'error.DRILL_NEEDS_APPROVAL': '此演练需双人确认，请在“演练”页面申请。',
   'drills.run': '发起演练',
   'drills.start': '开始演练',
   'drills.chooseNode': '要切换的节点',

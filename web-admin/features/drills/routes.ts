@@ -23,6 +23,11 @@ function getDrill(kind: string): Drill {
   return drill;
 }
 
+/** @throws PANEL_NOT_FOUND, DRILL_NEEDS_APPROVAL */
+function assertMayStartAlone(kind: string): void {
+  if (getDrill(kind).steps === undefined) throw drillErrors.DRILL_NEEDS_APPROVAL();
+}
+
 export function openDrillSite({
   live,
   commands,
@@ -95,17 +100,26 @@ function addCommands(parts: RouteParts, site: DrillSite): void {
       return { ...result, node };
     },
     drills: () =>
-      Object.entries(DRILLS).map(([kind, drill]) => ({
-        kind,
-        description: texts.find(`drill.${kind}.help`) ?? '',
-        choices: drill.choices(site.snapshot()),
-      })),
+      Object.entries(DRILLS)
+        .filter(([, { steps }]) => steps !== undefined)
+        .map(([kind, drill]) => ({
+          kind,
+          description: texts.find(`drill.${kind}.help`) ?? '',
+          choices: drill.choices(site.snapshot()),
+        })),
     previewDrill: ({ kind, node }) =>
       operations
         .preview(kind, paramsOf(kind, node))
         .map((id) => describeStep({ id, state: 'pending' }, texts).title),
-    startDrill: ({ kind, node, by }) =>
-      operations.start({ kind, params: paramsOf(kind, node), participants: [by], actor: CONSOLE_ACTOR }),
+    startDrill: ({ kind, node, by }) => {
+      assertMayStartAlone(kind);
+      return operations.start({
+        kind,
+        params: paramsOf(kind, node),
+        participants: [by],
+        actor: CONSOLE_ACTOR,
+      });
+    },
     panelInstance: () => ({ instanceId }),
     clusterCertificate: async () => ({ expiresWallMs: expiresWallMsOf(await credentials()) }),
     readMarker: async () => {
@@ -119,7 +133,8 @@ export function addDrillRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { operations, identity, live, schedule } = parts;
   const site = openDrillSite(parts);
   const scheduler = new DrillScheduler(parts);
-  for (const [kind, drill] of Object.entries(DRILLS)) operations.register(kind, planOf(drill, site));
+  for (const [kind, drill] of Object.entries(DRILLS))
+    if (drill.steps !== undefined) operations.register(kind, planOf(drill, site));
   addCommands(parts, site);
   live.addAlarms(() => scheduler.alarms());
   schedule({ name: 'drills', expression: '*/10 * * * * *', isOurs: () => true, run: () => scheduler.tick() });
@@ -132,6 +147,7 @@ export function addDrillRoutes(routes: RouteRegistry, parts: RouteParts): void {
         return {
           kind,
           choices: drill.choices(site.snapshot()),
+          needsApproval: drill.steps === undefined,
           schedule: state?.schedule ?? null,
           nextWallMs: state?.nextWallMs ?? null,
         };
@@ -139,7 +155,7 @@ export function addDrillRoutes(routes: RouteRegistry, parts: RouteParts): void {
     ),
   );
   routes.add('POST /api/drills/:kind', ({ params: { kind }, body, session: { account } }) => {
-    getDrill(kind);
+    assertMayStartAlone(kind);
     const participants = [`${account.displayName} (${account.name})`];
     return operations.start({ kind, params: body, participants, actor: account.accountId });
   });

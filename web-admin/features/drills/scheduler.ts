@@ -86,11 +86,16 @@ export class DrillScheduler {
     const { missedWallMs, failedWallMs, isStored, isDue, recent } = await this.read(kind, drill);
     const alarm = (code: string, sinceWallMs: number | undefined): FeatureAlarm[] =>
       sinceWallMs === undefined ? [] : [{ code, severity: 'warning', params: { drill: kind }, sinceWallMs }];
-    this.#alarms.set(kind, [...alarm('drillFailed', failedWallMs), ...alarm('drillOverdue', missedWallMs)]);
+    const running = recent.find(({ endedWallMs }) => endedWallMs === undefined);
+    this.#alarms.set(kind, [
+      ...alarm('drillAnnounced', drill.steps === undefined ? running?.startedWallMs : undefined),
+      ...alarm('drillFailed', failedWallMs),
+      ...alarm('drillOverdue', missedWallMs),
+    ]);
     if (!isTaskRunner()) return;
     if (!isStored) await this.#write('IGNORE', kind, drill.defaultSchedule, FIRST_DELAY_MS);
     // Reading from the leader keeps a node without a quorum from starting a drill that another node has started.
-    if (!isDue || !(await this.read(kind, drill, 'strong')).isDue) return;
+    if (drill.steps === undefined || !isDue || !(await this.read(kind, drill, 'strong')).isDue) return;
     const choices = drill.choices(live.siteSnapshot());
     const last = choices.findIndex(({ node }) => node === recent[0]?.params['node']);
     const params = choices[(last + 1) % choices.length];

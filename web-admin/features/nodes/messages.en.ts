@@ -111,7 +111,7 @@ export const en: Record<keyof typeof zh, string> = {
 
   'isolated.title': 'Isolated: no quorum',
   'isolated.text':
-    'This node started without confirmation from its partner or the DR site. It still handles calls, including emergency calls. Call records are buffered on disk, settings are read-only, and trunks that require registration receive no calls.',
+    'This node has no confirmation that the DR site is on standby. It still handles calls, including emergency calls. Call records are buffered on disk, settings are read-only, and trunks that require registration receive no calls.',
   'isolated.ask': 'Confirm DR site is inactive',
   'isolated.why': 'How did you verify this?',
   'isolated.requested': 'Request submitted. A second user must approve it under Approvals.',

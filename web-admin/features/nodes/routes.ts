@@ -29,6 +29,7 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
     'runTestCall',
     'testCalls',
     'selfTest',
+    'drStatus',
     'routingDryRun',
   ]),
   admin: new Set<MethodName<Contracts['admin']>>([

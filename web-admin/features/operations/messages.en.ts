@@ -3,7 +3,7 @@ import type { zh } from './messages.zh.js';
 
 export const en: Record<keyof typeof zh, string> = {
   'operation.seconds': '{value} s',
-  'operation.scheduled': 'Scheduled',
+  'operation.scheduled': 'Started automatically',
   'operation.runBy': 'Run by node {node}',
   'operation.abort': 'Abort',
   'operation.abortQuestion': 'Abort the operation and undo its steps?',

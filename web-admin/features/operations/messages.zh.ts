@@ -1,7 +1,7 @@
 /** Chinese UI text for operations and their reports. */
 export const zh = {
   'operation.seconds': '{value} 秒',
-  'operation.scheduled': '定时执行',
+  'operation.scheduled': '自动执行',
   'operation.runBy': '由节点 {node} 执行',
   'operation.abort': '中止',
   'operation.abortQuestion': '中止操作并撤销已执行的步骤？',

@@ -19,10 +19,12 @@ const PrimaryNodeView = Type.Object({
 
 const PromotionView = Type.Object({
   drNodeId: Type.String(),
+  isAutomatic: Type.Boolean({ description: 'The DR site promotes itself (the two-two-one layout).' }),
   epoch: Type.Integer({ description: 'The number of promotions so far.' }),
-  phase: Type.Enum(['waiting', 'promoting', 'serving', 'returning']),
+  phase: Type.Enum(['waiting', 'promoting', 'serving', 'returning', 'handingBack']),
   nodes: Type.Array(PrimaryNodeView),
   hasQuorum: Type.Boolean(),
+  storeProblem: nullable(Type.String({ description: "Why the DR node's store cannot be queried." })),
   outOfSyncMs: nullable(Type.Number({ description: 'The time since the DR replica was last in sync.' })),
   newestCallWallMs: nullable(Type.Number({ description: 'The start of the newest call in the DR replica.' })),
   clockErrorMs: Type.Number({ description: "How far the DR node's clock seems to be wrong, or 0." }),

@@ -41,12 +41,48 @@ export const en: Record<keyof typeof zh, string> = {
   'promotion.advice.promoteOverride':
     'The primary site still responds, so an ordinary promotion is refused. An override fences it: connected calls continue there, and new ordinary calls are rejected.',
   'promotion.advice.failback':
-    'When the nodes of the primary site return, they merge their old records and catch up by themselves. Once both are ready, fail back at a quiet time.',
+    'When the nodes of the primary site return, they catch up by themselves. Once both are ready, fail back at a quiet time.',
   'promotion.ask.promote': 'Request promotion',
   'promotion.ask.promoteOverride': 'Request promotion with override',
   'promotion.ask.failback': 'Request failback',
   'promotion.plan': 'Plan',
   'promotion.latest': 'Latest promotion or failback',
+  'promotion.phase.handingBack':
+    'The fence is lifted. The DR site accepts calls until the primary site does.',
+  'promotion.automatic':
+    'In this layout the DR site promotes itself when the primary site has been silent for about 20 s. Failback is never automatic.',
+  'promotion.ask.fullSite': 'Request the drill',
+  'approvalAction.fullSite': 'Run a full-site drill: promote the DR node {subject} and fail back',
+  'operationKind.fullSite': 'Full-site drill',
+  'operationKind.automaticPromotion': 'Automatic DR promotion',
+  'operationStep.checkDrillReady': "Check the nodes, the trunks and the agents' phones",
+  'operationStep.announceDrill': 'Announce the drill with an alarm and wait 30 s',
+  'operationStep.serveAtDrSite': 'Serve the hospital from the DR site',
+  'operationStep.compareCdrs': 'Check that no call or CDR was lost',
+  'finding.staffedSeats': 'Agents whose phones are registered at the DR site: {value}',
+  'finding.cdrsSinceWallMs': 'Counting CDRs since {value}',
+  'finding.cdrsBefore': 'CDRs so far: {value}',
+  'finding.cutOffBefore': 'Of these, cut off: {value}',
+  'finding.callsBefore': 'Call counter of the nodes: {value}',
+  'finding.drillCalls': 'Calls during the drill: {value}',
+  'finding.missingCdrs': 'Calls without a CDR: {value}',
+  'finding.lastResponseWallMs': 'Last response of the primary site: {value}',
+  'finding.rpoMs':
+    'RPO: the DR site lacked at most {value} of the writes that the store had committed by then. Later writes, journals and recordings are not measured',
+  'finding.clockErrorMs':
+    "The DR node's clock seems to be wrong by {value}. Correct it; CDR times and two-factor codes are affected",
+  'error.DR_STORE_NOT_READY':
+    'The store has not recovered: {problem}. The node keeps trying, and CDRs wait in its journal.',
+  'error.DR_NO_QUORUM':
+    'The DR site has no quorum, which this layout needs for promotion and failback. Restore the witness or another node.',
+  'error.DR_NODE_NOT_FENCED':
+    'Node {node} still accepts calls from carriers. Check its node service and its link to the DR site, or power it off.',
+  'error.DR_DRILL_MANUAL_TRUNK':
+    'The calls of these trunks would not reach the DR site: {trunks}. Agree a time with the carrier, and use promotion with override and failback instead.',
+  'error.DR_DRILL_PHONES_MISSING':
+    "These phones are not registered at the DR site: {extensions}. Add the DR site's address to them, or log their agents out.",
+  'error.DR_DRILL_RECORDS_LOST':
+    "Calls cut off: {lost}. Calls without a CDR: {missing}. Call the callers back, and keep all nodes' logs.",
   'promotion.open': 'Open DR promotion',
   'approvalAction.promote': 'Promote the DR node {subject}: the primary site is down',
   'approvalAction.promoteOverride': 'Promote the DR node {subject} although the primary site responds',
@@ -67,7 +103,7 @@ export const en: Record<keyof typeof zh, string> = {
   'operationStep.finishDrCalls': 'Wait for the calls at the DR site to end',
   'finding.isOverride': 'Override: {value}',
   'finding.lastSyncWallMs': 'Replica last in sync: {value}',
-  'finding.rtoMs': 'From the last synchronisation to this call: {value}',
+  'finding.rtoMs': 'RTO, from the last response of the primary site to this call: {value}',
   'finding.newestCallWallMs': 'Newest replicated call: {value}',
   'finding.epoch': 'Epoch: {value}',
   'finding.registeredTrunks': 'Registered: {value}',
@@ -92,8 +128,7 @@ export const en: Record<keyof typeof zh, string> = {
   'error.DR_NOT_READY': 'Check the Nodes page and the log of the service: {message}.',
   'error.DR_NODE_NOT_REJOINED':
     'Not ready: {message}. Start or replace the node, restore the WAN, and wait until it has caught up.',
-  'error.DR_TRUNK_NOT_READY':
-    'The DR site keeps serving, but {message}. Check the Trunks page and contact the carrier.',
+  'error.DR_TRUNK_NOT_READY': 'Not ready: {message}. Check the Trunks page and contact the carrier.',
   'error.DR_TEST_CALL_FAILED':
-    'The DR site keeps serving, but {message}. Call the hospital from a mobile phone, and contact the carrier if that fails.',
+    'Not confirmed: {message}. Call the hospital from a mobile phone, and contact the carrier if that fails.',
 };

@@ -35,13 +35,43 @@ export const zh = {
     '广域网中断与主站点故障在这里看起来一样，请先致电医院核实。一人申请，另一人登录后在本页批准。切换不可撤销，只能通过回切恢复。',
   'promotion.advice.promoteOverride':
     '主站点仍有响应，因此拒绝普通切换。强制切换会隔离主站点：已接通的通话继续，新的普通来电被拒绝。',
-  'promotion.advice.failback':
-    '主站点的节点恢复后会自动合并旧记录并同步。两个节点都就绪后，请选择话务较少的时段回切。',
+  'promotion.advice.failback': '主站点的节点恢复后会自动同步。两个节点都就绪后，请选择话务较少的时段回切。',
   'promotion.ask.promote': '申请切换',
   'promotion.ask.promoteOverride': '申请强制切换',
   'promotion.ask.failback': '申请回切',
   'promotion.plan': '执行步骤',
   'promotion.latest': '最近一次切换或回切',
+  'promotion.phase.handingBack': '主站点的隔离已解除。主站点恢复接听之前，灾备站点继续受理来电。',
+  'promotion.automatic': '此部署方式下，主站点无响应约 20 秒后灾备站点自动切换。回切不会自动进行。',
+  'promotion.ask.fullSite': '申请演练',
+  'approvalAction.fullSite': '进行整站演练：切换到灾备节点 {subject} 后回切',
+  'operationKind.fullSite': '整站演练',
+  'operationKind.automaticPromotion': '自动灾备切换',
+  'operationStep.checkDrillReady': '检查节点、中继和坐席话机',
+  'operationStep.announceDrill': '以告警通知演练并等待 30 秒',
+  'operationStep.serveAtDrSite': '由灾备站点提供服务',
+  'operationStep.compareCdrs': '核实没有丢失通话或话单',
+  'finding.staffedSeats': '话机已在灾备站点注册的坐席：{value}',
+  'finding.cdrsSinceWallMs': '话单统计起点：{value}',
+  'finding.cdrsBefore': '已有话单：{value}',
+  'finding.cutOffBefore': '其中被中断：{value}',
+  'finding.callsBefore': '各节点的通话计数：{value}',
+  'finding.drillCalls': '演练期间的通话：{value}',
+  'finding.missingCdrs': '没有话单的通话：{value}',
+  'finding.lastResponseWallMs': '主站点最后一次响应：{value}',
+  'finding.rpoMs':
+    'RPO：截至此时数据库已提交的写入中，灾备站点最多缺少 {value}。此后的写入、本地日志和录音不在测量范围内',
+  'finding.clockErrorMs': '灾备节点的时钟可能偏差 {value}，请校准；话单时间和动态验证码会受影响',
+  'error.DR_STORE_NOT_READY': '数据库尚未恢复（{problem}）。节点会持续重试，话单暂存在本地日志中。',
+  'error.DR_NO_QUORUM': '灾备站点没有法定多数，此部署方式下无法切换或回切。请恢复仲裁节点或其他节点。',
+  'error.DR_NODE_NOT_FENCED':
+    '节点 {node} 仍在受理运营商来电。请检查其节点服务及其到灾备站点的线路，或将其关机。',
+  'error.DR_DRILL_MANUAL_TRUNK':
+    '以下中继的来电无法到达灾备站点：{trunks}。请与运营商约定时间，改用强制切换和回切。',
+  'error.DR_DRILL_PHONES_MISSING':
+    '以下话机未在灾备站点注册：{extensions}。请为其配置灾备站点地址，或让其坐席签出。',
+  'error.DR_DRILL_RECORDS_LOST':
+    '被中断的通话：{lost}；没有话单的通话：{missing}。请回呼来电者，并保留所有节点的日志。',
   'promotion.open': '前往灾备切换',
   'approvalAction.promote': '切换到灾备节点 {subject}：已确认主站点故障',
   'approvalAction.promoteOverride': '强制切换到灾备节点 {subject}，即使主站点仍有响应',
@@ -62,7 +92,7 @@ export const zh = {
   'operationStep.finishDrCalls': '等待灾备站点的通话结束',
   'finding.isOverride': '强制切换：{value}',
   'finding.lastSyncWallMs': '副本最后一次同步：{value}',
-  'finding.rtoMs': '从最后一次同步到本次拨测：{value}',
+  'finding.rtoMs': 'RTO（从主站点最后一次响应到本次拨测）：{value}',
   'finding.newestCallWallMs': '最新的已复制通话：{value}',
   'finding.epoch': '纪元：{value}',
   'finding.registeredTrunks': '已注册：{value}',
@@ -86,8 +116,6 @@ export const zh = {
   'error.DR_NOT_READY': '灾备节点的服务尚未就绪，请查看“节点”页面及其日志。（{message}）',
   'error.DR_NODE_NOT_REJOINED':
     '主站点的节点尚未就绪。请启动或更换该节点、恢复广域网，并等待其同步。（{message}）',
-  'error.DR_TRUNK_NOT_READY':
-    '部分中继未能注册。灾备站点继续提供服务，请查看“中继”页面并联系运营商。（{message}）',
-  'error.DR_TEST_CALL_FAILED':
-    '拨测失败。灾备站点继续提供服务，请用手机拨打医院号码，不通则联系运营商。（{message}）',
+  'error.DR_TRUNK_NOT_READY': '部分中继未能注册。请查看“中继”页面并联系运营商。（{message}）',
+  'error.DR_TEST_CALL_FAILED': '拨测失败。请用手机拨打医院号码，不通则联系运营商。（{message}）',
 } as const;

@@ -1,28 +1,44 @@
-/** Registers the promotion and failback plans, starts them on the DR node, and reports the evidence for them. */
+/** Registers the plans for promotion, failback and the full-site drill, starts them on the DR node, and reports the evidence for them. */
 import { isOperatingError } from '../../../cluster/base/errors.js';
 import { createClient } from '../../../cluster/contracts/contract.js';
 import type { DrStatus } from '../../../cluster/contracts/node-service.js';
 import { drErrors } from '../../../cluster/dr/errors.js';
-import { assertMayFailBack, assertMayPromote, decideRejoinState } from '../../../cluster/dr/preconditions.js';
+import {
+  assertMayFailBack,
+  assertMayPromote,
+  decideClockErrorMs,
+  decideRejoinState,
+} from '../../../cluster/dr/preconditions.js';
+import { automaticPromotionPrefix } from '../../../cluster/dr/site-lease.js';
 import { DR_CONTRACT, type DrAction } from '../../../ops/dr/contract.js';
-import type { DrServices } from '../../../ops/dr/dr-steps.js';
 import { failbackPlan } from '../../../ops/dr/failback-plan.js';
-import { promotionPlan } from '../../../ops/dr/promotion-plan.js';
+import { fullSitePlan, type FullSiteServices } from '../../../ops/dr/full-site-plan.js';
+import { automaticPromotionPlan, promotionPlan } from '../../../ops/dr/promotion-plan.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
+import { assertHealthy } from '../drills/drill-site.js';
 import { CONSOLE_ACTOR } from '../operations/operations.js';
 import type { PromotionView } from './api.js';
 
-const KINDS = { promote: 'promotion', promoteOverride: 'promotion', failback: 'failback' } as const;
-const CLOCK_TOLERANCE_MS = 30_000;
+const KINDS = {
+  promote: 'promotion',
+  promoteOverride: 'promotion',
+  failback: 'failback',
+  fullSite: 'fullSite',
+} as const;
+const AUTOMATIC_KIND = 'automaticPromotion';
+const ALL_KINDS: readonly string[] = [...new Set(Object.values(KINDS)), AUTOMATIC_KIND];
+const STORE_TIMEOUT_MS = 5000;
 
-export function findDrNodeId({ live, settings }: RouteParts): string {
+/** Returns the DR node that runs an operation: this one, or else the first that responds. */
+function findDrNodeId({ live, settings }: RouteParts): string {
   const nodes = live.siteSnapshot().nodes.filter(({ location }) => location === 'dr');
-  return (nodes.find(({ nodeId }) => nodeId === settings.node) ?? nodes[0])?.nodeId ?? settings.node;
+  const own = nodes.find(({ nodeId }) => nodeId === settings.node);
+  return (own ?? nodes.find(({ state }) => state === 'fresh') ?? nodes[0])?.nodeId ?? settings.node;
 }
 
 function assertMayStart(action: DrAction, status: DrStatus): void {
   if (action === 'failback') assertMayFailBack(status, 'replica');
-  else assertMayPromote(status, action === 'promoteOverride');
+  else assertMayPromote(status, action !== 'promote');
 }
 
 async function startHere(
@@ -65,33 +81,24 @@ function findRefusal(action: DrAction, status: DrStatus): PromotionView['refusal
   }
 }
 
-function decideAction(status: DrStatus): DrAction {
+function decideAction(status: DrStatus): PromotionView['action'] {
   const code = findRefusal('promote', status)?.code;
   if (code === 'DR_ALREADY_PROMOTED') return 'failback';
   if (code === 'DR_SITE_ANSWERS') return 'promoteOverride';
   return 'promote';
 }
 
-/** Compares the DR node's clock with the last ones that it saw, and with the newest call. */
-function decideClockErrorMs({ own, peers, newestCallWallMs }: DrStatus): number {
-  const errorMs = Math.max(
-    (newestCallWallMs ?? 0) - own.wallMs,
-    ...peers.map(({ clockAheadMs }) => Math.abs(clockAheadMs)),
-  );
-  return errorMs > CLOCK_TOLERANCE_MS ? errorMs : 0;
-}
-
 async function findLatestOperationId({ operations }: RouteParts, { own }: DrStatus): Promise<string | null> {
   const known = await Promise.all([
     operations.findUnfinished(),
-    operations.list({ kind: KINDS.promote, limit: 1 }).catch(() => []),
-    operations.list({ kind: KINDS.failback, limit: 1 }).catch(() => []),
+    ...ALL_KINDS.map((kind) => operations.list({ kind, limit: 1 }).catch(() => [])),
   ]);
   const [latest] = known
     .flat()
-    .filter(({ kind }) => kind === KINDS.promote || kind === KINDS.failback)
+    .filter(({ kind }) => ALL_KINDS.includes(kind))
     .toSorted((a, b) => b.startedWallMs - a.startedWallMs);
-  return latest?.operationId ?? own.promotionId ?? null;
+  // The ID of an automatic promotion, which has no epoch, is not that of an operation.
+  return latest?.operationId ?? (own.epoch === 0 ? null : (own.promotionId ?? null));
 }
 
 async function readPromotion(parts: RouteParts): Promise<PromotionView> {
@@ -107,18 +114,19 @@ async function readPromotion(parts: RouteParts): Promise<PromotionView> {
   const action = decideAction(status);
   return {
     drNodeId,
+    isAutomatic: status.layout === 'two-two-one',
     epoch,
     phase,
     nodes: status.peers.map((peer) => ({
       nodeId: peer.nodeId,
-      // No node reports on its store before the first promotion.
-      state: epoch === 0 && peer.report !== null ? 'voter' : decideRejoinState(peer, epoch),
+      state: decideRejoinState(peer, epoch),
       silentMs: peer.silentMs,
       problem: peer.report?.problem ?? null,
       mergedRows: peer.report?.salvage?.mergedRows ?? 0,
       unmerged: peer.report?.salvage?.unmerged.map((rows) => ({ ...rows, keys: [...rows.keys] })) ?? [],
     })),
     hasQuorum: status.hasLeader,
+    storeProblem: status.storeProblem ?? null,
     outOfSyncMs: status.outOfSyncMs,
     newestCallWallMs: status.newestCallWallMs,
     clockErrorMs: decideClockErrorMs(status),
@@ -129,7 +137,14 @@ async function readPromotion(parts: RouteParts): Promise<PromotionView> {
   };
 }
 
-function servicesOf({ commands, live, clock }: RouteParts): DrServices {
+function servicesOf({ commands, peers, live, store, settings, clock }: RouteParts): FullSiteServices {
+  const countOpened = async (nodeId: string): Promise<number> => {
+    const status =
+      nodeId === settings.node
+        ? commands.ask('calls', 'drStatus')
+        : peers.command(nodeId, 'calls', 'drStatus');
+    return (await status).opened;
+  };
   return {
     node: createClient((method, params) => commands.forward('node', method, params)),
     calls: createClient((method, params) => commands.forward('calls', method, params)),
@@ -141,17 +156,69 @@ function servicesOf({ commands, live, clock }: RouteParts): DrServices {
           nodeId: node.nodeId,
           canServe: node.isControlReachable && node.isEngineReachable && node.isMediaReachable,
           isIsolated: node.state !== 'fresh' || node.isolatedSinceWallMs !== null,
+          takesCalls: node.state === 'fresh' && !node.isFenced,
           backlog: node.backlog,
         })),
+    isAutomatic: settings.layout === 'two-two-one',
+    assertHealthy: () => {
+      assertHealthy(live.siteSnapshot().nodes);
+    },
+    readStaffedExtensions: () =>
+      live
+        .siteSnapshot()
+        .seats.flatMap(({ extension, state, isReachable }) =>
+          state === 'loggedOut' || !isReachable ? [] : extension,
+        ),
+    countCalls: async () => {
+      const nodes = live.siteSnapshot().nodes.filter(({ role }) => role === 'full');
+      const counts = await Promise.all(nodes.map(({ nodeId }) => countOpened(nodeId)));
+      return counts.reduce((sum, count) => sum + count, 0);
+    },
+    countCdrs: async (sinceWallMs) => {
+      const sql = `SELECT COUNT(*) AS calls, COUNT(CASE WHEN end_reason IN ('siteLost', 'processDied') THEN 1 END) AS cut_off
+        FROM calls WHERE opened_wall_ms >= ?`;
+      const [row] = await store.query([sql, sinceWallMs], 'weak', STORE_TIMEOUT_MS);
+      return { all: Number(row?.['calls']), cutOff: Number(row?.['cut_off']) };
+    },
     clock,
   };
 }
 
+/** Starts the operation that tests and reports an automatic promotion, once, on the node that made it. */
+async function reportAutomaticPromotion({
+  commands,
+  operations,
+  live,
+  settings,
+  log,
+}: RouteParts): Promise<void> {
+  const { nodes } = live.siteSnapshot();
+  if (!nodes.some(({ nodeId, isDrServing }) => nodeId === settings.node && isDrServing)) return;
+  try {
+    const { phase, promotionId = '' } = (await commands.ask('node', 'drStatus')).own;
+    if (phase !== 'serving' || !promotionId.startsWith(automaticPromotionPrefix(settings.node))) return;
+    const [latest] = await operations.list({ kind: AUTOMATIC_KIND, limit: 1 });
+    if (latest?.params['promotionId'] === promotionId) return;
+    await operations.start({ kind: AUTOMATIC_KIND, params: { promotionId }, participants: [], actor: '' });
+  } catch (error) {
+    if (!isOperatingError(error)) throw error;
+    log.debug({ err: error }, 'cannot report an automatic promotion yet');
+  }
+}
+
 export function addPromotionRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { operations } = parts;
+  const { operations, schedule } = parts;
   const services = servicesOf(parts);
   operations.register(KINDS.promote, promotionPlan(services));
   operations.register(KINDS.failback, failbackPlan(services));
+  operations.register(KINDS.fullSite, fullSitePlan(services));
+  operations.register(AUTOMATIC_KIND, automaticPromotionPlan(services));
+  schedule({
+    name: 'automatic-promotion',
+    expression: '*/2 * * * * *',
+    isOurs: () => services.isAutomatic === true,
+    run: () => reportAutomaticPromotion(parts),
+  });
   operations.addCommands(DR_CONTRACT, {
     startDrOperation: ({ action, participants, actor = CONSOLE_ACTOR }) => {
       const names = new Set(participants.map((name) => name.trim().toLowerCase()).filter(Boolean));

@@ -57,7 +57,7 @@ spec('a node that hears from another', (it) => {
     assert.is(decideAfterReport(REPLICA, SERVING, true), REPLICA);
     const voter = decideAfterReport(REPLICA, { ...SERVING, phase: 'returning' }, true);
     assert.equal([voter.storeMode, voter.isFenced], ['voter', true]);
-    assert.is(decideAfterReport(voter, { ...SERVING, phase: 'waiting' }, true).isFenced, false);
+    assert.is(decideAfterReport(voter, { ...SERVING, phase: 'handingBack' }, true).isFenced, false);
   });
 
   it('never uses the Raft port of one of the previous three epochs, or of epoch 0', () => {
@@ -99,9 +99,9 @@ spec('the preconditions of a promotion', (it) => {
       assert.equal([refusalOf(change), refusalOf(change, true)], ['DR_SITE_ANSWERS', undefined]);
   });
 
-  it('cannot be overridden for a full disk, another layout or a second promotion', () => {
+  it('cannot be overridden for a full disk, a missing witness or a second promotion', () => {
     assert.is(refusalOf({ freeBytes: 2 ** 31 }, true), 'DR_DISK_FULL');
-    assert.is(refusalOf({ layout: 'two-two-one' }, true), 'DR_LAYOUT_UNSUPPORTED');
+    assert.is(refusalOf({ layout: 'two-two-one' }, true), 'DR_NO_QUORUM');
     assert.is(refusalOf({ own: { ...own, phase: 'promoting' } }, true), 'DR_ALREADY_PROMOTED');
   });
 

@@ -3,7 +3,7 @@ import { ReplicaMonitor } from '../../../../cluster/health/replica-monitor.js';
 import { assert, spec } from '../../../support/spec.js';
 
 spec('the replica monitor', (it) => {
-  it('measures lag from the oldest missing entry, also while a replica is away', async () => {
+  it('measures lag from the oldest missing entry, also while a replica is away, and the RPO of a loss', async () => {
     const clock = new FakeClock();
     const indexes = new Map([
       ['a', 10],
@@ -45,5 +45,16 @@ spec('the replica monitor', (it) => {
     indexes.set('a', 2).set('d', 2);
     await clock.advance(1000);
     assert.equal(remote(), [true, 0, 0], 'the log of a new cluster starts again');
+
+    assert.equal(monitor.measureLoss('d', ['a']), { respondedMs: 0, rpoMs: 0 });
+    indexes.set('a', 3);
+    await clock.advance(3000);
+    indexes.delete('a');
+    await clock.advance(60_000);
+    assert.equal(monitor.measureLoss('d', ['a']), { respondedMs: 60_000, rpoMs: 4000 });
+    indexes.set('d', 3);
+    await clock.advance(1000);
+    assert.is(monitor.measureLoss('d', ['a'])?.rpoMs, 1000, 'a write after the last poll may be missing');
+    assert.is(monitor.measureLoss('d', ['b']), undefined);
   });
 });

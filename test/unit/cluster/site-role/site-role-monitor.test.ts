@@ -110,8 +110,16 @@ spec('site role monitor', (it) => {
   it('fences a node that hears of a promotion through its partner, and one that was fenced before it booted', async (t) => {
     const node = await Node.make(t);
     node.isPartnerFull = true;
+    const time = new FakeClock();
+    node.clock = time;
     (await node.start(t)).onFenceChanged(true);
-    await waitFor('the node is fenced', () => findSiteRole(node.file) === 'fenced');
+    await waitFor(
+      'the node takes calls until the DR site does',
+      () => findSiteRole(node.file) === 'isolated',
+    );
+    await waitFor('the node is fenced', () =>
+      time.advance(2000).then(() => findSiteRole(node.file) === 'fenced'),
+    );
     const rebooted = await Node.make(t);
     rebooted.isPartnerFull = true;
     rebooted.wasFenced = true;

@@ -82,7 +82,7 @@ spec('the promotion plan', (it) => {
 
   it('opens call handling although the store and a trunk fail', async () => {
     assert.equal(await promote({ isStoreBroken: true, unregisteredTrunkIds: ['main'] }), {
-      steps: ['done', 'done', 'DR_NOT_READY', 'done', 'DR_TRUNK_NOT_READY', 'done'],
+      steps: ['done', 'done', 'DR_STORE_NOT_READY', 'done', 'DR_TRUNK_NOT_READY', 'done'],
       commands: COMMANDS,
     });
   });

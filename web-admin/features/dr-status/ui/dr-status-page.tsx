@@ -68,7 +68,11 @@ function Guarantees({ hasDrNode }: { readonly hasDrNode: boolean }): ReactNode {
                 { label: t('drStatus.siteRecordings'), children: t('drStatus.siteRecordings.text') },
                 {
                   label: t('drStatus.siteCalls'),
-                  children: t(layout === 'single' ? 'drStatus.siteCalls.single' : 'drStatus.siteCalls.text'),
+                  children: t(
+                    layout === 'single' || layout === 'two-two-one'
+                      ? `drStatus.siteCalls.${layout}`
+                      : 'drStatus.siteCalls.text',
+                  ),
                 },
               ]
             : [{ label: t('drStatus.siteData'), children: t('drStatus.siteData.none') }]),

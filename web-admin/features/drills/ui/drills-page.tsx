@@ -17,6 +17,7 @@ import {
 } from '../../operations/ui/operation-progress.tsx';
 import { ReportButtons } from '../../operations/ui/report-buttons.tsx';
 import { useOperationTexts } from '../../operations/ui/use-operation-texts.ts';
+import { TwoPeople } from '../../promotion/ui/two-people.tsx';
 import type { DrillView } from '../api.ts';
 import { HistoryChart } from './history-chart.tsx';
 import { ScheduleDialog, scheduleText } from './schedule-dialog.tsx';
@@ -46,7 +47,9 @@ function StartDrawer(props: {
     },
     networkMode: 'always',
   });
-  const footer = (
+  const footer = drill.needsApproval ? (
+    <TwoPeople action="fullSite" subject={params.node ?? ''} onDecided={onClose} />
+  ) : (
     <Flex vertical gap="small" align="start">
       {start.error === null ? null : <ErrorNotice error={toApiError(start.error)} />}
       <Button

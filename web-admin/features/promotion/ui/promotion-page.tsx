@@ -1,25 +1,21 @@
 /** Page for DR promotion and failback: the evidence, the two confirmations, and the progress. Needs no quorum. */
 import { useQuery } from '@tanstack/react-query';
-import { Alert, Button, Card, Col, Descriptions, Form, Input, Row, Tag } from 'antd';
-import { useState, type ReactNode } from 'react';
-import { APPROVAL_READERS, mayRequest } from '../../../auth/model/approval-actions.ts';
+import { Alert, Card, Col, Descriptions, Row, Tag } from 'antd';
+import type { ReactNode } from 'react';
 import { callApi } from '../../../ui/api.ts';
 import { timeText } from '../../../ui/clock.ts';
-import { FormFrame } from '../../../ui/form-frame.tsx';
 import { codeText, useTexts } from '../../../ui/i18n.tsx';
 import { QueryResult } from '../../../ui/notice.tsx';
-import { hasRole, useSite } from '../../../ui/site-context.ts';
-import { Approval } from '../../accounts/ui/approvals-page.tsx';
+import { useSite } from '../../../ui/site-context.ts';
 import { OperationPreview, OperationProgress } from '../../operations/ui/operation-progress.tsx';
 import type { PromotionView } from '../api.ts';
+import { TwoPeople } from './two-people.tsx';
 
 interface Props {
   readonly view: PromotionView;
 }
 
 const POLL_INTERVAL_MS = 1500;
-const VALID_HOURS = 1;
-const ACTIONS: readonly string[] = ['promote', 'promoteOverride', 'failback'];
 const STATE_COLORS: Readonly<Record<string, string>> = { silent: 'red', replica: 'green', voter: 'green' };
 
 const seconds = (ms: number): string => String(Math.round(ms / 1000));
@@ -47,7 +43,7 @@ function PrimaryNode({ node }: { readonly node: PromotionView['nodes'][number] }
 function Evidence({ view }: Props): ReactNode {
   const t = useTexts();
   const { settings } = useSite();
-  const { nodes, hasQuorum, outOfSyncMs, newestCallWallMs, action } = view;
+  const { nodes, hasQuorum, storeProblem, outOfSyncMs, newestCallWallMs, action } = view;
   const lossText =
     outOfSyncMs === null
       ? t('promotion.lossUnknown')
@@ -64,7 +60,10 @@ function Evidence({ view }: Props): ReactNode {
       label: t('promotion.node', { node: node.nodeId.toUpperCase() }),
       children: <PrimaryNode node={node} />,
     })),
-    { label: t('promotion.store'), children: t(hasQuorum ? 'promotion.quorum' : 'promotion.noQuorum') },
+    {
+      label: t('promotion.store'),
+      children: storeProblem ?? t(hasQuorum ? 'promotion.quorum' : 'promotion.noQuorum'),
+    },
     ...(action === 'failback' ? [] : loss),
   ];
   return (
@@ -87,64 +86,13 @@ function Trunks({ view: { trunks } }: Props): ReactNode {
   );
 }
 
-function Request({ view, done }: Props & { readonly done: () => void }): ReactNode {
-  const t = useTexts();
-  /** The action that the user chose. It must not change while the form is open. */
-  const [kind, setKind] = useState<PromotionView['action']>();
-  const { action, drNodeId: subject, refusal } = view;
-  return (
-    <>
-      <Button
-        danger={action !== 'failback'}
-        type={action === 'promoteOverride' ? 'default' : 'primary'}
-        disabled={refusal !== null}
-        onClick={() => {
-          setKind(action);
-        }}
-      >
-        {t(`promotion.ask.${action}`)}
-      </Button>
-      {kind === undefined ? null : (
-        <FormFrame<{ readonly reason: string }>
-          title={t(`approvalAction.${kind}`, { subject: subject.toUpperCase() })}
-          initial={{}}
-          send={({ reason }) =>
-            callApi('POST /api/approvals', { body: { kind, subject, reason, hours: VALID_HOURS } }).then(done)
-          }
-          close={() => {
-            setKind(undefined);
-          }}
-          saveText={t('approval.send')}
-        >
-          <Form.Item
-            name="reason"
-            label={t('approval.why')}
-            rules={[{ required: true, message: t('login.needed') }]}
-          >
-            <Input.TextArea rows={3} maxLength={500} autoFocus />
-          </Form.Item>
-        </FormFrame>
-      )}
-    </>
-  );
-}
-
 function Decision({ view }: Props): ReactNode {
   const t = useTexts();
-  const { account } = useSite();
-  const { action, refusal } = view;
-  const approvals = useQuery({
-    queryKey: ['promotion-approvals'],
-    queryFn: () => callApi('GET /api/approvals', { query: { limit: 50 } }),
-    refetchInterval: POLL_INTERVAL_MS,
-    enabled: hasRole(account, ...APPROVAL_READERS),
-  });
-  const again = (): void => void approvals.refetch();
-  const pending =
-    approvals.data?.filter(({ kind, state }) => ACTIONS.includes(kind) && state === 'pending') ?? [];
+  const { action, refusal, drNodeId, isAutomatic } = view;
   return (
     <Card size="small" title={t('promotion.decision')} className="gap-below">
-      <p>{t(`promotion.advice.${action}`)}</p>
+      {isAutomatic ? <p>{t('promotion.automatic')}</p> : null}
+      {isAutomatic && action === 'promote' ? null : <p>{t(`promotion.advice.${action}`)}</p>}
       {refusal === null ? null : (
         <Alert
           type="warning"
@@ -153,12 +101,7 @@ function Decision({ view }: Props): ReactNode {
           title={codeText(t, 'error', refusal.code, refusal)}
         />
       )}
-      {pending.map((one) => (
-        <Approval key={one.approvalId} one={one} done={again} />
-      ))}
-      {mayRequest(action, account.roles) && !pending.some(({ kind }) => kind === action) ? (
-        <Request view={view} done={again} />
-      ) : null}
+      <TwoPeople action={action} subject={drNodeId} isRefused={refusal !== null} />
     </Card>
   );
 }

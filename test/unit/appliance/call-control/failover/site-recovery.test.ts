@@ -25,6 +25,7 @@ class Bench {
   orphans: CutOffCall[] = [];
   isStoreDown = false;
   wasSiteOff = false;
+  isDrill = false;
 
   constructor(id: 'a' | 'd') {
     const { clock } = this;
@@ -33,6 +34,7 @@ class Bench {
       node: id,
       lostNodeIds: id === 'd' ? ['a', 'b'] : [],
       isInService: () => !this.node.isStandby && !this.node.isFenced,
+      isDrill: () => this.isDrill,
       wasSiteOff: () => Promise.resolve(this.wasSiteOff),
       control: this.node.control,
       store: {
@@ -110,6 +112,18 @@ spec('call control at the DR site', (it) => {
     await bench.logIn('8005', '1005');
     await bench.clock.advance(SOON_MS);
     assert.ok(node.recorded.includes(`INVITE ${queued}-1`));
+  });
+
+  it('leaves the calls of the primary site alone in a drill, unless that site fails', async () => {
+    const bench = new Bench('d');
+    bench.open = [bench.cutOff('talking', PATIENT)];
+    bench.isDrill = true;
+    await bench.setStandby(false);
+    await bench.clock.advance(35_000);
+    assert.equal([bench.closed, bench.callbackNumbers], [[], []]);
+    bench.isDrill = false;
+    await bench.clock.advance(3000);
+    assert.equal([bench.closed.length, bench.callbackNumbers.length], [1, 1]);
   });
 
   it('calls back each cut-off caller once, emergencies first, when the store responds', async () => {
