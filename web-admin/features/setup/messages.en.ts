@@ -15,7 +15,7 @@ export const en: Record<keyof typeof zh, string> = {
     'Enter the numbers that reach each department, such as 120 or +861065129000. At least one department must take emergency calls.',
   'setup.hint.trunk': 'Leave the carrier empty to add trunks in the panel later.',
   'setup.hint.administrator':
-    'This account creates the others. It enrols in two-factor authentication at its first login.',
+    'This account creates the others. It enrols in two-factor authentication at its first login. Leave it empty if you will restore a backup.',
   'setup.hint.keys':
     'Calls are recorded only after two custodians have created the recording keys. Leave this empty if the keys will be on an HSM or a separate vault host.',
   'setup.address': "This machine's IP address",

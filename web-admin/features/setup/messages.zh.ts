@@ -10,7 +10,7 @@ export const zh = {
   'setup.hint.network': '本机将成为第一个节点，可独立处理呼叫。向导不会修改本机的 IP 地址。',
   'setup.hint.departments': '请填写各科室的呼入号码，如 120 或 +861065129000。至少须有一个急救科室。',
   'setup.hint.trunk': '运营商地址可留空，稍后在管理面板中添加中继。',
-  'setup.hint.administrator': '此账号用于创建其他账号，首次登录时需绑定双因素认证。',
+  'setup.hint.administrator': '此账号用于创建其他账号，首次登录时需绑定双因素认证。如需从备份恢复，请留空。',
   'setup.hint.keys':
     '两名密钥保管人生成录音密钥后才会开始录音。如密钥将存放在 HSM 或独立的密钥库主机上，请留空。',
   'setup.address': '本机 IP 地址',

@@ -173,11 +173,12 @@ function Trunk(): ReactNode {
 
 function Administrator(): ReactNode {
   const t = useTexts();
+  const isUsed = Boolean(Form.useWatch(['administrator', 'name']));
   return (
     <Row gutter={16}>
-      <Field name={['administrator', 'name']} label={t('setup.name')} isRequired />
-      <Field name={['administrator', 'displayName']} label={t('setup.displayName')} isRequired />
-      <Secret name={['administrator', 'password']} label={t('setup.password')} isRequired />
+      <Field name={['administrator', 'name']} label={t('setup.name')} />
+      <Field name={['administrator', 'displayName']} label={t('setup.displayName')} isRequired={isUsed} />
+      <Secret name={['administrator', 'password']} label={t('setup.password')} isRequired={isUsed} />
     </Row>
   );
 }

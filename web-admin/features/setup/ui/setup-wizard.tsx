@@ -34,6 +34,7 @@ function toJson(values: Values): string {
     ...values,
     repeated: undefined,
     trunk: Boolean(values.trunk?.host) ? values.trunk : undefined,
+    administrator: Boolean(values.administrator?.name) ? values.administrator : undefined,
     keys: Boolean(values.keys?.pin) ? values.keys : undefined,
   };
   return JSON.stringify(answers, (_name, value: unknown) =>
