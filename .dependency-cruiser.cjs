@@ -78,6 +78,7 @@ const PACKAGE_ROOMS = [
     names: 'prom-client',
     room: '^(appliance/sip-engine/observability|web-admin/features/metrics)/',
   },
+  { package: 'csv-parse', names: 'csv-parse', room: '^web-admin/features/phones/read-csv[.]ts$' },
   { package: 'nodemailer', names: 'nodemailer', room: '^web-admin/features/alerts/send-message[.]ts$' },
   { package: 'fastify', names: 'fastify|fastify-plugin|@fastify/[^/]+', room: '^web-admin/' },
   { package: 'argon2', names: '@node-rs/argon2', room: '^web-admin/auth/passwords[.]ts$' },

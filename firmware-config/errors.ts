@@ -19,6 +19,11 @@ export const configErrors = defineErrors({
     action: 'Reload it and make your change again.',
     retryable: false,
   },
+  DEVICE_NOT_FOUND: {
+    message: 'the {what} "{id}" does not exist',
+    action: 'Choose one from the list; another user may have deleted it.',
+    retryable: false,
+  },
   CONFIG_BAD_ARGUMENT: {
     message: 'invalid arguments: {problem}',
     action:

@@ -41,6 +41,8 @@ import { addPromotionRoutes } from './features/promotion/routes.js';
 import { addRetentionRoutes } from './features/retention/routes.js';
 import { addRecordingRoutes } from './features/recordings/routes.js';
 import { addConfigRoutes } from './features/config-versions/routes.js';
+import { addConfigFileRoutes } from './features/config-file/routes.js';
+import { addDeviceRoutes } from './features/phones/routes.js';
 import { addAgentRoutes } from './features/agents/routes.js';
 import { addRecordingStorageRoutes } from './features/recording-storage/routes.js';
 import { addPromptRoutes } from './features/prompts/routes.js';
@@ -255,6 +257,8 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addRecordingRoutes(routes, parts);
     addSiteRoutes(routes, parts);
     addConfigRoutes(routes, parts);
+    addDeviceRoutes(routes, parts);
+    addConfigFileRoutes(routes, parts);
     addRecordingStorageRoutes(routes, parts);
     addPromptRoutes(routes, parts);
     addAgentRoutes(routes, parts);

@@ -17,7 +17,7 @@ import {
 import { createSignallingListener, subscribeToCallEvents } from './wiring/listeners.js';
 import { wireAttendedTransfers, wirePartner, wireRecovery } from './wiring/partner.js';
 import { Wiring, type CallControlOptions, type Parts } from './wiring/parts.js';
-import { wireQueue, wireRouting, wireSeats, wireTrunks } from './wiring/routing.js';
+import { registeredTrunksOf, wireQueue, wireRouting, wireSeats, wireTrunks } from './wiring/routing.js';
 
 /** Each step may use the parts of the steps before it. A new feature adds one line at the end. */
 function createParts(options: CallControlOptions): Parts {
@@ -53,6 +53,8 @@ export interface CallControlParts extends Parts {
    * was removed.
    */
   setRouting(routing: RoutingConfig, dispatch: DispatchSettings): void;
+  /** Applies the current content of `options.telephony`. Calls continue, also on a phone or trunk that is gone. */
+  onTelephonyChanged(): void;
 }
 
 export function composeCallControl(options: CallControlOptions): CallControlParts {
@@ -86,6 +88,13 @@ export function composeCallControl(options: CallControlOptions): CallControlPart
     onClockSet: (byMs) => {
       options.log.warn({ byMs }, 'the system clock was stepped');
       for (const part of [recovery, acd, seats, callbacks, tests, calls]) part.onClockSet(byMs);
+    },
+    onTelephonyChanged: () => {
+      const { telephony } = options;
+      parts.peers.setTelephony(telephony);
+      seats.setStaff(telephony);
+      trunks.setTrunks(telephony.trunks);
+      registrar.setTrunks(registeredTrunksOf(options));
     },
     setRouting: (routing, dispatch) => {
       dialPlan.setRouting(routing);

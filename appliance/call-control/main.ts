@@ -24,6 +24,7 @@ import type { RelayRecords } from '../../cluster/live-state/relay-records.js';
 import { findSiteRole, isDrServing, isIsolated } from '../../cluster/site-role/site-role-monitor.js';
 import { dispatchSettingsOf } from '../../firmware-config/derive/dispatch-settings.js';
 import { createPinningRule } from '../../firmware-config/derive/media-networks.js';
+import { sipPeersOf } from '../../firmware-config/render/sip-engine-json.js';
 import { panelFiles } from '../../firmware-config/paths/panel-files.js';
 import { readApplianceConfigs, type ApplianceConfigs } from '../../firmware-config/load/read-config.js';
 import {
@@ -58,12 +59,13 @@ import { ToneParty } from './media/tone-party.js';
 import { RtpengineMedia } from './media/rtpengine-media.js';
 import { checkInWorker } from './config/validate-in-worker.js';
 import { openConfig, type RuntimeConfig, type OpenConfigOptions } from './config/open-config.js';
+import { EnginePeers } from './config/engine-peers.js';
 import { StoredCallbacks } from './callbacks/callback-recovery.js';
 import { openEnginePort, Takeover } from './failover/takeover.js';
 import { closeLeftOver, recoverAfterRestart } from './failover/restart-recovery.js';
 import { PromptResolver, type PromptLanguage } from './prompts/prompt-resolver.js';
 import { CustomPrompts } from './prompts/custom-prompts.js';
-import { readTrunkSecrets } from './trunks/trunk-secrets.js';
+import { readTrunkPasswords, TrunkSecrets } from './trunks/trunk-secrets.js';
 import { RejectedMediaMonitor } from './diagnostics/rejected-media.js';
 import { SelfTest, type SelfTestOptions } from './diagnostics/self-test.js';
 import { DrachtioSignalling } from './signalling/drachtio-signalling.js';
@@ -77,6 +79,7 @@ const LIVENESS_TIMEOUT_MS = 10_000;
 const LOOPBACK = '127.0.0.1';
 const SECRET_RETRY_MS = 200;
 const ENGINE_STATUS_TIMEOUT_MS = 1000;
+const ENGINE_PEERS_TIMEOUT_MS = 3000;
 const LINK_TIMEOUT_MS = 2500;
 const CLOCK_POLL_INTERVAL_MS = 20;
 
@@ -98,15 +101,15 @@ async function readSecret(path: string, clock: Clock, log: Log): Promise<string>
 }
 
 function mediaOf(
-  { site, own, telephony }: ApplianceConfigs,
-  { clock, log }: Pick<OpenRecordsOptions, 'clock' | 'log'>,
+  { site, own }: ApplianceConfigs,
+  { isPinned, clock, log }: ProcessContext & { readonly isPinned: (sdpAddress: string) => boolean },
   replicas: RelayRecords | undefined,
   control: () => CallControlParts,
 ): RtpengineMedia {
   return new RtpengineMedia({
     url: `ws://${LOOPBACK}:${String(site.ports.rtpengineHttp)}`,
     dtmfPort: site.ports.dtmfLog,
-    isPinned: createPinningRule(site, telephony),
+    isPinned,
     loopback: relayLoopbackOf(own.id),
     loopbackOf: relayLoopbackOf,
     interfaceOf: relayInterfaceOf,
@@ -244,11 +247,11 @@ async function serveAdminSocket(
   const engine = new DialogSyncMonitor({ ask: () => request('status'), clock });
   engine.start();
   const socket = `${node.paths.run}/calls/admin.sock`;
-  const admin = await serveRpc(socket, adminMethods({ ...parts, engine }), 0o660);
+  const admin = await serveRpc(socket, adminMethods({ ...parts, engine, clock }), 0o660);
   return { admin, engine, notify: notifyReady(socket, clock, log) };
 }
 
-/** Opens the durable data: CDRs and the routing and staff configuration. */
+/** Opens the durable data: CDRs and the configuration that changes at run time. */
 async function openDurable(
   { site, node, own, telephony, routing }: ApplianceConfigs,
   { clock, rng, log }: Pick<OpenRecordsOptions, 'clock' | 'rng' | 'log'>,
@@ -275,13 +278,14 @@ async function openDurable(
       clock,
     }),
   });
-  const given = { telephony, routing };
+  const given = { telephony: await readTrunkPasswords(telephony, log), routing };
   const { configVersions, past } = store;
   const runtimeConfig = await openConfig({
     given,
     site,
     folder,
     configVersions,
+    dataKey,
     past,
     onChange,
     clock,
@@ -289,6 +293,20 @@ async function openDurable(
     check: checkInWorker,
   });
   return { store, runtimeConfig };
+}
+
+function openEnginePeers(
+  { site, node }: ApplianceConfigs,
+  { telephony, routing }: RuntimeConfig,
+  { clock, log }: ProcessContext,
+): EnginePeers {
+  const path = sipEngineFiles(node).adminSocket;
+  return new EnginePeers({
+    peers: () => sipPeersOf(site, node, { telephony, routing: routing.accepted.config }),
+    engine: socketClient<SipEngineContract>({ path, deadlineMs: ENGINE_PEERS_TIMEOUT_MS, clock }),
+    clock,
+    log,
+  });
 }
 
 /**
@@ -311,7 +329,7 @@ async function main(): Promise<void> {
   const startedMs = clock.monotonicMs();
   const log = openLog({ name: 'calls', node: own.id, level: node.logLevel });
   const secret = await readSecret(sipEngineFiles(node).controlSecret, clock, log);
-  const secrets = await readTrunkSecrets(configs.telephony, log);
+  const secrets = new TrunkSecrets();
   const access = { password: makeLiveStatePassword(configs.telephony) };
   const nextId = createIdSource({ node: own.id, clock, rng });
   const generation = watchHolders(own.id, { port: site.ports.redisOwn, access, clock, log }, () => ({
@@ -321,10 +339,18 @@ async function main(): Promise<void> {
   }));
   const { store, runtimeConfig } = await openDurable(configs, { clock, rng, log }, (...now) => {
     control.setRouting(now[0], dispatchSettingsOf(now[1], now[0]));
-    control.seats.setStaff(now[1]);
+    secrets.setTrunks(now[1].trunks);
+    pinningRule = createPinningRule(site, now[1]);
+    control.onTelephonyChanged();
+    enginePeers.start();
   });
   const [telephony, { config: routing }] = [runtimeConfig.telephony, runtimeConfig.routing.status()];
+  secrets.setTrunks(telephony.trunks);
+  let pinningRule = createPinningRule(site, telephony);
+  const isPinned = (sdpAddress: string): boolean => pinningRule(sdpAddress);
+  const enginePeers = openEnginePeers(configs, runtimeConfig, { clock, log });
   const records = new CdrWriter({
+    usesTls: (legId) => signalling.usesTls(legId),
     records: store.records,
     nextId,
     generation: () => generation.current,
@@ -332,7 +358,7 @@ async function main(): Promise<void> {
   });
   const liveRecords = new RedisLiveRecords({ host: LOOPBACK, port: site.ports.redisOwn, access, clock, log });
   const replicas = openPartnerRecords(site, own.id, { access, clock, log });
-  const media = mediaOf(configs, { clock, log }, replicas, () => control);
+  const media = mediaOf(configs, { isPinned, clock, log }, replicas, () => control);
   const signalling = new DrachtioSignalling({ host: LOOPBACK, port: site.ports.control, secret, clock, log });
   const partner = openPartner({ site, own, telephony, generation, clock, log }, () => control.partner);
   const recordings = await CustomPrompts.start({ files: panelFiles(node), clock, log });
@@ -355,7 +381,7 @@ async function main(): Promise<void> {
     serviceAddresses: serviceAddressesOf(site, own.id),
     prompts: promptsOf({ ...configs, telephony }, recordings),
     recorder: openRecorder(configs, clock),
-    credentialsOf: (id) => secrets.get(id),
+    credentialsOf: (id) => secrets.find(id),
     onReplicas: (listeners) => void reconciler.onPartner(listeners),
     ...siteRoleChecks(configs),
     openToneParty: (hz) =>
@@ -437,14 +463,15 @@ async function main(): Promise<void> {
     control.registrar.setHeld(own.id, true);
     stored.onHolder(own.id, true);
   });
-  for (const part of [runtimeConfig, reconciler, counters, selfTest, siteRecovery]) void part.start();
+  for (const part of [runtimeConfig, enginePeers, reconciler, counters, selfTest, siteRecovery])
+    void part.start();
   void closeLeftOver({ past, adopted, control, takeover, liveRecords, records: store.records, clock });
 
   const rejectedMedia = new RejectedMediaMonitor({
     calls: () => control.calls.states,
     signalling,
     media,
-    isPinned: createPinningRule(site, configs.telephony),
+    isPinned,
     clock,
     log,
   });
@@ -456,6 +483,9 @@ async function main(): Promise<void> {
     store,
     liveRecords,
     runtimeConfig,
+    enginePeers,
+    signalling,
+    site,
     reconciler,
     takeover,
     siteRecovery,
@@ -464,7 +494,7 @@ async function main(): Promise<void> {
   });
 
   const calls = [selfTest, siteRecovery, stored, control, signalling, media, generation, partner];
-  stopOnSignal([notify, engine, runtimeConfig, reconciler, counters, recordings, ...calls], () =>
+  stopOnSignal([notify, engine, runtimeConfig, enginePeers, reconciler, counters, recordings, ...calls], () =>
     Promise.all([liveRecords.close(), admin.close(), store.stop()]),
   );
 }

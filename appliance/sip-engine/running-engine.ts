@@ -28,6 +28,7 @@ import { MessageMonitor } from './observability/message-monitor.js';
 import { MetricsServer } from './observability/metrics-server.js';
 import { DnsResolver } from './resolve/dns-resolver.js';
 import { nodeDns } from './resolve/node-dns.js';
+import { RuntimePeers, type Peers } from './runtime-peers.js';
 import { InterfaceGate } from './transport/default-gate.js';
 import { StallGate, type StallGateOptions } from './transport/stall-gate.js';
 import type { SipFlow } from './transport/sip-flow.js';
@@ -114,6 +115,7 @@ export class RunningEngine {
   readonly #identities: LocalIdentities;
   readonly #gate: AddressGate;
   readonly #digest: DigestGate | undefined;
+  readonly #peers: RuntimePeers;
   #controls: readonly string[] = [];
   #admin: RpcServer | undefined;
 
@@ -230,6 +232,8 @@ export class RunningEngine {
         metrics.countRefused(why);
       },
     });
+    this.#peers = new RuntimePeers(config.peersFile, this.#applyPeers.bind(this), log);
+    this.#peers.restore();
     continuity?.onState((state) => {
       log.warn({ state }, 'dialog replication state changed');
     });
@@ -303,6 +307,12 @@ export class RunningEngine {
     await Promise.race([resumed, clock.sleep(RESUME_TIMEOUT_MS)]);
   }
 
+  #applyPeers({ users, carriers, reserved, fallback }: Peers): void {
+    this.#digest?.replace(users, carriers);
+    this.#transport.setTrusted(carriers);
+    this.engine.setPeers(reserved, fallback);
+  }
+
   async #resumeAt(addressId: string): Promise<void> {
     const { log } = this.#parts;
     try {
@@ -324,6 +334,7 @@ export class RunningEngine {
         control: this.#control,
         trace: this.#trace,
         lag: this.#lag,
+        peers: this.#peers,
         findAddress: (addressId) => config.serviceAddresses.find(({ id }) => id === addressId)?.address,
       });
       // Any process with access to the socket's directory, in practice call control, can command a takeover.

@@ -18,7 +18,7 @@ import { baseErrors } from './base-errors.js';
 import type { Clock } from './clock.js';
 import { OperatingError } from './errors.js';
 
-export const REQUEST_BYTES_MAX = 1024 * 1024;
+export const REQUEST_BYTES_MAX = 4 * 1024 * 1024;
 const EXAMPLE = '{"id":1,"method":"status","params":{}}';
 
 export type RpcParams = Readonly<Record<string, unknown>>;

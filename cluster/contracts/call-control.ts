@@ -15,6 +15,7 @@ import type {
   ControlTest,
   ControlTrunk,
 } from './call-control-status.js';
+import { DEVICE_METHODS } from './call-control-devices.js';
 import { method } from './contract.js';
 import {
   anyValue,
@@ -143,6 +144,8 @@ export const CALL_CONTROL_CONTRACT = {
   rollBackSettings: rollBack,
 
   changeStaff: method({ change: staffChange, by }).returns<{ readonly done: true }>(),
+
+  ...DEVICE_METHODS,
 };
 
 export type CallControlContract = typeof CALL_CONTROL_CONTRACT;

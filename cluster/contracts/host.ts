@@ -5,7 +5,7 @@
  */
 import { method } from './contract.js';
 import { MEMBERSHIP_CONTRACT } from './membership.js';
-import { oneOf, text } from './params.js';
+import { array, oneOf, text } from './params.js';
 
 export interface HostServiceStatus {
   /** For example `rqlited`, whose unit is wardline-rqlited.service. */
@@ -17,6 +17,8 @@ export interface HostServiceStatus {
 
 export const HOST_CONTRACT = {
   ...MEMBERSHIP_CONTRACT,
+  /** Replaces the addresses and networks from which the firewall admits media. They survive a reload and a reboot. */
+  setMediaNetworks: method({ networks: array(text(18)) }).returns<null>(),
   services: method({}).returns<readonly HostServiceStatus[]>(),
   /** Starts, stops or restarts a Wardline service. It returns at once; `services` shows the progress. */
   controlService: method({

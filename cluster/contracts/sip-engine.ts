@@ -1,6 +1,6 @@
 /** The contract of the SIP engine's admin socket. An invalid parameter is rejected with SIP_BAD_COMMAND. */
 import { method } from './contract.js';
-import { boolean, integer, optional, text } from './params.js';
+import { anyValue, array, boolean, integer, optional, text } from './params.js';
 
 /** The fields that other processes read. The response also has diagnostic counters, which may change at any time. */
 export interface EngineStatus {
@@ -10,6 +10,8 @@ export interface EngineStatus {
   readonly relayed: number;
   /** Messages sent with (`ack`) and without (`alone`) the partner's acknowledgement of their state. */
   readonly held: { readonly ack: number; readonly alone: number };
+  /** The `revision` of the last `setPeers`. Absent while the configuration files apply. */
+  readonly peersRevision?: string;
   /** The state of dialog replication, which is `paired` while the partner acknowledges; `none` if it is disabled. */
   readonly continuity: 'none' | { readonly state: string };
 }
@@ -61,6 +63,17 @@ export const SIP_ENGINE_CONTRACT = {
   release: method(ownership).returns<Empty>(),
   /** Deletes the released dialogs once the partner has taken them over. */
   forgetReleased: method(ownership).returns<Empty>(),
+  /**
+   * Replaces the digest users, the sources that are exempt from authentication and limits (`carriers`), `peers`
+   * (`reserved`) and `fallback`, and saves them in `peersFile`. Dialogs are not affected.
+   */
+  setPeers: method({
+    revision: text(),
+    users: anyValue,
+    carriers: array(text()),
+    reserved: array(text()),
+    fallback: optional(anyValue),
+  }).returns<Empty>(),
   /** Starts recording SIP messages: all of them, those of one call, or those whose headers contain a string. */
   startTrace: method({
     callId: optional(text()),

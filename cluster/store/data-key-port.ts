@@ -8,6 +8,7 @@ export const ENCRYPTED_FIELDS = [
   'call_steps.number',
   'calls.caller',
   'calls.dialled',
+  'config_versions.json',
   'queue_entries.number',
 ] as const;
 

@@ -359,6 +359,18 @@ const SITE_LEASE = [
   "INSERT INTO site_lease VALUES (1, 0, 'waiting', '', 0)",
 ];
 
+/** The desk phones that have asked for their configuration, and their approvals (web-admin/features/phones). */
+const PROVISIONING_REQUESTS = `CREATE TABLE provisioning_requests (
+  mac TEXT NOT NULL,
+  address TEXT NOT NULL,
+  user_agent TEXT NOT NULL,
+  seen_wall_ms INTEGER NOT NULL,
+  is_served INTEGER NOT NULL DEFAULT 0,
+  approved_key TEXT NOT NULL DEFAULT '',
+  approved_until_wall_ms INTEGER NOT NULL DEFAULT 0,
+  PRIMARY KEY (mac, address)
+)`;
+
 export const MIGRATIONS: readonly Migration[] = [
   {
     version: 1,
@@ -403,6 +415,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 11, statements: MONITORING },
   { version: 12, statements: BACKUPS },
   { version: 13, statements: SITE_LEASE },
+  { version: 14, statements: [PROVISIONING_REQUESTS] },
 ];
 
 const SCHEMA_VERSION =

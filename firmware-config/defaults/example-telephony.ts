@@ -39,6 +39,12 @@ const SEATS: Readonly<Record<string, readonly string[]>> = {
   '8012': ['complaints', 'reception'],
 };
 
+/** The phones that are provisioned by MAC address. */
+const DEVICES: Readonly<Record<string, object>> = {
+  '8011': { label: '门诊大厅', vendor: 'fanvil', mac: '0c383e008011', provisioningKey: '8011'.repeat(8) },
+  '8012': { label: '医务处', vendor: 'yealink', mac: '805ec0008012', provisioningKey: '8012'.repeat(8) },
+};
+
 /** Every third seat has the English skill. */
 const skillsOf = (index: number): readonly string[] => (index % 3 === 2 ? ['english'] : []);
 
@@ -48,6 +54,8 @@ function makeSeat(extension: string, index: number, layout: Layout) {
     extension,
     user: extension,
     ha1: makeHa1(extension, REALM, examplePassword(extension)),
+    password: examplePassword(extension),
+    ...DEVICES[extension],
     // One phone uses SRTP, so that both kinds of media are exercised.
     media: extension === '8012' ? 'srtp' : 'rtp',
     departments: SEATS[extension],

@@ -6,7 +6,9 @@ import { addressesOfNode, type Site } from './site-nodes.js';
 /** The placeholder peer is on loopback, and 0.0.0.0 is the legacy form of hold. Neither ever sends from the LAN. */
 const LOCAL_NETWORKS = ['127.0.0.0/8', '0.0.0.0'];
 
-export function phoneNetworksOf(site: Site, { phoneNetworks }: Telephony): readonly string[] {
+type Networks = Pick<Telephony, 'phoneNetworks' | 'trunks'>;
+
+export function phoneNetworksOf(site: Site, { phoneNetworks }: Networks): readonly string[] {
   return phoneNetworks ?? site.locations.filter(({ id }) => id !== 'witness').map(({ subnet }) => subnet);
 }
 
@@ -14,7 +16,7 @@ export function phoneNetworksOf(site: Site, { phoneNetworks }: Telephony): reado
  * Returns the addresses and networks from which the firewall admits RTP and RTCP. The nodes are included, because a
  * carrier that does not relay media connects a call to the hospital's own number directly to the other service address.
  */
-export function mediaNetworksOf(site: Site, telephony: Telephony): readonly string[] {
+export function mediaNetworksOf(site: Site, telephony: Networks): readonly string[] {
   const trunks = telephony.trunks.flatMap((trunk) => trunk.mediaNetworks ?? trunk.allowedSources);
   const nodes = site.nodes.filter(({ role }) => role === 'full').flatMap(addressesOfNode);
   return [...new Set([...phoneNetworksOf(site, telephony), ...trunks, ...nodes])];

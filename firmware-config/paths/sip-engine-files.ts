@@ -13,6 +13,8 @@ export interface SipEngineFiles {
   readonly proxyKey: string;
   /** On disk, and private to the engine. */
   readonly dataFolder: string;
+  /** The phones, trunks and emergency numbers that call control last sent. They replace those of `configuration`. */
+  readonly peers: string;
   /** The generated key and certificate, used unless the node config names others. */
   readonly tlsKey: string;
   readonly tlsCertificate: string;
@@ -35,6 +37,7 @@ export function sipEngineFiles({ paths }: NodeConfig): SipEngineFiles {
     proxyKey: `${paths.config}/sip-proxy.key`,
     folder,
     dataFolder,
+    peers: `${dataFolder}/peers.json`,
     tlsKey: `${dataFolder}/tls-key.pem`,
     tlsCertificate: `${dataFolder}/tls-certificate.pem`,
     controlSecret: `${folder}/control-secret`,

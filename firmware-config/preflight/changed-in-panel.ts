@@ -8,6 +8,7 @@ import { readFile } from 'node:fs/promises';
 import { isOperatingError } from '../../cluster/base/errors.js';
 import { checkTogether } from '../validate/check-together.js';
 import { configErrors } from '../errors.js';
+import { devicesOf } from '../derive/devices.js';
 import { staffOf } from '../derive/staff.js';
 import type { ApplianceConfigs } from '../load/read-config.js';
 import { openSealed } from '../load/sealed-config.js';
@@ -15,7 +16,7 @@ import { settingsOf } from '../derive/settings.js';
 
 /** @returns `given` if nothing has been changed in the panel yet. */
 async function readAccepted(
-  kind: 'routing' | 'staff' | 'settings',
+  kind: 'routing' | 'staff' | 'settings' | 'devices',
   folder: string,
   given: object,
 ): Promise<unknown> {
@@ -35,6 +36,7 @@ export async function checkPanelChangesSurvive(
     routing: await readAccepted('routing', folder, routing),
     staff: await readAccepted('staff', folder, staffOf(telephony)),
     settings: await readAccepted('settings', folder, settingsOf(telephony)),
+    devices: await readAccepted('devices', folder, devicesOf(telephony)),
   };
   try {
     checkTogether(changed, telephony, site);

@@ -9,7 +9,7 @@ const ADDRESS = /^\d+(?:\.\d+){3}(?:\/\d+)?$/;
 const ZEROS = /(?<=^|\.)0+(?=\d)/g;
 
 /** @param path Path of the value, such as `trunks[0].host`. Empty for the whole config. */
-function findLeadingZeros(value: unknown, path: string): Problem[] {
+export function findLeadingZeros(value: unknown, path: string): Problem[] {
   if (typeof value === 'string') {
     const plain = value.replaceAll(ZEROS, '');
     if (plain === value || !ADDRESS.test(value)) return [];

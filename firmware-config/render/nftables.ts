@@ -7,6 +7,7 @@
  * minutes before it reconnects. Pure.
  */
 import { lastEpochRaftPort } from '../../cluster/base/epoch-ports.js';
+import { hostFiles } from '../paths/host-files.js';
 import type { NodeConfig } from '../schema/node.js';
 import type { Telephony } from '../schema/telephony.js';
 import { mediaNetworksOf } from '../derive/media-networks.js';
@@ -16,6 +17,17 @@ import { findVault, vaultsOf } from '../derive/vaults.js';
 /** Path of the file on a node, from which the packet filter unit loads it. */
 export function nftablesPath(node: NodeConfig): string {
   return `${node.paths.config}/nftables.conf`;
+}
+
+/** The file in which the host service keeps the media networks that were last set at run time. */
+export function mediaSourcesPath(node: NodeConfig): string {
+  return `${hostFiles(node).folder}/media-sources.nft`;
+}
+
+/** Renders the commands that replace the media networks, in one transaction. */
+export function renderMediaSources(networks: readonly string[]): string {
+  const set = 'inet wardline media-sources';
+  return `flush set ${set}\nadd element ${set} { ${networks.join(', ')} }\n`;
 }
 
 function addressSet(name: string, addresses: readonly string[]): string[] {
@@ -222,6 +234,8 @@ export function renderNftables(site: Site, node: NodeConfig, telephony: Telephon
     `  set ${JOINING_SET} { type ipv4_addr; flags timeout; }`,
     ...inputChain(site, node),
     '}',
+    // With a wildcard in its name, the file may be missing.
+    ...(role === 'full' ? [`include "${mediaSourcesPath(node).replace(/t$/, '[t]')}"`] : []),
   ];
   return `${lines.join('\n')}\n`;
 }

@@ -60,17 +60,36 @@ function continuity(site: Site, node: NodeConfig) {
   return { continuity: { own: store(redisOwn), partner: store(redisPartner), passwordFile } };
 }
 
-export function renderSipEngineJson(
-  site: Site,
-  node: NodeConfig,
-  { telephony, routing }: { readonly telephony: Telephony; readonly routing: Routing },
-): string {
-  const files = sipEngineFiles(node);
+interface CallConfigs {
+  readonly telephony: Telephony;
+  readonly routing: Routing;
+}
+
+/** Returns the part of the engine's config that changes at run time, when call control sends it to the engine. */
+export function sipPeersOf(site: Site, node: NodeConfig, { telephony, routing }: CallConfigs) {
   // Carriers are exempt from authentication and per-source limits: they have no password, and send many calls from one
   // address.
   const carriers = [...new Set(telephony.trunks.flatMap(({ allowedSources }) => allowedSources))];
   const trunkHosts = telephony.trunks.map(({ host }) => host);
-  const { publicAddress } = getNode(site, node.nodeId);
+  const { publicAddress = [] } = getNode(site, node.nodeId);
+  const own = [...serviceAddresses(site, node).map(({ address }) => address), publicAddress].flat();
+  return {
+    users: usersOf(telephony),
+    carriers,
+    // These addresses are reserved, because a phone that registered one of them as its contact would receive the calls
+    // sent there.
+    reserved: [...new Set([...carriers, ...trunkHosts, ...own])],
+    fallback: sipFallback(site, node, telephony, routing),
+  };
+}
+
+export function renderSipEngineJson(
+  site: Site,
+  node: NodeConfig,
+  { telephony, routing }: CallConfigs,
+): string {
+  const files = sipEngineFiles(node);
+  const { carriers, reserved, fallback } = sipPeersOf(site, node, { telephony, routing });
   const configuration = {
     control: [`${LOOPBACK}:${String(site.ports.control)}`],
     secretFile: files.controlSecret,
@@ -91,16 +110,8 @@ export function renderSipEngineJson(
       exemptSources: carriers,
     },
     limits: { trustedSources: carriers },
-    // These addresses are reserved, because a phone that registered one of them as its contact would receive the calls
-    // sent there.
-    peers: [
-      ...new Set([
-        ...carriers,
-        ...trunkHosts,
-        ...serviceAddresses(site, node).map(({ address }) => address),
-        ...(publicAddress === undefined ? [] : [publicAddress]),
-      ]),
-    ],
+    peers: reserved,
+    peersFile: files.peers,
     // Never switch to TCP for large messages. UDP phones and carriers accept large datagrams and many have no TCP, so
     // trying it first would delay ringing by five seconds.
     mtu: 0,
@@ -108,7 +119,7 @@ export function renderSipEngineJson(
     // meanwhile.
     pendingInviteMs: 5000,
     proxyKeyFile: files.proxyKey,
-    fallback: sipFallback(site, node, telephony, routing),
+    fallback,
     ...continuity(site, node),
     admin: files.adminSocket,
     log: { level: node.logLevel },
@@ -117,7 +128,10 @@ export function renderSipEngineJson(
 }
 
 /** Renders the credentials file, which maps each user to its hashes. */
-export function renderSipUsers({ seats }: Telephony): string {
-  const users = Object.fromEntries(seats.map(({ user, ha1 }) => [user, ha1]));
-  return `${JSON.stringify(users, undefined, 2)}\n`;
+export function renderSipUsers(telephony: Telephony): string {
+  return `${JSON.stringify(usersOf(telephony), undefined, 2)}\n`;
+}
+
+function usersOf({ seats }: Telephony) {
+  return Object.fromEntries(seats.map(({ user, ha1 }) => [user, ha1]));
 }

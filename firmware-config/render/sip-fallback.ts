@@ -1,7 +1,6 @@
 /**
  * The SIP engine's fallback routes for emergency calls when call control does not respond (continuity rule 19b): first
- * the partner, then the external line. The table is static, so numbers changed at run time take effect here only when
- * the node's files are rendered again. Pure.
+ * the partner, then the external line. Pure.
  */
 import { dialledForms, writeNumber } from '../derive/dialled-forms.js';
 import type { NodeConfig } from '../schema/node.js';

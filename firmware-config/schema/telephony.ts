@@ -228,8 +228,8 @@ export const TrunkSchema = Type.Object(
     user: Type.Optional(trunkUser),
     password: Type.Optional(
       Type.String({
-        pattern: '^[ -~]{1,128}$',
-        description: 'Enter the password assigned by the carrier, in at most 128 ASCII characters.',
+        maxLength: 1024,
+        description: 'Enter the password assigned by the carrier, of at most 1024 characters.',
       }),
     ),
     /** Only in telephony.json. The first version in the store gets the file's content as `password`. */
@@ -347,7 +347,10 @@ export const TelephonyConfigSchema = Type.Object(
     }),
     emergencyExternal: EmergencyExternalSchema,
     /** Requires TLS and SRTP. Emergency calls are accepted without them. */
-    requireEncryption: Type.Object({ phones: flag(false), trunks: flag(false) }, { ...strict, default: {} }),
+    requireEncryption: Type.Object(
+      { phones: flag(false), trunks: flag(false) },
+      { ...strict, default: {}, description: 'Enter {"phones": true or false, "trunks": true or false}.' },
+    ),
     wrapUpMs: milliseconds(0, HOUR_MS, TELEPHONY_DEFAULTS.wrapUpMs),
     /**
      * If a seat is free, the caller hears ringback for up to this long before being answered and greeted. 0 answers

@@ -68,7 +68,7 @@ export function planSipEngine(site: Site, node: NodeConfig): ServiceSpec {
       { path: folder, mode: 0o2750, owner: ENGINE_USER, group: CALLS_USER },
       { path: dataFolder, mode: 0o700, owner: ENGINE_USER, group: ENGINE_USER },
     ],
-    writablePaths: [folder],
+    writablePaths: [folder, dataFolder],
   };
 }
 

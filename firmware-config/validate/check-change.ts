@@ -1,9 +1,11 @@
 /** The single entry point for validating config changes made at run time. Pure, but slow to load. */
+import { checkDevicesChange, type DevicesToCheck } from './check-devices-change.js';
 import { checkStaffChange } from './check-staff-change.js';
 import { checkRoutingChange } from './check-routing-change.js';
 import { checkSettingsChange } from './check-settings-change.js';
 import { checkTogether, type ChangedConfigs } from './check-together.js';
 import type { Staff } from '../derive/staff.js';
+import type { Devices } from '../schema/devices.js';
 import type { Routing } from '../schema/routing.js';
 import type { Telephony } from '../schema/telephony.js';
 import type { Site } from '../derive/site-nodes.js';
@@ -13,7 +15,8 @@ export type ChangeToCheck = { readonly telephony: Telephony; readonly site: Site
   | { readonly kind: 'routing'; readonly config: unknown }
   | { readonly kind: 'staff'; readonly config: Staff; readonly routing: Routing }
   | { readonly kind: 'settings'; readonly config: unknown; readonly routing: Routing }
-  | { readonly kind: 'together'; readonly configs: ChangedConfigs }
+  | ({ readonly kind: 'devices'; readonly routing: Routing } & DevicesToCheck)
+  | { readonly kind: 'together'; readonly configs: ChangedConfigs; readonly before?: Devices }
 );
 
 /**
@@ -30,7 +33,9 @@ export function checkConfigChange(change: ChangeToCheck): string {
       return checkStaffChange(change.config, telephony, { routing: change.routing, site });
     case 'settings':
       return checkSettingsChange(change.config, telephony, { routing: change.routing, site });
+    case 'devices':
+      return checkDevicesChange(change, telephony, { routing: change.routing, site });
     case 'together':
-      return JSON.stringify(checkTogether(change.configs, telephony, site));
+      return JSON.stringify(checkTogether(change.configs, telephony, site, change.before));
   }
 }

@@ -1,8 +1,11 @@
 /**
- * Validates the routing, staff and settings configs as a set. Each was validated against the others when it was saved,
+ * Validates the routing, staff, settings and devices configs as a set. Each was validated against the others when it was saved,
  * but they have since changed one by one, and none of them has to match the node's installed config. Pure, but slow to
  * load.
  */
+import { findNewEntryProblems, parseDevices } from './check-devices-change.js';
+import { withDevices } from '../derive/devices.js';
+import type { Devices } from '../schema/devices.js';
 import { checkAgainstSchema } from './check-schema.js';
 import { parseRouting } from '../load/parse-routing.js';
 import { parseTelephony } from '../load/parse-telephony.js';
@@ -18,25 +21,32 @@ export interface ChangedConfigs<T = unknown> {
   readonly routing: T;
   readonly staff: T;
   readonly settings: T;
+  readonly devices: T;
 }
 
 /**
+ * @param before The devices config that an import replaces.
  * @returns The texts of the sealed configs.
  * @throws CONFIG_INVALID, listing every problem of the first invalid config.
  */
 export function checkTogether(
-  { routing: input, staff, settings }: ChangedConfigs,
+  { routing: input, staff, settings, devices: devicesInput }: ChangedConfigs,
   given: Telephony,
   site: Site,
+  before?: Devices,
 ): ChangedConfigs<string> {
   const routing = parseRouting(input);
   const { config, problems } = checkAgainstSchema(SettingsSchema, settings);
   if (problems.length > 0) throw invalidConfig('settings', problems);
-  const served = withSettings(withStaff(given, staff as Staff), config as Settings);
+  const devices = parseDevices(devicesInput);
+  const entered = before === undefined ? [] : findNewEntryProblems(devices, before);
+  if (entered.length > 0) throw invalidConfig('devices', entered);
+  const served = withSettings(withStaff(withDevices(given, devices), staff as Staff), config as Settings);
   const telephony = parseTelephony(withoutOrphanedQueues(served, routing), { routing, site });
   return {
     routing: sealConfig('routing', routing),
     staff: sealConfig('staff', staffOf(telephony)),
     settings: sealConfig('settings', config as Settings),
+    devices: sealConfig('devices', devices),
   };
 }

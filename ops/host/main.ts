@@ -22,6 +22,7 @@ import { hostErrors } from './errors.js';
 import type { HostContext } from './host-context.js';
 import { labManager } from './lab-manager.js';
 import { openMembership } from './membership.js';
+import { mediaNetworks } from './media-networks.js';
 import { serviceControl } from './service-control.js';
 import { systemdManager } from './systemd-manager.js';
 
@@ -42,6 +43,7 @@ async function main(): Promise<void> {
   const handlers: Handlers<HostContract> = {
     ...serviceControl(context),
     ...(await openMembership(context)),
+    ...mediaNetworks(context),
   };
   const methods = implement(HOST_CONTRACT, handlers, ({ field, expected }) =>
     hostErrors.HOST_BAD_COMMAND({ field, problem: `expected ${expected}` }),

@@ -30,6 +30,7 @@ const ROUTES = [
   'agents',
   'nodes',
   'routing',
+  'phones',
   'trunks',
   'prompts',
   'backups',

@@ -30,6 +30,7 @@ story(
       'agents',
       'nodes',
       'routing',
+      'phones',
       'trunks',
       'prompts',
       'backups',

@@ -8,6 +8,8 @@ import { BACKUPS_API } from '../features/backups/api.js';
 import { CALLS_API } from '../features/calls/api.js';
 import type { PartOf } from './endpoint.js';
 import { STAFF_API } from '../features/agents/api.js';
+import { CONFIG_FILE_API } from '../features/config-file/api.js';
+import { DEVICES_API } from '../features/phones/api.js';
 import { DRILLS_API } from '../features/drills/api.js';
 import { KEYS_API } from '../features/keys/api.js';
 import { OPERATIONS_API } from '../features/operations/api.js';
@@ -38,6 +40,8 @@ export const CONTRACT = {
   ...RETENTION_API,
   ...RECORDINGS_API,
   ...ROUTING_API,
+  ...DEVICES_API,
+  ...CONFIG_FILE_API,
   ...SETTINGS_API,
   ...RECORDING_STORAGE_API,
   ...MEMBERSHIP_API,

@@ -108,8 +108,12 @@ export async function callApi<K extends ContractKey>(
  */
 export async function download<K extends ContractKey>(key: K, input: Input<K>, name: string): Promise<void> {
   const response = await send(key, input as AnyInput);
+  saveFile(await response.blob(), name);
+}
+
+export function saveFile(content: Blob, name: string): void {
   const link = document.createElement('a');
-  link.href = URL.createObjectURL(await response.blob());
+  link.href = URL.createObjectURL(content);
   link.download = name;
   link.click();
   URL.revokeObjectURL(link.href);

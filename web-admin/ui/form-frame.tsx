@@ -45,6 +45,8 @@ interface FrameProps<T extends object> {
   readonly send: (values: T) => Promise<unknown>;
   /** Closes the dialog. Also called after a successful save. */
   readonly close: () => void;
+  /** Called instead of `close` after a successful save. */
+  readonly onSaved?: () => void;
   readonly saveText?: string;
   /** Shown to the left of the buttons. */
   readonly extra?: ReactNode;
@@ -87,7 +89,7 @@ export function FormFrame<T extends object>(props: FrameProps<T>): ReactNode {
         requiredMark={false}
         initialValues={initial}
         onFinish={(values: T) => {
-          send(() => props.send(values), close);
+          send(() => props.send(values), props.onSaved ?? close);
         }}
       >
         {children}

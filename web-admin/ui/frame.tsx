@@ -15,6 +15,7 @@ import {
   DatabaseOutlined,
   FileProtectOutlined,
   LogoutOutlined,
+  MobileOutlined,
   MoonOutlined,
   PhoneOutlined,
   PlayCircleOutlined,
@@ -48,6 +49,7 @@ import type { TextKey } from './messages.ts';
 import { useTitle } from './use-title.ts';
 import type { GateProps } from './gate.tsx';
 import { OPERATION_READERS } from '../features/operations/model/roles.ts';
+import { DEVICE_READERS } from '../features/phones/model/roles.ts';
 import { KEY_READER_ROLES } from '../features/keys/model/key-roles.ts';
 import { RETENTION_READER_ROLES } from '../features/retention/model/retention-rules.ts';
 import { useLogOut } from '../features/login/ui/use-log-out.ts';
@@ -153,6 +155,13 @@ const PAGES: readonly Page[] = [
     icon: <BranchesOutlined />,
     component: lazyPage(() => import('../features/routing/ui/routing-page.tsx')),
     roles: [...OPERATOR_ROLES, 'supervisor', 'auditor'],
+  },
+  {
+    route: 'phones',
+    title: 'nav.phones',
+    icon: <MobileOutlined />,
+    component: lazyPage(() => import('../features/phones/ui/phones-page.tsx')),
+    roles: DEVICE_READERS,
   },
   {
     route: 'trunks',

@@ -34,6 +34,10 @@ import { en as operationsEn } from '../features/operations/messages.en.js';
 import { zh as operationsZh } from '../features/operations/messages.zh.js';
 import { en as overviewEn } from '../features/overview/messages.en.js';
 import { zh as overviewZh } from '../features/overview/messages.zh.js';
+import { en as phonesEn } from '../features/phones/messages.en.js';
+import { zh as phonesZh } from '../features/phones/messages.zh.js';
+import { en as configFileEn } from '../features/config-file/messages.en.js';
+import { zh as configFileZh } from '../features/config-file/messages.zh.js';
 import { en as promotionEn } from '../features/promotion/messages.en.js';
 import { zh as promotionZh } from '../features/promotion/messages.zh.js';
 import { en as promptsEn } from '../features/prompts/messages.en.js';
@@ -72,6 +76,8 @@ export const zh = {
   ...nodesZh,
   ...operationsZh,
   ...overviewZh,
+  ...phonesZh,
+  ...configFileZh,
   ...promotionZh,
   ...promptsZh,
   ...retentionZh,
@@ -102,6 +108,8 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...nodesEn,
   ...operationsEn,
   ...overviewEn,
+  ...phonesEn,
+  ...configFileEn,
   ...promotionEn,
   ...promptsEn,
   ...retentionEn,

@@ -6,7 +6,7 @@ import type { FeatureCommand } from '../routing/model/feature-codes.js';
 import type { AgentEvent } from './model/agent-state.js';
 import type { PinLocks } from './pin-lockout.js';
 import type { SeatEntry } from './seat-entry.js';
-import type { SeatListener } from './seat-registry.js';
+import type { SeatListener } from './seat-listener.js';
 
 /** The result of a command; each value names a prompt that the agent hears. */
 export type CommandOutcome =

@@ -24,6 +24,7 @@ export interface PhoneRequestsOptions {
   /** Finds a seat by the SIP user name of its phone. */
   readonly peers: { findSeat(user: string | undefined): TelephonySeat | undefined };
   readonly seats: Pick<SeatRegistry, 'command' | 'findByExtension' | 'register' | 'setDialling'>;
+  readonly isTlsRequired: () => boolean;
   readonly blf: Pick<BlfNotifier, 'statusOf'>;
   readonly triggers: Pick<Triggers, 'hotKey'>;
   /** Executes a recording command on the seat's call and returns the prompt. */
@@ -66,6 +67,10 @@ export class PhoneRequests {
     const { user, aor, source } = request;
     const seat = peers.findSeat(user);
     if (seat === undefined) return { status: 404, contacts: [] };
+    if (this.#options.isTlsRequired() && source.protocol !== 'tls') {
+      log.warn({ seat: seat.id, address: source.address }, 'registration rejected: the policy requires TLS');
+      return { status: 403, contacts: [] };
+    }
     // An AOR that belongs to no seat is harmless, and the phone may have used it for years.
     const named = peers.findSeat(aor) ?? seats.findByExtension(aor) ?? seat;
     if (named.id === seat.id) return seats.register(seat, request);

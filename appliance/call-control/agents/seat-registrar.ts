@@ -10,7 +10,7 @@ import {
   type Binding,
 } from './model/bindings.js';
 import type { SeatEntry } from './seat-entry.js';
-import type { SeatListener } from './seat-registry.js';
+import type { SeatListener } from './seat-listener.js';
 
 export interface SeatRegistrarOptions {
   readonly persist: (entry: SeatEntry) => void;

@@ -9,7 +9,7 @@ import type { LoginRecord } from '../../../cluster/store/cdr/site-recovery-port.
 import { dispatchNodeOfSeat } from '../../../firmware-config/derive/dispatch-settings.js';
 import type { Telephony, TelephonyAgent, TelephonySeat } from '../../../firmware-config/schema/telephony.js';
 import { AgentCommands, type CommandOutcome } from './agent-commands.js';
-import type { Binding } from './model/bindings.js';
+import { planDevices, type Binding } from './model/bindings.js';
 import {
   nextAgentState,
   openSeat,
@@ -19,40 +19,17 @@ import {
 } from './model/agent-state.js';
 import { loginOf, stateOfLogin, withLoginRevision } from './model/login.js';
 import type { FeatureCommand } from '../routing/model/feature-codes.js';
-import type { PinAttempts } from './model/pin-attempts.js';
 import type { RegisterAnswer, RegisterRequest } from '../ports/signalling-port.js';
 import { shiftTimestamps } from '../calls/model/clock-offset.js';
 import { PinLocks } from './pin-lockout.js';
 import type { SeatUpdate } from '../acd/model/seat.js';
 import type { PersistedSeat } from './model/stored-seat.js';
 import type { SeatMessage } from './model/seat-messages.js';
-import type { SeatEntry } from './seat-entry.js';
+import { newSeatEntry, type SeatEntry } from './seat-entry.js';
+import type { SeatListener } from './seat-listener.js';
 import { isReachable, SeatRegistrar } from './seat-registrar.js';
 
 export type { CommandOutcome };
-
-export interface SeatListener {
-  onSeats(updates: readonly SeatUpdate[]): void;
-  /** Persists a change that the next process needs. */
-  onPersist(seatId: string, kept: PersistedSeat): void;
-  /**
-   * Persists PIN attempts.
-   * @param attempts undefined to delete the record.
-   */
-  onPinAttempts(id: string, attempts: PinAttempts | undefined): void;
-  /** An agent has logged in or out, or has become ready or not ready. */
-  onLogin(login: LoginRecord): void;
-  /** The partner has reported the state of a seat that it dispatches. */
-  onMirrored(): void;
-  /**
-   * The phone has restarted, its registration has expired, or an agent is logging in there. It may have lost a call
-   * that the seat is still marked as being in.
-   */
-  onPhoneStateUncertain(seatId: string): void;
-  onDisposition(callId: string, code: string | undefined): void;
-  /** Publishes a message to the partner. */
-  onPublish(message: SeatMessage): void;
-}
 
 export interface SeatRegistryOptions {
   readonly telephony: Telephony;
@@ -86,8 +63,8 @@ export class SeatRegistry {
   readonly #options: SeatRegistryOptions;
   /** The sorted IDs of the pair's nodes; each dispatches some of the seats. */
   readonly nodes: readonly string[];
-  readonly #seats: ReadonlyMap<string, SeatEntry>;
-  readonly #byExtension: ReadonlyMap<string, TelephonySeat>;
+  readonly #seats: Map<string, SeatEntry>;
+  #byExtension: ReadonlyMap<string, TelephonySeat>;
   #agents: ReadonlyMap<string, TelephonyAgent>;
   readonly pins: PinLocks;
   readonly #registrar: SeatRegistrar;
@@ -106,21 +83,7 @@ export class SeatRegistry {
     this.#options = options;
     const { telephony, clock, node, partner, listener, log } = options;
     this.nodes = partner === undefined ? [node] : [node, partner].toSorted();
-    this.#seats = new Map(
-      telephony.seats.map((seat) => [
-        seat.id,
-        {
-          seat,
-          bindings: [],
-          partnerBindings: [],
-          wrapUpCallId: undefined,
-          homeNodeId: this.#homeNodeIdOf(seat),
-          state: openSeat(seat.id, clock.wallMs()),
-          calls: new Set<string>(),
-          partnerCalls: new Set<string>(),
-        },
-      ]),
-    );
+    this.#seats = new Map(telephony.seats.map((seat) => [seat.id, this.#openEntry(seat)]));
     this.#byExtension = new Map(telephony.seats.map((seat) => [seat.extension, seat]));
     this.#agents = new Map(telephony.agents.map((one) => [one.id, one]));
     this.pins = new PinLocks({
@@ -177,20 +140,48 @@ export class SeatRegistry {
     }
   }
 
-  /** Applies a new staff configuration. A removed agent is logged out, after the current call if there is one. */
+  #openEntry(seat: TelephonySeat): SeatEntry {
+    return newSeatEntry(seat, this.#homeNodeIdOf(seat), this.#options.clock.wallMs());
+  }
+
+  /** Applies new seats and agents. A removed agent is logged out, after the current call if there is one. */
   setStaff({ agents, seats }: Telephony): void {
     const textOf = (entry: SeatEntry): string => JSON.stringify(this.#seatUpdateOf(entry));
     const before = new Map([...this.#seats].map(([id, entry]) => [id, textOf(entry)]));
+    const kept = new Set(seats.map(({ id }) => id));
+    for (const entry of this.#seats.values()) if (!kept.has(entry.seat.id)) this.#remove(entry);
     this.#agents = new Map(agents.map((one) => [one.id, one]));
-    for (const seat of seats) {
-      const entry = this.#seats.get(seat.id);
-      if (entry === undefined) continue;
-      entry.seat = seat;
-      const { agentId } = entry.state;
-      const isGone = agentId !== undefined && !this.#agents.has(agentId);
-      if (isGone && this.#isOurs(entry)) this.#apply(entry, { kind: 'logout' });
-      if (before.get(seat.id) !== textOf(entry)) this.#notifyAcd(entry);
-    }
+    this.#byExtension = new Map(seats.map((seat) => [seat.extension, seat]));
+    const unsynced: SeatEntry[] = [];
+    this.batch(() => {
+      for (const seat of seats) {
+        const entry = this.#seats.get(seat.id) ?? this.#openEntry(seat);
+        const wasOurs = this.#isOurs(entry);
+        this.#seats.set(seat.id, Object.assign(entry, { seat, homeNodeId: this.#homeNodeIdOf(seat) }));
+        const hasMoved = wasOurs !== this.#isOurs(entry);
+        if (hasMoved) this.#changeHolder(entry);
+        if (hasMoved || !before.has(seat.id)) unsynced.push(entry);
+        const { agentId } = entry.state;
+        const isGone = agentId !== undefined && !this.#agents.has(agentId);
+        if (isGone && this.#isOurs(entry)) this.#apply(entry, { kind: 'logout' });
+        if (before.get(seat.id) !== textOf(entry)) this.#notifyAcd(entry);
+      }
+    });
+    // The partner may have applied the change first, and what it reported about these seats was then ignored.
+    if (unsynced.length > 0) this.#options.listener.onPublish({ kind: 'again' });
+  }
+
+  /** Logs the agent out and forgets the seat. A call that it is in continues. */
+  #remove(entry: SeatEntry): void {
+    const { clock, listener } = this.#options;
+    const { seat, state } = entry;
+    const loggedOut = withLoginRevision(state, openSeat(seat.id, clock.wallMs()), clock.wallMs());
+    if (state.agentId !== undefined && this.#isOurs(entry)) listener.onLogin(loginOf(loggedOut));
+    Object.assign(entry, { bindings: [], partnerBindings: [], state: loggedOut });
+    // The partner's ACD may have removed the seat already, and must not get it back as one that can ring.
+    this.#notifyAcd(entry);
+    this.#seats.delete(seat.id);
+    listener.onRemoved(seat.id);
   }
 
   /**
@@ -352,7 +343,8 @@ export class SeatRegistry {
     log.warn({ homeNodeId, holder }, 'seat dispatch moved to the holder of the service address');
     this.#holders.set(homeNodeId, holder);
     this.batch(() => {
-      this.#changeHolder(homeNodeId, holder === node);
+      for (const entry of this.#seats.values())
+        if (entry.homeNodeId === homeNodeId) this.#changeHolder(entry);
     });
     // Request a resync, because the partner's earlier updates about these seats and calls were ignored.
     if (holder !== node) listener.onPublish({ kind: 'again' });
@@ -363,22 +355,19 @@ export class SeatRegistry {
     return this.#holderOf(homeNodeId) === this.#options.node;
   }
 
-  #changeHolder(homeNodeId: string, isOurs: boolean): void {
+  #changeHolder(entry: SeatEntry): void {
     const { listener } = this.#options;
-    for (const entry of this.#seats.values()) {
-      if (entry.homeNodeId !== homeNodeId) continue;
-      if (isOurs) {
-        // The previous dispatching node may have failed before it learned of our call on this seat.
-        const [callId] = entry.calls;
-        if (callId !== undefined) this.#apply(entry, { kind: 'callBegan', callId });
-        this.#notifyAcd(entry);
-        // The persisted state dates from when this node last dispatched the seat, if it ever did.
-        this.#persist(entry);
-      } else {
-        // Send the current state to the node that dispatches the seat from now on.
-        listener.onPublish(this.#stateOf(entry));
-        for (const message of this.#seatMessages(entry)) listener.onPublish(message);
-      }
+    if (this.#isOurs(entry)) {
+      // The previous dispatching node may have failed before it learned of our call on this seat.
+      const [callId] = entry.calls;
+      if (callId !== undefined) this.#apply(entry, { kind: 'callBegan', callId });
+      this.#notifyAcd(entry);
+      // The persisted state dates from when this node last dispatched the seat, if it ever did.
+      this.#persist(entry);
+    } else {
+      // Send the current state to the node that dispatches the seat from now on.
+      listener.onPublish(this.#stateOf(entry));
+      for (const message of this.#seatMessages(entry)) listener.onPublish(message);
     }
   }
 
@@ -425,6 +414,11 @@ export class SeatRegistry {
     const entry = this.#seats.get(seatId);
     if (entry === undefined) return [];
     return this.#registrar.devicesOf(entry);
+  }
+
+  /** Returns the URIs that are registered with this node, grouped by device. */
+  ownDevicesOf(seatId: string): readonly (readonly string[])[] {
+    return planDevices([this.#seats.get(seatId)?.bindings ?? []], this.#options.clock.wallMs());
   }
 
   /** Lists the seats' states for the panel. */

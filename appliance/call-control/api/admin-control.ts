@@ -25,14 +25,14 @@ export interface AdminControl {
   readonly dialPlan: Pick<DialPlan, 'routing'>;
   readonly engine: Pick<EngineStatus, 'isConnected'>;
   readonly hasPartner: boolean;
-  readonly lines: Pick<TrunkCapacity, 'fullSinceWallMs'>;
+  readonly lines: Pick<TrunkCapacity, 'fullSinceWallMs' | 'inUse'>;
   readonly load: Pick<OverloadControl, 'isOverloaded'>;
   readonly partner: Pick<Partner, 'status'>;
   readonly phones: Pick<PhoneRequests, 'command'>;
   readonly queue: Pick<AcdBridge, 'waiting'>;
   readonly recording: Pick<CallRecording, 'alarms' | 'statusOf'>;
   readonly registrar: Pick<TrunkRegistrar, 'list'>;
-  readonly seats: Pick<SeatRegistry, 'findSeat' | 'list' | 'nodes'>;
+  readonly seats: Pick<SeatRegistry, 'findSeat' | 'list' | 'nodes' | 'ownDevicesOf'>;
   readonly tests: Pick<TestCalls, 'list' | 'run' | 'runToSite'>;
   readonly triggers: Pick<Triggers, 'trigger' | 'undo'>;
   readonly trunks: Pick<TrunkMonitor, 'list'>;

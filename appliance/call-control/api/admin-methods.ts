@@ -27,6 +27,7 @@ import type { StaffChange, Telephony } from '../../../firmware-config/schema/tel
 import { makePinHash } from '../../../firmware-config/secrets/telephony-secrets.js';
 import { applianceErrors } from '../errors.js';
 import type { AdminControl } from './admin-control.js';
+import { deviceAlarms, deviceMethods, type DeviceParts } from './device-methods.js';
 import type { DialogSyncMonitor } from '../replication/dialog-sync-monitor.js';
 import type { CallState, Party } from '../calls/model/call-types.js';
 import { makeCommand, type FeatureCommand } from '../routing/model/feature-codes.js';
@@ -37,17 +38,14 @@ import type { SelfTest } from '../diagnostics/self-test.js';
 import type { RtpengineMedia } from '../media/rtpengine-media.js';
 import type { TriggerInput } from '../routing/model/decide-trigger.js';
 import type { RoutingConfig } from '../routing/model/routing-types.js';
-import type { RuntimeConfig } from '../config/open-config.js';
 import type { Reconciler } from '../failover/reconciler.js';
 import type { SiteRecovery } from '../failover/site-recovery.js';
 import type { Takeover } from '../failover/takeover.js';
 
-export interface AdminParts {
-  readonly control: AdminControl;
+export interface AdminParts extends DeviceParts {
   readonly media: Pick<RtpengineMedia, 'isHung' | 'isReachable'>;
   readonly store: Pick<OpenedRecords, 'status'>;
   readonly liveRecords: Pick<LiveRecordsPort, 'status'>;
-  readonly runtimeConfig: Pick<RuntimeConfig, 'routing' | 'staff' | 'settings' | 'telephony'>;
   readonly reconciler: Pick<Reconciler, 'findings'>;
   readonly engine: Pick<DialogSyncMonitor, 'replicas'>;
   readonly takeover: Pick<Takeover, 'notes'>;
@@ -201,7 +199,7 @@ function statusOf(parts: AdminParts): Unserialised<ControlStatus> {
     },
     records: store.status(),
     liveState: liveRecords.status(),
-    alarms: control.recording.alarms,
+    alarms: [...control.recording.alarms, ...deviceAlarms(parts)],
     reconciled: reconciler.findings,
     takeovers: takeover.notes,
   };
@@ -287,6 +285,7 @@ export function adminMethods(parts: AdminParts): RpcMethods {
   };
   const handlers: Handlers<CallControlContract> = {
     ...snapshotMethods(parts),
+    ...deviceMethods(parts),
     commandSeat: (params) => commandSeat(control, params),
     directory: () => directoryOf(telephony, control.dialPlan.routing, control.seats.nodes),
     trigger: (params) => {

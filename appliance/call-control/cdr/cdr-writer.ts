@@ -3,7 +3,8 @@
  * the call. Each change in between is written once.
  */
 import type { CallAttributes, CdrPort, OpenedCall } from '../../../cluster/store/cdr/cdr-port.js';
-import type { CallState, CallStep, EndReason, Party } from '../calls/model/call-types.js';
+import type { CallState, CallStep, EndReason, Leg, Party } from '../calls/model/call-types.js';
+import { profileOf } from '../media/sdp.js';
 import type { MediaStatistics } from '../ports/media-port.js';
 import type { NotedTrigger, TriggerDecision } from '../routing/model/decide-trigger.js';
 import type { CallbackUpdate, CallObserver } from './call-observer.js';
@@ -14,6 +15,8 @@ export interface CdrWriterOptions {
   readonly generation: () => number;
   readonly agentOf: (seatId: string) => string | undefined;
   readonly nextId: () => string;
+  /** Whether a leg's signalling uses TLS; undefined if that is not known. */
+  readonly usesTls: (legId: string) => boolean | undefined;
 }
 
 type CdrFields = CallAttributes & Pick<OpenedCall, 'openedWallMs'>;
@@ -26,6 +29,8 @@ export class CdrWriter implements CallObserver {
   readonly #options: CdrWriterOptions;
   /** The current CDR fields of each open call, keyed by call ID. */
   readonly #known = new Map<string, CdrFields>();
+  /** The calls whose CDR already gives the encryption of the caller's leg. */
+  readonly #described = new Set<string>();
 
   constructor(options: CdrWriterOptions) {
     this.#options = options;
@@ -51,15 +56,29 @@ export class CdrWriter implements CallObserver {
     records.change(callId, Object.fromEntries(changed.map((key) => [key, fields[key]])));
   }
 
-  onStep({ callId }: CallState, step: CallStep): void {
+  onStep({ callId, caller, other }: CallState, { kind, detail }: CallStep): void {
     const { records, agentOf } = this.#options;
-    const { kind, detail } = step;
     const agent = kind === 'answered' ? agentOf(detail['seat'] ?? '') : undefined;
-    records.step(callId, agent === undefined ? step : { kind, detail: { ...detail, agent } });
+    const callerEncryption = this.#described.has(callId) ? undefined : this.#encryptionOf(caller);
+    const encryption = kind === 'answered' ? this.#encryptionOf(other) : undefined;
+    if (callerEncryption !== undefined && this.#known.has(callId)) this.#described.add(callId);
+    const added = Object.entries({ agent, callerEncryption, encryption }).flatMap(([name, value]) =>
+      value === undefined ? [] : [[name, value] as const],
+    );
+    records.step(callId, { kind, detail: { ...detail, ...Object.fromEntries(added) } });
+  }
+
+  /** Returns `tls+srtp`, `tls+rtp`, `sip+srtp` or `sip+rtp`. */
+  #encryptionOf(leg: Leg | undefined): string | undefined {
+    const usesTls = leg && this.#options.usesTls(leg.legId);
+    return leg === undefined || usesTls === undefined
+      ? undefined
+      : `${usesTls ? 'tls' : 'sip'}+${profileOf(leg.sdp)}`;
   }
 
   onClosed(state: CallState, reason: EndReason, statistics: MediaStatistics | undefined): void {
     const { callId } = state;
+    this.#described.delete(callId);
     if (!this.#known.delete(callId)) this.#openLate(state);
     const mos = worstMos(statistics);
     this.#options.records.close(callId, { reason, ...(mos === undefined ? {} : { mos }) });
@@ -83,6 +102,7 @@ export class CdrWriter implements CallObserver {
 
   onHandedOff(callId: string): void {
     this.#known.delete(callId);
+    this.#described.delete(callId);
     this.#options.records.leave(callId);
   }
 

@@ -6,6 +6,7 @@
  */
 import { createHash } from 'node:crypto';
 import type { Clock } from '../../../cluster/base/clock.js';
+import { isOperatingError } from '../../../cluster/base/errors.js';
 import { PersistentErrorLog } from '../../../cluster/base/persistent-error-log.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { ConfigVersionsPort, StoredConfig } from '../../../cluster/store/config/config-versions-port.js';
@@ -64,6 +65,7 @@ export class ActiveConfig<T extends object> {
   #config: T;
   #refused: { readonly version: Accepted; readonly problem: string } | null = null;
   #isFollowing = false;
+  #keyProblem: string | undefined;
   readonly #errorLog: PersistentErrorLog;
   #isStopped = false;
   /** Serialises polls of the store. */
@@ -79,6 +81,16 @@ export class ActiveConfig<T extends object> {
 
   get config(): T {
     return this.#config;
+  }
+
+  /** 0 means that the initial setup is in use. */
+  get version(): number {
+    return this.#accepted.version;
+  }
+
+  /** Why this node does not use the store's active version: it is invalid here, or cannot be decrypted. */
+  get problem(): string | undefined {
+    return this.#refused?.problem ?? this.#keyProblem;
   }
 
   /** The active version, or the version that this node has rejected since. */
@@ -176,6 +188,7 @@ export class ActiveConfig<T extends object> {
       }
       if (active !== undefined && !this.#isKnown(active)) active = await this.#confirm(active);
       this.#isFollowing = true;
+      this.#keyProblem = undefined;
       this.#errorLog.end();
       // The local replica of the store may lag behind.
       if (active === undefined) return;
@@ -185,6 +198,7 @@ export class ActiveConfig<T extends object> {
       if (this.#errorLog.isDue())
         log.warn({ err: error, kind }, 'failed to read the active config version from the store');
       this.#isFollowing = false;
+      if (isOperatingError(error) && error.code.startsWith('DATA_KEY_')) this.#keyProblem = error.message;
     }
   }
 

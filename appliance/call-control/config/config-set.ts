@@ -1,11 +1,12 @@
 /**
- * Treats a node's routing, staff and settings configs as a set. Each is polled separately, and a version that is
+ * Treats a node's routing, staff, settings and devices configs as a set. Each is polled separately, and a version that is
  * incompatible with the others is rejected. After several changes, none may be compatible with the versions that a node
- * was set up or restarted with; the newest versions of all three are then accepted together or not at all.
+ * was set up or restarted with; the newest versions of all four are then accepted together or not at all.
  */
 import type { ChangedConfigs } from '../../../firmware-config/validate/check-together.js';
 import type { Staff } from '../../../firmware-config/derive/staff.js';
 import { deepFreeze, type ConfigKind } from '../../../firmware-config/validate/problems.js';
+import type { Devices } from '../../../firmware-config/schema/devices.js';
 import type { Routing } from '../../../firmware-config/schema/routing.js';
 import type { Settings } from '../../../firmware-config/schema/settings.js';
 import { openSealed } from '../../../firmware-config/load/sealed-config.js';
@@ -15,6 +16,7 @@ export interface Followed {
   readonly routing: ActiveConfig<Routing>;
   readonly staff: ActiveConfig<Staff>;
   readonly settings: ActiveConfig<Settings>;
+  readonly devices: ActiveConfig<Devices>;
 }
 
 export interface ConfigSetOptions {
@@ -25,7 +27,7 @@ export interface ConfigSetOptions {
    * @throws CONFIG_INVALID if they are invalid.
    */
   readonly check: (configVersions: ChangedConfigs) => Promise<ChangedConfigs<string>>;
-  /** Called once all three configs are active. */
+  /** Called once all four configs are active. */
   readonly onAccepted: () => void;
 }
 
@@ -50,24 +52,32 @@ export class ConfigSet {
    */
   async accept(): Promise<boolean> {
     const { followed, check, onAccepted } = this.#options;
-    const { routing, staff, settings } = followed();
-    const wanted = { routing: routing.newest, staff: staff.newest, settings: settings.newest };
+    const { routing, staff, settings, devices } = followed();
+    const wanted = {
+      routing: routing.newest,
+      staff: staff.newest,
+      settings: settings.newest,
+      devices: devices.newest,
+    };
     try {
       const texts = await check({
         routing: open('routing', wanted.routing.json),
         staff: open('staff', wanted.staff.json),
         settings: open('settings', wanted.settings.json),
+        devices: open('devices', wanted.devices.json),
       });
       const isStillWanted =
         wanted.routing === routing.newest &&
         wanted.staff === staff.newest &&
-        wanted.settings === settings.newest;
+        wanted.settings === settings.newest &&
+        wanted.devices === devices.newest;
       if (!isStillWanted) return false;
       this.#isActivating = true;
       const written = [
         routing.take(wanted.routing, deepFreeze(open('routing', texts.routing) as Routing)),
         staff.take(wanted.staff, deepFreeze(open('staff', texts.staff) as Staff)),
         settings.take(wanted.settings, deepFreeze(open('settings', texts.settings) as Settings)),
+        devices.take(wanted.devices, deepFreeze(open('devices', texts.devices) as Devices)),
       ];
       this.#isActivating = false;
       onAccepted();

@@ -2,7 +2,13 @@
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { ConfigVersionsPort } from '../../../cluster/store/config/config-versions-port.js';
+import { encryptedConfigVersions } from '../../../cluster/store/config/encrypted-config-versions.js';
+import type { DataKeyPort } from '../../../cluster/store/data-key-port.js';
+import { devicesOf, retireNetworks, withDevices } from '../../../firmware-config/derive/devices.js';
+import { withStaff } from '../../../firmware-config/derive/staff.js';
+import type { Devices } from '../../../firmware-config/schema/devices.js';
 import { SignedFile } from '../../../cluster/store/config/signed-file.js';
+import { openSealed, sealConfig } from '../../../firmware-config/load/sealed-config.js';
 import type { ChangeToCheck } from '../../../firmware-config/validate/check-change.js';
 import { checkTelephony } from '../../../firmware-config/validate/check-telephony.js';
 import type { ChangedConfigs } from '../../../firmware-config/validate/check-together.js';
@@ -13,6 +19,7 @@ import type { Telephony } from '../../../firmware-config/schema/telephony.js';
 import { settingsOf, withoutOrphanedQueues, withSettings } from '../../../firmware-config/derive/settings.js';
 import type { Site } from '../../../firmware-config/derive/site-nodes.js';
 import { ConfigSet } from './config-set.js';
+import { DeviceConfig } from './device-config.js';
 import { StaffConfig } from './staff-config.js';
 import { VersionedRouting, type VersionedRoutingOptions } from './routing-config.js';
 import { VersionedConfig } from './versioned-config.js';
@@ -23,10 +30,12 @@ export interface OpenConfigOptions {
   /** This node's data directory for accepted versions. */
   readonly folder: string;
   readonly configVersions: ConfigVersionsPort;
+  /** Encrypts the devices config in the store. */
+  readonly dataKey: DataKeyPort;
   readonly past: VersionedRoutingOptions['past'];
   /** Runs `checkConfigChange` without blocking call handling. */
   readonly check: (question: ChangeToCheck) => Promise<string>;
-  /** Called with the complete current configuration when routing, staff or settings change. */
+  /** Called with the complete current configuration when any part of it changes. */
   readonly onChange: (routing: Routing, telephony: Telephony) => void;
   readonly clock: Clock;
   readonly log: Log;
@@ -36,8 +45,15 @@ export interface RuntimeConfig {
   readonly routing: VersionedRouting;
   readonly staff: StaffConfig;
   readonly settings: VersionedConfig<Settings>;
-  /** A live view of the telephony configuration with the current staff and settings applied. */
+  readonly devices: DeviceConfig;
+  /** A live view of the telephony configuration with the current devices, staff and settings applied. */
   readonly telephony: Telephony;
+  /**
+   * Validates all four configs together and activates them in one transaction.
+   * @returns The new version of the devices config.
+   * @throws CONFIG_INVALID, or any error from the store. Nothing is activated in that case.
+   */
+  replaceAll(configs: ChangedConfigs, by: string): Promise<number>;
   /** Starts polling the store. */
   start(): void;
   stop(): void;
@@ -45,12 +61,13 @@ export interface RuntimeConfig {
 
 /** Returns a view whose fields always read the current configuration, so that holders need no change notification. */
 function liveTelephonyView(now: () => Telephony): Telephony {
-  const names = [...Object.keys(now()), 'hospital'] as readonly (keyof Telephony)[];
+  const optional = ['hospital', 'phoneNetworks', 'unpinnedNetworks'];
+  const names = [...new Set([...Object.keys(now()), ...optional])] as readonly (keyof Telephony)[];
   const fields = names.map((name) => [name, { enumerable: true, get: () => now()[name] }] as const);
   return Object.defineProperties({}, Object.fromEntries(fields)) as Telephony;
 }
 
-type Files = Readonly<Record<'staff' | 'settings' | 'routing', SignedFile>>;
+type Files = Readonly<Record<keyof ChangedConfigs, SignedFile>>;
 
 /**
  * Loads the accepted configuration from disk.
@@ -61,6 +78,7 @@ export async function openConfig(options: OpenConfigOptions): Promise<RuntimeCon
     SignedFile.open(`${options.folder}/accepted-${kind}.json`, `${options.folder}/accepted-key.pem`);
   // Open the files sequentially, because the first one creates the signing key.
   const files = {
+    devices: await fileOf('devices'),
     staff: await fileOf('staff'),
     settings: await fileOf('settings'),
     routing: await fileOf('routing'),
@@ -71,12 +89,14 @@ export async function openConfig(options: OpenConfigOptions): Promise<RuntimeCon
 }
 
 class StoredRuntimeConfig implements RuntimeConfig {
+  readonly devices: DeviceConfig;
   readonly staff: StaffConfig;
   readonly settings: VersionedConfig<Settings>;
   readonly routing: VersionedRouting;
   readonly telephony: Telephony;
   readonly #options: OpenConfigOptions;
   readonly #set: ConfigSet;
+  readonly #encrypted: ConfigVersionsPort;
   #isOpen = false;
   #current: Telephony;
 
@@ -92,14 +112,46 @@ class StoredRuntimeConfig implements RuntimeConfig {
       this.#onAccepted();
     };
     const shared = { configVersions, acceptTogether, clock };
+    this.#encrypted = encryptedConfigVersions(configVersions, options.dataKey);
+    this.devices = new DeviceConfig({
+      ...shared,
+      configVersions: this.#encrypted,
+      given: devicesOf(given.telephony),
+      site: options.site,
+      file: files.devices,
+      onAccepted,
+      log: log.child({ part: 'devices' }),
+      context: () => ({
+        realm: given.telephony.realm,
+        formerIds: this.staff.accepted.config.seats.map(({ id }) => id),
+        routedTrunkIds: this.#rules.outbound.flatMap(({ trunkIds }) => trunkIds),
+      }),
+      check: (config, before) =>
+        this.#check({
+          kind: 'devices',
+          config,
+          ...(before === undefined ? {} : { before }),
+          staff: this.staff.accepted.config,
+          telephony: this.#withSettings(given.telephony),
+          routing: this.#rules,
+          site: options.site,
+        }),
+      checkCompatible: (config) => {
+        const telephony = withStaff(withDevices(given.telephony, config), this.staff.accepted.config);
+        this.#checkCompatible('devices', this.#withSettings(telephony), this.#rules);
+      },
+    });
+    const installed = (): Telephony => withDevices(given.telephony, this.devices.accepted.config);
     this.staff = new StaffConfig({
       ...shared,
       log,
-      given: given.telephony,
+      get given() {
+        return installed();
+      },
       file: files.staff,
       onStaff: onAccepted,
       check: (config) => {
-        const telephony = this.#withSettings(given.telephony);
+        const telephony = this.#withSettings(installed());
         return this.#check({ kind: 'staff', config, telephony, routing: this.#rules, site: options.site });
       },
       checkCompatible: (telephony) => {
@@ -149,6 +201,7 @@ class StoredRuntimeConfig implements RuntimeConfig {
         routing: this.routing.accepted,
         staff: this.staff.accepted,
         settings: this.settings.accepted,
+        devices: this.devices.accepted,
       }),
       check: async (configs) => {
         const { telephony } = given;
@@ -161,8 +214,8 @@ class StoredRuntimeConfig implements RuntimeConfig {
     });
   }
 
-  get #configs(): readonly [StaffConfig, VersionedConfig<Settings>, VersionedRouting] {
-    return [this.staff, this.settings, this.routing];
+  get #configs(): readonly [DeviceConfig, StaffConfig, VersionedConfig<Settings>, VersionedRouting] {
+    return [this.devices, this.staff, this.settings, this.routing];
   }
 
   get #rules(): Routing {
@@ -193,6 +246,23 @@ class StoredRuntimeConfig implements RuntimeConfig {
       for (const config of configs) config.reconsider();
     }
     this.#current = this.#currentTelephony();
+  }
+
+  async replaceAll(configs: ChangedConfigs, by: string): Promise<number> {
+    const { given, site, check, configVersions, clock } = this.#options;
+    const before = this.devices.accepted.config;
+    const question = { kind: 'together', configs, before, telephony: given.telephony, site } as const;
+    const texts = JSON.parse(await check(question)) as ChangedConfigs<string>;
+    const checked = openSealed('devices', JSON.parse(texts.devices)).config as Devices;
+    const text = sealConfig('devices', retireNetworks(site, before, checked, clock.wallMs()));
+    const devices = await this.#encrypted.add('devices', text, by);
+    const versions = [devices];
+    for (const kind of ['routing', 'staff', 'settings'] as const)
+      versions.push(await configVersions.add(kind, texts[kind], by));
+    await configVersions.activateAll(versions, by);
+    // A version that depends on the others is rejected first, and accepted with them in the second round.
+    for (const config of [...this.#configs, ...this.#configs]) await config.accepted.poll();
+    return devices.version;
   }
 
   start(): void {

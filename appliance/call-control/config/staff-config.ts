@@ -3,6 +3,7 @@
  * of each seat. Like the routing, it is kept in the store and in a local file (active-config.ts).
  */
 import type { ConfigVersionsPort } from '../../../cluster/store/config/config-versions-port.js';
+import { getDevice } from '../../../firmware-config/derive/change-devices.js';
 import {
   changeStaff,
   staffOf,
@@ -19,7 +20,7 @@ export interface StaffConfigOptions extends Pick<
   ActiveConfigOptions<Staff>,
   'file' | 'acceptTogether' | 'clock' | 'log'
 > {
-  /** The telephony configuration from the node's initial setup. */
+  /** The telephony configuration from the node's initial setup, with the current phones and trunks. Read on each use. */
   readonly given: Telephony;
   readonly configVersions: Pick<
     ConfigVersionsPort,
@@ -45,13 +46,11 @@ const KIND = 'staff';
 export class StaffConfig {
   readonly #options: StaffConfigOptions;
   readonly accepted: ActiveConfig<Staff>;
-  #telephony: Telephony;
   #isOpen = false;
 
   constructor(options: StaffConfigOptions) {
     this.#options = options;
     const { given, file, configVersions, acceptTogether, clock, log } = options;
-    this.#telephony = given;
     this.accepted = new ActiveConfig({
       kind: KIND,
       given: staffOf(given),
@@ -61,16 +60,15 @@ export class StaffConfig {
       clock,
       log: log.child({ part: 'staff' }),
       read: (json) => this.#read(json),
-      onAccepted: (staff) => {
-        this.#telephony = withStaff(given, staff);
-        options.onStaff(this.#telephony);
+      onAccepted: () => {
+        options.onStaff(this.telephony);
       },
     });
   }
 
   /** The telephony configuration with the current staff. */
   get telephony(): Telephony {
-    return this.#telephony;
+    return withStaff(this.#options.given, this.accepted.config);
   }
 
   /**
@@ -78,10 +76,9 @@ export class StaffConfig {
    * accepted together.
    */
   async open(): Promise<Telephony> {
-    const staff = await this.accepted.open();
+    await this.accepted.open();
     this.#isOpen = true;
-    this.#telephony = withStaff(this.#options.given, staff);
-    return this.#telephony;
+    return this.telephony;
   }
 
   start(): void {
@@ -99,10 +96,11 @@ export class StaffConfig {
 
   /**
    * Applies a change. It takes effect on each node as soon as that node's replica of the store has it.
-   * @throws CONFIG_INVALID, CONFIG_CONFLICT, or any error from the store.
+   * @throws CONFIG_INVALID, CONFIG_CONFLICT, DEVICE_NOT_FOUND, or any error from the store.
    */
   async change(change: StaffChange, by: string): Promise<void> {
     const { given, check, checkCompatible, configVersions } = this.#options;
+    if (change.kind === 'putSeat') getDevice('phone', given.seats, change.seat.id);
     await check(changeStaff(this.accepted.config, change));
     const { version } = await configVersions.change(
       KIND,
@@ -112,7 +110,7 @@ export class StaffConfig {
             ? { config: staffOf(given), isSealed: true }
             : openSealed(KIND, JSON.parse(json));
         const before = config as Staff;
-        // A seat that was added to the setup later is in no stored config yet, so the client saw its setup values.
+        // A seat that was added later is in no stored config yet, so the client saw its initial duties.
         checkNoConflict(staffOf(withStaff(given, before)), change);
         const after = changeStaff(before, change);
         // Validate fully: once sealed by this release, anything that an older release allowed would never be checked.

@@ -10,9 +10,10 @@ import type { MediaPort } from '../ports/media-port.js';
 import type { IncomingCall } from '../ports/signalling-port.js';
 import type { DialPlan } from '../routing/dial-plan.js';
 import type { Peer } from '../routing/model/peer.js';
-import type { RoutePlan } from '../routing/model/plan-route.js';
+import { isPublicEmergencyNumber, type RoutePlan } from '../routing/model/plan-route.js';
 import type { TrunkCapacity } from '../trunks/trunk-capacity.js';
 import { partyOf } from './caller-identification.js';
+import { findEncryptionFault } from './encryption-policy.js';
 import { findExceededLimit, mayTransfer } from './model/call-limits.js';
 import type { OverloadControl } from './overload-control.js';
 
@@ -39,7 +40,7 @@ export interface AdmissionOptions {
 }
 
 export interface Rejection {
-  readonly reason: 'standby' | 'fenced' | 'unsupportedBody' | 'callLimit' | 'unavailable';
+  readonly reason: 'standby' | 'fenced' | 'unsupportedBody' | 'unencrypted' | 'callLimit' | 'unavailable';
   /** The SIP status for the INVITE. */
   readonly status: number;
   readonly retryAfterSeconds?: number;
@@ -110,6 +111,11 @@ export class Admission {
     // An outbound call may be a call for help, so it is accepted and gets our own SDP offer.
     if (incoming.isUnreadable === true && !(plan.kind === 'dial' && plan.isOutbound))
       return { reason: 'unsupportedBody', status: 415, needsCdr: true };
+    const status = findEncryptionFault(this.#options.telephony, incoming, peer);
+    if (status !== undefined && !this.#isCallForHelp(plan)) {
+      log.warn({ leg: legId, status }, 'call rejected: the policy requires TLS and SRTP');
+      return { reason: 'unencrypted', status, needsCdr: true };
+    }
     const excess = this.findExceededLimit(party, plan);
     if (excess !== undefined) {
       log.warn({ leg: legId, why: excess }, 'call rejected: concurrent call limit of the caller exceeded');
@@ -129,6 +135,13 @@ export class Admission {
 
   mayTransfer(state: CallState): boolean {
     return mayTransfer(state, this.#options.calls.states);
+  }
+
+  /** Whether a phone dials a public emergency number such as 110. */
+  #isCallForHelp(plan: RoutePlan): boolean {
+    if (plan.kind !== 'dial' || plan.target.kind !== 'trunk') return false;
+    const { number } = plan.target;
+    return number === this.#options.telephony.emergencyExternal.number || isPublicEmergencyNumber(number);
   }
 
   #findRedirectReason({ waitedMs }: IncomingCall, peer: Peer): string | undefined {

@@ -33,10 +33,14 @@ const TRUNK_MATCHERS: readonly ((trunk: TelephonyTrunk, call: Caller) => boolean
 ];
 
 export class Peers {
-  readonly #seatsByUser: ReadonlyMap<string, TelephonySeat>;
-  readonly #trunks: readonly KnownTrunk[];
+  #seatsByUser: ReadonlyMap<string, TelephonySeat> = new Map();
+  #trunks: readonly KnownTrunk[] = [];
 
   constructor(telephony: Telephony) {
+    this.setTelephony(telephony);
+  }
+
+  setTelephony(telephony: Telephony): void {
     this.#seatsByUser = new Map(telephony.seats.map((seat) => [seat.user, seat]));
     this.#trunks = telephony.trunks.map((trunk) => ({
       trunk,

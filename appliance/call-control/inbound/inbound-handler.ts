@@ -23,6 +23,7 @@ import type { TrunkSelector } from '../trunks/trunk-selector.js';
 import type { Admission } from './admission.js';
 import { dialledOf, partyOf, type Peers } from './caller-identification.js';
 import type { DelayedOffers } from './delayed-offers.js';
+import { findEncryptionFault } from './encryption-policy.js';
 
 export interface InboundHandlerOptions {
   readonly node: string;
@@ -145,7 +146,9 @@ export class InboundHandler {
 
   #handleFeatureCode(incoming: IncomingCall, peer: Peer, command: FeatureCommand): void {
     const { phones, signalling } = this.#options;
-    if (peer.kind === 'seat')
+    const fault = findEncryptionFault(this.#options.telephony, incoming, peer);
+    if (fault !== undefined && command.kind !== 'emergency') signalling.refuse(incoming.legId, fault);
+    else if (peer.kind === 'seat')
       phones.onFeatureCode(incoming, peer.seat, command, this.#homeNodeIdOf(incoming.localAddress));
     else signalling.refuse(incoming.legId, 404);
   }

@@ -243,6 +243,8 @@ export interface SignallingPort {
   answerWithOffer(legId: string, offer: string): Promise<string | undefined>;
   /** Returns the dialog's local address; undefined if there is no dialog yet. */
   addressOf(legId: string): string | undefined;
+  /** Whether the leg's signalling uses TLS; undefined if the leg is unknown or not answered yet by a callee. */
+  usesTls(legId: string): boolean | undefined;
   /** Returns the SDP last sent on the leg; undefined if none has been sent. */
   lastSentSdp(legId: string): string | undefined;
   /** Drops a leg that continues elsewhere, without sending anything. It produces no further events. */
@@ -326,4 +328,6 @@ export interface SignallingPort {
   ): Promise<{ readonly status: number; readonly expiresSeconds: number }>;
   /** Sends an out-of-dialog OPTIONS. */
   probe(uri: string): Promise<ProbeAnswer>;
+  /** Sends an out-of-dialog NOTIFY with `Event: check-sync`, which makes a desk phone fetch its configuration. */
+  checkSync(uri: string): Promise<ProbeAnswer>;
 }

@@ -220,6 +220,13 @@ export class DrachtioSignalling implements SignallingPort {
     return contact === undefined ? undefined : hostOfUri(contact);
   }
 
+  usesTls(legId: string): boolean | undefined {
+    const { incoming, dialog } = this.#legs.get(legId) ?? {};
+    if (incoming !== undefined) return incoming.request.protocol === 'tls';
+    // The engine's Contact names the transport on which the dialog was set up.
+    return dialog && /sips:|;transport=tls/i.test(dialog.local.contact);
+  }
+
   lastSentSdp(legId: string): string | undefined {
     return this.#legs.get(legId)?.dialog?.local.sdp;
   }
@@ -246,6 +253,10 @@ export class DrachtioSignalling implements SignallingPort {
 
   probe(uri: string): Promise<ProbeAnswer> {
     return this.#outOfDialog.probe(uri);
+  }
+
+  checkSync(uri: string): Promise<ProbeAnswer> {
+    return this.#outOfDialog.checkSync(uri);
   }
 
   register(registration: OutgoingRegistration): Promise<{ status: number; expiresSeconds: number }> {

@@ -1,4 +1,4 @@
-/** Sends and receives the requests that create no dialog: OPTIONS and REGISTER. */
+/** Sends and receives the requests that create no dialog: OPTIONS, REGISTER and unsolicited NOTIFY. */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type {
   OutgoingRegistration,
@@ -62,6 +62,15 @@ export class OutOfDialogRequests {
   }
 
   probe(uri: string): Promise<ProbeAnswer> {
+    return this.#ask(uri, { method: 'OPTIONS', headers: {} });
+  }
+
+  checkSync(uri: string): Promise<ProbeAnswer> {
+    const headers = { Event: 'check-sync;reboot=false', 'Subscription-State': 'terminated' };
+    return this.#ask(uri, { method: 'NOTIFY', headers });
+  }
+
+  #ask(uri: string, options: object): Promise<ProbeAnswer> {
     return new Promise((resolve) => {
       const timer = this.#clock.schedule(PROBE_TIMEOUT_MS, () => {
         resolve({ status: 408, isUntrusted: false });
@@ -72,7 +81,7 @@ export class OutOfDialogRequests {
       };
       // Avoid the promise form: a response read together with the request's echo is emitted before a listener could be
       // attached.
-      this.#request(uri, { method: 'OPTIONS', headers: {} }, (error, request) => {
+      this.#request(uri, options, (error, request) => {
         if (error !== null || request === undefined) end(503);
         else
           request.on('response', ({ status, reason }: SrfResponse) => {

@@ -31,6 +31,9 @@ const MISSES_MAX = 2;
 interface Watched {
   status: TrunkStatus;
   misses: number;
+  /** What is probed, and how often. */
+  readonly uri: string;
+  readonly everySeconds: number;
 }
 
 /** Any response counts as alive, except 503 Service Unavailable (RFC 3261 21.5.4). */
@@ -38,27 +41,42 @@ function isAlive(status: number): boolean {
   return status !== 408 && status !== 503;
 }
 
+/** The URI to which OPTIONS and REGISTER are sent. */
+export function serverUriOf({ host, port, transport }: TelephonyTrunk): string {
+  return `sip:${host}:${String(port)}${transport === 'udp' ? '' : `;transport=${transport}`}`;
+}
+
 export class TrunkMonitor {
   readonly #options: TrunkMonitorOptions;
-  readonly #trunks: ReadonlyMap<string, Watched>;
+  #trunks: ReadonlyMap<string, Watched> = new Map();
+  #isStarted = false;
   #isStopped = false;
 
   constructor(options: TrunkMonitorOptions) {
     this.#options = options;
-    const sinceWallMs = options.clock.wallMs();
+    this.setTrunks(options.trunks);
+  }
+
+  /** Replaces the trunks. One whose server and interval are unchanged keeps its status. */
+  setTrunks(trunks: readonly TelephonyTrunk[]): void {
+    const before = this.#trunks;
+    const sinceWallMs = this.#options.clock.wallMs();
     this.#trunks = new Map(
-      options.trunks.map(({ id }) => [
-        id,
-        {
-          status: { trunkId: id, isUp: undefined, lastStatus: undefined, isUntrusted: false, sinceWallMs },
-          misses: 0,
-        },
-      ]),
+      trunks.map((trunk) => {
+        const { id: trunkId, optionsEverySeconds: everySeconds } = trunk;
+        const [uri, known] = [serverUriOf(trunk), before.get(trunkId)];
+        if (known?.uri === uri && known.everySeconds === everySeconds) return [trunkId, known];
+        const status = { trunkId, isUp: undefined, lastStatus: undefined, isUntrusted: false, sinceWallMs };
+        return [trunkId, { status, misses: 0, uri, everySeconds }];
+      }),
     );
+    if (!this.#isStarted) return;
+    for (const [id, watched] of this.#trunks) if (watched !== before.get(id)) void this.#watch(watched);
   }
 
   start(): void {
-    for (const trunk of this.#options.trunks) if (trunk.optionsEverySeconds > 0) void this.#watch(trunk);
+    this.#isStarted = true;
+    for (const watched of this.#trunks.values()) void this.#watch(watched);
   }
 
   stop(): void {
@@ -75,18 +93,17 @@ export class TrunkMonitor {
     return [...trunkIds.filter((id) => !isDown(id)), ...trunkIds.filter(isDown)];
   }
 
-  async #watch({ id, host, port, transport, optionsEverySeconds }: TelephonyTrunk): Promise<void> {
+  async #watch(watched: Watched): Promise<void> {
     const { signalling, clock } = this.#options;
-    const suffix = transport === 'udp' ? '' : `;transport=${transport}`;
-    while (!this.#isStopped) {
-      this.#note(id, await signalling.probe(`sip:${host}:${String(port)}${suffix}`));
-      await clock.sleep(optionsEverySeconds * 1000);
+    const { uri, everySeconds, status } = watched;
+    while (everySeconds > 0 && !this.#isStopped && this.#trunks.get(status.trunkId) === watched) {
+      this.#note(watched, await signalling.probe(uri));
+      await clock.sleep(everySeconds * 1000);
     }
   }
 
-  #note(trunkId: string, { status: lastStatus, isUntrusted }: ProbeAnswer): void {
-    const watched = this.#trunks.get(trunkId);
-    if (watched === undefined) return;
+  #note(watched: Watched, { status: lastStatus, isUntrusted }: ProbeAnswer): void {
+    const { trunkId } = watched.status;
     watched.misses = isAlive(lastStatus) ? 0 : watched.misses + 1;
     const before = watched.status.isUp;
     const isUp = watched.misses === 0 ? true : watched.misses >= MISSES_MAX ? false : before;

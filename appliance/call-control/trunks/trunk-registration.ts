@@ -7,6 +7,7 @@ import type { Log } from '../../../cluster/base/log.js';
 import type { TelephonyTrunk } from '../../../firmware-config/schema/telephony.js';
 import type { Credentials, SignallingPort } from '../ports/signalling-port.js';
 import type { ServiceAddresses } from '../routing/destination-resolver.js';
+import { serverUriOf } from './trunk-monitor.js';
 
 export interface TrunkRegistration {
   readonly trunkId: string;
@@ -38,6 +39,11 @@ export interface TrunkRegistrarOptions {
 }
 
 interface RegistrationState {
+  trunk: TelephonyTrunk;
+  /** The trunk has been deleted or has moved to another server or user. */
+  isRemoved: boolean;
+  /** Those last used, with which a removed trunk unregisters. */
+  credentials: Credentials | undefined;
   registration: TrunkRegistration;
   readonly sipCallId: string;
   cseq: number;
@@ -62,29 +68,67 @@ const CSEQ_STEP = 2;
 
 export class TrunkRegistrar {
   readonly #options: TrunkRegistrarOptions;
-  readonly #registrations = new Map<string, RegistrationState>();
+  #registrations = new Map<string, RegistrationState>();
+  /** Home node IDs of the addresses that this node holds. */
+  readonly #held = new Set<string>();
 
   constructor(options: TrunkRegistrarOptions) {
     this.#options = options;
-    const { trunks, addresses, clock, newCallId } = options;
-    for (const { id: trunkId, kind } of trunks)
-      for (const homeNodeId of kind === 'registering' ? addresses.keys() : [])
-        this.#registrations.set(`${trunkId} ${homeNodeId}`, {
-          registration: {
-            trunkId,
-            homeNodeId,
-            isRegistered: false,
-            lastStatus: 0,
-            sinceWallMs: clock.wallMs(),
-          },
-          sipCallId: newCallId(),
-          cseq: 0,
-          failures: 0,
-          timer: undefined,
-          isHeld: false,
-          isAsking: false,
-          expiresSeconds: EXPIRES_SECONDS,
-        });
+    this.setTrunks(options.trunks);
+  }
+
+  /**
+   * Replaces the trunks. A registration continues if its server and user are unchanged, and is renewed at once if the
+   * password has changed. Any other is removed at the carrier.
+   */
+  setTrunks(trunks: readonly TelephonyTrunk[]): void {
+    const before = this.#registrations;
+    const registering = trunks.filter(({ kind }) => kind === 'registering');
+    this.#registrations = new Map();
+    for (const trunk of registering)
+      for (const homeNodeId of this.#options.addresses.keys()) {
+        const key = `${trunk.id} ${homeNodeId} ${trunk.user ?? ''} ${serverUriOf(trunk)}`;
+        const known = before.get(key);
+        const entry = known ?? this.#open(trunk, homeNodeId);
+        const isDue = known === undefined || known.trunk.password !== trunk.password;
+        entry.trunk = trunk;
+        this.#registrations.set(key, entry);
+        if (isDue && entry.isHeld) this.#registerNow(entry);
+      }
+    for (const [key, entry] of before) {
+      if (this.#registrations.has(key)) continue;
+      entry.isRemoved = true;
+      if (entry.isHeld) this.#registerNow(entry);
+    }
+  }
+
+  #open(trunk: TelephonyTrunk, homeNodeId: string): RegistrationState {
+    const { clock, newCallId } = this.#options;
+    return {
+      trunk,
+      registration: {
+        trunkId: trunk.id,
+        homeNodeId,
+        isRegistered: false,
+        lastStatus: 0,
+        sinceWallMs: clock.wallMs(),
+      },
+      sipCallId: newCallId(),
+      cseq: 0,
+      failures: 0,
+      timer: undefined,
+      isHeld: this.#held.has(homeNodeId),
+      isAsking: false,
+      isRemoved: false,
+      credentials: undefined,
+      expiresSeconds: EXPIRES_SECONDS,
+    };
+  }
+
+  #registerNow(entry: RegistrationState): void {
+    entry.timer?.cancel();
+    entry.failures = 0;
+    void this.#register(entry);
   }
 
   /** Lists the registrations of the addresses that this node holds; on standby, only those not yet removed. */
@@ -98,6 +142,8 @@ export class TrunkRegistrar {
 
   /** Sets whether this node holds an address. Called on every poll. */
   setHeld(homeNodeId: string, isHeld: boolean): void {
+    if (isHeld) this.#held.add(homeNodeId);
+    else this.#held.delete(homeNodeId);
     for (const entry of this.#registrations.values()) {
       if (entry.registration.homeNodeId !== homeNodeId || entry.isHeld === isHeld) continue;
       entry.isHeld = isHeld;
@@ -108,15 +154,11 @@ export class TrunkRegistrar {
 
   /** Registers at once, or unregisters on standby. Called when the site role has changed. */
   refresh(): void {
-    for (const entry of this.#registrations.values()) {
-      if (!entry.isHeld) continue;
-      entry.timer?.cancel();
-      entry.failures = 0;
-      void this.#register(entry);
-    }
+    for (const entry of this.#registrations.values()) if (entry.isHeld) this.#registerNow(entry);
   }
 
   stop(): void {
+    this.#held.clear();
     for (const entry of this.#registrations.values()) {
       entry.isHeld = false;
       entry.timer?.cancel();
@@ -124,14 +166,15 @@ export class TrunkRegistrar {
   }
 
   async #register(entry: RegistrationState): Promise<void> {
-    const { trunks, addresses, ports, credentialsOf, signalling, clock } = this.#options;
+    const { addresses, ports, credentialsOf, signalling, clock } = this.#options;
     const { trunkId, homeNodeId } = entry.registration;
-    const trunk = trunks.find(({ id }) => id === trunkId);
+    const { trunk } = entry;
     const address = addresses.get(homeNodeId);
-    if (trunk === undefined || address === undefined || entry.isAsking) return;
-    const isLeaving = this.#options.isStandby();
+    if (address === undefined || entry.isAsking) return;
+    const shouldLeave = (): boolean => entry.isRemoved || this.#options.isStandby();
+    const isLeaving = shouldLeave();
     if (isLeaving && !entry.registration.isRegistered) return;
-    const { host, port, transport, user = trunkId } = trunk;
+    const { host, transport, user = trunkId } = trunk;
     const suffix = transport === 'udp' ? '' : `;transport=${transport}`;
     const ownPort = transport === 'tls' ? ports.sipTls : ports.sip;
     entry.isAsking = true;
@@ -141,21 +184,23 @@ export class TrunkRegistrar {
       return;
     }
     entry.cseq += CSEQ_STEP;
+    if (!entry.isRemoved) entry.credentials = credentialsOf(trunkId);
     const { status, expiresSeconds } = await signalling.register({
-      registrar: `sip:${host}:${String(port)}${suffix}`,
+      registrar: serverUriOf(trunk),
       aor: `sip:${user}@${host}`,
       contact: `sip:${user}@${address}:${String(ownPort)}${suffix}`,
       localAddress: address,
       expiresSeconds: isLeaving ? 0 : entry.expiresSeconds,
-      credentials: credentialsOf(trunkId),
+      credentials: entry.credentials,
       sipCallId: entry.sipCallId,
       cseq: entry.cseq,
     });
     entry.isAsking = false;
     if (isLeaving) this.#onUnregisterResponse(entry, status);
     else this.#onRegisterResponse(entry, status, expiresSeconds);
-    // The site role changed while the request was under way.
-    if (isLeaving !== this.#options.isStandby()) this.refresh();
+    // The site role or the trunk changed while the request was under way.
+    const isStale = isLeaving !== shouldLeave() || trunk.password !== entry.trunk.password;
+    if (isStale && entry.isHeld) this.#registerNow(entry);
   }
 
   #onUnregisterResponse(entry: RegistrationState, status: number): void {
@@ -213,7 +258,7 @@ export class TrunkRegistrar {
     else
       log.error(
         entry.registration,
-        'trunk registration failed, so its inbound calls cannot arrive; check the user name, password file and network',
+        'trunk registration failed, so its inbound calls cannot arrive; check the user name, password and network',
       );
   }
 }

@@ -145,6 +145,7 @@ export function wirePhones(
   const { legs, seats, peers, triggers, blf, partner } = parts;
   const { media, signalling, prompts, clock, rng, log } = options;
   const phones = new PhoneRequests({
+    isTlsRequired: () => options.telephony.requireEncryption.phones,
     peers,
     seats,
     blf,

@@ -1,4 +1,5 @@
 /** Wires the seats, the queues, the dial plan and the trunks. */
+import type { TelephonyTrunk } from '../../../firmware-config/schema/telephony.js';
 import { AcdBridge } from '../acd/acd-bridge.js';
 import { Acd } from '../acd/acd.js';
 import { AfterHours } from '../acd/after-hours.js';
@@ -55,6 +56,10 @@ export function wireSeats(
       onSeats: (changed) => {
         acd.apply({ kind: 'seatsChanged', seats: changed });
         later().blf.scheduleUpdate();
+      },
+      onRemoved: (seatId) => {
+        acd.apply({ kind: 'seatRemoved', seatId });
+        liveRecords.remove('seat', seatId);
       },
       onPersist: (seatId, kept) => {
         liveRecords.put('seat', seatId, kept);
@@ -142,6 +147,11 @@ export function wireQueue(
   return { queue };
 }
 
+/** Returns the trunks with which this node may register. */
+export function registeredTrunksOf({ telephony, isDrSite }: CallControlOptions): readonly TelephonyTrunk[] {
+  return telephony.trunks.filter(({ drWay }) => !isDrSite || drWay === 'registers');
+}
+
 /** Creates the parts that register, monitor and select trunks. */
 export function wireTrunks(
   options: CallControlOptions,
@@ -151,7 +161,7 @@ export function wireTrunks(
   const { calls } = parts;
   const { node, serviceAddresses, telephony, credentialsOf, signalling, clock, rng, log } = options;
   const registrar = new TrunkRegistrar({
-    trunks: telephony.trunks.filter(({ drWay }) => !options.isDrSite || drWay === 'registers'),
+    trunks: registeredTrunksOf(options),
     addresses: serviceAddresses,
     ports: options.ports,
     credentialsOf,
@@ -164,10 +174,12 @@ export function wireTrunks(
   });
   const trunks = new TrunkMonitor({ trunks: telephony.trunks, signalling, clock, log });
   const lines = new TrunkCapacity({
-    trunks: telephony.trunks,
     watch: trunks,
     clock,
-    // A getter, because the setting can change at run time.
+    // Getters, because both can change at run time.
+    get trunks() {
+      return telephony.trunks;
+    },
     get reserve() {
       return telephony.dispatch.reserve;
     },

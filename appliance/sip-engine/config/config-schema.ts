@@ -162,6 +162,7 @@ const FIELDS: Record<keyof EngineConfig, Schema> = {
   outboundProxy: { ...string(FORMATS.sipUri), writeOnly: true },
   natDetection: ON_BY_DEFAULT,
   peers: list(string(FORMATS.peer)),
+  peersFile: PATH,
   sessionTimers: section({
     minSe: integer(MIN_SE_SECONDS, 86_400, 'seconds', MIN_SE_SECONDS),
     defaultRefresher: oneOf(['none', 'uac', 'uas'], 'none'),

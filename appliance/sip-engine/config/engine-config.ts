@@ -185,6 +185,8 @@ export interface EngineConfig {
    * registered.
    */
   readonly peers: readonly string[];
+  /** Where the engine saves what `setPeers` on the admin socket has set. At start-up it overrides this configuration. */
+  readonly peersFile?: string;
   readonly sessionTimers: SessionTimerConfig;
   /** Whether applications may subscribe to CDRs. */
   readonly cdrs: boolean;

@@ -1,6 +1,6 @@
 /** RPC methods on the engine's admin socket, used by the node service and by operators. */
 import type { RpcMethods } from '../../../cluster/base/local-rpc.js';
-import { implement, type Handlers } from '../../../cluster/contracts/contract.js';
+import { implement, type Handlers, type ParamsOf } from '../../../cluster/contracts/contract.js';
 import { SIP_ENGINE_CONTRACT, type SipEngineContract } from '../../../cluster/contracts/sip-engine.js';
 import { sipErrors } from '../errors.js';
 import type { ControlServer } from '../control/control-server.js';
@@ -15,6 +15,10 @@ export interface AdminParts {
   readonly control: ControlServer;
   readonly trace: LadderTrace;
   readonly lag: LoopLag;
+  readonly peers: {
+    readonly revision: string | undefined;
+    set(request: ParamsOf<SipEngineContract['setPeers']>): Promise<void>;
+  };
   readonly continuity: ContinuityStatus | undefined;
   /** Returns the IP address of a service address ID. */
   readonly findAddress: (addressId: string) => string | undefined;
@@ -44,6 +48,7 @@ export function adminMethods(parts: AdminParts): RpcMethods {
       transport: transport.counts(),
       control: control.status(),
       loopLag: lag.read(),
+      peersRevision: parts.peers.revision,
       continuity: continuity === undefined ? 'none' : { state: continuity.state(), ...continuity.counters() },
     }),
     takeOver: ({ addressId, generation, isNotTakenOver = false }) =>
@@ -58,6 +63,10 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     },
     forgetReleased: ({ addressId, generation }) => {
       engine.forgetReleased(addressId, generation);
+      return {};
+    },
+    setPeers: async (params) => {
+      await parts.peers.set(params);
       return {};
     },
     startTrace: (params) => startTrace(trace, params),

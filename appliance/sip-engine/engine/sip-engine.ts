@@ -288,6 +288,10 @@ export class SipEngine {
     this.#context.layer.close();
   }
 
+  setPeers(...peers: Parameters<ServerRequests['setPeers']>): void {
+    this.#servers.setPeers(...peers);
+  }
+
   counts(): EngineCounts {
     const { dialogs, bindings, layer, publisher } = this.#context;
     return {

@@ -83,7 +83,7 @@ class RecentMap {
 export class SourceGuard {
   readonly #clock: Clock;
   readonly #limits: GuardLimits;
-  readonly #trusted: NetworkSet;
+  #trusted: NetworkSet;
   /** Remaining message budget per source. A negative value means that reading must pause. */
   readonly #budgets: RecentMap;
   readonly #penalties: RecentMap;
@@ -99,6 +99,10 @@ export class SourceGuard {
     this.#budgets = new RecentMap(limits.trackedSourcesMax);
     this.#penalties = new RecentMap(limits.trackedSourcesMax);
     this.#vouched = new RecentMap(limits.trackedSourcesMax);
+  }
+
+  setTrusted(sources: readonly string[]): void {
+    this.#trusted = new NetworkSet(sources);
   }
 
   get trackedSources(): number {

@@ -152,6 +152,11 @@ export class TransportLayer implements Wire<SipFlow> {
     this.#streams.replaceTls(material);
   }
 
+  /** Replaces the sources that are exempt from per-source limits. */
+  setTrusted(sources: readonly string[]): void {
+    this.#context.guard.setTrusted(sources);
+  }
+
   /** @see SourceGuard.vouch */
   vouch(address: string): void {
     this.#context.guard.vouch(address);

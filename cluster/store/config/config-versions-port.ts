@@ -39,6 +39,11 @@ export interface ConfigVersionsPort {
    * @throws STORE_NO_SUCH_CONFIG
    */
   activate(kind: string, version: number, activatedBy: string, insteadOf?: number): Promise<ConfigVersion>;
+  /** Activates one stored version of each of several kinds, in one transaction. */
+  activateAll(
+    versions: readonly Pick<ConfigVersion, 'kind' | 'version'>[],
+    activatedBy: string,
+  ): Promise<void>;
   /**
    * Derives a new version from the active one and activates it, starting again if a concurrent change wins. Intended
    * for configs that are edited in small steps; only recent versions are kept.

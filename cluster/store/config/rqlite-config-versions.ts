@@ -112,6 +112,15 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
     return versionOf(await this.#getRow(kind, version));
   }
 
+  activateAll(versions: readonly Pick<ConfigVersion, 'kind' | 'version'>[], by: string): Promise<void> {
+    return this.#execute(
+      versions.flatMap(({ kind, version }): Statement[] => [
+        [DEACTIVATE, kind, version, kind, version],
+        [ACTIVATE, by, this.#wallMs(), kind, version],
+      ]),
+    );
+  }
+
   async change(
     kind: string,
     change: (json: string | undefined) => string | Promise<string>,
@@ -175,7 +184,8 @@ export class RqliteConfigVersions implements ConfigVersionsPort {
   }
 
   async list(kind: string): Promise<readonly ConfigVersion[]> {
-    const sql = 'SELECT * FROM config_versions WHERE kind = ? ORDER BY version DESC';
+    const sql = `SELECT kind, version, sha256, created_by, created_wall_ms, is_active, activated_by, activated_wall_ms,
+      rolled_back_wall_ms FROM config_versions WHERE kind = ? ORDER BY version DESC`;
     return (await this.#queryFresh([sql, kind])).map(versionOf);
   }
 

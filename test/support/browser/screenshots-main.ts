@@ -27,6 +27,7 @@ const PAGES = [
   'drills',
   'backups',
   'routing',
+  'phones',
   'trunks',
   'prompts',
   'approvals',

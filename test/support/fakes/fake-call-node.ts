@@ -35,6 +35,8 @@ const CARRIER = { address: '10.77.0.20', port: 5060, protocol: 'udp' };
 export class FakeCallNode {
   readonly control: CallControlParts;
   readonly liveRecords: FakeLiveRecords;
+  /** Call `control.onTelephonyChanged()` after changing it. */
+  readonly telephony = { ...configs.telephony };
   /** The SIP commands issued, such as `INVITE <leg>`, `200 <leg>` and `end <leg>`. */
   readonly recorded: string[] = [];
   /** Legs that were ended because the call was answered elsewhere. */
@@ -80,7 +82,8 @@ export class FakeCallNode {
     this.#clock = clock;
     this.isStandby = id === 'd';
     this.liveRecords = liveRecords;
-    const { telephony, routing } = configs;
+    const { telephony } = this;
+    const { routing } = configs;
     const partner = id === 'a' ? 'b' : 'a';
     const isLinked = (): boolean => this.#partner !== undefined;
     const link = {
@@ -186,7 +189,7 @@ export class FakeCallNode {
     homeNodeId = this.#id,
     sdp = 'offer',
   ): void {
-    const user = configs.telephony.seats.some((seat) => seat.user === from) ? from : undefined;
+    const user = this.telephony.seats.some((seat) => seat.user === from) ? from : undefined;
     this.control.sip.onIncoming({
       callId,
       sipCallId,
@@ -270,6 +273,8 @@ export class FakeCallNode {
       notifyReferral: () => undefined,
       register: () => Promise.resolve({ status: 200, expiresSeconds: 60 }),
       probe: () => Promise.resolve({ status: 200, isUntrusted: false }),
+      checkSync: () => Promise.resolve({ status: 200, isUntrusted: false }),
+      usesTls: () => false,
     };
   }
 

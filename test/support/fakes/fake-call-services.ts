@@ -30,6 +30,8 @@ export const noopSignalling: SignallingPort = {
   forgetSubscriptions: () => undefined,
   register: () => Promise.resolve({ status: 200, expiresSeconds: 60 }),
   probe: () => Promise.resolve({ status: 200, isUntrusted: false }),
+  checkSync: () => Promise.resolve({ status: 200, isUntrusted: false }),
+  usesTls: () => false,
 };
 
 export const noopServices: CallServices = {

@@ -41,6 +41,11 @@ export class FakeConfigVersions implements ConfigVersionsPort {
     return this.#activate(kind, version, activatedBy);
   }
 
+  async activateAll(versions: readonly Pick<ConfigVersion, 'kind' | 'version'>[], by: string): Promise<void> {
+    await this.#reach();
+    for (const { kind, version } of versions) this.#activate(kind, version, by);
+  }
+
   #activate(kind: string, version: number, activatedBy: string): ConfigVersion {
     const activated = {
       isActive: true,

@@ -53,6 +53,29 @@ export class PanelClient {
     return this.#send(path, JSON_TYPE, JSON.stringify(body));
   }
 
+  /** Sends a request, and returns the status and parsed body of any response. */
+  async request<T>(method: string, path: string, body?: object): Promise<{ status: number; body: T }> {
+    const cookies = `${this.#box.stateFolder}/panel-cookies`;
+    const words = [
+      'curl',
+      '-sk',
+      '-m',
+      '15',
+      '-b',
+      cookies,
+      '-X',
+      method,
+      '-H',
+      'X-Wardline: 1',
+      '-w',
+      '%{http_code}',
+    ];
+    const json =
+      body === undefined ? [] : ['-H', `Content-Type: ${JSON_TYPE}`, '--data-binary', JSON.stringify(body)];
+    const text = await this.#box.runIn('his', [...words, ...json, `${this.#url}/${path}`], 20_000);
+    return { status: Number(text.slice(-3)), body: JSON.parse(text.slice(0, -3)) as T };
+  }
+
   /**
    * Replaces a prompt with a sine tone.
    * @param prompt Language and prompt name, such as `zh-CN/greeting`.

@@ -538,6 +538,14 @@ export class SignallingModel implements SignallingPort {
     return Promise.resolve({ status: 200, expiresSeconds: 3600 });
   }
 
+  usesTls(): boolean {
+    return false;
+  }
+
+  checkSync(): Promise<ProbeAnswer> {
+    return this.probe();
+  }
+
   probe(): Promise<ProbeAnswer> {
     return Promise.resolve({ status: 200, isUntrusted: false });
   }

@@ -4,7 +4,7 @@ import type { zh } from './messages.zh.js';
 export const en: Record<keyof typeof zh, string> = {
   'seat.emergencies': 'Emergency',
   'seat.noAgent': 'No agent',
-  'seat.none': 'No extensions. Add them in the telephony config.',
+  'seat.none': 'No extensions. Add them on the Phones page.',
 
   'seatState.loggedOut': 'Logged out',
   'seatState.ready': 'Ready',

@@ -2,7 +2,7 @@
 export const zh = {
   'seat.emergencies': '急救',
   'seat.noAgent': '无坐席',
-  'seat.none': '暂无分机，请在话务配置文件中添加',
+  'seat.none': '暂无分机，请在“话机”页新增',
 
   'seatState.loggedOut': '未签入',
   'seatState.ready': '空闲',

@@ -31,6 +31,11 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
     'selfTest',
     'drStatus',
     'routingDryRun',
+    'awaitDevices',
+    'mediaNetworks',
+    'deviceStatus',
+    'testDevice',
+    'resyncPhone',
   ]),
   admin: new Set<MethodName<Contracts['admin']>>([
     'abortHere',
@@ -42,7 +47,7 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
     'clusterCertificate',
     'readMarker',
   ]),
-  host: new Set<MethodName<Contracts['host']>>(['services', 'controlService']),
+  host: new Set<MethodName<Contracts['host']>>(['setMediaNetworks', 'services', 'controlService']),
   node: new Set<MethodName<Contracts['node']>>(['move', 'restart', 'confirm', 'drStatus']),
   shadow: new Set<MethodName<Contracts['shadow']>>(['runStep', 'removeInstance']),
 };

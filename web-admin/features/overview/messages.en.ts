@@ -166,15 +166,15 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.phoneMediaBlocked':
     'Seat {party} cannot be heard: the firewall of node {node} drops audio from {address}',
   'alarm.phoneMediaBlocked.next':
-    'If {address} is this phone or its NAT router, add its network to phoneNetworks in the telephony config and apply the config on every node. Otherwise report the address to the security administrator.',
+    'If {address} is this phone or its NAT router, add its network under Phones > Networks and policy. Otherwise report the address to the security administrator.',
   'alarm.trunkMediaBlocked':
     'Calls on trunk {party} cannot be heard: the firewall of node {node} drops audio from {address}',
   'alarm.trunkMediaBlocked.next':
-    "If the carrier confirms that {address} is its media gateway, add it to the trunk's mediaNetworks in the telephony config and apply the config on every node.",
+    "If the carrier confirms that {address} is its media gateway, add it to the trunk's media addresses on the Trunks page.",
   'alarm.mediaSourceMismatch':
     '{party} cannot be heard on node {node}: audio comes from {source}, but its SDP gives {expected}',
   'alarm.mediaSourceMismatch.next':
-    'If {address} belongs to this phone or carrier, enable symmetric RTP there, or add {expectedAddress} to unpinnedNetworks in the telephony config. Otherwise report the address to the security administrator.',
+    'If {address} belongs to this phone or carrier, enable symmetric RTP there, or add {expectedAddress} to the unpinned networks under Phones > Networks and policy. Otherwise report the address to the security administrator.',
   'alarm.mediaSourceChanged':
     '{party} cannot be heard on node {node}: audio comes from {source}, but the call is locked to {expected}',
   'alarm.mediaSourceChanged.next':

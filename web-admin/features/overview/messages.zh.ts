@@ -135,13 +135,13 @@ export const zh = {
   'alarm.trunkDown.next': '通话将改走其他中继，请联系运营商。',
   'alarm.phoneMediaBlocked': '坐席 {party} 单通：节点 {node} 的防火墙丢弃了来自 {address} 的语音',
   'alarm.phoneMediaBlocked.next':
-    '如 {address} 是该话机或其 NAT 路由器，请将其网段加入话务配置的 phoneNetworks，并在所有节点上应用配置；否则请将该地址报告安全管理员。',
+    '如 {address} 是该话机或其 NAT 路由器，请在“话机 > 网络与策略”中添加其网段；否则请将该地址报告安全管理员。',
   'alarm.trunkMediaBlocked': '中继 {party} 单通：节点 {node} 的防火墙丢弃了来自 {address} 的语音',
   'alarm.trunkMediaBlocked.next':
-    '如运营商确认 {address} 是其媒体网关，请将其加入话务配置中该中继的 mediaNetworks，并在所有节点上应用配置。',
+    '如运营商确认 {address} 是其媒体网关，请在“中继”页将其加入该中继的媒体地址。',
   'alarm.mediaSourceMismatch': '{party} 在节点 {node} 上单通：语音来自 {source}，与 SDP 中的 {expected} 不符',
   'alarm.mediaSourceMismatch.next':
-    '如 {address} 属于该话机或运营商，请在对端启用对称 RTP，或将 {expectedAddress} 加入话务配置的 unpinnedNetworks；否则请将该地址报告安全管理员。',
+    '如 {address} 属于该话机或运营商，请在对端启用对称 RTP，或在“话机 > 网络与策略”中将 {expectedAddress} 加入不校验源地址的网段；否则请将该地址报告安全管理员。',
   'alarm.mediaSourceChanged': '{party} 在节点 {node} 上单通：语音来自 {source}，但通话已锁定到 {expected}',
   'alarm.mediaSourceChanged.next':
     '请保持通话后再恢复。如两个地址是同一台 NAT 路由器，请在话机上启用 RTP 保活或延长路由器的 UDP 超时；如 {expectedAddress} 来源不明，通话可能正被窃听，请通知安全管理员。',

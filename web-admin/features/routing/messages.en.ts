@@ -35,8 +35,6 @@ export const en: Record<keyof typeof zh, string> = {
     'The complete routing config, including the numbering plan and the default route. Edit it here or paste a new one.',
   'routing.draftKept':
     'Draft saved as version {version}, not yet active. Dry-run and activate it below, or keep editing.',
-  'routing.emergencyNumbers':
-    'This version changes the emergency numbers. After activating it, regenerate the configuration and restart the SIP engine on one node at a time (see the installation guide). Until then, new numbers are not answered if call control is down.',
   'routing.closeDraft': 'Close draft',
   'routing.noConfig': 'This is not a valid routing config. The draft is unchanged.',
 

@@ -27,8 +27,6 @@ export const zh = {
   'routing.drop': '放弃草稿',
   'routing.configHelp': '完整的路由配置，包括号码规则和默认路由。可直接编辑或整体粘贴。',
   'routing.draftKept': '草稿已保存为版本 {version}，尚未启用。可在下方试运行并启用，或继续编辑。',
-  'routing.emergencyNumbers':
-    '急救号码有变更。启用后，请逐个节点重新生成配置并重启 SIP 引擎（详见安装指南）。在此之前，如呼叫控制服务中断，新号码将无法接通。',
   'routing.closeDraft': '关闭草稿',
   'routing.noConfig': '路由配置格式无效，草稿未更改。',
 

@@ -28,7 +28,7 @@ export interface DigestGateOptions {
 /** Minimum size of the nonce key; see `DigestOptions`. */
 const KEY_BYTES_MIN = 32;
 
-type Credentials = ReadonlyMap<string, DigestSecrets>;
+export type Credentials = ReadonlyMap<string, DigestSecrets>;
 
 /** Length of each hash in hexadecimal digits. */
 const HASH_DIGITS: Readonly<Record<string, number>> = { sha256: 64, md5: 32 };
@@ -52,10 +52,17 @@ function reasonOf(error: unknown): string {
   return error instanceof SyntaxError ? 'the file is not valid JSON' : (error as Error).message;
 }
 
-/** @throws SIP_BAD_CREDENTIALS */
 function readCredentials(file: string): Credentials {
+  return parseCredentials(file, () => JSON.parse(readFileSync(file, 'utf8')));
+}
+
+/**
+ * @param file Names the source in the error.
+ * @throws SIP_BAD_CREDENTIALS
+ */
+export function parseCredentials(file: string, load: () => unknown): Credentials {
   try {
-    const read: unknown = JSON.parse(readFileSync(file, 'utf8'));
+    const read = load();
     if (typeof read !== 'object' || read === null || Array.isArray(read))
       throw new TypeError('the file must contain a JSON object keyed by user name');
     const users = new Map<string, DigestSecrets>();
@@ -73,9 +80,10 @@ function readCredentials(file: string): Credentials {
 export class DigestGate {
   readonly #options: DigestGateOptions;
   readonly #methods: ReadonlySet<string>;
-  readonly #exempt: NetworkSet;
+  #exempt: NetworkSet;
   readonly #authenticator: DigestAuthenticator;
   #credentials: Credentials;
+  #isReplaced = false;
 
   /** @throws SIP_BAD_CREDENTIALS, SIP_BAD_KEY */
   constructor(options: DigestGateOptions) {
@@ -99,7 +107,14 @@ export class DigestGate {
    * @throws SIP_BAD_CREDENTIALS, in which case the old credentials remain in use.
    */
   reload(): void {
-    this.#credentials = readCredentials(this.#options.digest.credentialsFile);
+    if (!this.#isReplaced) this.#credentials = readCredentials(this.#options.digest.credentialsFile);
+  }
+
+  /** Replaces the users and the exempt sources. The credentials file is not read again afterwards. */
+  replace(credentials: Credentials, exemptSources: readonly string[]): void {
+    this.#credentials = credentials;
+    this.#exempt = new NetworkSet(exemptSources);
+    this.#isReplaced = true;
   }
 
   /**

@@ -1,4 +1,4 @@
-/** Looks up the static `fallback` configuration, which routes certain INVITEs when no application responds. */
+/** Looks up the `fallback` configuration, which routes certain INVITEs when no application responds. */
 import type { FallbackConfig, FallbackTarget } from '../../config/engine-config.js';
 import type { SipMessage } from '../../message/sip-message.js';
 import { ignoringSyntax } from '../../message/sip-syntax-error.js';
@@ -26,6 +26,10 @@ export class FallbackTable {
       config.routes.flatMap(({ users, targets }) => users.map((user) => [user, targets])),
     );
     this.#prefixes = [...this.#targets.keys()].filter((user) => user.endsWith('*'));
+  }
+
+  get afterMs(): number {
+    return this.#config.afterMs;
   }
 
   has(request: SipMessage): boolean {

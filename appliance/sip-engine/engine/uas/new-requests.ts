@@ -17,6 +17,7 @@ import { decideRejection, type Rejection } from './decide-rejection.js';
 import type { Arrival, EngineApplication, EngineContext, ServerTx } from '../engine-context.js';
 import { kindOf } from '../dialogs/make-dialog.js';
 import type { ServerRequestTable } from './server-request-table.js';
+import type { FallbackConfig } from '../../config/engine-config.js';
 import { FallbackTable } from './fallback-table.js';
 import type { ServerRequest } from './server-request.js';
 
@@ -94,8 +95,8 @@ export class NewRequests {
   readonly #context: EngineContext;
   readonly #table: ServerRequestTable;
   readonly #gatekeeper: Gatekeeper;
-  readonly #fallback: FallbackTable | undefined;
-  readonly #claims: ContactClaims;
+  #fallback: FallbackTable | undefined;
+  #claims: ContactClaims;
   readonly #log: LimitedLog;
   /** Per verb, the monotonic time until which requests wait for an application to reconnect. */
   readonly #expectedBack = new Map<string, number>();
@@ -120,6 +121,11 @@ export class NewRequests {
   /** Number of calls sent to a fallback route since start-up. */
   get relayed(): number {
     return this.#relayed;
+  }
+
+  setPeers(reserved: readonly string[], fallback: FallbackConfig | undefined): void {
+    this.#fallback = fallback && new FallbackTable(fallback);
+    this.#claims = new ContactClaims(this.#context.bindings, reserved);
   }
 
   /** Resolves the circular dependency. Must be called first. */
@@ -189,15 +195,15 @@ export class NewRequests {
    * from a call that is still ringing.
    */
   restartFallbackTimer(request: ServerRequest): void {
-    const { wheel, settings, identities } = this.#context;
-    if (settings.fallback === undefined) return;
+    const { wheel, identities } = this.#context;
+    if (this.#fallback === undefined) return;
     request.onApplicationResponded();
     const onDue = new Deadline(() => {
       // If the address has moved, the partner now handles the caller.
       if (identities.holds(request.source.localAddress)) this.sendElsewhere(request);
     });
     // Wait in two halves, so that the application still has the second half if the whole machine stalls.
-    const halfMs = settings.fallback.afterMs / 2;
+    const halfMs = this.#fallback.afterMs / 2;
     const onHalf = new Deadline(() => {
       request.deadline = wheel.schedule(halfMs, onDue);
     });
@@ -333,7 +339,7 @@ export class NewRequests {
         silentMs: nowMs - silentSinceMs,
         absentMs: nowMs - this.#absentSinceMs,
       },
-      { pendingInviteMs: settings.pendingInviteMs, fallbackAfterMs: settings.fallback?.afterMs },
+      { pendingInviteMs: settings.pendingInviteMs, fallbackAfterMs: this.#fallback?.afterMs },
     );
     request.deadline?.cancel();
     if (timeout === undefined) return;
@@ -348,7 +354,11 @@ export class NewRequests {
 
   #relay(request: ServerRequest): void {
     const plan = request.message && this.#fallback?.find(request.message);
-    if (plan === undefined) return;
+    if (plan === undefined) {
+      // The number was removed from the table while the request waited.
+      if (!request.isAnswered) this.#rejectUnrouted(request);
+      return;
+    }
     this.#relayed += 1;
     const targets = plan.destinations.length;
     this.#log.write('warn', { targets }, 'no application handled the call; using the fallback route');

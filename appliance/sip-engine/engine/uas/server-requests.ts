@@ -89,6 +89,11 @@ export class ServerRequests {
     this.#inDialogs.onAck(ack, arrival);
   }
 
+  /** Replaces the `peers` and `fallback` settings. */
+  setPeers(...peers: Parameters<NewRequests['setPeers']>): void {
+    this.#newRequests.setPeers(...peers);
+  }
+
   /** Number of calls sent to a fallback route since start-up. */
   get relayed(): number {
     return this.#newRequests.relayed;

@@ -7,11 +7,12 @@ import { assert, spec } from '../../../support/spec.js';
 
 const KEYS = Object.keys(CONTRACT) as ContractKey[];
 /**
- * Endpoints with untyped responses: WebAuthn defines the passkey options, and the peer endpoints are internal to the
- * nodes.
+ * Endpoints with untyped responses: WebAuthn defines the passkey options, the peer endpoints are internal to the
+ * nodes, and the configuration file is only read by the import.
  */
 const ANY_OBJECT = [
   'GET /api/peer/snapshot',
+  'POST /api/config-file/export',
   'POST /api/passkeys/options',
   'POST /api/peer/audit',
   'POST /api/peer/command',

@@ -11,6 +11,8 @@ const PUBLIC = [
   'GET /api/session',
   'GET /api/status',
   'GET /healthz',
+  'GET /provision/:file',
+  'GET /provision/:key/:file',
   'POST /api/session',
   'POST /api/session/demo',
   'POST /api/session/first',

@@ -32,6 +32,9 @@ const DETAILS: Readonly<Record<string, (value: string, translator: Translator) =
     const text = word('sipStatus', status);
     return text === status ? `SIP ${status}` : text;
   },
+  callerEncryption: (value, { t, word }) =>
+    t('detail.callerEncryption', { encryption: word('legEncryption', value) }),
+  encryption: (value, { t, word }) => t('detail.encryption', { encryption: word('legEncryption', value) }),
   reason: (reason, { word }) => word('end', reason),
   trigger: describeCause,
   answer: (answer, { word }) => word('consent', answer),

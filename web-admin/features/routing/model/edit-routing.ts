@@ -127,20 +127,6 @@ export function problemsAfter(
   });
 }
 
-/**
- * Returns true if the emergency numbers differ. This matters because each SIP engine reads them from its node's files,
- * as a fallback for when call control does not respond.
- */
-export function changesEmergencyNumbers(before: Routing, after: Routing): boolean {
-  const [one, other] = [before, after].map(({ numbers }) =>
-    numbers
-      .flatMap(({ number, isEmergency }) => (isEmergency ? [number] : []))
-      .sort()
-      .join(),
-  );
-  return one !== other;
-}
-
 const TIMES = /^(([01]\d|2[0-3]):[0-5]\d)-(([01]\d|2[0-3]):[0-5]\d|24:00)$/;
 
 /**

@@ -7,7 +7,6 @@ import { Alert, Button, Card, Input, Tabs } from 'antd';
 import { useCallback, useEffect, useState, type ReactNode } from 'react';
 import type { Routing } from '../../../../firmware-config/schema/routing.ts';
 import {
-  changesEmergencyNumbers,
   findRowProblems,
   problemsAfter,
   putRow,
@@ -92,9 +91,6 @@ function DraftBar(props: {
         showIcon
         type={isKept ? 'success' : isOutdated ? 'warning' : 'info'}
         title={t(text, { version: draft.keptAs ?? draft.basedOn })}
-        description={
-          changesEmergencyNumbers(active.routing, draft.routing) ? t('routing.emergencyNumbers') : undefined
-        }
         action={
           <>
             {isKept ? null : (

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { OPERATOR_ROLES } from '../../../auth/model/roles.ts';
 import { useTexts } from '../../../ui/i18n.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
+import { ConfigFileTab } from '../../config-file/ui/config-file.tsx';
 import { KEY_HOLDER_ROLES } from '../../keys/model/key-roles.ts';
 import { OwnApprovalKeys } from '../../keys/ui/own-approval-keys.tsx';
 import { HospitalSettings } from './hospital-settings.tsx';
@@ -52,6 +53,7 @@ export default function SettingsPage(): ReactNode {
     </>
   );
   const hospital = { key: 'hospital', label: t('settings.callers'), children: <HospitalSettings /> };
+  const file = { key: 'file', label: t('configFile.title'), children: <ConfigFileTab /> };
   return (
     <>
       <h1>{t('nav.settings')}</h1>
@@ -60,6 +62,7 @@ export default function SettingsPage(): ReactNode {
           ...(hasRole(account, ...READERS) ? [hospital] : []),
           { key: 'own', label: t('settings.own'), children: own },
           { key: 'setUp', label: t('settings.siteTitle'), children: <SetUp /> },
+          ...(hasRole(account, ...OPERATOR_ROLES) ? [file] : []),
         ]}
       />
     </>

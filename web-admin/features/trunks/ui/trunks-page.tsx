@@ -1,14 +1,18 @@
-/** The trunks page: each trunk's reachability from each node, its registrations, and test calls. */
+/** The trunks page: each trunk's settings, reachability, registrations and channels, and test calls. */
 import { App, Button, Skeleton, Table, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { OPERATOR_ROLES } from '../../../auth/model/roles.ts';
 import { callApi, toApiError, type ApiError } from '../../../ui/api.ts';
 import { timeText } from '../../../ui/clock.ts';
 import { useTexts, codeText } from '../../../ui/i18n.tsx';
-import { useLive } from '../../../ui/live.ts';
+import { useLivePart } from '../../../ui/live.ts';
 import { ErrorNotice } from '../../../ui/notice.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
 import type { SnapshotTest, SnapshotTrunk } from '../../../site-state/site-snapshot.ts';
+import { CsvImport } from '../../phones/ui/csv-import.tsx';
+import { OptionsButton } from '../../phones/ui/options-form.tsx';
+import { useDevices, useDeviceStatus, useShowAnswers, useShowError } from '../../phones/ui/use-devices.ts';
+import { TrunkForm } from './trunk-form.tsx';
 
 /** Shows the registration of each service address with the carrier. */
 function Registrations({ of }: { readonly of: readonly SnapshotTrunk[] }): ReactNode {
@@ -102,12 +106,98 @@ function TestCalls({ tests }: { readonly tests: readonly SnapshotTest[] }): Reac
   );
 }
 
+/** Edits the trunk, or adds one if `trunkId` is absent. */
+function EditButton({ trunkId }: { readonly trunkId?: string }): ReactNode {
+  const t = useTexts();
+  const showError = useShowError();
+  const [form, setForm] = useState<{ readonly trunk?: Parameters<typeof TrunkForm>[0]['trunk'] }>();
+  const edit = (): void => {
+    callApi('GET /api/devices', { query: {} }).then(({ trunks }) => {
+      setForm({ trunk: trunks.find(({ id }) => id === trunkId) });
+    }, showError);
+  };
+  return (
+    <>
+      {trunkId === undefined ? (
+        <Button
+          type="primary"
+          onClick={() => {
+            setForm({});
+          }}
+        >
+          {t('trunk.add')}
+        </Button>
+      ) : (
+        <Button size="small" aria-label={`${t('staff.edit')} ${trunkId}`} onClick={edit}>
+          {t('staff.edit')}
+        </Button>
+      )}
+      {form === undefined ? null : (
+        <TrunkForm
+          {...form}
+          onClose={() => {
+            setForm(undefined);
+          }}
+        />
+      )}
+    </>
+  );
+}
+
+function TestButton({ id }: { readonly id: string }): ReactNode {
+  const t = useTexts();
+  const showAnswers = useShowAnswers();
+  const showError = useShowError();
+  const [isBusy, setBusy] = useState(false);
+  const test = (): void => {
+    setBusy(true);
+    void callApi('POST /api/trunks/:id/test', { params: { id } })
+      .then(showAnswers, showError)
+      .finally(() => {
+        setBusy(false);
+      });
+  };
+  return (
+    <Button size="small" loading={isBusy} onClick={test}>
+      {t('devices.test')}
+    </Button>
+  );
+}
+
+function PageActions(): ReactNode {
+  const { data: devices } = useDevices();
+  return (
+    <span className="row-acts">
+      {devices === undefined ? null : <OptionsButton devices={devices} />}
+      <CsvImport kind="trunks" />
+      <EditButton />
+    </span>
+  );
+}
+
+interface Shown {
+  readonly nodeIds: readonly string[];
+  readonly trunks: readonly SnapshotTrunk[];
+  readonly tests: readonly SnapshotTest[];
+}
+
+/** Returns the part of the snapshot that the page shows. It is compared as text, so a heartbeat causes no render. */
+function useShown(): Shown | undefined {
+  const text = useLivePart(({ snapshot }) => {
+    if (snapshot === undefined) return undefined;
+    const nodeIds = snapshot.nodes.flatMap(({ nodeId, role }) => (role === 'full' ? nodeId : []));
+    return JSON.stringify({ nodeIds, trunks: snapshot.trunks, tests: snapshot.tests });
+  });
+  return text === undefined ? undefined : (JSON.parse(text) as Shown);
+}
+
 export default function TrunksPage(): ReactNode {
   const t = useTexts();
-  const { directory, settings } = useSite();
-  const { snapshot } = useLive();
+  const { account, directory, settings } = useSite();
+  const snapshot = useShown();
+  const { data: status } = useDeviceStatus();
   if (snapshot === undefined) return <Skeleton active />;
-  const nodes = snapshot.nodes.filter(({ role }) => role === 'full');
+  const mayChange = hasRole(account, ...OPERATOR_ROLES);
   const stateOf = (trunkId: string, node: string): SnapshotTrunk | undefined =>
     snapshot.trunks.find((one) => one.trunkId === trunkId && one.node === node);
   type Trunk = (typeof directory.trunks)[number];
@@ -122,7 +212,7 @@ export default function TrunksPage(): ReactNode {
         </>
       ),
     },
-    ...nodes.map(({ nodeId }) => ({
+    ...snapshot.nodeIds.map((nodeId) => ({
       title: nodeId.toUpperCase(),
       key: nodeId,
       render: (_: unknown, { id }: Trunk) => {
@@ -160,22 +250,44 @@ export default function TrunksPage(): ReactNode {
       render: (_: unknown, { host, port, transport }: Trunk) =>
         `${host}:${String(port)} ${transport.toUpperCase()}`,
     },
-    { title: t('trunk.lines'), dataIndex: 'callsMax', key: 'lines' },
+    {
+      title: t(status === undefined ? 'trunk.lines' : 'trunk.linesInUse'),
+      key: 'lines',
+      render: (_: unknown, { id, callsMax }: Trunk) => {
+        const inUse = status?.reduce((sum, { channels }) => sum + (channels[id] ?? 0), 0);
+        return inUse === undefined ? callsMax : `${String(inUse)} / ${String(callsMax)}`;
+      },
+    },
     { title: t('trunk.callerId'), dataIndex: 'callerId', key: 'callerId' },
     {
       title: t('trunk.drWay'),
       key: 'dr',
       render: (_: unknown, { drWay }: Trunk) => codeText(t, 'drWay', drWay),
     },
+    {
+      title: '',
+      key: 'actions',
+      render: (_: unknown, { id }: Trunk) =>
+        mayChange ? (
+          <span className="row-acts">
+            <EditButton trunkId={id} />
+            <TestButton id={id} />
+          </span>
+        ) : null,
+    },
   ];
   return (
     <>
-      <h1>{t('nav.trunks')}</h1>
+      <div className="page-head">
+        <h1>{t('nav.trunks')}</h1>
+        {mayChange ? <PageActions /> : null}
+      </div>
       <Table<Trunk>
         size="small"
         rowKey="id"
         pagination={false}
         columns={columns}
+        locale={{ emptyText: t('trunk.none') }}
         dataSource={[...directory.trunks]}
         scroll={{ x: 'max-content' }}
       />

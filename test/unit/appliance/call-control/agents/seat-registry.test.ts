@@ -43,6 +43,7 @@ function openRegistry(
     isOurCall: () => false,
     listener: {
       onSeats: () => undefined,
+      onRemoved: () => undefined,
       onPersist: (seatId, seat) => kept.set(seatId, seat),
       onPinAttempts: () => undefined,
       onLogin: () => undefined,

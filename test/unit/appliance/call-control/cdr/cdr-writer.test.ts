@@ -28,6 +28,7 @@ function bench(staff: Readonly<Record<string, string>> = {}) {
     generation: () => 1,
     agentOf: (seatId) => staff[seatId],
     nextId: () => 't1',
+    usesTls: (legId) => legId === 'c-2',
   });
   let state: CallState = openCall(
     {
@@ -80,7 +81,7 @@ spec('CDR across a clock step', (it) => {
 });
 
 spec('CDR of a transferred call', (it) => {
-  it('names the agent with each answer, and none for a seat without a login', async () => {
+  it('names the agent, if any, and the encryption of each leg', async () => {
     const { store, apply } = bench({ s1: '1001' });
     apply(
       { kind: 'queued', queuePosition: URGENT },
@@ -92,13 +93,20 @@ spec('CDR of a transferred call', (it) => {
     assert.is((await store.findCall('c'))?.call.agent, '1001');
     apply(
       { kind: 'transferRequested', legId: 'c-1', isReferred: true, to: { kind: 'seat', seatId: 'ward' } },
-      { kind: 'legAnswered', legId: 'c-2', sdp: '' },
+      { kind: 'legAnswered', legId: 'c-2', sdp: 'v=0\r\nm=audio 4000 RTP/SAVP 8\r\n' },
       { kind: 'joined', legId: 'c-2' },
     );
     const { call, steps = [] } = (await store.findCall('c')) ?? {};
     assert.equal([call?.seat, call?.agent], ['ward', null]);
     const answers = steps.filter(({ kind }) => kind === 'answered').map(({ detail }) => detail);
-    assert.equal(answers, [{ seat: 's1', agent: '1001' }, { seat: 'ward' }]);
+    assert.equal(answers, [
+      { seat: 's1', agent: '1001', encryption: 'sip+rtp' },
+      { seat: 'ward', encryption: 'tls+srtp' },
+    ]);
+    assert.equal(
+      steps.flatMap(({ detail }) => detail['callerEncryption'] ?? []),
+      ['sip+rtp'],
+    );
   });
 });
 

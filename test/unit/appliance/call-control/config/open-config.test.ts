@@ -6,11 +6,14 @@ import { SignedFile } from '../../../../../cluster/store/config/signed-file.js';
 import { checkConfigChange } from '../../../../../firmware-config/validate/check-change.js';
 import { exampleSite } from '../../../../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
+import { admittedNetworksOf, omit, optionsOf } from '../../../../../firmware-config/derive/devices.js';
+import type { DeviceChange, TrunkInput } from '../../../../../firmware-config/schema/devices.js';
 import { staffOf } from '../../../../../firmware-config/derive/staff.js';
 import { sealConfig } from '../../../../../firmware-config/load/sealed-config.js';
 import { parseExampleCalls } from '../../../../support/example-calls.js';
 import { FakeConfigVersions } from '../../../../support/fakes/fake-config-versions.js';
-import { assert, spec } from '../../../../support/spec.js';
+import { assert, assertRejects, spec } from '../../../../support/spec.js';
+import { dataKey } from '../../../../support/store/test-data-key.js';
 import { makeFolder } from '../../../../support/store/make-folder.js';
 
 const site = parseSite(exampleSite());
@@ -25,6 +28,7 @@ function openAt(folder: string, configVersions: FakeConfigVersions): Promise<Run
     site,
     folder,
     configVersions,
+    dataKey,
     onChange: () => undefined,
     clock: new FakeClock(),
     check: (question) => Promise.resolve(question).then(checkConfigChange),
@@ -65,7 +69,12 @@ const describeActiveConfig = (runtimeConfig: RuntimeConfig): readonly boolean[] 
 const CHANGED = [false, false, true];
 
 async function pollAll(runtimeConfig: RuntimeConfig): Promise<void> {
-  for (const versioned of [runtimeConfig.staff, runtimeConfig.settings, runtimeConfig.routing])
+  for (const versioned of [
+    runtimeConfig.devices,
+    runtimeConfig.staff,
+    runtimeConfig.settings,
+    runtimeConfig.routing,
+  ])
     await versioned.accepted.poll();
 }
 
@@ -98,6 +107,145 @@ spec('configuration changes that are individually incompatible with the initial 
       describeActiveConfig(await openAt(folder, unavailable)),
       [true, true, false],
       'one unreadable file makes all documents fall back',
+    );
+  });
+});
+
+const TRUNK: TrunkInput = {
+  id: 'second',
+  kind: 'registering',
+  host: 'sip.example',
+  allowedSources: ['203.0.113.0/28'],
+  user: 'hospital',
+  password: 'carrier-secret',
+  callsMax: 30,
+  callerId: '+861065129000',
+  drWay: 'manual',
+};
+
+spec('phones and trunks', (it) => {
+  async function open(folder: string, store = new FakeConfigVersions()) {
+    const config = await openAt(folder, store);
+    await pollAll(config);
+    const change = async (command: DeviceChange): Promise<number> => {
+      const { version } = await config.devices.change(command, 'li');
+      await config.devices.poll();
+      return version;
+    };
+    const phone = (extension: string) => config.telephony.seats.find((one) => one.extension === extension);
+    return { config, store, change, phone };
+  }
+
+  it('are encrypted in the store, reach another node, and survive its restart without the store', async (t) => {
+    const { store, change, phone } = await open(makeFolder(t));
+    await change({ kind: 'addPhones', phones: [{ extension: '8013' }] });
+    await change({ kind: 'addTrunks', trunks: [TRUNK] });
+    assert.is(phone('8013')?.media, 'srtp');
+    assert.match((await store.findActive('devices'))?.json ?? '', /^enc:[\w:-]+$/);
+    const folder = makeFolder(t);
+    await open(folder, store);
+    store.isUnavailable = true;
+    const { telephony } = await openAt(folder, store);
+    assert.is(telephony.seats.at(-1)?.password, phone('8013')?.password);
+    assert.is(telephony.trunks.at(-1)?.password, TRUNK.password);
+  });
+
+  it('are refused with the field that the user entered, and nothing is stored', async (t) => {
+    const { config, store, change } = await open(makeFolder(t));
+    const main = { ...TRUNK, kind: 'static', host: '10.77.0.20' } as const;
+    const options = optionsOf(config.devices.accepted.config);
+    const wrong: readonly (readonly [DeviceChange, RegExp])[] = [
+      [
+        { kind: 'addPhones', phones: [{ extension: '8013' }, { extension: '8001' }] },
+        / 1\.extension: "8001" is already in use/,
+      ],
+      [
+        { kind: 'addPhones', phones: [{ extension: '120' }] },
+        /0\.extension: 120 is already used by the rule/,
+      ],
+      [
+        { kind: 'addPhones', phones: [{ extension: '8013', mac: '80:5E:C0:00:80:12' }] },
+        /0\.vendor[^]*0\.mac/,
+      ],
+      [{ kind: 'changePhone', id: 'seat-8001', phone: { extension: '8002' } }, / extension: "8002"/],
+      [{ kind: 'changePhone', id: 'seat-8001', phone: { extension: '8001' }, seen: 'old' }, /another user/],
+      [{ kind: 'removePhone', id: 'seat-9999' }, /does not exist/],
+      [{ kind: 'addTrunks', trunks: [omit(main, 'user')] }, /0\.host: .* is already in use/],
+      [
+        { kind: 'addTrunks', trunks: [{ ...TRUNK, host: 'a..b', allowedSources: ['10.07.0.1'] }] },
+        /zero[^]*0\.host/,
+      ],
+      [{ kind: 'removeTrunk', id: 'main' }, /outbound rule[^]*emergency[^]*backup/],
+      [
+        {
+          kind: 'changeOptions',
+          options: { ...options, requireEncryption: { phones: true, trunks: false } },
+        },
+        /8001 \(media\): is not encrypted/,
+      ],
+    ];
+    for (const [command, problem] of wrong) await assertRejects(change(command), problem);
+    const seat = { id: 'seat-9999', departments: [], skills: [], takesEmergencies: false };
+    await assertRejects(config.staff.change({ kind: 'putSeat', seat }, 'li'), /does not exist/);
+    assert.is((await store.list('devices')).length, 1);
+  });
+
+  it('never give a replaced device or a restored version the current secrets back', async (t) => {
+    const { change, phone } = await open(makeFolder(t));
+    const secrets = (): readonly unknown[] => [phone('8012')?.password, phone('8012')?.provisioningKey];
+    const edit = (mac: string, label: string): Promise<number> =>
+      change({
+        kind: 'changePhone',
+        id: 'seat-8012',
+        phone: { extension: '8012', vendor: 'poly', mac, label },
+      });
+    const first = secrets();
+    await edit('805ec0008012', 'moved');
+    assert.equal(secrets(), first);
+    const version = await edit('0004f2000001', 'replaced');
+    const second = secrets();
+    assert.ok(second.every((secret) => !first.includes(secret)));
+    await change({ kind: 'resetPhone', id: 'seat-8012', isDeviceRevoked: true });
+    const third = secrets();
+    assert.ok(third.every((secret) => !second.includes(secret)));
+    await change({ kind: 'restore', version });
+    assert.equal(secrets(), third);
+  });
+
+  it('do not give a new phone the duties of a deleted one', async (t) => {
+    const { change, phone } = await open(makeFolder(t));
+    await change({ kind: 'removePhone', id: 'seat-8001' });
+    await change({ kind: 'addPhones', phones: [{ extension: '8001', departments: ['appointments'] }] });
+    assert.equal([phone('8001')?.departments, phone('8001')?.takesEmergencies], [['appointments'], false]);
+  });
+
+  it("admit a deleted trunk's media only while an earlier call lasts", async (t) => {
+    const { config, change } = await open(makeFolder(t));
+    await change({ kind: 'addTrunks', trunks: [TRUNK] });
+    await change({ kind: 'removeTrunk', id: TRUNK.id });
+    const devices = config.devices.accepted.config;
+    const removedMs = devices.retiredNetworks[0]?.wallMs ?? NaN;
+    const isAdmitted = (oldestCallMs: number): boolean =>
+      admittedNetworksOf(site, devices, oldestCallMs, removedMs + 3_600_000).includes('203.0.113.0/28');
+    assert.equal([removedMs - 1, removedMs + 1_800_000, Infinity].map(isAdmitted), [true, false, false]);
+  });
+
+  it('are replaced together with the routing that depends on them, or not at all', async (t) => {
+    const { config } = await open(makeFolder(t));
+    const renamed = (one: object): unknown => JSON.parse(JSON.stringify(one).replaceAll('"main"', '"first"'));
+    const { routing, staff, settings, devices } = config;
+    const configs = {
+      routing: routing.accepted.config,
+      staff: staff.accepted.config,
+      settings: settings.accepted.config,
+      devices: renamed(devices.accepted.config),
+    };
+    await assertRejects(config.replaceAll(configs, 'li'), /there is no trunk "main"/);
+    assert.is((await devices.versions()).length, 1);
+    await config.replaceAll({ ...configs, routing: renamed(configs.routing) }, 'li');
+    assert.equal(
+      [config.telephony.trunks[0]?.id, routing.accepted.config.outbound[0]?.trunkIds[0]],
+      ['first', 'first'],
     );
   });
 });

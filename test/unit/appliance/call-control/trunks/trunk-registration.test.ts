@@ -72,6 +72,25 @@ spec('trunk registration', (it) => {
     );
   });
 
+  it('follows an edit: unchanged, with a new password, at another server, and deleted', async () => {
+    const { registrar, sent, clock } = new Bench();
+    const sentAfter = async (changes?: object): Promise<readonly string[]> => {
+      registrar.setTrunks(
+        changes === undefined ? [] : trunks.slice(0, 1).map((trunk) => ({ ...trunk, ...changes })),
+      );
+      await clock.advance(0);
+      return sent.splice(0).map((one) => `${one.registrar} ${String(one.expiresSeconds)}`);
+    };
+    registrar.setHeld('a', true);
+    await sentAfter({});
+    assert.equal(await sentAfter({ callsMax: 5 }), []);
+    assert.equal(await sentAfter({ password: 'new' }), ['sip:10.77.0.20:5060 600']);
+    assert.equal(await sentAfter({ port: 5080 }), ['sip:10.77.0.20:5080 600', 'sip:10.77.0.20:5060 0']);
+    assert.equal(await sentAfter(), ['sip:10.77.0.20:5080 0']);
+    await clock.advance(600_000);
+    assert.equal(sent, []);
+  });
+
   it("uses the listening port of the trunk's transport", async () => {
     const bench = new Bench('tls');
     bench.registrar.setHeld('a', true);

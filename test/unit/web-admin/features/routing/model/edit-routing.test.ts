@@ -1,7 +1,6 @@
 import { exampleSite } from '../../../../../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../../../../../firmware-config/load/parse-site.js';
 import {
-  changesEmergencyNumbers,
   completeRow,
   findRowProblems,
   nextId,
@@ -31,15 +30,6 @@ spec('routing row edits', (it) => {
     const row = { id: 'number-1', number: '+861065120000', departmentId: 'reception' };
     assert.is(nextId(routing, 'numbers'), 'number-1');
     assert.is(nextId(putRow(routing, 'numbers', undefined, row), 'numbers'), 'number-2');
-  });
-
-  it('detect whether the set of emergency numbers changes', () => {
-    const row = { id: 'new', number: '+861065129999', departmentId: 'emergency' };
-    const plain = putRow(routing, 'numbers', undefined, { ...row, isEmergency: false });
-    const urgent = putRow(routing, 'numbers', undefined, { ...row, isEmergency: true });
-    const moved = { ...routing, numbers: routing.numbers.toReversed() };
-    const changes = [plain, urgent, moved].map((after) => changesEmergencyNumbers(routing, after));
-    assert.equal(changes, [false, true, false]);
   });
 
   it('map validation problems to their row and field', () => {

@@ -1,0 +1,106 @@
+/**
+ * The phones, trunks and networks, which can change at run time. Like the staff, they are edited in small steps, each
+ * of which becomes the active version at once.
+ */
+import { isOperatingError } from '../../../cluster/base/errors.js';
+import type { ConfigVersionsPort } from '../../../cluster/store/config/config-versions-port.js';
+import {
+  changeDevices,
+  restoreDevices,
+  type ChangeContext,
+} from '../../../firmware-config/derive/change-devices.js';
+import { retireNetworks } from '../../../firmware-config/derive/devices.js';
+import type { Site } from '../../../firmware-config/derive/site-nodes.js';
+import { openSealed } from '../../../firmware-config/load/sealed-config.js';
+import type { DeviceChange, Devices } from '../../../firmware-config/schema/devices.js';
+import { invalidConfig, type Problem } from '../../../firmware-config/validate/problems.js';
+import { VersionedConfig, type VersionedConfigOptions } from './versioned-config.js';
+
+export interface DeviceConfigOptions extends Omit<VersionedConfigOptions<Devices>, 'kind' | 'check'> {
+  /** Must encrypt what it stores. */
+  readonly configVersions: ConfigVersionsPort;
+  /**
+   * @param before The config that a user has changed.
+   * @returns The text of the sealed config.
+   * @throws CONFIG_INVALID
+   */
+  readonly check: (config: unknown, before?: Devices) => Promise<string>;
+  readonly context: () => ChangeContext;
+  readonly site: Site;
+}
+
+const KIND = 'devices';
+
+const parse = (json: string): Devices => openSealed(KIND, JSON.parse(json)).config as Devices;
+
+/** Rewrites a problem of the whole config in terms of what the user entered. */
+function locate(found: Problem, change: DeviceChange, before: Devices, after: Devices): Problem {
+  const [, list, index = '', field = ''] = /^(seats|trunks)\[(\d+)\]\.?(.*)$/.exec(found.path) ?? [];
+  const problem = found.problem.replace(/already used by \w+\[\d+\]$/, 'already in use');
+  if (list !== 'seats' && list !== 'trunks') return found;
+  const added = Number(index) - before[list].length;
+  if (change.kind.startsWith('add') && added >= 0)
+    return { ...found, problem, path: `${String(added)}.${field}` };
+  if (change.kind === 'changePhone' || change.kind === 'changeTrunk')
+    return { ...found, problem, path: field };
+  const name = list === 'seats' ? after.seats[Number(index)]?.extension : after.trunks[Number(index)]?.id;
+  return { ...found, problem, path: `${name ?? index} (${field})` };
+}
+
+export class DeviceConfig extends VersionedConfig<Devices> {
+  readonly #options: DeviceConfigOptions;
+
+  constructor(options: DeviceConfigOptions) {
+    super({ ...options, kind: KIND });
+    this.#options = options;
+  }
+
+  /**
+   * Reads a version, even one that no longer fits the other configs.
+   * @throws STORE_NO_SUCH_CONFIG, or any other error from the store.
+   */
+  async readStored(version: number): Promise<Devices> {
+    return parse((await this.#options.configVersions.getVersion(KIND, version)).json);
+  }
+
+  /**
+   * Validates a change against the active version without storing it.
+   * @throws Like `change`.
+   */
+  async tryChange(change: DeviceChange): Promise<void> {
+    await this.#apply(this.accepted.config, change);
+  }
+
+  /**
+   * Applies a change. It takes effect on each node as soon as that node's replica of the store has it.
+   * @throws CONFIG_INVALID, CONFIG_CONFLICT, DEVICE_NOT_FOUND, or any error from the store.
+   */
+  async change(change: DeviceChange, by: string): Promise<{ version: number; devices: Devices }> {
+    const { configVersions, given } = this.#options;
+    let text = '';
+    const { version } = await configVersions.change(
+      KIND,
+      async (json) => (text = await this.#apply(json === undefined ? given : parse(json), change)),
+      by,
+    );
+    return { version, devices: parse(text) };
+  }
+
+  async #apply(before: Devices, change: DeviceChange): Promise<string> {
+    const { check, context, site, clock } = this.#options;
+    const after =
+      change.kind === 'restore'
+        ? restoreDevices(before, await this.readStored(change.version), context().realm)
+        : changeDevices(before, change, context());
+    try {
+      return await check(retireNetworks(site, before, after, clock.wallMs()), before);
+    } catch (error) {
+      if (!isOperatingError(error, 'CONFIG_INVALID')) throw error;
+      const problems = error.details['problems'] as readonly Problem[];
+      throw invalidConfig(
+        KIND,
+        problems.map((one) => locate(one, change, before, after)),
+      );
+    }
+  }
+}

@@ -1,0 +1,140 @@
+/** The methods of call control for phones and trunks. Only `phoneSecrets`, `changeDevices` and `exportConfig` return secrets. */
+import type { DeviceChange, DeviceOptions } from '../../firmware-config/schema/devices.js';
+import type { Routing } from '../../firmware-config/schema/routing.js';
+import type { Settings } from '../../firmware-config/schema/settings.js';
+import type {
+  TelephonyAgent,
+  TelephonySeat,
+  TelephonyTrunk,
+} from '../../firmware-config/schema/telephony.js';
+import type { ConfigVersion } from '../store/config/config-versions-port.js';
+import { method } from './contract.js';
+import {
+  anyValue,
+  array,
+  boolean,
+  integer,
+  object,
+  oneOf,
+  optional,
+  string,
+  text,
+  type Schema,
+} from './params.js';
+
+interface Listed {
+  /** A fingerprint that the client sends back with a change, to detect concurrent edits. */
+  readonly revision: string;
+  /** False for a phone of which only the hashes are known. */
+  readonly hasPassword: boolean;
+}
+
+export interface ControlDevices {
+  /** 0 means that the initial setup is in use. */
+  readonly version: number;
+  readonly phones: readonly (Omit<TelephonySeat, 'ha1' | 'password' | 'provisioningKey'> & Listed)[];
+  readonly trunks: readonly (Omit<TelephonyTrunk, 'password' | 'passwordFile'> & Listed)[];
+  readonly options: DeviceOptions & Pick<Listed, 'revision'>;
+}
+
+export interface ControlDeviceStatus {
+  /** The version that call control and the SIP engine both use; null while they differ. */
+  readonly version: number | null;
+  /** The contacts that are registered with this node, keyed by seat ID. */
+  readonly contacts: Readonly<Record<string, readonly string[]>>;
+  /** This node's calls, keyed by trunk ID. */
+  readonly channels: Readonly<Record<string, number>>;
+}
+
+/** Everything that a phone needs to register. */
+export interface PhoneSecrets extends Pick<
+  TelephonySeat,
+  'id' | 'extension' | 'user' | 'password' | 'mac' | 'vendor' | 'provisioningKey'
+> {
+  /** Signalling over TLS, media as SRTP. */
+  readonly isEncrypted: boolean;
+  /** Service addresses of the primary site, starting with that of the node that dispatches the seat. */
+  readonly servers: readonly string[];
+  readonly drServers: readonly string[];
+  /** The SIP port of all servers. */
+  readonly port: number;
+  readonly caUrl?: string;
+}
+
+/** Everything that is configured in the panel's call-handling pages. */
+export interface SiteConfig {
+  /** The realm for which the phones' hashes were computed. */
+  readonly realm: string;
+  readonly routing: Routing;
+  readonly settings: Settings;
+  readonly agents: readonly TelephonyAgent[];
+  readonly phones: readonly TelephonySeat[];
+  readonly trunks: readonly TelephonyTrunk[];
+  readonly options: DeviceOptions;
+}
+
+/** The final status of a request to a contact or trunk; 408 if there was no response. */
+export interface DeviceAnswer {
+  readonly target: string;
+  readonly status: number;
+  readonly ms: number;
+}
+
+const by = text(2000);
+const id = text(64);
+const entries = array(object({}));
+
+/** The content of a change is validated later, with the whole configuration (CONFIG_INVALID). */
+const change = object({
+  kind: oneOf(
+    'addPhones',
+    'changePhone',
+    'resetPhone',
+    'removePhone',
+    'addTrunks',
+    'changeTrunk',
+    'removeTrunk',
+    'changeOptions',
+    'restore',
+  ),
+  seen: optional(string),
+}) as Schema<DeviceChange>;
+
+export const DEVICE_METHODS = {
+  /** The active version, or a stored one. */
+  devices: method({ version: optional(integer(1)) }).returns<ControlDevices>(),
+  deviceVersions: method({}).returns<readonly ConfigVersion[]>(),
+  deviceStatus: method({}).returns<ControlDeviceStatus>(),
+  /**
+   * Stores and activates a new version. A problem with the nth added phone or trunk has the path `n.field`, and one with
+   * an edited phone or trunk the path `field`. `phones` lists those that were added or edited.
+   */
+  changeDevices: method({ change, by, isDryRun: optional(boolean) }).returns<{
+    readonly version: number;
+    readonly phones: readonly PhoneSecrets[];
+  }>(),
+  /** Waits briefly until this version or a newer one has reached the SIP engine. Returns whether it has. */
+  awaitDevices: method({ version: integer(0) }).returns<boolean>(),
+  /** The networks from which this node's firewall must admit media now; null before any version has been accepted. */
+  mediaNetworks: method({}).returns<readonly string[] | null>(),
+  /** Finds a phone by its ID or MAC address. Fails with DEVICE_NOT_FOUND. */
+  phoneSecrets: method({ id: optional(id), mac: optional(id) }).returns<PhoneSecrets>(),
+  /** Sends OPTIONS to a trunk, or to each contact that a phone has registered with this node. */
+  testDevice: method({ kind: oneOf('phone', 'trunk'), id }).returns<readonly DeviceAnswer[]>(),
+  /** Asks each device that is registered with this node for the seat to fetch its configuration. */
+  resyncPhone: method({ id }).returns<readonly DeviceAnswer[]>(),
+  exportConfig: method({}).returns<SiteConfig>(),
+  /**
+   * Replaces all four configs in one transaction, and returns the version of the devices config. A phone without secrets
+   * keeps its current ones or gets new ones.
+   */
+  importConfig: method({
+    routing: anyValue,
+    settings: anyValue,
+    agents: entries,
+    phones: entries,
+    trunks: entries,
+    options: object({}),
+    by,
+  }).returns<{ readonly version: number }>(),
+};

@@ -1,0 +1,88 @@
+/** Validates a devices config proposed at run time against the unchanged configs. Pure, but slow to load. */
+import { isIPv4 } from 'node:net';
+import { withDevices } from '../derive/devices.js';
+import { withStaff, type Staff } from '../derive/staff.js';
+import { sealConfig } from '../load/sealed-config.js';
+import { findLeadingZeros } from '../preflight/leading-zeros.js';
+import { DevicesSchema, type Devices } from '../schema/devices.js';
+import type { Telephony } from '../schema/telephony.js';
+import { checkDuplicates } from './check-lists.js';
+import { checkAgainstSchema } from './check-schema.js';
+import { checkTelephony, type TelephonyContext } from './check-telephony.js';
+import { invalidConfig, type Problem } from './problems.js';
+
+const HOST_NAME = /^([a-z\d]([a-z\d-]{0,61}[a-z\d])?\.)*[a-z]([a-z\d-]{0,61}[a-z\d])?$/i;
+
+/**
+ * Finds what a user must not enter, but what does not stop a node whose telephony.json has always had it.
+ */
+function findEntryProblems({ seats, trunks, phoneNetworks, unpinnedNetworks }: Devices): Problem[] {
+  const addresses = trunks.map(
+    ({ host, port, transport, user }) =>
+      `${user === undefined ? '' : `${user}@`}${host.toLowerCase()}:${String(port)} ${transport}`,
+  );
+  return [
+    ...findLeadingZeros({ trunks, phoneNetworks, unpinnedNetworks }, ''),
+    ...checkDuplicates('trunks', 'host', addresses, 'Enter another host, port, transport or user name.'),
+    ...trunks.flatMap(({ host }, index) =>
+      isIPv4(host) || HOST_NAME.test(host)
+        ? []
+        : {
+            path: `trunks[${String(index)}].host`,
+            problem: `"${host}" is neither an address nor a host name`,
+            fix: "Enter the carrier's IP address or host name.",
+          },
+    ),
+    ...seats.flatMap(({ mac, vendor }, index) =>
+      mac === undefined || vendor !== undefined
+        ? []
+        : {
+            path: `seats[${String(index)}].vendor`,
+            problem: 'is required for a phone with a MAC address',
+            fix: 'Use "yealink", "fanvil", "grandstream" or "poly".',
+          },
+    ),
+  ];
+}
+
+/**
+ * Fills in the defaults and validates against the schema.
+ * @throws CONFIG_INVALID
+ */
+export function parseDevices(input: unknown): Devices {
+  const { config, problems } = checkAgainstSchema(DevicesSchema, input);
+  if (problems.length > 0) throw invalidConfig('devices', problems);
+  return config as Devices;
+}
+
+/** Returns the entry problems that `before` did not have. */
+export function findNewEntryProblems(devices: Devices, before: Devices): Problem[] {
+  const textOf = ({ problem }: Problem): string => problem.replace(/\[\d+\]$/, '');
+  const known = new Set(findEntryProblems(before).map(textOf));
+  return findEntryProblems(devices).filter((one) => !known.has(textOf(one)));
+}
+
+export interface DevicesToCheck {
+  readonly config: unknown;
+  /** The config that a user has changed. Absent for a version from the store. */
+  readonly before?: Devices;
+  readonly staff: Staff;
+}
+
+/**
+ * @returns The text of the sealed config.
+ * @throws CONFIG_INVALID, listing every problem.
+ */
+export function checkDevicesChange(
+  { config, before, staff }: DevicesToCheck,
+  telephony: Telephony,
+  context: TelephonyContext,
+): string {
+  const devices = parseDevices(config);
+  const problems = [
+    ...(before === undefined ? [] : findNewEntryProblems(devices, before)),
+    ...checkTelephony(withStaff(withDevices(telephony, devices), staff), context),
+  ];
+  if (problems.length > 0) throw invalidConfig('devices', problems);
+  return sealConfig('devices', devices);
+}

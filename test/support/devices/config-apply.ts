@@ -1,0 +1,37 @@
+/** Measures `configApplyMs`: how long a change in the panel takes to work on every node. */
+import type { Applied, Credentials } from '../../../web-admin/features/phones/api.js';
+import type { CallLab } from '../box/call-lab.js';
+import { clock, DR_ADDRESSES, SERVICE_ADDRESSES } from '../box/test-box.js';
+import type { PanelClient } from '../panel/panel-client.js';
+import { notYet, waitFor } from '../wait.js';
+
+const SERVERS = Object.values({ ...SERVICE_ADDRESSES, ...DR_ADDRESSES });
+
+/**
+ * Adds a phone through the panel, and deletes it afterwards.
+ * @returns The milliseconds from sending the request until the phone has registered at both nodes and the DR site.
+ */
+export async function measureConfigApply({ phones }: CallLab, panel: PanelClient): Promise<number> {
+  const startedMs = clock.monotonicMs();
+  const { status, body } = await panel.request<Applied & Credentials>('POST', 'phones', {
+    extension: '8999',
+    media: 'rtp',
+  });
+  const { id, user, password } = body;
+  if (password === null || status !== 200)
+    throw new Error(`the phone was not added: ${JSON.stringify(body)}`);
+  await Promise.all(
+    SERVERS.map(async (address) => {
+      const agent = `new phone at ${address}`;
+      await phones.open({ agent, user, password, address: '10.77.0.115', server: { address, port: 5060 } });
+      await waitFor(`the ${agent} registers`, async () => {
+        const answer = await phones.register(agent);
+        return answer === 200 || notYet(answer);
+      });
+      await phones.command({ do: 'close', agent });
+    }),
+  );
+  const elapsedMs = clock.monotonicMs() - startedMs;
+  await panel.request('DELETE', `phones/${id}`);
+  return elapsedMs;
+}

@@ -1,0 +1,15 @@
+import { Select, type SelectProps } from 'antd';
+import type { ReactNode } from 'react';
+
+/** An input for a list of addresses and networks. */
+export function NetworkSelect(props: SelectProps): ReactNode {
+  return (
+    <Select
+      {...props}
+      mode="tags"
+      tokenSeparators={[',', ' ', ';']}
+      suffixIcon={null}
+      notFoundContent={null}
+    />
+  );
+}
