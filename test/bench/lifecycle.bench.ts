@@ -1,12 +1,22 @@
-/** Measures the package, and how long a machine takes to join, on Debian containers with systemd. */
+/** Measures the package and joining on Debian containers with systemd, and configuration changes on a lab site. */
+import { exampleSite } from '../../firmware-config/defaults/example-site.js';
+import { parseSite } from '../../firmware-config/load/parse-site.js';
+import { withBenchBox } from '../support/box/bench-box.js';
 import { ContainerSite } from '../support/containers/container-site.js';
 import { DR_NODE, Operator, PARTNER } from '../support/containers/operator.js';
+import { measureConfigApply } from '../support/devices/config-apply.js';
+import { parseExampleCalls } from '../support/example-calls.js';
+import { PanelClient } from '../support/panel/panel-client.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
 
 export const name = 'lifecycle';
 export const metrics: Metrics = {
   packageMiB: { unit: 'MiB', help: 'size of the Debian package' },
+  configApplyMs: {
+    unit: 'ms',
+    help: 'time from adding a phone in the panel until it has registered at every node',
+  },
   joinMs: {
     unit: 'ms',
     help: 'time from Admit until the machine is in service, for a partner and a DR node',
@@ -29,7 +39,18 @@ async function measureJoins(context: BenchContext): Promise<void> {
   }
 }
 
+const CHANGES_PER_TRIAL = 10;
+
+function measureChanges(context: BenchContext): Promise<void> {
+  return withBenchBox(parseExampleCalls(parseSite(exampleSite())), async (box, phones) => {
+    const panel = await PanelClient.openFirst(box, 'a');
+    for (let count = 0; count < context.trials * CHANGES_PER_TRIAL && !context.signal.aborted; count += 1)
+      context.add('configApplyMs', await measureConfigApply(phones, panel));
+  });
+}
+
 export async function run(context: BenchContext): Promise<void> {
+  await measureChanges(context);
   for (let trial = 1; trial <= context.trials && !context.signal.aborted; trial += 1)
     await measureJoins(context);
 }

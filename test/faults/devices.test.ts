@@ -1,4 +1,8 @@
 /** Phones, trunks and emergency numbers that are changed in the panel while calls are in progress. */
+import { labSite } from '../../firmware-config/defaults/example-site.js';
+import { parseNode } from '../../firmware-config/load/parse-node.js';
+import { parseSite } from '../../firmware-config/load/parse-site.js';
+import { renderNftables } from '../../firmware-config/render/nftables.js';
 import type { Routing } from '../../firmware-config/schema/routing.js';
 import { diesWithParent, run } from '../../ops/lab/shell.js';
 import type { ConfigFile } from '../../web-admin/features/config-file/api.js';
@@ -14,6 +18,7 @@ import { CallLab, CARRIER_HZ, rings, type Party } from '../support/box/call-lab.
 import { addPhoneAddress } from '../support/box/eavesdropper.js';
 import { clock, DR_ADDRESSES, makeTestBox, SERVICE_ADDRESSES, SITE_NODES } from '../support/box/test-box.js';
 import { measureConfigApply } from '../support/devices/config-apply.js';
+import { parseExampleCalls } from '../support/example-calls.js';
 import { PanelClient } from '../support/panel/panel-client.js';
 import { assert, spec } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
@@ -227,7 +232,14 @@ spec('phones and trunks in the panel', { deadlineMs: 60_000 }, (it, before) => {
         const trunk = (await box.requestCallControl(node, 'trunks')).at(-1);
         return (trunk?.isUp === true && trunk.registrations?.[0]?.isRegistered === true) || notYet(trunk);
       });
-    await runOn('b', 'nft', '-f', '/etc/wardline/nftables.conf');
+    // Reload the firewall as it was rendered at the installation.
+    const site = parseSite(labSite());
+    const rules = renderNftables(
+      site,
+      parseNode({ version: 1, nodeId: 'b' }),
+      parseExampleCalls(site).telephony,
+    );
+    await runOn('b', 'sh', '-c', 'printf %s "$0" | nft -f -', rules);
     for (const node of [...SITE_NODES, 'd']) assert.match(await mediaSourcesOf(node), CARRIER);
     const phone = await lab.plugIn('8007');
     await lab.logIn(phone, '1007');
@@ -268,7 +280,8 @@ spec('phones and trunks in the panel', { deadlineMs: 60_000 }, (it, before) => {
 
   it('reach every node without a restart or a break in the first call', async () => {
     const samples = [];
-    for (let trial = 0; trial < 3; trial += 1) samples.push(Math.round(await measureConfigApply(lab, panel)));
+    for (let trial = 0; trial < 3; trial += 1)
+      samples.push(Math.round(await measureConfigApply(lab.phones, panel)));
     process.stdout.write(`configApplyMs: ${samples.join(' ')}\n`);
     await lab.waitForTwoWayAudio(...lasting);
     assert.equal(await findProcesses(), processes);

@@ -1,6 +1,6 @@
 /** Measures `configApplyMs`: how long a change in the panel takes to work on every node. */
+import type { UaFarm } from '../../../ops/softphone/ua-farm.js';
 import type { Applied, Credentials } from '../../../web-admin/features/phones/api.js';
-import type { CallLab } from '../box/call-lab.js';
 import { clock, DR_ADDRESSES, SERVICE_ADDRESSES } from '../box/test-box.js';
 import type { PanelClient } from '../panel/panel-client.js';
 import { notYet, waitFor } from '../wait.js';
@@ -11,7 +11,7 @@ const SERVERS = Object.values({ ...SERVICE_ADDRESSES, ...DR_ADDRESSES });
  * Adds a phone through the panel, and deletes it afterwards.
  * @returns The milliseconds from sending the request until the phone has registered at both nodes and the DR site.
  */
-export async function measureConfigApply({ phones }: CallLab, panel: PanelClient): Promise<number> {
+export async function measureConfigApply(phones: UaFarm, panel: PanelClient): Promise<number> {
   const startedMs = clock.monotonicMs();
   const { status, body } = await panel.request<Applied & Credentials>('POST', 'phones', {
     extension: '8999',
