@@ -11,6 +11,7 @@ import type { BackupContract, KitFiles } from '../backup/contract.js';
 import { backupErrors } from '../backup/errors.js';
 import { assertStrong, kitKeysOf, openKit, sealKit } from '../backup/recovery-kit.js';
 import { opsErrors } from '../errors.js';
+import type { SiteState } from '../membership/state-files.js';
 import { addPanelCommand, consoleUser, panelClient, printResult, type PanelOptions } from './panel.js';
 import { readSecret } from './read-secret.js';
 
@@ -22,11 +23,6 @@ interface SaveOptions extends PanelOptions, KitOptions {
   readonly config: string;
   readonly data: string;
   readonly ca?: string;
-}
-
-/** The part of a site's `state.json` that the kit also holds as separate files. */
-interface SiteState {
-  readonly secrets: { readonly ca: Readonly<Record<'certificate' | 'key', string>> };
 }
 
 export function addKitOptions(command: Command): Command {
@@ -57,7 +53,7 @@ async function readRootFiles({ config, data, ca: folder }: SaveOptions, dataKey:
       throw opsErrors.CA_UNREADABLE({ path: `${folder ?? ''}/${name}` }, error);
     });
   const state = await findFileText(`${data}/site/state.json`);
-  let ca = state === undefined ? undefined : (JSON.parse(state) as SiteState).secrets.ca;
+  let ca = state === undefined ? undefined : (JSON.parse(state) as SiteState).secrets?.ca;
   if (folder !== undefined) ca = { certificate: await readCa('ca.pem'), key: await readCa('ca-key.pem') };
   return {
     'telephony.json': await readFile(`${config}/telephony.json`, 'utf8'),
