@@ -51,7 +51,7 @@ export interface InstanceOptions {
 
 const REQUEST_TIMEOUT_MS = 15_000;
 const START_TIMEOUT_MS = 60_000;
-/** For statements that read or change a whole table. */
+/** For work that takes as long as the store is large. */
 const SCAN_TIMEOUT_MS = 600_000;
 const POLL_INTERVAL_MS = 100;
 
@@ -144,6 +144,7 @@ export class Instance {
       case 'fenceSite':
         return this.#fence();
       case 'recoverStore':
+        return this.#recoverStore();
       case 'openCalls':
       case 'placeSiteTestCall':
         return this.#promote(step);
@@ -260,6 +261,16 @@ export class Instance {
     await this.#processes.stop('rqlited');
     this.#processes.start('rqlited');
     return findings;
+  }
+
+  /** A real promotion soon stops waiting for a large store. The drill waits, because its agents' logins are in it. */
+  async #recoverStore(): Promise<Findings> {
+    await this.#waitFor(
+      SCAN_TIMEOUT_MS,
+      () => this.#promote('recoverStore').then(() => undefined),
+      (problem) => shadowErrors.SHADOW_SERVICE_FAILED({ service: 'rqlited', problem }),
+    );
+    return {};
   }
 
   #promote(id: ShadowStep): Promise<Findings> {

@@ -12,8 +12,8 @@ import { drillErrors } from './errors.js';
 import { checkRecordings, checkServices, checkStore, checkVaults } from './health-check.js';
 
 const STEP_DEADLINE_MS = 180_000;
-/** The restore takes as long as the store is large. */
-const RESTORE_DEADLINE_MS = 1_800_000;
+/** A large store takes long to restore and recover. The instance has shorter timeouts for everything else. */
+const INSTANCE_DEADLINE_MS = 1_800_000;
 /** A request is repeated for this long, so that the drill survives a restart of the DR node's panel. */
 const PATIENCE_MS = 30_000;
 const STORE_TIMEOUT_MS = 3000;
@@ -123,7 +123,11 @@ export function shadowSteps(site: DrillSite): readonly Step[] {
   const node = findDrNodeId(site.snapshot()) ?? '';
   const drill = new ShadowDrill(site, node);
   const step = (id: string, run: Step['run']): Step => ({ id, deadlineMs: STEP_DEADLINE_MS, run });
-  const inInstance = (id: ShadowStep): Step => step(id, (context) => drill.runInInstance(id, context));
+  const inInstance = (id: ShadowStep): Step => ({
+    id,
+    deadlineMs: INSTANCE_DEADLINE_MS,
+    run: (context) => drill.runInInstance(id, context),
+  });
   return [
     step(`checkDrRoom:${node}`, () => drill.checkRoom()),
     step(`checkDrMedia:${node}`, () => drill.checkMedia()),
@@ -136,7 +140,7 @@ export function shadowSteps(site: DrillSite): readonly Step[] {
       undo: (context) => drill.removeMarker(context),
     },
     { ...inInstance('createInstance'), undo: (context) => drill.removeInstance(context) },
-    { ...inInstance('restoreCopy'), deadlineMs: RESTORE_DEADLINE_MS },
+    inInstance('restoreCopy'),
     { ...step('compareCopy', (context) => drill.compare(context)), continuesOnFailure: true },
     inInstance('startInstance'),
     // The suffix gives the steps titles that do not read like a real promotion.
