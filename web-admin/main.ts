@@ -79,6 +79,7 @@ import {
 import { watchedServices } from './site-state/service-alarms.js';
 import { openLocalCommands } from './site-state/local-commands.js';
 import { MachineMonitor } from './site-state/host-facts.js';
+import { HostMonitor } from './site-state/host-monitor.js';
 import { openPanelKeys, PublicKeys, retryUntilDone } from './auth/panel-keys.js';
 import { Operations } from './features/operations/operations.js';
 import { PromptStore } from './features/prompts/prompt-store.js';
@@ -403,6 +404,7 @@ async function main(): Promise<void> {
   const peers = new HttpsPeers({ site, cache, tokens });
   const prompts = openPrompts(parts, store, peers);
   const machine = openMachine(parts);
+  const host = new HostMonitor({ node: own.id, ask: () => commands.ask('host', 'hostStatus'), clock });
   const certificate = new ClusterCertificate(() => readCredentials(pkiFiles(node, 'admin')), own.id, clock);
   const { vaults, archives } = openServices(parts, certificate);
   const live = new LiveMonitor({
@@ -413,13 +415,18 @@ async function main(): Promise<void> {
     status,
     cache,
     prompts,
-    machine,
+    machine: {
+      get facts() {
+        return { ...machine.facts, callsMax: host.status?.capacity?.callsMax };
+      },
+    },
     // Without a certificate every service would look unreachable.
     services: () => (certificate.isUsable ? watchedServices(archives, vaults) : []),
     clock,
     log,
   });
   live.addAlarms(() => certificate.alarms());
+  live.addAlarms(() => host.alarms());
   const audit = openAudit(parts, { local, store, peers, vaults, certificate });
   live.addAlarms(() => audit.alarms());
   const alerts = openAlerts(parts, { store, peers, live });
@@ -504,6 +511,7 @@ async function main(): Promise<void> {
   const notify = openServiceNotify({ socketPath: NOTIFY_SOCKET, watchdogUsec: WATCHDOG_USEC, clock, log });
   notify.ready(`panel on port ${String(port)}`);
   machine.start();
+  void host.run(stop.signal);
   notify.startWatchdog(() => answersHealthz(port));
 
   process.once('SIGTERM', () => {

@@ -35,6 +35,7 @@ import { addBackupRoutes } from './features/backups/routes.js';
 import { addCallRoutes } from './features/calls/routes.js';
 import { addDrillRoutes } from './features/drills/routes.js';
 import { addMembershipRoutes } from './features/membership/routes.js';
+import { addMachineRoutes } from './features/machines/routes.js';
 import { addKeyRoutes } from './features/keys/routes.js';
 import { addOperationRoutes } from './features/operations/routes.js';
 import { addPromotionRoutes } from './features/promotion/routes.js';
@@ -251,6 +252,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addDrillRoutes(routes, parts);
     addKeyRoutes(routes, parts);
     addMembershipRoutes(routes, parts);
+    addMachineRoutes(routes, parts);
     addOperationRoutes(routes, parts);
     addPromotionRoutes(routes, parts);
     addRetentionRoutes(routes, parts);

@@ -5,7 +5,7 @@
  */
 import { method } from './contract.js';
 import { MEMBERSHIP_CONTRACT } from './membership.js';
-import { array, oneOf, text } from './params.js';
+import { array, number, oneOf, text } from './params.js';
 
 export interface HostServiceStatus {
   /** For example `rqlited`, whose unit is wardline-rqlited.service. */
@@ -15,10 +15,73 @@ export interface HostServiceStatus {
   readonly pid: number | null;
 }
 
+export interface FirewallStatus {
+  /** Why the rendered rules cannot be loaded; null if they are. */
+  readonly problem: string | null;
+  /** When the rules were last found missing or changed, and loaded again. */
+  readonly repairedWallMs: number | null;
+}
+
+export interface MeasuredCapacity {
+  readonly callsMax: number;
+  readonly limit: 'cpu' | 'memory';
+  readonly measuredWallMs: number;
+}
+
+export interface HostStatus {
+  readonly firewall: FirewallStatus;
+  /** The services that were found frozen since the host service started. */
+  readonly frozen: readonly { readonly service: string; readonly restartedWallMs: number }[];
+  readonly capacity: MeasuredCapacity | null;
+}
+
+export type RestartScope = 'services' | 'reboot';
+
+export interface MachineFacts {
+  readonly version: string;
+  readonly system: string;
+  readonly cores: number;
+  readonly memoryBytes: number;
+  readonly bootWallMs: number;
+  /** Each changes with a restart of that scope. */
+  readonly startIds: Readonly<Record<RestartScope, string>>;
+  /** Null if it cannot be determined. */
+  readonly isClockSynchronised: boolean | null;
+  readonly wallMs: number;
+}
+
+export type HistoryRange = 'hour' | 'day' | 'month';
+
+/** Averages over one step of a history; `calls` is the peak. */
+export interface UsageSample {
+  readonly wallMs: number;
+  readonly cpuPercent: number;
+  readonly memoryPercent: number;
+  readonly dataDiskPercent: number;
+  readonly systemDiskPercent: number;
+  /** The tmpfs that holds the live state. */
+  readonly liveStatePercent: number;
+  readonly receivedKbps: number;
+  readonly sentKbps: number;
+  readonly calls: number;
+}
+
 export const HOST_CONTRACT = {
   ...MEMBERSHIP_CONTRACT,
   /** Replaces the addresses and networks from which the firewall admits media. They survive a reload and a reboot. */
   setMediaNetworks: method({ networks: array(text(18)) }).returns<null>(),
+  hostStatus: method({}).returns<HostStatus>(),
+  hostFacts: method({}).returns<MachineFacts>(),
+  /** Oldest first, in steps of ten seconds, five minutes or one hour. */
+  usageHistory: method({ range: oneOf('hour', 'day', 'month') }).returns<readonly UsageSample[]>(),
+  /** The end of a service's log, without secrets and patient data. */
+  readLog: method({ service: text(32), lines: number(1, 2000) }).returns<{ readonly text: string }>(),
+  /** Measures and saves the node's call capacity, in about five seconds. The node should carry no calls. */
+  measureCapacity: method({}).returns<MeasuredCapacity>(),
+  /** Restarts all services or reboots, unless that has happened since `startId` was read from `hostFacts`. */
+  restartMachine: method({ scope: oneOf('services', 'reboot'), startId: text(64) }).returns<{
+    readonly isDone: boolean;
+  }>(),
   services: method({}).returns<readonly HostServiceStatus[]>(),
   /** Starts, stops or restarts a Wardline service. It returns at once; `services` shows the progress. */
   controlService: method({

@@ -416,6 +416,10 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 12, statements: BACKUPS },
   { version: 13, statements: SITE_LEASE },
   { version: 14, statements: [PROVISIONING_REQUESTS] },
+  {
+    version: 15,
+    statements: ['CREATE TABLE failback_setting (id INTEGER NOT NULL PRIMARY KEY, after_minutes INTEGER)'],
+  },
 ];
 
 const SCHEMA_VERSION =

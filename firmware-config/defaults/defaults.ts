@@ -66,7 +66,6 @@ export const DEFAULTS = {
   rtp: { portMin: 30_000, portMax: 39_999 },
   media: {
     /** Concurrent calls measured in a lab site on two cores (docs/performance.md). Higher loads have not been measured. */
-    callsMax: 200,
     /** A replica of a partner's call never times out on silence, so only this timeout removes a leftover one. */
     finalTimeoutSeconds: 14_400,
     timeoutSeconds: 60,

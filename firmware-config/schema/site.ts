@@ -148,13 +148,6 @@ export const SiteConfigSchema = Type.Object(
     ),
     media: Type.Object(
       {
-        /** Displayed only; not enforced. */
-        callsMax: Type.Integer({
-          minimum: 1,
-          maximum: 10_000,
-          default: DEFAULTS.media.callsMax,
-          description: 'Enter the measured number of concurrent calls that one node can handle.',
-        }),
         /** rtpengine's only safeguard against calls that are never ended. */
         finalTimeoutSeconds: Type.Integer({
           minimum: 600,

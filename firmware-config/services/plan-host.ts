@@ -16,6 +16,8 @@ export function planHost(node: NodeConfig): ServiceSpec {
     command: ourCommand(node, 'host', ['--max-semi-space-size=1', '--v8-pool-size=1']),
     user: 'root',
     group: 'root',
+    // Needed to ask call control for the number of calls.
+    moreGroups: [ADMIN_USER],
     // Needed to read and load the packet filter.
     capabilities: ['net_admin'],
     needs: ['nodejs', 'interfaces', 'otherProcesses', 'machineStatistics'],

@@ -1,6 +1,7 @@
 /** Controls the services of a lab machine through its supervisor (ops/lab/machine/machine-main.ts). */
 import type { Clock } from '../../cluster/base/clock.js';
 import { callRpc, type RpcParams } from '../../cluster/base/local-rpc.js';
+import { runCommand } from '../../cluster/base/run-command.js';
 import type { HostServiceStatus } from '../../cluster/contracts/host.js';
 import { machineLayout } from '../lab/machine/machine-layout.js';
 import type { ServiceStatus } from '../lab/machine/supervisor.js';
@@ -19,7 +20,7 @@ const STATES: Readonly<Record<ServiceStatus['state'], HostServiceStatus['state']
 
 /** @param stateFolder The machine's state folder, which the supervisor passes in WARDLINE_LAB_MACHINE. */
 export function labManager(stateFolder: string, clock: Clock): ServiceManager {
-  const { socket: path } = machineLayout(stateFolder);
+  const { socket: path, logs } = machineLayout(stateFolder);
   const ask = (method: string, params: RpcParams = {}): Promise<unknown> =>
     callRpc({ path, method, params, deadlineMs: DEADLINE_MS, clock });
   return {
@@ -33,5 +34,19 @@ export function labManager(stateFolder: string, clock: Clock): ServiceManager {
     async control(service, action) {
       await ask('controlService', { service, action });
     },
+    async restartAll(services) {
+      await ask('restartServices', { services });
+    },
+    async reboot() {
+      await ask('reboot');
+    },
+    async readBoot() {
+      const wallMs = Number(await ask('bootWallMs'));
+      return { id: String(wallMs), wallMs };
+    },
+    // Not every unit has a log in the lab.
+    readLog: (service, lines) =>
+      runCommand(['tail', '-n', String(lines), `${logs}/${service}.log`], { clock }).catch(() => ''),
+    isClockSynchronised: () => Promise.resolve(null),
   };
 }

@@ -23,8 +23,10 @@ import type { HostContext } from './host-context.js';
 import { labManager } from './lab-manager.js';
 import { openMembership } from './membership.js';
 import { mediaNetworks } from './media-networks.js';
+import { machineMethods } from './machine-methods.js';
 import { serviceControl } from './service-control.js';
 import { systemdManager } from './systemd-manager.js';
+import { usageMonitor } from './usage-monitor.js';
 
 async function main(): Promise<void> {
   const { NOTIFY_SOCKET, WATCHDOG_USEC, WARDLINE_LAB_MACHINE } = process.env;
@@ -44,6 +46,8 @@ async function main(): Promise<void> {
     ...serviceControl(context),
     ...(await openMembership(context)),
     ...mediaNetworks(context),
+    ...machineMethods(context),
+    ...usageMonitor(context),
   };
   const methods = implement(HOST_CONTRACT, handlers, ({ field, expected }) =>
     hostErrors.HOST_BAD_COMMAND({ field, problem: `expected ${expected}` }),

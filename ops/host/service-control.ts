@@ -6,7 +6,9 @@ export function serviceControl({
   services,
   manager,
   log,
-}: Pick<HostContext, 'services' | 'manager' | 'log'>): HostHandlers<'services' | 'controlService'> {
+}: Pick<HostContext, 'services' | 'log'> & {
+  readonly manager: Pick<HostContext['manager'], 'status' | 'control'>;
+}): HostHandlers<'services' | 'controlService'> {
   return {
     services: () => manager.status(services),
     controlService: async ({ service, action }) => {

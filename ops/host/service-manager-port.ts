@@ -8,4 +8,12 @@ export interface ServiceManager {
   status(services: readonly string[]): Promise<readonly HostServiceStatus[]>;
   /** Queues the action and does not wait for it. A service that has hit its start limit is started too. */
   control(service: string, action: ServiceAction): Promise<void>;
+  /** Queues one restart of all these services, in the order of their dependencies. */
+  restartAll(services: readonly string[]): Promise<void>;
+  /** Queues an orderly reboot. */
+  reboot(): Promise<void>;
+  readBoot(): Promise<{ readonly id: string; readonly wallMs: number }>;
+  readLog(service: string, lines: number): Promise<string>;
+  /** Returns null if it cannot be determined. */
+  isClockSynchronised(): Promise<boolean | null>;
 }

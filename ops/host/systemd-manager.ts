@@ -1,4 +1,6 @@
 /** Controls the services through systemctl. */
+import { readFile } from 'node:fs/promises';
+import { uptime } from 'node:os';
 import type { Clock } from '../../cluster/base/clock.js';
 import { runCommand } from '../../cluster/base/run-command.js';
 import type { HostServiceStatus } from '../../cluster/contracts/host.js';
@@ -32,5 +34,39 @@ export function systemdManager(clock: Clock): ServiceManager {
       if (action !== 'stop') await systemctl('reset-failed', unitName(service)).catch(() => undefined);
       await systemctl(action, '--no-block', unitName(service));
     },
+    async restartAll(services) {
+      await systemctl('reset-failed', 'wardline-*');
+      // systemctl queues the units one by one, and ends with the host service.
+      const inOrder = services.toSorted((a, b) => Number(a === 'host') - Number(b === 'host'));
+      await systemctl('restart', '--no-block', ...inOrder.map(unitName));
+    },
+    async reboot() {
+      // Unlike "systemctl reboot", this needs neither logind nor D-Bus.
+      await systemctl('start', '--no-block', '--job-mode=replace-irreversibly', 'reboot.target');
+    },
+    readBoot: async () => ({
+      id: (await readFile('/proc/sys/kernel/random/boot_id', 'utf8')).trim(),
+      wallMs: Math.floor(clock.wallMs() - 1000 * uptime()),
+    }),
+    readLog: (service, lines) =>
+      runCommand(
+        [
+          'journalctl',
+          '--quiet',
+          '--no-hostname',
+          '--output=short-iso',
+          `--lines=${String(lines)}`,
+          `--unit=${unitName(service)}`,
+        ],
+        { clock },
+      ),
+    isClockSynchronised: () =>
+      runCommand(['timedatectl', 'show', '--property=NTPSynchronized', '--value'], {
+        clock,
+        deadlineMs: 3000,
+      }).then(
+        (output) => output.trim() === 'yes',
+        () => null,
+      ),
   };
 }

@@ -9,10 +9,12 @@ import { describeErrorChain } from '../../cluster/base/errors.js';
 import { runCommand } from '../../cluster/base/run-command.js';
 import type { CallControlContract } from '../../cluster/contracts/call-control.js';
 import { socketClient } from '../../cluster/contracts/contract.js';
+import type { HostContract } from '../../cluster/contracts/host.js';
 import type { VaultConsoleContract } from '../../cluster/contracts/vault-console.js';
 import { readJson } from '../../cluster/pki/mtls-rpc.js';
 import { addressToNumber } from '../../firmware-config/derive/ipv4.js';
 import { getNode, type Site } from '../../firmware-config/derive/site-nodes.js';
+import { hostFiles } from '../../firmware-config/paths/host-files.js';
 import { panelFiles } from '../../firmware-config/paths/panel-files.js';
 import { vaultFiles } from '../../firmware-config/paths/recording-files.js';
 import type { NodeConfig } from '../../firmware-config/schema/node.js';
@@ -214,6 +216,9 @@ async function startFirstNode(
   const path = `${node.paths.run}/calls/admin.sock`;
   const calls = socketClient<CallControlContract>({ path, deadlineMs: DEADLINE_MS, clock });
   await attempt('testCall', () => untilFine(clock, async () => (await calls('selfTest')).fault));
+  // If the measurement fails, the node's page shows none and offers to repeat it.
+  const host = socketClient<HostContract>({ path: hostFiles(node).socket, deadlineMs: DEADLINE_MS, clock });
+  await host('measureCapacity').catch(() => undefined);
   // This dials the hospital's ordinary number, never an emergency number.
   if (trunk !== undefined)
     await attempt('trunkCall', async () => {

@@ -29,6 +29,7 @@ const ROUTES = [
   'calls',
   'agents',
   'nodes',
+  'nodes/b',
   'routing',
   'phones',
   'trunks',

@@ -3,6 +3,8 @@
  * cannot be checked from the unit files alone.
  */
 import { RealClock } from '../../cluster/base/clock.js';
+import { createClient } from '../../cluster/contracts/contract.js';
+import type { HostContract } from '../../cluster/contracts/host.js';
 import { exampleSite } from '../../firmware-config/defaults/example-site.js';
 import { liveStateFiles } from '../../firmware-config/paths/live-state-files.js';
 import { parseNode } from '../../firmware-config/load/parse-node.js';
@@ -91,6 +93,27 @@ function runRedisCommand(...question: string[]): Promise<string> {
   const script = 'REDISCLI_AUTH=$(cat "$0") exec redis-cli "$@"';
   return systemd.run('sh', '-c', script, liveStateFiles(node).passwordOfNode, ...question);
 }
+
+const PATIENT = { deadlineMs: 40_000, intervalMs: 500 };
+
+/** Calls the host service as the panel's user. */
+const askHost = createClient<HostContract>(async (method, params) => {
+  const script =
+    "const s = net.connect('/run/wardline/host/admin.sock'); s.write(process.argv[1] + '\\n');" +
+    "readline.createInterface(s).once('line', (line) => { console.log(line); s.destroy(); })";
+  const user = ['--reuid=wardline-admin', '--regid=wardline-admin', '--clear-groups'];
+  const line = await systemd.run(
+    'setpriv',
+    ...user,
+    paths.node,
+    '-e',
+    script,
+    JSON.stringify({ method, params }),
+  );
+  const { result, error } = JSON.parse(line) as { result?: unknown; error?: { message: string } };
+  if (error !== undefined) throw new Error(error.message);
+  return result;
+});
 
 async function property(unit: string, name: string): Promise<string> {
   return (await systemd.run('systemctl', 'show', '--value', '-p', name, unit)).trim();
@@ -219,6 +242,35 @@ spec('node units under systemd', { deadlineMs: 60_000 }, (it, before) => {
     assert.is(await property('wardline-restart.path', 'ActiveState'), 'active');
   });
 
+  it('let the host service measure the capacity and read logs inside its sandbox', async () => {
+    assert.ok((await askHost('measureCapacity')).callsMax > 0);
+    assert.match((await askHost('readLog', { service: 'node', lines: 50 })).text, /keepalived changed state/);
+    assert.ok((await askHost('hostFacts')).cores > 0);
+    assert.equal((await askHost('hostStatus')).firewall, { problem: null, repairedWallMs: null });
+    const [sample] = await waitFor(
+      'there is a usage sample',
+      async () => {
+        const samples = await askHost('usageHistory', { range: 'hour' });
+        return samples.length > 0 ? samples : notYet('none');
+      },
+      PATIENT,
+    );
+    assert.ok(sample !== undefined && sample.cpuPercent > 0 && sample.memoryPercent > 0);
+  });
+
+  it('load the packet filter again after its unit has failed', async () => {
+    const script =
+      'mv $0 $0.away; nft flush ruleset; systemctl restart wardline-packet-filter; mv $0.away $0';
+    await systemd.run('sh', '-c', script, '/etc/wardline/nftables.conf');
+    await waitFor(
+      'the unit is active',
+      async () => (await property('wardline-packet-filter', 'ActiveState')) === 'active',
+      PATIENT,
+    );
+    assert.match(await systemd.run('nft', 'list', 'chain', 'inet', 'wardline', 'input'), /policy drop/);
+    assert.ok((await askHost('hostStatus')).firewall.repairedWallMs !== null);
+  });
+
   it('preserve live state across a Redis crash', async () => {
     await runRedisCommand('set', 'wardline-test', 'kept');
     await systemd.run('systemctl', 'kill', '--signal=KILL', 'wardline-redis-own');
@@ -234,5 +286,40 @@ spec('node units under systemd', { deadlineMs: 60_000 }, (it, before) => {
     await waitFor('the address is gone', async () => !(await hasAddress()), { intervalMs: 5 });
     await waitForRestart('wardline-keepalived');
     await waitFor('the address is back', hasAddress);
+  });
+
+  it('let the host service restart every service but the vault', async () => {
+    const readPids = (): Promise<string[]> =>
+      Promise.all(services.map(({ name }) => property(unitName(name), 'MainPID')));
+    const before = await readPids();
+    const { startIds } = await askHost('hostFacts');
+    await askHost('restartMachine', { scope: 'services', startId: startIds.services }).catch(() => undefined);
+    await waitFor(
+      'only the vault has its old process',
+      async () => {
+        const pids = await readPids();
+        const old = services
+          .filter((_, index) => [before[index], '0'].includes(pids[index]))
+          .map(({ name }) => name);
+        return old.join() === 'vault' || notYet(old);
+      },
+      PATIENT,
+    );
+    const repeat = () => askHost('restartMachine', { scope: 'services', startId: startIds.services });
+    assert.equal(await waitFor('the host service answers', repeat, PATIENT), { isDone: true });
+  });
+
+  it('let the host service reboot the machine', async () => {
+    const { startIds } = await askHost('hostFacts');
+    await askHost('restartMachine', { scope: 'reboot', startId: startIds.reboot }).catch(() => undefined);
+    await waitFor(
+      'the container has ended',
+      () =>
+        systemd.run('true').then(
+          () => false,
+          () => true,
+        ),
+      PATIENT,
+    );
   });
 });

@@ -12,6 +12,7 @@ import { CONFIG_FILE_API } from '../features/config-file/api.js';
 import { DEVICES_API } from '../features/phones/api.js';
 import { DRILLS_API } from '../features/drills/api.js';
 import { KEYS_API } from '../features/keys/api.js';
+import { MACHINES_API } from '../features/machines/api.js';
 import { OPERATIONS_API } from '../features/operations/api.js';
 import { RETENTION_API } from '../features/retention/api.js';
 import { MEMBERSHIP_API } from '../features/membership/api.js';
@@ -36,6 +37,7 @@ export const CONTRACT = {
   ...CALLS_API,
   ...DRILLS_API,
   ...KEYS_API,
+  ...MACHINES_API,
   ...OPERATIONS_API,
   ...RETENTION_API,
   ...RECORDINGS_API,

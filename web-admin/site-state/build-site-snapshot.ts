@@ -395,9 +395,15 @@ function emergenciesOf(calls: readonly SnapshotCall[]): SnapshotEmergencies {
   };
 }
 
-function capacityOf({ site, trunkLines }: SnapshotInput, nodes: readonly SnapshotNode[]): SnapshotCapacity {
+function capacityOf(
+  { site, seen, trunkLines }: SnapshotInput,
+  nodes: readonly SnapshotNode[],
+): SnapshotCapacity {
+  const measured = servingNodesOf(nodes).flatMap(
+    ({ nodeId }) => seen.get(nodeId)?.snapshot.machine?.callsMax ?? [],
+  );
   const bounds = [
-    { bound: 'machine', aloneCalls: site.media.callsMax },
+    { bound: 'machine', aloneCalls: Math.min(...measured) },
     {
       bound: 'mediaPorts',
       aloneCalls: Math.floor((site.rtp.portMax - site.rtp.portMin + 1) / PORTS_PER_CALL),

@@ -10,6 +10,8 @@ export interface MachineStatus {
   readonly disk: { readonly usedPercent: number; readonly freeBytes: number } | null;
   /** Ports that did not respond are omitted. */
   readonly certificates: readonly { readonly of: 'panel' | 'phones'; readonly expiresWallMs: number }[];
+  /** The measured call capacity; absent until it has been measured. */
+  readonly callsMax?: number | undefined;
 }
 
 export interface MachineMonitorOptions {

@@ -28,6 +28,8 @@ import { en as loginEn } from '../features/login/messages.en.js';
 import { zh as loginZh } from '../features/login/messages.zh.js';
 import { en as membershipEn } from '../features/membership/messages.en.js';
 import { zh as membershipZh } from '../features/membership/messages.zh.js';
+import { en as machinesEn } from '../features/machines/messages.en.js';
+import { zh as machinesZh } from '../features/machines/messages.zh.js';
 import { en as nodesEn } from '../features/nodes/messages.en.js';
 import { zh as nodesZh } from '../features/nodes/messages.zh.js';
 import { en as operationsEn } from '../features/operations/messages.en.js';
@@ -73,6 +75,7 @@ export const zh = {
   ...keysZh,
   ...loginZh,
   ...membershipZh,
+  ...machinesZh,
   ...nodesZh,
   ...operationsZh,
   ...overviewZh,
@@ -105,6 +108,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...keysEn,
   ...loginEn,
   ...membershipEn,
+  ...machinesEn,
   ...nodesEn,
   ...operationsEn,
   ...overviewEn,

@@ -6,7 +6,7 @@
 import { appendFile, mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { RealClock } from '../../../cluster/base/clock.js';
 import { callRpc, serveRpc, type RpcParams } from '../../../cluster/base/local-rpc.js';
-import { renderNftables } from '../../../firmware-config/render/nftables.js';
+import { nftablesPath, renderNftables } from '../../../firmware-config/render/nftables.js';
 import { renderNetworkSysctl, renderNode } from '../../../firmware-config/render/render-node.js';
 import { writeRendered } from '../../../firmware-config/render/write-rendered.js';
 import { restartFolder } from '../../../firmware-config/paths/restart-commands.js';
@@ -56,7 +56,8 @@ const users = await openUserTable(
 await writeRendered([...renderNode(site, node, calls), ...pki]);
 const settings = Object.entries(renderNetworkSysctl(site, node)).map(([name, value]) => `${name}=${value}`);
 if (settings.length > 0) await run(['sysctl', '-qw', ...settings], { clock });
-await run(['nft', '-f', '-'], { clock, input: renderNftables(site, node, calls.telephony) });
+await writeRendered([{ path: nftablesPath(node), content: renderNftables(site, node, calls.telephony) }]);
+await run(['nft', '-f', nftablesPath(node)], { clock });
 await mkdir(layout.logs, { recursive: true });
 await mkdir('/run/notify', { recursive: true });
 
@@ -101,6 +102,15 @@ function callService(
   });
 }
 
+let bootWallMs = Math.floor(clock.wallMs());
+
+/** A lab machine keeps its namespaces and its /run when it reboots. */
+async function reboot(): Promise<void> {
+  await supervisor.stop();
+  bootWallMs = Math.floor(clock.wallMs());
+  await supervisor.start();
+}
+
 const server = await serveRpc(layout.socket, {
   status: async () => ({
     services: supervisor.status(),
@@ -110,6 +120,13 @@ const server = await serveRpc(layout.socket, {
   controlService: ({ service, action }) => {
     void supervisor.control(String(service), action as ServiceAction);
   },
+  restartServices: ({ services: names }) => {
+    void supervisor.stop(names as string[]).then(() => supervisor.start());
+  },
+  reboot: () => {
+    void reboot();
+  },
+  bootWallMs: () => bootWallMs,
   inspect: () =>
     inspectMachine({ configs: { site, node, calls }, services: () => supervisor.status(), clock }),
   fillDisk: async () => ({ bytes: await fillDisk(node.paths.data, clock) }),

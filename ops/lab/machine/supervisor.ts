@@ -116,9 +116,10 @@ class SupervisedService {
   async stop(): Promise<void> {
     this.handle({ type: 'stop' });
     const { stopTimeoutSeconds } = this.spec;
-    const killTimer = this.#options.clock.schedule(stopTimeoutSeconds * 1000, () =>
-      this.#child?.kill('SIGKILL'),
-    );
+    const killTimer = this.#options.clock.schedule(stopTimeoutSeconds * 1000, () => {
+      // Like systemd, kill the whole process group: keepalived has a child.
+      if (this.pid !== undefined) sendSignal(-this.pid, 'SIGKILL');
+    });
     await this.waitForState('Stopped', 'Failed');
     killTimer.cancel();
     this.#receiver?.close();
@@ -304,9 +305,9 @@ export class Supervisor {
     );
   }
 
-  /** Stops all services in reverse order. */
-  async stop(): Promise<void> {
-    for (const service of [...this.#services.values()].reverse()) await service.stop();
+  /** Stops services in reverse order. */
+  async stop(names = this.names()): Promise<void> {
+    for (const name of names.toReversed()) await this.#services.get(name)?.stop();
   }
 
   /** Resolves once the service has stopped or its start has been requested. Unknown services are ignored. */

@@ -85,7 +85,10 @@ export class HospitalTraffic {
     [this.#phones, this.#trunk] = await Promise.all([farm('phones'), farm('trunk')]);
     const seats = (await this.#querySeats()).filter(({ extension }) => this.#isStaffed(extension));
     for (const seat of seats) await this.#startPhone(seat);
-    for (const [index, [node, address]] of Object.entries(addresses).entries()) {
+    // The second carrier serves the backup trunk, also on a site with one node.
+    const carriers = Object.entries(addresses);
+    if (carriers.length === 1) carriers.push(['backup', carriers[0]?.[1] ?? '']);
+    for (const [index, [node, address]] of carriers.entries()) {
       await this.#trunk.open({
         agent: `carrier-${node}`,
         address: CARRIER_ADDRESS,

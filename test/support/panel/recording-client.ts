@@ -64,10 +64,21 @@ export class RecordingClient {
   }
 
   /** Sends a POST, or a GET if there is no body. Log a further role in with `session/demo`. */
-  async call<T>(role: DemoRole, path: string, body?: object): Promise<T> {
-    const data = ['-H', 'Content-Type: application/json', '--data-binary', JSON.stringify(body)];
+  async call<T>(role: DemoRole, path: string, body?: object, method = 'POST'): Promise<T> {
+    const data = [
+      '-X',
+      method,
+      '-H',
+      'Content-Type: application/json',
+      '--data-binary',
+      JSON.stringify(body),
+    ];
     const response = await this.#send(role, path, body === undefined ? [] : data);
     return JSON.parse(response.body.toString()) as T;
+  }
+
+  async download(role: DemoRole, path: string): Promise<Buffer> {
+    return (await this.#send(role, path, [])).body;
   }
 
   search(filter: Partial<Body<'POST /api/recordings/search'>> = {}): Promise<readonly RecordingView[]> {

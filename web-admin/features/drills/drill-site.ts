@@ -42,7 +42,7 @@ export async function retryFor<T>(
 }
 
 /** Lists the services of a node that do not work. */
-function findFaults(node: SnapshotNode): readonly string[] {
+export function findFaults(node: SnapshotNode): readonly string[] {
   if (node.state === 'voter') return [];
   if (node.state !== 'fresh') return [node.state === 'silent' ? 'not responding' : 'node'];
   const conditions = {

@@ -55,7 +55,12 @@ class Admission {
       patiently(`synchronise:${node}`, (context) => checkStore(this.#site, node, context)),
       patiently(`selfTestHost:${node}`, async () => {
         await placeSelfTest(this.#site, node);
-        return { hasTwoWayAudio: true };
+        // A failed measurement must not keep the node out of service. Its page then shows none.
+        const capacity = await this.#site.command(node, 'host', 'measureCapacity').catch(() => undefined);
+        return {
+          hasTwoWayAudio: true,
+          ...(capacity === undefined ? {} : { capacityCalls: capacity.callsMax }),
+        };
       }),
     ];
     return [

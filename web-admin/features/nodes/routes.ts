@@ -47,7 +47,17 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
     'clusterCertificate',
     'readMarker',
   ]),
-  host: new Set<MethodName<Contracts['host']>>(['setMediaNetworks', 'services', 'controlService']),
+  host: new Set<MethodName<Contracts['host']>>([
+    'setMediaNetworks',
+    'hostStatus',
+    'hostFacts',
+    'usageHistory',
+    'readLog',
+    'measureCapacity',
+    'restartMachine',
+    'services',
+    'controlService',
+  ]),
   node: new Set<MethodName<Contracts['node']>>(['move', 'restart', 'confirm', 'drStatus']),
   shadow: new Set<MethodName<Contracts['shadow']>>(['runStep', 'removeInstance']),
 };

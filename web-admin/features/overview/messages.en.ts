@@ -37,7 +37,7 @@ export const en: Record<keyof typeof zh, string> = {
   'capacity.text': 'One node can carry {max} calls. Current load: {now}.',
   'capacity.bound.mediaPorts': 'Limited by media ports',
   'capacity.bound.trunkLines': 'Limited by trunk channels',
-  'capacity.bound.machine': 'Limited by hardware (media.callsMax in the site config)',
+  'capacity.bound.machine': 'Limited by hardware (as measured on the Nodes page)',
 
   'site.title': 'Topology',
   'site.carrier': 'Trunks: {up}/{all} up',

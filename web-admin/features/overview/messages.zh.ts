@@ -35,7 +35,7 @@ export const zh = {
   'capacity.text': '单节点可承载 {max} 路并发通话，当前 {now} 路。',
   'capacity.bound.mediaPorts': '受媒体端口数限制',
   'capacity.bound.trunkLines': '受中继并发数限制',
-  'capacity.bound.machine': '受服务器性能限制（站点配置文件中的 media.callsMax）',
+  'capacity.bound.machine': '受服务器性能限制（节点页的实测值）',
 
   'site.title': '系统拓扑',
   'site.carrier': '运营商中继 {up}/{all} 正常',

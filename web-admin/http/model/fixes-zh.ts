@@ -130,6 +130,11 @@ const FIXES: Readonly<Record<string, string>> = {
   'Enter what the caller says, in at most 500 characters.': '请输入来电人的描述，最多 500 个字符。',
   'Enter the recognition confidence from 0 to 1, or leave it empty.': '请填写识别置信度（0 至 1），或留空。',
   'Enter the home node of the address.': '请填写该虚拟IP的归属节点。',
+  'Enter a number of minutes from 1 to 1440, or 0 to fail back only by hand.':
+    '请输入 1 至 1440 的分钟数；0 表示仅手动回切。',
+  'Use hour, day or month.': '请填写 hour、day 或 month。',
+  'Enter the name of a service.': '请输入服务名称。',
+  'Use services or reboot.': '请填写 services 或 reboot。',
   'Enter a node ID.': '请填写节点编号。',
   'Enter one of the configured test call numbers.': '请填写测试呼叫列表中的号码。',
   'Enter a trunk ID.': '请填写中继编号。',

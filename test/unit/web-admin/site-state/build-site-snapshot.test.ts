@@ -653,12 +653,19 @@ spec('site snapshot', (it) => {
 
   it('reports single-node capacity as the lowest of the machine, media port and trunk line limits', () => {
     const capacityOf = (trunkLines: number, callsMax: number): readonly unknown[] => {
-      const site = { ...SITE, media: { ...SITE.media, callsMax } };
-      const input = { site, node: 'a', seen: new Map<string, SeenNode>(), nowWallMs: NOW, ...NO_DEPARTMENTS };
+      const seen = new Map<string, SeenNode>(
+        ALL.map((one, index) => {
+          // The weaker node of the pair counts, and the DR node does not.
+          const machine = { disk: null, certificates: [], callsMax: [callsMax + 1, callsMax, 1][index] };
+          return [one.nodeId, { snapshot: { ...one, machine }, seenWallMs: NOW, isAnswering: true }];
+        }),
+      );
+      const input = { site: SITE, node: 'a', seen, nowWallMs: NOW, ...NO_DEPARTMENTS };
       const { aloneCalls, bound } = describeSite({ ...input, trunkLines, approvals: [] }).capacity;
       return [aloneCalls, bound];
     };
-    assert.equal(siteSnapshot(ALL).capacity, { aloneCalls: 200, bound: 'machine', nowCalls: 0 });
+    assert.equal(siteSnapshot(ALL).capacity, { aloneCalls: 400, bound: 'trunkLines', nowCalls: 0 });
+    assert.equal(capacityOf(300, 200), [200, 'machine']);
     assert.equal(capacityOf(100, 200), [100, 'trunkLines']);
     assert.equal(capacityOf(9000, 9000), [2500, 'mediaPorts']);
   });

@@ -1,6 +1,7 @@
 /** Page for the nodes: their services, the addresses they hold, and the predicted impact of their failure. */
 import { App, Button, Card, Dropdown, Popconfirm, Skeleton, Space, Table, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
+import { useRoute } from 'wouter';
 import { RESTARTABLE, type RestartableService } from '../../../../firmware-config/schema/restartable.ts';
 import type { SiteSnapshot, SnapshotNode } from '../../../site-state/site-snapshot.ts';
 import { callApi, toApiError } from '../../../ui/api.ts';
@@ -8,13 +9,17 @@ import { errorText } from '../../../ui/error-text.ts';
 import { durationText, timeText } from '../../../ui/clock.ts';
 import { useTexts, codeText } from '../../../ui/i18n.tsx';
 import { useLive } from '../../../ui/live.ts';
+import { lazyPage } from '../../../ui/page-guard.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
 import { severityOf } from '../../overview/ui/site-topology.tsx';
 import { decideFailureImpact } from '../../../site-state/model/decide-failure-impact.ts';
+import { FailbackSetting } from '../../machines/ui/failback-setting.tsx';
 import { daemonDetail } from './daemon-texts.ts';
 import { IsolationNotice } from './isolation-notice.tsx';
 import { MembershipCard } from '../../membership/ui/membership-card.tsx';
 import { ServiceAddresses } from './service-addresses.tsx';
+
+const MachinePage = lazyPage(() => import('../../machines/ui/machine-page.tsx'));
 
 const MOODS = { up: 'green', starting: 'gold', down: 'red' } as const;
 
@@ -253,10 +258,13 @@ function NodeCard({
         <IsolationNotice node={node.nodeId} isFenced={node.isFenced} />
       )}
       <Addresses node={node} snapshot={snapshot} />
-      {mayOperate && node.state === 'fresh' ? (
-        <Space className="node-actions">
+      {mayOperate && ['fresh', 'stale', 'absent'].includes(node.state) ? (
+        <Space className="node-actions" wrap>
+          <Button size="small" type="primary" href={`#/nodes/${node.nodeId}`}>
+            {t('machine.open')}
+          </Button>
           {node.isControlReachable && node.location === 'site' ? <DrainButton node={node} /> : null}
-          <RestartButton node={node} />
+          {node.state === 'fresh' ? <RestartButton node={node} /> : null}
         </Space>
       ) : null}
       <Table
@@ -295,7 +303,7 @@ function NodeCard({
   );
 }
 
-export default function NodesPage(): ReactNode {
+function AllNodes(): ReactNode {
   const t = useTexts();
   const { snapshot } = useLive();
   if (snapshot === undefined) return <Skeleton active />;
@@ -304,6 +312,7 @@ export default function NodesPage(): ReactNode {
       <h1>{t('nav.nodes')}</h1>
       <ServiceAddresses snapshot={snapshot} />
       <MembershipCard />
+      <FailbackSetting />
       <div className="nodes">
         {snapshot.nodes.map((node) => (
           <NodeCard key={node.nodeId} node={node} snapshot={snapshot} />
@@ -311,4 +320,9 @@ export default function NodesPage(): ReactNode {
       </div>
     </>
   );
+}
+
+export default function NodesPage(): ReactNode {
+  const [isOneNode] = useRoute('/nodes/:node');
+  return isOneNode ? <MachinePage /> : <AllNodes />;
 }
