@@ -12,7 +12,7 @@ const SENSITIVE_FIELD =
 /** Values that the text around them identifies. The first group is kept. */
 const BY_CONTEXT: readonly RegExp[] = [
   /(-----BEGIN )[^]*?(?:-----END [^-]*-----|$)/g,
-  /\b((?:authorization|cookie): |one-time code |inline:|\[(?:crypto|srtp)\] |DTMF\b)[^\r\n]*?(?=\\r|$)/gim,
+  /((?:authorization|cookie): |one-time code |inline:|\[(?:crypto|srtp)\] |\bDTMF\b)[^\r\n]*?(?=\\r|$)/gim,
   new RegExp(
     String.raw`((?:${SENSITIVE_FIELD})(?:name|id)?\\?"? ?[:=] ?)(?:"(?:[^"\\\n]|\\.)*"|\\".*?\\"|[^\s,;}]+)`,
     'gi',
