@@ -9,6 +9,7 @@ import { wireCalls, wireInbound } from './wiring/calls.js';
 import {
   wireBlf,
   wireCallbacks,
+  wireConnectedIdentity,
   wirePhones,
   wireRecording,
   wireTestCalls,
@@ -37,6 +38,7 @@ function createParts(options: CallControlOptions): Parts {
     .add(wireInbound)
     .add(wireRecovery)
     .add(subscribeToCallEvents)
+    .add(wireConnectedIdentity)
     .add(wireRecording).parts;
   return parts;
 }

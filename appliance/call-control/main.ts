@@ -69,6 +69,7 @@ import { readTrunkPasswords, TrunkSecrets } from './trunks/trunk-secrets.js';
 import { RejectedMediaMonitor } from './diagnostics/rejected-media.js';
 import { SelfTest, type SelfTestOptions } from './diagnostics/self-test.js';
 import { DrachtioSignalling } from './signalling/drachtio-signalling.js';
+import { PhoneMonitor, type PhoneMonitorOptions } from './agents/phone-monitor.js';
 import { DataKey } from '../../cluster/store/data-key.js';
 
 /**
@@ -194,6 +195,19 @@ function storedCallbacks({ control, takeover, store, clock, log }: StoredParts):
     clock,
     log,
   });
+}
+
+function openPhoneMonitor(
+  node: ApplianceConfigs['node'],
+  parts: Omit<PhoneMonitorOptions, 'connectedContacts'>,
+): PhoneMonitor {
+  const path = sipEngineFiles(node).adminSocket;
+  const request = socketClient<SipEngineContract>({
+    path,
+    deadlineMs: ENGINE_STATUS_TIMEOUT_MS,
+    clock: parts.clock,
+  });
+  return new PhoneMonitor({ ...parts, connectedContacts: () => request('connectedContacts') });
 }
 
 function siteRoleChecks({
@@ -450,6 +464,7 @@ async function main(): Promise<void> {
     store,
     past,
     ownership: generation,
+    partnerRecords: partner?.liveRecords,
     settled: () => Promise.all([adopted, takeover.settled]),
     startedMs,
     clock,
@@ -463,7 +478,8 @@ async function main(): Promise<void> {
     control.registrar.setHeld(own.id, true);
     stored.onHolder(own.id, true);
   });
-  for (const part of [runtimeConfig, enginePeers, reconciler, counters, selfTest, siteRecovery])
+  const phones = openPhoneMonitor(node, { seats: control.seats, signalling, clock, log });
+  for (const part of [runtimeConfig, enginePeers, reconciler, counters, selfTest, siteRecovery, phones])
     void part.start();
   void closeLeftOver({ past, adopted, control, takeover, liveRecords, records: store.records, clock });
 
@@ -493,7 +509,7 @@ async function main(): Promise<void> {
     log,
   });
 
-  const calls = [selfTest, siteRecovery, stored, control, signalling, media, generation, partner];
+  const calls = [selfTest, siteRecovery, phones, stored, control, signalling, media, generation, partner];
   stopOnSignal([notify, engine, runtimeConfig, enginePeers, reconciler, counters, recordings, ...calls], () =>
     Promise.all([liveRecords.close(), admin.close(), store.stop()]),
   );

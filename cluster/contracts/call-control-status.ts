@@ -24,6 +24,8 @@ export interface ControlCall {
   readonly name: string;
   readonly direction: string;
   readonly dialled: string;
+  /** The number from which the carrier diverted the call; empty if withheld. */
+  readonly divertedFrom?: string;
   readonly queuePosition?: {
     readonly departmentId: string;
     readonly priority: number;

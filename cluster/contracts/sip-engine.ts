@@ -54,6 +54,8 @@ const ownership = { addressId: text(), generation: integer(0) };
 
 export const SIP_ENGINE_CONTRACT = {
   status: method({}).returns<EngineStatus>(),
+  /** Lists the registered Contact URIs whose TCP or TLS connection is open. */
+  connectedContacts: method({}).returns<readonly string[]>(),
   /**
    * Makes the engine own the dialogs of a service address. `isNotTakenOver` means that the partner had not yet taken over
    * the dialogs that this node handed off.

@@ -12,6 +12,7 @@ export const TELEPHONY_DEFAULTS = {
     record: '*16',
     pauseRecording: '*17',
     emergency: '*99',
+    pickup: '*8',
   },
   /**
    * One reserved seat is enough, because the next seat to become free anywhere refills the reserve (measured in

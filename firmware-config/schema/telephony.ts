@@ -161,6 +161,7 @@ const FeatureCodesSchema = Type.Object(
     record: featureCode(TELEPHONY_DEFAULTS.featureCodes.record),
     pauseRecording: featureCode(TELEPHONY_DEFAULTS.featureCodes.pauseRecording),
     emergency: featureCode(TELEPHONY_DEFAULTS.featureCodes.emergency),
+    pickup: featureCode(TELEPHONY_DEFAULTS.featureCodes.pickup),
   },
   { ...strict, default: {} },
 );

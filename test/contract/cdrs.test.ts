@@ -13,12 +13,14 @@ import type { CallbackRecord, CdrPort, OpenedCall } from '../../cluster/store/cd
 import type { CallFilter, CdrReadPort } from '../../cluster/store/cdr/cdr-read-port.js';
 import { FailoverStore } from '../../cluster/store/failover-store.js';
 import { applyMigrations, MIGRATIONS, planMigration } from '../../cluster/store/migrations.js';
-import { planCallStatements } from '../../cluster/store/cdr/plan-call-statements.js';
+import { combineCallStatements, planCallStatements } from '../../cluster/store/cdr/plan-call-statements.js';
 import { RqliteCallbacks } from '../../cluster/store/cdr/rqlite-callbacks.js';
 import { RqliteCdrs } from '../../cluster/store/cdr/rqlite-cdrs.js';
 import { RqliteConfigVersions } from '../../cluster/store/config/rqlite-config-versions.js';
 import type { RqliteClient } from '../../cluster/store/rqlite-client.js';
 import type { StorePort } from '../../cluster/store/store-port.js';
+import { OutboxCdrs } from '../../cluster/store/cdr/outbox-cdrs.js';
+import type { OutboxEntry } from '../../cluster/store/outbox-port.js';
 import { FakeCdrs } from '../support/fakes/fake-call-records.js';
 import { assert, assertRejects, spec, type TestContext } from '../support/spec.js';
 import {
@@ -130,6 +132,8 @@ function describeHistory(name: string, open: OpenSubject): void {
         mos: 4.25,
         recording: false,
         disposition: 'referral',
+        isEndEstimated: false,
+        divertedFrom: null,
       });
       assert.is(Math.floor(talkedMs ?? 0), Math.floor((endedWallMs ?? 0) - answeredWallMs));
       assert.equal(
@@ -531,6 +535,73 @@ spec('CDRs under failures', { deadlineMs: 180_000 }, (it) => {
       assert.equal([opened, ended], [1, 1], callId);
       if (durable.has(callId))
         assert.equal([reason, queued], [isOdd ? 'processDied' : 'completed', 1], callId);
+    }
+  });
+});
+
+spec('the history of a call that two nodes handled', { deadlineMs: 60_000 }, (it) => {
+  /** Returns the outbox entries of one process. */
+  function write(
+    node: string,
+    act: (records: OutboxCdrs) => void,
+    before: readonly OutboxEntry[] = [],
+    lastAliveWallMs = 0,
+  ) {
+    const entries: OutboxEntry[] = [];
+    const inherited = new Map(
+      before.flatMap(({ keep }) => (keep?.value === undefined ? [] : [[keep.key, keep.value] as const])),
+    );
+    const outbox = { inherited, inheritedWallMs: 0, put: (entry: OutboxEntry) => void entries.push(entry) };
+    act(new OutboxCdrs({ outbox, dataKey, node, lastAliveWallMs, clock, log }));
+    return entries;
+  }
+
+  it('has one start and one end in whichever order their records arrive', async (t) => {
+    const { client, reader } = await openReal(t);
+    await applyMigrations(client, { nowWallMs: clock.wallMs(), deadlineMs: DEADLINE_MS });
+    const openedWallMs = Math.floor(clock.wallMs()) - 60_000;
+    const cases = [
+      ['opened adopted rebooted', 'opened,adopted', null],
+      ['opened rebooted adopted', 'opened,adopted', null],
+      ['adopted closed opened rebooted closed', 'opened,adopted,ended completed', false],
+      ['opened cutOff rebooted cutOff', 'opened,ended processDied', true],
+    ] as const;
+    for (const [order, steps, isEstimated] of cases) {
+      const opened = write('a', (records) => {
+        records.open(call(order, openedWallMs));
+      });
+      const atB = write('b', (records) => {
+        records.open(call(order, openedWallMs, { generation: 2 }));
+        records.step(order, { kind: 'adopted' });
+        records.close(order, { reason: 'completed' });
+      });
+      const parts: Record<string, readonly OutboxEntry[]> = {
+        opened,
+        adopted: atB.slice(0, 2),
+        closed: atB.slice(2),
+        rebooted: write(
+          'a',
+          (records) => records.closeOrphans('processDied', new Set()),
+          opened,
+          openedWallMs + 4800,
+        ),
+        cutOff: write('d', (records) => {
+          records.closeCutOff(order, openedWallMs + 48);
+        }),
+      };
+      for (const name of order.split(' '))
+        await client.execute(
+          combineCallStatements((parts[name] ?? []).flatMap(planCallStatements)),
+          DEADLINE_MS,
+        );
+      const history = await reader.findCall(order);
+      assert.is(
+        history?.steps.map(({ kind, detail }) => `${kind} ${detail['reason'] ?? ''}`.trim()).join(),
+        steps,
+        order,
+      );
+      assert.is(history?.call.isEndEstimated, isEstimated === true);
+      if (isEstimated === true) assert.is(history?.call.waitedMs, 4800);
     }
   });
 });

@@ -151,6 +151,9 @@ const CallView = Type.Object({
   ),
   direction: Type.String(),
   dialled: Type.String(),
+  divertedFrom: Type.Optional(
+    Type.String({ description: 'The number from which the carrier diverted the call; empty if withheld.' }),
+  ),
   departmentId: orNull(Type.String()),
   priority: Type.Number(),
   caller: PartyView,

@@ -2,7 +2,7 @@
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Telephony } from '../../../firmware-config/schema/telephony.js';
 import type { CallRegistry } from '../calls/call-registry.js';
-import type { QueueServices } from '../calls/call-services.js';
+import type { QueueServices, RefusalReason } from '../calls/call-services.js';
 import type { CallEvent, CallState, QueuePosition, RingingLeg, Target } from '../calls/model/call-types.js';
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
 import type { DialPlan } from '../routing/dial-plan.js';
@@ -97,7 +97,7 @@ export class AcdBridge implements QueueServices {
     this.#options.acd.apply({ kind: 'offerAccepted', offerId, seatId });
   }
 
-  refuseOffer(offerId: string, seatId: string, why: 'forNow' | 'unrung' | undefined): void {
+  refuseOffer(offerId: string, seatId: string, why: RefusalReason): void {
     this.#options.acd.apply({ kind: 'offerRefused', offerId, seatId, why });
   }
 

@@ -76,8 +76,15 @@ export class PhoneRequests {
     if (named.id === seat.id) return seats.register(seat, request);
     // Otherwise the phone would show as registered while calls to its name rang a different phone.
     log.warn(
-      { seat: seat.id, userName: aor, address: source.address },
-      'registration rejected: the phone authenticated as this seat but uses the user name of another; set its user name to the SIP user of this seat',
+      {
+        method: 'REGISTER',
+        ...source,
+        seat: seat.id,
+        userName: aor,
+        reason:
+          'the phone authenticated as this seat but uses the user name of another; set its user name to the SIP user of this seat',
+      },
+      'request refused with 403',
     );
     return { status: 403, contacts: [] };
   }

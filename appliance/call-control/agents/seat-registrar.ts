@@ -7,12 +7,15 @@ import {
   DEFAULT_REGISTRAR_RULES,
   liveBindings,
   planDevices,
+  usableBindings,
+  withEarlyRefresh,
   type Binding,
 } from './model/bindings.js';
 import type { SeatEntry } from './seat-entry.js';
 import type { SeatListener } from './seat-listener.js';
 
 export interface SeatRegistrarOptions {
+  readonly entries: () => Iterable<SeatEntry>;
   readonly persist: (entry: SeatEntry) => void;
   readonly notifyAcd: (entry: SeatEntry) => void;
   readonly listener: Pick<SeatListener, 'onPublish' | 'onPhoneStateUncertain'>;
@@ -20,9 +23,15 @@ export interface SeatRegistrarOptions {
   readonly log: Log;
 }
 
-/** Whether the seat has an unexpired registration on either node. */
+/** Whether the seat has a usable registration on either node. */
 export function isReachable({ bindings, partnerBindings }: SeatEntry, nowWallMs: number): boolean {
-  return [bindings, partnerBindings].some((some) => liveBindings(some, nowWallMs).length > 0);
+  return [bindings, partnerBindings].some((some) => usableBindings(some, nowWallMs).length > 0);
+}
+
+/** A registration over TCP or TLS. */
+export interface ConnectedPhone {
+  readonly entry: SeatEntry;
+  readonly binding: Binding;
 }
 
 export class SeatRegistrar {
@@ -54,7 +63,34 @@ export class SeatRegistrar {
     this.#options.persist(entry);
     this.#options.listener.onPublish({ kind: 'bindings', seatId: seat.id, bindings });
     this.#detectPhoneRestart(entry, before, bindings);
-    return answer;
+    const countTls = (): number =>
+      this.listConnected(false).filter(({ binding }) => binding.connection === 'tls').length;
+    return withEarlyRefresh(answer, request, countTls);
+  }
+
+  /** Lists the registrations over TCP or TLS on this node, and optionally those made on the partner. */
+  listConnected(includesPartner: boolean): readonly ConnectedPhone[] {
+    return [...this.#options.entries()].flatMap((entry) =>
+      [...entry.bindings, ...(includesPartner ? entry.partnerBindings : [])]
+        .filter(({ connection }) => connection !== undefined)
+        .map((binding) => ({ entry, binding })),
+    );
+  }
+
+  /** Records whether a phone is disconnected. Does nothing if it has registered again in the meantime. */
+  setDisconnected({ entry, binding }: ConnectedPhone, isDisconnected: boolean): void {
+    const { persist, notifyAcd, listener, log } = this.#options;
+    const side = entry.bindings.includes(binding) ? 'bindings' : 'partnerBindings';
+    if (!entry[side].includes(binding) || (binding.isDisconnected ?? false) === isDisconnected) return;
+    entry[side] = entry[side].map((one) => (one === binding ? { ...one, isDisconnected } : one));
+    const seatId = entry.seat.id;
+    log.info(
+      { seat: seatId, contact: binding.uri },
+      isDisconnected ? 'phone connection lost' : 'phone connection restored',
+    );
+    notifyAcd(entry);
+    persist(entry);
+    if (side === 'bindings') listener.onPublish({ kind: 'bindings', seatId, bindings: entry.bindings });
   }
 
   /** Replaces the seat's registrations on the partner. */

@@ -67,7 +67,7 @@ export class SeatRegistry {
   #byExtension: ReadonlyMap<string, TelephonySeat>;
   #agents: ReadonlyMap<string, TelephonyAgent>;
   readonly pins: PinLocks;
-  readonly #registrar: SeatRegistrar;
+  readonly registrar: SeatRegistrar;
   readonly #commands: AgentCommands;
   /** Seats with changes that have not been reported to the ACD yet. */
   readonly #unreported = new Set<SeatEntry>();
@@ -96,7 +96,8 @@ export class SeatRegistry {
         listener.onPublish({ kind: 'pinAttempts', id, attempts });
       },
     });
-    this.#registrar = new SeatRegistrar({
+    this.registrar = new SeatRegistrar({
+      entries: () => this.#seats.values(),
       persist: (entry) => {
         this.#persist(entry);
       },
@@ -305,10 +306,10 @@ export class SeatRegistry {
     if (entry === undefined) return;
     switch (message.kind) {
       case 'bindings':
-        this.#registrar.setPartnerBindings(entry, message.bindings);
+        this.registrar.setPartnerBindings(entry, message.bindings);
         break;
       case 'yourBindings':
-        this.#registrar.restoreFromPartner(entry, message.bindings);
+        this.registrar.restoreFromPartner(entry, message.bindings);
         break;
       case 'seatState':
         // A node that has just started may not know yet that its address has moved.
@@ -413,7 +414,7 @@ export class SeatRegistry {
   devicesOf(seatId: string): readonly (readonly string[])[] {
     const entry = this.#seats.get(seatId);
     if (entry === undefined) return [];
-    return this.#registrar.devicesOf(entry);
+    return this.registrar.devicesOf(entry);
   }
 
   /** Returns the URIs that are registered with this node, grouped by device. */
@@ -438,7 +439,7 @@ export class SeatRegistry {
   register(seat: TelephonySeat, request: RegisterRequest): RegisterAnswer {
     const entry = this.#seats.get(seat.id);
     if (entry === undefined) return { status: 404, contacts: [] };
-    return this.#registrar.register(entry, request);
+    return this.registrar.register(entry, request);
   }
 
   /** Executes a command that an agent dialled on this node or the partner. Never rejects. */
@@ -674,6 +675,6 @@ export class SeatRegistry {
   #applyExpiries(entry: SeatEntry, nowWallMs: number): void {
     if (entry.state.wrapUpUntilWallMs !== undefined && this.#isOurs(entry))
       this.#apply(entry, { kind: 'tick' });
-    this.#registrar.removeExpired(entry, nowWallMs);
+    this.registrar.removeExpired(entry, nowWallMs);
   }
 }

@@ -233,6 +233,7 @@ function describeCall(call: CallState, { recording }: AdminControl): Unserialise
     direction,
     queuePosition,
     dialled,
+    divertedFrom: call.divertedFrom,
     openedWallMs,
     departmentId,
     isEmergency: isUrgent(call),

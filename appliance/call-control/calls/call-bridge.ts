@@ -101,12 +101,14 @@ export class CallBridge {
   }
 
   /**
-   * Whether the failure is transient: rtpengine or the phone's connection failed, or the phone is still ringing from
+   * Recognises a transient failure: rtpengine or the phone's connection failed, or the phone is still ringing from
    * before a takeover.
    */
-  isTransientStatus(status: number): boolean {
+  findTransientReason(status: number): 'forNow' | 'takeover' | undefined {
     const isFresh = this.#options.clock.monotonicMs() - this.#adoptedMs < OLD_RING_MS;
-    return (status >= 500 && status < 600) || (status === 486 && isFresh);
+    const isFailure = status >= 500 && status < 600;
+    if (isFresh && (isFailure || status === 486)) return 'takeover';
+    return isFailure ? 'forNow' : undefined;
   }
 
   #greet(): void {

@@ -10,6 +10,12 @@ import type {
   Target,
 } from './model/call-types.js';
 
+/**
+ * `forNow` is a transient failure, and `takeover` one just after the call was adopted. `unrung` means that the phone did
+ * not ring, and undefined that the agent declined.
+ */
+export type RefusalReason = 'forNow' | 'takeover' | 'unrung' | undefined;
+
 /** Requests to the ACD (acd/acd-bridge.ts). */
 export interface QueueServices {
   enqueue(callId: string, queuePosition: QueuePosition): void;
@@ -18,11 +24,8 @@ export interface QueueServices {
   raiseEmergency(callId: string, trigger: string): void;
   undoEmergency(callId: string): void;
   claimOffer(offerId: string, seatId: string): void;
-  /**
-   * Returns an offer to the ACD.
-   * @param why `forNow` for a transient failure, `unrung` if the phone did not ring, undefined if the agent declined.
-   */
-  refuseOffer(offerId: string, seatId: string, why: 'forNow' | 'unrung' | undefined): void;
+  /** Returns an offer to the ACD. */
+  refuseOffer(offerId: string, seatId: string, why: RefusalReason): void;
   externalFailed(callId: string): void;
   /** Returns the greeting files, in order, for a caller who is answered by the system. */
   greeting(state: CallState): readonly string[];

@@ -98,11 +98,7 @@ export class CallSession {
       this.#options.services.claimOffer(offerId, seatId);
     },
     refuseOffer: ({ offerId, seatId, status, isUnrung }) => {
-      const why = this.#bridge.isTransientStatus(status)
-        ? 'forNow'
-        : isUnrung === true
-          ? 'unrung'
-          : undefined;
+      const why = this.#bridge.findTransientReason(status) ?? (isUnrung === true ? 'unrung' : undefined);
       this.#options.services.refuseOffer(offerId, seatId, why);
     },
     externalFailed: () => {

@@ -166,6 +166,8 @@ function eventOfLeg(event: Exclude<LegEvent, { kind: 'key' | 'noResponse' }>): C
       return { kind: 'legAnswered', legId, sdp: event.sdp };
     case 'failed':
       return { kind: 'legFailed', legId, status: event.status };
+    case 'identity':
+      return { kind: 'identityReceived', legId, number: event.number };
     case 'ended':
       return { kind: 'legEnded', legId, isLost: event.isLost === true };
   }

@@ -31,6 +31,8 @@ export class CdrWriter implements CallObserver {
   readonly #known = new Map<string, CdrFields>();
   /** The calls whose CDR already gives the encryption of the caller's leg. */
   readonly #described = new Set<string>();
+  /** The details of each call's `ended` step, which is written when the CDR is closed. */
+  readonly #endDetails = new Map<string, CallStep['detail']>();
 
   constructor(options: CdrWriterOptions) {
     this.#options = options;
@@ -65,7 +67,9 @@ export class CdrWriter implements CallObserver {
     const added = Object.entries({ agent, callerEncryption, encryption }).flatMap(([name, value]) =>
       value === undefined ? [] : [[name, value] as const],
     );
-    records.step(callId, { kind, detail: { ...detail, ...Object.fromEntries(added) } });
+    const whole = { ...detail, ...Object.fromEntries(added) };
+    if (kind === 'ended') this.#endDetails.set(callId, whole);
+    else records.step(callId, { kind, detail: whole });
   }
 
   /** Returns `tls+srtp`, `tls+rtp`, `sip+srtp` or `sip+rtp`. */
@@ -81,7 +85,9 @@ export class CdrWriter implements CallObserver {
     this.#described.delete(callId);
     if (!this.#known.delete(callId)) this.#openLate(state);
     const mos = worstMos(statistics);
-    this.#options.records.close(callId, { reason, ...(mos === undefined ? {} : { mos }) });
+    const detail = { ...this.#endDetails.get(callId), reason };
+    this.#endDetails.delete(callId);
+    this.#options.records.close(callId, { reason, detail, ...(mos === undefined ? {} : { mos }) });
   }
 
   #open(state: CallState, fields: Partial<CdrFields>): void {
@@ -101,6 +107,7 @@ export class CdrWriter implements CallObserver {
   }
 
   onHandedOff(callId: string): void {
+    this.#endDetails.delete(callId);
     this.#known.delete(callId);
     this.#described.delete(callId);
     this.#options.records.leave(callId);

@@ -15,6 +15,7 @@ import {
   combineCallStatements,
   planCallStatements,
 } from '../../../cluster/store/cdr/plan-call-statements.js';
+import { readLastAlive, recordAlive } from '../../../cluster/store/cdr/last-alive-file.js';
 import { RefusedFile } from '../../../cluster/store/refused-file.js';
 import { RqliteCdrs } from '../../../cluster/store/cdr/rqlite-cdrs.js';
 import { RqliteCallbacks } from '../../../cluster/store/cdr/rqlite-callbacks.js';
@@ -36,6 +37,8 @@ export interface OpenRecordsOptions {
 
 export interface OpenedRecords {
   readonly records: OutboxCdrs;
+  /** When the previous process was last known to be running; 0 if there was none. */
+  readonly lastAliveWallMs: number;
   readonly callbacks: CallbackReadPort;
   readonly recovery: SiteRecoveryPort;
   readonly past: CdrReadPort;
@@ -69,16 +72,29 @@ export async function openRecords(options: OpenRecordsOptions): Promise<OpenedRe
     refused: new RefusedFile(files),
     gatherMs: BATCH_DELAY_MS,
   });
-  const records = new OutboxCdrs({ outbox, dataKey, node, clock, log });
+  const path = `${folder}/last-alive`;
+  const lastAliveWallMs = await readLastAlive(path);
+  const records = new OutboxCdrs({
+    outbox,
+    dataKey,
+    node,
+    lastAliveWallMs,
+    clock,
+    log,
+  });
+  const stopping = new AbortController();
+  void recordAlive({ path, stopped: stopping.signal, clock, log });
   writer.start();
   return {
     records,
+    lastAliveWallMs,
     callbacks: new RqliteCallbacks(read),
     recovery: new RqliteSiteRecovery(read),
     past: new RqliteCdrs(read),
     configVersions: new RqliteConfigVersions({ ...read, clock }),
     status: () => ({ backlog: writer.backlog(), journal: outbox.status() }),
     stop: async () => {
+      stopping.abort();
       await writer.stop();
       await outbox.close();
     },

@@ -135,10 +135,11 @@ function triggerOf(past: PastTrigger): Parameters<typeof dryRunTriggers>[2][numb
 function inboundOf(page: readonly Cdr[]): Parameters<typeof dryRun>[2] {
   return page
     .filter(({ direction }) => direction === 'inbound')
-    .map(({ callId, dialled, caller, openedWallMs }) => ({
+    .map(({ callId, dialled, caller, divertedFrom, openedWallMs }) => ({
       callId,
       dialled,
       caller,
+      divertedFrom: divertedFrom ? [divertedFrom] : [],
       at: localTimeOf(openedWallMs),
     }));
 }

@@ -69,8 +69,14 @@ const REKEY_INTERVAL_MS = 10;
 /** Time allowed for this node to take over the calls of an incoming address. */
 const TAKEOVER_GRACE_MS = 1500;
 
-/** Why free seats are held: the partner link is down, or the calls of an address are moving here. */
-type SeatHoldReason = 'link' | `address ${string}`;
+/** How long an emergency leaves the last free seats to an earlier one that is moving here. */
+const EMERGENCY_HOLD_TIMEOUT_MS = 1000;
+
+/**
+ * Why free seats are held: the partner link is down, the partner has lost one address and its other is likely to follow,
+ * the previous process's calls are resuming, or the calls of an address are moving here.
+ */
+type SeatHoldReason = 'link' | 'otherAddress' | 'restart' | `address ${string}`;
 
 export class CallRecovery {
   readonly #options: CallRecoveryOptions;
@@ -181,11 +187,29 @@ export class CallRecovery {
    * @param entries Queue entries, keyed by call ID.
    */
   expect(states: readonly CallState[], entries: ReadonlyMap<string, QueueEntry>): void {
+    this.#awaitEmergencies([...entries.values()]);
     for (const state of states)
       this.#guardCall(state.callId, () => {
         this.#expectOne(state, entries.get(state.callId));
       });
     for (const entry of entries.values()) this.#options.callbacks.restore(entry);
+  }
+
+  /** Emergencies resume in no particular order, and those of the partner's other address come later still. */
+  #awaitEmergencies(entries: readonly QueueEntry[]): void {
+    const { acd, clock } = this.#options;
+    const known = acd.state.awaited ?? [];
+    const added = entries.flatMap(({ callId, emergency, callback }) => {
+      const isNew = !this.#calls.has(callId) && known.every((one) => one.callId !== callId);
+      return isNew && emergency !== undefined && callback === undefined
+        ? [{ callId, sinceWallMs: emergency.sinceWallMs }]
+        : [];
+    });
+    if (added.length === 0) return;
+    acd.apply({ kind: 'awaiting', awaited: [...known, ...added] });
+    clock.schedule(EMERGENCY_HOLD_TIMEOUT_MS, () => {
+      acd.apply({ kind: 'awaiting', awaited: [] });
+    });
   }
 
   /** Isolates errors so that one call that cannot be resumed does not affect the others. */
@@ -417,9 +441,10 @@ export class CallRecovery {
   /** @param callIds The partner's calls that occupy local seats. */
   onPartnerSynced(callIds: ReadonlySet<string>): void {
     // The partner no longer reports calls that are moving here.
-    const areAnyComing = [...this.#seatsHeld.keys()].some((why) => why !== 'link');
+    const areAnyComing = [...this.#seatsHeld.keys()].some((why) => why.startsWith('address'));
     if (!areAnyComing) this.#options.seats.forgetPartnerCalls(callIds);
     this.releaseSeats('link');
+    this.releaseSeats('otherAddress');
     if (this.#isSettleDue) this.#settleHandedOffSeats();
   }
 

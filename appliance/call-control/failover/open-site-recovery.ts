@@ -1,11 +1,13 @@
 /** Wires site recovery to the site role file, live state and the store. */
+import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
 import { findSiteRole, isDrDrill, isDrServing } from '../../../cluster/site-role/site-role-monitor.js';
 import type { ApplianceConfigs } from '../../../firmware-config/load/read-config.js';
 import { siteRoleFile } from '../../../firmware-config/paths/site-role-file.js';
 import type { OpenedRecords } from '../cdr/open-cdr-store.js';
 import type { AddressOwnership } from '../replication/address-ownership.js';
 import type { LeftCalls } from './restart-recovery.js';
-import { SiteRecovery, type SiteRecoveryOptions } from './site-recovery.js';
+import { decideSiteOff, SiteRecovery, type SiteRecoveryOptions } from './site-recovery.js';
+import type { TakeoverRecord } from './takeover.js';
 
 interface OpenSiteRecoveryOptions extends Pick<
   SiteRecoveryOptions,
@@ -14,12 +16,14 @@ interface OpenSiteRecoveryOptions extends Pick<
   readonly store: OpenedRecords;
   readonly past: Promise<LeftCalls>;
   readonly ownership: Pick<AddressOwnership, 'read'>;
+  /** The local replica of the partner's live state; undefined if there is no partner. */
+  readonly partnerRecords: Pick<LiveRecordsPort, 'all'> | undefined;
 }
 
 /** Creates site recovery without starting it. */
 export function openSiteRecovery(
   { site, node, own }: ApplianceConfigs,
-  { store, past, ownership, ...parts }: OpenSiteRecoveryOptions,
+  { store, past, ownership, partnerRecords, ...parts }: OpenSiteRecoveryOptions,
 ): SiteRecovery {
   const file = siteRoleFile(node);
   const isDrSite = own.location === 'dr';
@@ -32,13 +36,15 @@ export function openSiteRecovery(
     isDrill: () => isDrDrill(file),
     wasSiteOff: async () => {
       if (!(await past).wasEmpty) return false;
-      if (parts.control.seats.nodes.length === 1) return true;
-      // A partner that kept running has taken the address over in a higher generation.
+      if (partnerRecords === undefined) return true;
       const holdings = await ownership.read();
-      return holdings.some(({ homeNodeId, generation }) => homeNodeId === own.id && generation === 1);
+      const generation = holdings.find(({ homeNodeId }) => homeNodeId === own.id)?.generation;
+      const takeovers = await partnerRecords.all('takeover').catch(() => new Map<string, unknown>());
+      return decideSiteOff(generation, [...takeovers.values()] as TakeoverRecord[]);
     },
     store: store.recovery,
     records: store.records,
+    lastAliveWallMs: store.lastAliveWallMs,
     oldestUnwrittenMs: () => store.status().backlog.oldestAgeMs,
   });
 }

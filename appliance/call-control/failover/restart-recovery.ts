@@ -143,7 +143,7 @@ export async function restoreLiveState(options: RestoreOptions): Promise<LeftCal
 export interface RestartRecoveryOptions extends RestoreOptions {
   readonly control: RestoreOptions['control'] &
     AdoptCallsOptions['control'] & {
-      readonly recovery: Pick<CallRecovery, 'rekey'>;
+      readonly recovery: Pick<CallRecovery, 'holdSeats' | 'rekey' | 'releaseSeats'>;
       readonly partner: Pick<Partner, 'publishAll'>;
       readonly sip: SignallingListener;
     };
@@ -169,7 +169,10 @@ export async function recoverAfterRestart(
     // If live state was late, the partner was informed that no agent is logged in here.
     control.partner.publishAll();
     const { homeNodeIds, outdated, calls } = known;
+    // The queued callers resume in no particular order.
+    if (known.entries.size > 1) control.recovery.holdSeats('restart');
     await adoptCalls(known, { control, signalling, clock, log, homeNodeIds, moved: outdated.calls });
+    control.recovery.releaseSeats('restart');
     // The previous process may have crashed after a phone answered an SRTP rekey but before that was recorded.
     void control.recovery.rekey(new Set(calls.map(({ mediaCallId }) => mediaCallId)));
   });

@@ -6,7 +6,8 @@
  *   back the callers whose CDRs are still open. In a drill it takes only the logins.
  * - Failback: the DR site unregisters and gives its callback requests back. The primary site takes them and restores
  *   the logins.
- * - Power cut of a whole site: each node restores logins and calls back the callers that it had.
+ * - Power cut of a whole site: each node restores logins and calls back the callers that it had. A node that comes back
+ *   alone also calls back its partner's callers.
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
@@ -22,8 +23,10 @@ import type { AcdBridge } from '../acd/acd-bridge.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallbackCalls } from '../callbacks/callback-calls.js';
 import type { CallbackService } from '../callbacks/callback-service.js';
+import type { CallRegistry } from '../calls/call-registry.js';
 import type { TrunkMonitor } from '../trunks/trunk-monitor.js';
 import type { TrunkRegistrar } from '../trunks/trunk-registration.js';
+import type { TakeoverRecord } from './takeover.js';
 
 export interface SiteRecoveryOptions {
   readonly node: string;
@@ -33,13 +36,15 @@ export interface SiteRecoveryOptions {
   readonly isInService: () => boolean;
   /** Whether the DR site serves in a drill. The primary site then keeps its calls and callback requests. */
   readonly isDrill: () => boolean;
-  /** Whether this node has just booted and no partner kept its calls. */
-  readonly wasSiteOff: () => Promise<boolean>;
+  /** Whether this node has just booted and no partner kept its calls; undefined while that is unknown. */
+  readonly wasSiteOff: () => Promise<boolean | undefined>;
   readonly control: {
     readonly seats: Pick<
       SeatRegistry,
-      'forgetLogins' | 'isHolder' | 'list' | 'nodes' | 'publishLogins' | 'restoreLogin'
+      'areAllOurs' | 'forgetLogins' | 'isHolder' | 'list' | 'nodes' | 'publishLogins' | 'restoreLogin'
     >;
+    readonly calls: Pick<CallRegistry, 'sessions'>;
+    readonly partner: { readonly isUp: boolean };
     readonly queue: Pick<AcdBridge, 'waiting'>;
     readonly callbacks: Pick<CallbackService, 'giveBack' | 'requestForCutOffCall' | 'restoreFromStore'>;
     readonly callbackCalls: Pick<CallbackCalls, 'isOnTheLine'>;
@@ -52,6 +57,8 @@ export interface SiteRecoveryOptions {
   readonly oldestUnwrittenMs: () => number;
   /** Resolves once live state has been read and the adopted calls have resumed. */
   readonly settled: () => Promise<unknown>;
+  /** When the previous process was last known to be running. */
+  readonly lastAliveWallMs: number;
   /** When this process started, on the monotonic clock. */
   readonly startedMs: number;
   readonly clock: Clock;
@@ -73,6 +80,21 @@ const REGISTER_AGAIN_MS = 20_000;
 /** An older open CDR belongs to no call that this outage cut off. */
 const CALLBACK_AGE_MS_MAX = 24 * 3_600_000;
 
+/**
+ * Decides, on a node that has just booted, whether its calls ended when it lost power. A partner that booted earlier
+ * holds the address just like one that kept running, but found no calls when it took the address over.
+ * @param generation The generation of this node's own address.
+ * @param takeovers The partner's takeover records.
+ * @returns undefined until the partner's live state has been replicated.
+ */
+export function decideSiteOff(
+  generation: number | undefined,
+  takeovers: readonly TakeoverRecord[],
+): boolean | undefined {
+  if (takeovers.length === 0) return generation === 1 ? true : undefined;
+  return takeovers.every(({ note }) => note === undefined || note.kept + note.lost === 0);
+}
+
 export class SiteRecovery {
   readonly #options: SiteRecoveryOptions;
   readonly #stopping = new AbortController();
@@ -86,6 +108,9 @@ export class SiteRecovery {
   #wasDrill = false;
   #registerAgainMs = Infinity;
   #isReadDue = true;
+  /** The calls that a power cut may have ended are not all known yet. */
+  #isPowerCutOpen = true;
+  #powerCutUntilMs: number | undefined;
   #hasRoleChanged = false;
   #readUntilMs = 0;
   #recovered: Recovered | undefined;
@@ -181,7 +206,7 @@ export class SiteRecovery {
     await this.#repeat(POLL_INTERVAL_MS, async () => {
       const nowMs = clock.monotonicMs();
       if (!this.#isInService || nowMs < nextReadMs) return;
-      if (!this.#isReadDue && nowMs > this.#readUntilMs) return;
+      if (!this.#isReadDue && !this.#isPowerCutOpen && nowMs > this.#readUntilMs) return;
       // The previous process's records must be in the store first; they may show the work as done.
       if (oldestUnwrittenMs() > nowMs - settledMs) return;
       nextReadMs = nowMs + READ_INTERVAL_MS;
@@ -196,21 +221,32 @@ export class SiteRecovery {
     const [firstNodeId = node] = control.seats.nodes;
     const isFirst = control.seats.isHolder(firstNodeId);
     const isLossOurs = isFirst && lostNodeIds.length > 0;
+    const wasSiteOff = this.#isPowerCutOpen && (await this.#options.wasSiteOff());
+    const { areAllOurs, nodes } = control.seats;
+    const isAlone = wasSiteOff === true && areAllOurs && !control.partner.isUp;
+    const goneNodeIds = [
+      ...(isLossOurs ? lostNodeIds : []),
+      ...(isAlone ? nodes.filter((id) => id !== node) : []),
+    ];
     const [logins, requests, open, lostWallMs, orphans] = await Promise.all([
       store.findLogins(),
       isFirst ? store.findCallbacksOf([...lostNodeIds, ANY_HOME_NODE]) : [],
-      isLossOurs ? store.findOpenCalls(lostNodeIds) : [],
-      isLossOurs ? store.findLastWriteWallMs(lostNodeIds) : 0,
-      this.#findOrphans(),
+      goneNodeIds.length > 0 ? store.findOpenCalls(goneNodeIds) : [],
+      goneNodeIds.length > 0 ? store.findLastWriteWallMs(goneNodeIds) : 0,
+      wasSiteOff === true ? this.#findOrphans() : [],
     ]);
     if (!this.#isInService) return;
     if (this.#isReadDue && this.#hasRoleChanged) this.#readUntilMs = clock.monotonicMs() + READ_WINDOW_MS;
     this.#isReadDue = false;
+    // The orphans' CDRs take a moment to reach the store, and the address of a partner that stays off to arrive here.
+    if (wasSiteOff === true) this.#powerCutUntilMs ??= clock.monotonicMs() + READ_WINDOW_MS;
+    this.#isPowerCutOpen = wasSiteOff !== false && clock.monotonicMs() < (this.#powerCutUntilMs ?? Infinity);
     this.#takeOver(
       requests.filter(({ entryId }) => this.#take(entryId)),
-      open.filter(({ callId }) => this.#take(callId)),
+      open.filter(({ callId }) => !control.calls.sessions.has(callId) && this.#take(callId)),
       orphans.filter(({ callId }) => this.#take(callId)),
-      lostWallMs,
+      // The partner failed no earlier than this node, which would otherwise have taken over its calls.
+      Math.max(lostWallMs, isAlone ? this.#options.lastAliveWallMs : 0),
     );
     for (const login of logins) this.#logins.set(login.seatId, login);
     this.#restoreLogins();
@@ -242,9 +278,8 @@ export class SiteRecovery {
   }
 
   /** Finds the calls that this node had when the site lost power. Restart recovery has closed their CDRs. */
-  async #findOrphans(): Promise<readonly CutOffCall[]> {
-    const { store, wasSiteOff, node, clock } = this.#options;
-    if (!this.#isReadDue || !(await wasSiteOff())) return [];
+  #findOrphans(): Promise<readonly CutOffCall[]> {
+    const { store, node, clock } = this.#options;
     const startedWallMs = clock.wallMs() - (clock.monotonicMs() - this.#options.startedMs);
     return store.findOrphans(node, clock.wallMs() - CALLBACK_AGE_MS_MAX, startedWallMs);
   }

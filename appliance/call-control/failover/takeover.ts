@@ -224,7 +224,9 @@ export class Takeover {
         control.recovery.releaseSeats(`address ${homeNodeId}`);
         // The link may have broken before the address arrived; the callers that were unknown then have now arrived with
         // it.
-        if (control.seats.areAllOurs) control.recovery.releaseSeats('link');
+        if (!control.seats.areAllOurs) return;
+        control.recovery.releaseSeats('link');
+        control.recovery.releaseSeats('otherAddress');
       });
   }
 
@@ -311,6 +313,9 @@ export class Takeover {
   async #run(homeNodeId: string, generation: number, isPlanned: boolean): Promise<boolean> {
     const { control, signalling, clock, log } = this.#options;
     const [startMs, atWallMs] = [clock.monotonicMs(), clock.wallMs()];
+    // The addresses of a failed node arrive one by one, and the earliest caller may be on the last. A partner that is
+    // still running ends this hold by answering the resync that follows the takeover.
+    if (!isPlanned && generation > 1 && !control.seats.areAllOurs) control.recovery.holdSeats('otherAddress');
     // Let a live partner flush its last writes; otherwise a seat that has just answered would be cut off.
     if (control.partner.isUp) await clock.sleep(PARTNER_WRITES_MS);
     const engine = this.#retryWhileHeld(homeNodeId, 'take over SIP dialogs', async () =>

@@ -5,7 +5,7 @@
 import { addressToNumber, parseSubnet, type Subnet } from '../../../firmware-config/derive/ipv4.js';
 import type { Telephony, TelephonySeat, TelephonyTrunk } from '../../../firmware-config/schema/telephony.js';
 import type { Party } from '../calls/model/call-types.js';
-import type { IncomingCall } from '../ports/signalling-port.js';
+import type { Diversion, IncomingCall } from '../ports/signalling-port.js';
 import type { Peer } from '../routing/model/peer.js';
 
 interface KnownTrunk {
@@ -77,6 +77,17 @@ export class Peers {
 function isIn(subnet: Subnet, address: string): boolean {
   const value = addressToNumber(address);
   return value >= subnet.first && value <= subnet.last;
+}
+
+/** Returns a call's diversions. A phone's are ignored, and so is a history entry for the dialled number itself. */
+export function trustedDiversions(
+  { diversions = [], dialled }: IncomingCall,
+  peer: Peer,
+  normalise: (number: string) => string,
+): readonly Diversion[] {
+  return peer.kind === 'trunk'
+    ? diversions.filter(({ number }) => normalise(number) !== normalise(dialled))
+    : [];
 }
 
 export function partyOf({ claimedNumber, isPrivate }: IncomingCall, peer: Peer): Party {

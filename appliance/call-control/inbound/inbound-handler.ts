@@ -13,15 +13,16 @@ import { openCall } from '../calls/model/next-call-state.js';
 import { isUrgent } from '../calls/model/shown-number.js';
 import type { CallObserver } from '../cdr/call-observer.js';
 import type { TestCalls } from '../diagnostics/test-calls.js';
-import type { IncomingCall, SignallingPort } from '../ports/signalling-port.js';
+import type { Diversion, IncomingCall, SignallingPort } from '../ports/signalling-port.js';
 import type { ServiceAddresses } from '../routing/destination-resolver.js';
 import type { CallPlan, DialPlan } from '../routing/dial-plan.js';
 import { withoutPin, type FeatureCommand } from '../routing/model/feature-codes.js';
 import type { Peer } from '../routing/model/peer.js';
 import type { RoutePlan } from '../routing/model/plan-route.js';
+import type { CallPickup } from '../transfers/call-pickup.js';
 import type { TrunkSelector } from '../trunks/trunk-selector.js';
 import type { Admission } from './admission.js';
-import { dialledOf, partyOf, type Peers } from './caller-identification.js';
+import { dialledOf, partyOf, trustedDiversions, type Peers } from './caller-identification.js';
 import type { DelayedOffers } from './delayed-offers.js';
 import { findEncryptionFault } from './encryption-policy.js';
 
@@ -30,13 +31,14 @@ export interface InboundHandlerOptions {
   readonly serviceAddresses: ServiceAddresses;
   readonly telephony: Telephony;
   readonly peers: Pick<Peers, 'find'>;
-  readonly dialPlan: Pick<DialPlan, 'planCall'>;
+  readonly dialPlan: Pick<DialPlan, 'normalise' | 'planCall'>;
   readonly admission: Pick<Admission, 'check'>;
   readonly calls: Pick<CallRegistry, 'countRejected' | 'newMediaCallId' | 'open'>;
   readonly legs: Pick<LegRouter, 'attach'>;
   readonly delayedOffers: DelayedOffers;
   readonly trunkSelector: TrunkSelector;
   readonly phones: Pick<PhoneRequests, 'onFeatureCode'>;
+  readonly pickup: Pick<CallPickup, 'claims'>;
   readonly tests: Pick<TestCalls, 'claims'>;
   readonly callbackCalls: Pick<CallbackCalls, 'awaitsEmergency' | 'inheritPosition'>;
   /** Writes the CDRs that call events do not cover, such as those of rejected calls. */
@@ -57,19 +59,20 @@ export class InboundHandler {
   }
 
   route(received: IncomingCall): void {
-    const { peers, tests, log, signalling } = this.#options;
-    const { legId, source } = received;
+    const { peers, tests, pickup, signalling } = this.#options;
+    const { legId, localAddress } = received;
     const peer = peers.find(received);
     const incoming = { ...received, dialled: dialledOf(received, peer) };
-    const { dialled } = incoming;
     if (peer === undefined) {
-      log.warn(
-        { address: source.address, dialled: this.#redactPin(dialled) },
-        'call rejected: unknown source',
+      signalling.refuse(
+        legId,
+        403,
+        undefined,
+        'unknown source: neither a seat nor an allowed source of a trunk',
       );
-      signalling.refuse(legId, 403);
       return;
     }
+    if (peer.kind === 'seat' && pickup.claims(incoming, peer.seat, this.#homeNodeIdOf(localAddress))) return;
     if (!tests.claims(incoming, peer)) this.#routeFrom(incoming, peer);
   }
 
@@ -108,10 +111,9 @@ export class InboundHandler {
   }
 
   #routeFrom(incoming: IncomingCall, peer: Peer): void {
-    const { dialPlan, log, signalling } = this.#options;
+    const { log, signalling } = this.#options;
     const { legId, dialled } = incoming;
-    const plan =
-      this.#planReplacing(incoming, peer) ?? dialPlan.planCall(peer, dialled, incoming.claimedNumber);
+    const plan = this.#planReplacing(incoming, peer) ?? this.#plan(incoming, peer);
     if (plan.kind === 'command') this.#handleFeatureCode(incoming, peer, plan.command);
     else if (plan.kind === 'refuse') {
       const written = { ...incoming, dialled: this.#redactPin(dialled) };
@@ -119,7 +121,7 @@ export class InboundHandler {
         { leg: legId, dialled: written.dialled, reason: plan.reason.key },
         'call rejected by the dial plan',
       );
-      signalling.refuse(legId, plan.status);
+      signalling.refuse(legId, plan.status, undefined, 'the seat may not call external numbers');
       this.#recordRejected(written, peer, plan.status);
     } else if (incoming.sdp !== '') this.#open(incoming, peer, plan);
     else
@@ -138,6 +140,20 @@ export class InboundHandler {
     if (replaced === undefined || peer.kind === 'trunk') return undefined;
     const status = this.#options.signalling.findReplaced(replaced) === undefined ? 481 : 488;
     return { kind: 'refuse', status, reason: { key: 'route.replaces', ruleId: undefined, values: {} } };
+  }
+
+  #plan(incoming: IncomingCall, peer: Peer): RoutePlan {
+    const divertedFrom = this.#diversionsOf(incoming, peer).map(({ number }) => number);
+    return this.#options.dialPlan.planCall(peer, incoming.dialled, incoming.claimedNumber, divertedFrom);
+  }
+
+  #diversionsOf(incoming: IncomingCall, peer: Peer): readonly Diversion[] {
+    return trustedDiversions(incoming, peer, (number) => this.#options.dialPlan.normalise(number));
+  }
+
+  #noteDiversion(call: CallSession, incoming: IncomingCall, peer: Peer): void {
+    const [first] = this.#diversionsOf(incoming, peer);
+    if (first !== undefined) call.apply({ kind: 'diverted', from: first.isPrivate ? '' : first.number });
   }
 
   #redactPin(dialled: string): string {
@@ -172,6 +188,7 @@ export class InboundHandler {
     if (!this.#admit(incoming, peer, plan)) return;
     const call = calls.open(this.#prepare(incoming, peer, plan));
     legs.attach(callerLegId(callId), call);
+    this.#noteDiversion(call, incoming, peer);
     this.applyPlan(call, plan);
   }
 
@@ -202,9 +219,9 @@ export class InboundHandler {
     peer: Peer,
     media?: { readonly mediaCallId: string; readonly hasRelay: boolean },
   ): void {
-    const { calls, legs, dialPlan, signalling } = this.#options;
-    const { dialled, callId, legId } = incoming;
-    const plan = dialPlan.planCall(peer, dialled, incoming.claimedNumber);
+    const { calls, legs, signalling } = this.#options;
+    const { callId, legId } = incoming;
+    const plan = this.#plan(incoming, peer);
     if (plan.kind === 'refuse' || plan.kind === 'command') {
       signalling.end(legId);
       this.#recordRejected(incoming, peer, 480);
@@ -215,6 +232,7 @@ export class InboundHandler {
     const call = calls.open(media === undefined ? answered : { ...answered, mediaCallId: media.mediaCallId });
     if (media?.hasRelay === false) call.answeredWithoutRelay();
     legs.attach(callerLegId(callId), call);
+    this.#noteDiversion(call, incoming, peer);
     if (media === undefined) call.apply({ kind: 'mediaLost' });
     this.applyPlan(call, plan);
     if (plan.kind === 'queue') call.apply({ kind: 'callerAnswered' });

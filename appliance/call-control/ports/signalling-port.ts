@@ -18,6 +18,19 @@ export interface Source {
   readonly protocol: string;
 }
 
+/** A number from which a call was diverted on its way here (RFC 5806, RFC 7044). */
+export interface Diversion {
+  readonly number: string;
+  /** Whether the number must not be shown. */
+  readonly isPrivate: boolean;
+}
+
+/** The identity to display on a phone. An empty number is withheld. */
+export interface Identity {
+  readonly number: string;
+  readonly name: string | undefined;
+}
+
 export interface IncomingCall {
   readonly callId: string;
   readonly sipCallId: string;
@@ -37,6 +50,8 @@ export interface IncomingCall {
   readonly claimedNumber: string;
   /** Whether the caller requested privacy. */
   readonly isPrivate: boolean;
+  /** The diversions, starting with the number that the caller dialled. Trusted only from trunks. */
+  readonly diversions?: readonly Diversion[];
   /** Empty if we must make the offer (RFC 3261 13.2.1). */
   readonly sdp: string;
   /** The INVITE has a mandatory body that is not SDP (RFC 3261 8.2.3). */
@@ -92,6 +107,15 @@ export interface Referral {
   readonly replaced: ReplacedDialog | undefined;
 }
 
+/** A Contact of a 3xx response. */
+export interface Redirect {
+  /** The user part. */
+  readonly number: string;
+  /** Empty for a tel URI. */
+  readonly host: string;
+  readonly port: number | undefined;
+}
+
 export type LegEvent =
   | { readonly kind: 'ringing'; readonly legId: string; readonly early?: EarlyMedia }
   /** The callee has sent no response yet, not even 100. Repeated every 2 s until it does. */
@@ -100,14 +124,19 @@ export type LegEvent =
   /**
    * An outgoing leg has failed.
    * @property status The final response status; 408 if there was no response.
-   * @property forwardTo The number to which the phone redirected the call.
+   * @property redirects The targets of a 3xx response, most preferred first.
    */
   | {
       readonly kind: 'failed';
       readonly legId: string;
       readonly status: number;
-      readonly forwardTo?: string | undefined;
+      readonly redirects?: readonly Redirect[] | undefined;
     }
+  /**
+   * The peer has asserted who is at its end now (RFC 3325). Trusted only from trunks.
+   * @property number Empty if withheld.
+   */
+  | { readonly kind: 'identity'; readonly legId: string; readonly number: string }
   /** A DTMF digit sent by INFO (application/dtmf-relay). rtpengine reports digits sent in RTP. */
   | { readonly kind: 'key'; readonly legId: string; readonly key: string }
   /**
@@ -286,8 +315,9 @@ export interface SignallingPort {
   /**
    * Rejects an INVITE.
    * @param retryAfterSeconds How long the client should send its requests elsewhere (RFC 3261 20.33).
+   * @param reason Why the call is forbidden, for the log entry of a 403.
    */
-  refuse(legId: string, status: number, retryAfterSeconds?: number): void;
+  refuse(legId: string, status: number, retryAfterSeconds?: number, reason?: string): void;
   /**
    * Passes an emergency that this node cannot serve to the engine's fallback table: first the partner, then the
    * external number. The leg is reported as `ended`. Has no effect on other calls.
@@ -313,6 +343,12 @@ export interface SignallingPort {
   renegotiate(legId: string, sdp: string | undefined): Promise<string>;
   /** Checks that the remote party still has the dialog, without changing it. If not, the leg is reported as `ended`. */
   probeDialog(legId: string): void;
+  /**
+   * Tells a phone who is at the other end, with P-Asserted-Identity in an UPDATE and in all later re-INVITEs.
+   * @returns The status of the response.
+   * @throws SIGNALLING_REFUSED or SIGNALLING_GONE if there is no response.
+   */
+  sendIdentity(legId: string, identity: Identity): Promise<number>;
   /** Sends a NOTIFY with the progress of a transfer. */
   notifyReferral(legId: string, status: number): void;
   /** Sends a NOTIFY on a subscription. Does nothing if the subscription is not active. */

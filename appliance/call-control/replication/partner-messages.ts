@@ -4,6 +4,7 @@
  * different release are ignored.
  */
 import type { GivenLeg, LegMessage } from '../transfers/attended-transfer.js';
+import type { PickupRequest, RingingCall } from '../transfers/call-pickup.js';
 import type { FeatureCommand } from '../routing/model/feature-codes.js';
 import type { ReplacedDialog } from '../ports/signalling-port.js';
 import type { TestCallStatus, TestNotice, TestReturn } from '../diagnostics/test-calls.js';
@@ -33,6 +34,10 @@ export type PartnerMessage =
   | { readonly kind: 'requestLeg'; readonly id: number; readonly replaced: ReplacedDialog }
   /** @property given The consulted leg; absent if there is none. */
   | { readonly kind: 'givenLeg'; readonly id: number; readonly given?: GivenLeg }
+  /** A seat has dialled the pickup code on the sender. */
+  | { readonly kind: 'requestPickup'; readonly id: number; readonly request: PickupRequest }
+  /** @property call Absent if no such call is ringing on the sender. */
+  | { readonly kind: 'pickupResult'; readonly id: number; readonly call?: RingingCall | undefined }
   /** The sender has started or stopped draining. */
   | { readonly kind: 'drained'; readonly isDrained: boolean }
   /** The receiver's calls that the sender's rtpengine has replicas of. */
@@ -70,6 +75,7 @@ const URGENT: ReadonlySet<PartnerMessage['kind']> = new Set([
   'declinePartnerSeat',
   'outcome',
   'givenLeg',
+  'pickupResult',
   'testNotice',
 ]);
 
@@ -104,6 +110,8 @@ const FIELDS: Readonly<Record<PartnerMessage['kind'], Readonly<Record<string, st
   outcome: { id: 'number', outcome: 'string' },
   requestLeg: { id: 'number', replaced: 'object' },
   givenLeg: { id: 'number' },
+  requestPickup: { id: 'number', request: 'object' },
+  pickupResult: { id: 'number' },
   legTaken: { legId: 'string' },
   detachedLeg: { legId: 'string', homeNodeId: 'string', record: 'object' },
   drained: { isDrained: 'boolean' },

@@ -5,6 +5,7 @@
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { AttendedTransfers, GivenLeg } from '../transfers/attended-transfer.js';
+import type { CallPickup, PickupRequest, RingingCall } from '../transfers/call-pickup.js';
 import type { FeatureCommand } from '../routing/model/feature-codes.js';
 import type { ReplacedDialog } from '../ports/signalling-port.js';
 import {
@@ -51,6 +52,7 @@ export interface PartnerOptions {
   readonly log: Log;
   readonly tests: Pick<TestCalls, 'onNotice' | 'onReturn' | 'onResult'>;
   readonly transfers: Pick<AttendedTransfers, 'give' | 'onDetachedLeg' | 'onTaken'>;
+  readonly onPickup: CallPickup['serve'];
   readonly onReplicas: (message: ReplicaMessage) => void;
   readonly onLines: (lines: LinesInUse) => void;
   /** Receives the seats that are ringing for the partner's calls. */
@@ -68,8 +70,8 @@ export interface PartnerOptions {
 /** Kept short because a user is waiting on the phone. */
 const RESPONSE_TIMEOUT_MS = 2000;
 
-type PartnerRequest = Extract<PartnerMessage, { readonly kind: 'command' | 'requestLeg' }>;
-type PartnerResponse = Extract<PartnerMessage, { readonly kind: 'outcome' | 'givenLeg' }>;
+type PartnerRequest = Extract<PartnerMessage, { readonly kind: 'command' | 'requestLeg' | 'requestPickup' }>;
+type PartnerResponse = Extract<PartnerMessage, { readonly kind: 'outcome' | 'givenLeg' | 'pickupResult' }>;
 
 type ForwardedMessage =
   | ReplicaMessage
@@ -159,6 +161,12 @@ export class Partner {
     return answer?.kind === 'givenLeg' ? answer.given : undefined;
   }
 
+  /** @returns The call that the partner found or joined; undefined if there is none or the partner does not respond. */
+  async requestPickup(request: PickupRequest): Promise<RingingCall | undefined> {
+    const answer = await this.#request((id) => ({ kind: 'requestPickup', id, request }));
+    return answer?.kind === 'pickupResult' ? answer.call : undefined;
+  }
+
   #request(question: (id: number) => PartnerMessage): Promise<PartnerResponse | undefined> {
     const { link, clock } = this.#options;
     this.#lastId += 1;
@@ -241,10 +249,12 @@ export class Partner {
         break;
       case 'command':
       case 'requestLeg':
+      case 'requestPickup':
         void this.#serve(message);
         break;
       case 'outcome':
       case 'givenLeg':
+      case 'pickupResult':
         this.#resolveRequest(message.id, message);
         break;
       case 'drained':
@@ -351,10 +361,12 @@ export class Partner {
   }
 
   async #buildResponse(question: PartnerRequest): Promise<PartnerResponse> {
-    const { onCommand, transfers } = this.#options;
+    const { onCommand, onPickup, transfers } = this.#options;
     const { id } = question;
     if (question.kind === 'command')
       return { kind: 'outcome', id, outcome: await onCommand(question.seatId, question.command) };
+    if (question.kind === 'requestPickup')
+      return { kind: 'pickupResult', id, call: await onPickup(question.request) };
     const given = await transfers.give(question.replaced);
     return { kind: 'givenLeg', id, ...(given === undefined ? {} : { given }) };
   }

@@ -3,9 +3,9 @@ import { normaliseNumber, type NumberPlan } from '../../../cluster/base/telephon
 import { writeNumber } from '../../../firmware-config/derive/dialled-forms.js';
 import type { Telephony, TelephonyTrunk, TelephonySeat } from '../../../firmware-config/schema/telephony.js';
 import { trunkUri } from '../../../firmware-config/derive/trunk-uri.js';
-import type { CallState, Target } from '../calls/model/call-types.js';
-import { isUrgent, shownNumber } from '../calls/model/shown-number.js';
-import type { Credentials } from '../ports/signalling-port.js';
+import type { CallState, Leg, Target } from '../calls/model/call-types.js';
+import { connectedParty, isUrgent, shownNumber } from '../calls/model/shown-number.js';
+import type { Credentials, Identity } from '../ports/signalling-port.js';
 import type { RoutingConfig } from './model/routing-types.js';
 import type { Route } from '../calls/call-session.js';
 
@@ -20,12 +20,13 @@ const TRUNK_RING_MS = 60_000;
 
 /** Short labels that a desk phone displays before the department name. */
 const DISPLAY_LABELS = {
-  zh: { emergency: '急', withheld: '号码隐藏', requested: '回电', lost: '断线回电' },
+  zh: { emergency: '急', withheld: '号码隐藏', requested: '回电', lost: '断线回电', diverted: '转自' },
   en: {
     emergency: 'EMERGENCY',
     withheld: 'number withheld',
     requested: 'call back',
     lost: 'cut off, call back',
+    diverted: 'via',
   },
 } as const;
 
@@ -54,6 +55,17 @@ export class DestinationResolver {
     return target.kind === 'seat' ? this.#findSeat(target.seatId, state) : this.#findTrunk(target, state);
   }
 
+  /** Describes a party for the phone that is connected to it. */
+  identityOf(leg: Leg, state: CallState): Identity {
+    const [language = 'zh'] = this.#options.telephony.prompts.languageOrder;
+    const party = connectedParty(leg);
+    const isWithheld = party.kind === 'trunk' && party.number === '';
+    return {
+      number: this.#numberOf(leg, state),
+      name: isWithheld ? DISPLAY_LABELS[language].withheld : undefined,
+    };
+  }
+
   #findSeat(seatId: string, state: CallState): Route | undefined {
     const { seats, addresses } = this.#options;
     const seat = seats.findSeat(seatId);
@@ -62,7 +74,7 @@ export class DestinationResolver {
     if (isRecall(state) && (seats.agentOf(seatId) === undefined || seats.isBusy(seatId))) return undefined;
     return {
       devices,
-      from: { number: this.#numberOf(state), name: this.#displayNameOf(state) },
+      from: { number: this.#numberOf(state.caller, state), name: this.#displayNameOf(state) },
       headers: {},
       localAddress: addresses.get(state.homeNodeId),
       credentials: undefined,
@@ -72,19 +84,20 @@ export class DestinationResolver {
   }
 
   #findTrunk(
-    { trunkIds, number }: Extract<Target, { kind: 'trunk' }>,
+    { trunkIds, number, redirect }: Extract<Target, { kind: 'trunk' }>,
     { caller, homeNodeId }: CallState,
   ): Route | undefined {
     const { telephony, routing, addresses, credentialsOf } = this.#options;
     const trunk = telephony.trunks.find(({ id }) => id === trunkIds[0]);
     if (trunk === undefined) return undefined;
     const isEmergency = number === telephony.emergencyExternal.number;
-    const dialled = isEmergency ? (trunk.emergencyExternalNumber ?? number) : number;
+    const dialled = redirect?.number ?? (isEmergency ? (trunk.emergencyExternalNumber ?? number) : number);
+    const { host, port } = redirect ?? trunk;
     // A forwarded external caller is presented with the original number or anonymously; a seat with the hospital's
     // caller ID.
     const shown = caller.party.kind === 'trunk' ? caller.party.number : trunk.callerId;
     return {
-      ...routeOverTrunk(trunk, dialled, shown, routing().numberPlan),
+      ...routeOverTrunk({ ...trunk, host, port }, dialled, shown, routing().numberPlan),
       localAddress: addresses.get(homeNodeId),
       credentials: credentialsOf(trunk.id),
       ringMs: TRUNK_RING_MS,
@@ -95,7 +108,7 @@ export class DestinationResolver {
 
   /** Builds the display name that describes the call on the ringing phone; undefined for a direct internal call. */
   #displayNameOf(state: CallState): string | undefined {
-    const { departmentId, callback, caller } = state;
+    const { departmentId, callback, caller, divertedFrom = '' } = state;
     const { telephony, routing } = this.#options;
     const [language = 'zh'] = telephony.prompts.languageOrder;
     const words = DISPLAY_LABELS[language];
@@ -106,12 +119,13 @@ export class DestinationResolver {
       ...(caller.party.kind === 'trunk' && caller.party.number === '' ? [words.withheld] : []),
       ...(callback === undefined ? [] : [words[callback.reason]]),
       ...(department === undefined ? [] : [department.names[language]]),
+      ...(divertedFrom === '' ? [] : [words.diverted, divertedFrom]),
     ];
     return labels.length === 0 ? undefined : labels.join(' ');
   }
 
-  #numberOf(state: CallState): string {
-    const { party } = state.caller;
+  #numberOf(leg: Leg, state: CallState): string {
+    const party = connectedParty(leg);
     if (party.kind === 'trunk') return shownNumber(party, state);
     return this.#options.seats.findSeat(party.seatId)?.extension ?? '';
   }

@@ -5,7 +5,14 @@ import type { Telephony, TelephonySeat } from '../../../firmware-config/schema/t
 import { localTimeOf } from './local-time.js';
 import { closedUntil } from './model/business-hours.js';
 import type { Peer } from './model/peer.js';
-import { mayCallBack, planRoute, planTransfer, type RoutePlan, type RouteQuery } from './model/plan-route.js';
+import {
+  mayCallBack,
+  mayRedirect,
+  planRoute,
+  planTransfer,
+  type RoutePlan,
+  type RouteQuery,
+} from './model/plan-route.js';
 import type { RoutingConfig } from './model/routing-types.js';
 
 /** The route plans that result in a call. */
@@ -36,9 +43,14 @@ export class DialPlan {
     this.#routing = routing;
   }
 
-  planCall(peer: Peer, dialled: string, callerNumber: string): RoutePlan {
+  planCall(
+    peer: Peer,
+    dialled: string,
+    callerNumber: string,
+    divertedFrom: readonly string[] = [],
+  ): RoutePlan {
     const seat = peer.kind === 'seat' ? peer.seat : undefined;
-    return planRoute(peer.kind, this.#query(dialled, callerNumber, seat));
+    return planRoute(peer.kind, { ...this.#query(dialled, callerNumber, seat), divertedFrom });
   }
 
   /** Plans a transfer or a forward by this seat. */
@@ -48,6 +60,10 @@ export class DialPlan {
 
   mayCallBack(number: string, isUrgent: boolean): boolean {
     return mayCallBack(this.#query(number, '', undefined), isUrgent);
+  }
+
+  mayRedirect(number: string, isUrgent: boolean): boolean {
+    return mayRedirect(this.#query(number, '', undefined), isUrgent);
   }
 
   /** Returns the wall-clock time in milliseconds at which the department next opens; undefined if it is open. */

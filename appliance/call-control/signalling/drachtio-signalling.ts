@@ -13,6 +13,7 @@ import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type {
   EarlyMedia,
+  Identity,
   Notice,
   OutgoingCall,
   OutgoingRegistration,
@@ -27,6 +28,7 @@ import { IncomingLegs } from './incoming-leg.js';
 import { LegTable } from './leg-table.js';
 import { OutOfDialogRequests } from './out-of-dialog.js';
 import { OutgoingLeg } from './outgoing-leg.js';
+import { findAssertedNumber } from './sip-message.js';
 import { hostOfUri, sdpIn } from './sip-values.js';
 import { newSrf, type SrfApi, type SrfRequest, type SrfResponse } from './srf-types.js';
 import { Subscriptions } from './subscriptions.js';
@@ -61,7 +63,7 @@ export class DrachtioSignalling implements SignallingPort {
       endUnknown: (legId, dialog) => this.#recovery.endUnknown(legId, dialog),
     });
     this.#incoming = new IncomingLegs({ ...shared, inDialog: this.#inDialog });
-    this.#outOfDialog = new OutOfDialogRequests(this.#srf, clock);
+    this.#outOfDialog = new OutOfDialogRequests(this.#srf, clock, log);
     this.#recovery = new DialogRecovery({
       ...shared,
       inDialog: this.#inDialog,
@@ -143,8 +145,8 @@ export class DrachtioSignalling implements SignallingPort {
     return this.#incoming.answerWithOffer(legId, offer);
   }
 
-  refuse(legId: string, status: number, retryAfterSeconds?: number): void {
-    this.#incoming.refuse(legId, status, retryAfterSeconds);
+  refuse(legId: string, status: number, retryAfterSeconds?: number, reason?: string): void {
+    this.#incoming.refuse(legId, status, retryAfterSeconds, reason);
   }
 
   sendElsewhere(legId: string): void {
@@ -176,11 +178,13 @@ export class DrachtioSignalling implements SignallingPort {
           // Some parties send their SDP only in a provisional response.
           const sdp = sdpIn(dialog.remote.sdp);
           if (isOurs()) this.#legs.emit({ kind: 'answered', legId, sdp: sdp === '' ? earlySdp : sdp });
+          const number = dialog.res && findAssertedNumber(dialog.res);
+          if (number !== undefined && isOurs()) this.#legs.emit({ kind: 'identity', legId, number });
         },
-        onFailed: (status, forwardTo) => {
+        onFailed: (status, redirects) => {
           if (!isOurs()) return;
           this.#legs.remove(legId);
-          this.#legs.emit({ kind: 'failed', legId, status, forwardTo });
+          this.#legs.emit({ kind: 'failed', legId, status, redirects });
         },
       },
       this.#options.clock,
@@ -237,6 +241,10 @@ export class DrachtioSignalling implements SignallingPort {
 
   probeDialog(legId: string): void {
     this.#inDialog.probeDialog(legId);
+  }
+
+  sendIdentity(legId: string, identity: Identity): Promise<number> {
+    return this.#inDialog.sendIdentity(legId, identity);
   }
 
   notifyReferral(legId: string, status: number): void {

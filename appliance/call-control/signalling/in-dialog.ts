@@ -2,13 +2,13 @@
 import { isOperatingError } from '../../../cluster/base/errors.js';
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
-import type { Referral } from '../ports/signalling-port.js';
+import type { Identity, Referral } from '../ports/signalling-port.js';
 import { storePayload, whileConnected } from './adopted-dialog.js';
 import { answerOnce } from './answer-challenge.js';
 import { signallingErrors } from './errors.js';
 import type { Leg, LegTable } from './leg-table.js';
-import { header } from './sip-message.js';
-import { dtmfDigitOfInfo, replacedBy, sdpIn, userOf } from './sip-values.js';
+import { findAssertedNumber, header, logForbidden } from './sip-message.js';
+import { asUser, displayName, dtmfDigitOfInfo, replacedBy, sdpIn, userOf } from './sip-values.js';
 import type { SrfApi, SrfDialog, SrfRequest, SrfResponse } from './srf-types.js';
 
 type RequestHandler = (request: SrfRequest, response: SrfResponse) => void;
@@ -99,6 +99,8 @@ export class InDialogRequests {
     });
     const onOffer = this.#options.guarded((request, response) => {
       this.#onOffer(leg, dialog, request, response);
+      const number = findAssertedNumber(request);
+      if (number !== undefined) this.#legs.emit({ kind: 'identity', legId, number });
     }, legId);
     dialog.on('modify', onOffer);
     dialog.on('update', onOffer);
@@ -109,6 +111,12 @@ export class InDialogRequests {
         const id = Number.parseInt(request.get('CSeq'), 10);
         leg.referral = leg.referral === undefined ? 'refer' : `refer;id=${String(id)}`;
         const status = this.#legs.listener?.onReferral(legId, this.#referralOf(request)) ?? 503;
+        if (status === 403)
+          logForbidden(
+            this.#options.log,
+            request,
+            'only a seat may transfer, and only to a number that it may call',
+          );
         response.send(status, undefined, {});
       }, legId),
     );
@@ -212,7 +220,7 @@ export class InDialogRequests {
     const dialog = this.#legs.get(legId)?.dialog;
     if (dialog?.connected !== true) throw signallingErrors.SIGNALLING_GONE({ leg: legId });
     const sdp = newSdp ?? dialog.local.sdp;
-    const headers = { Contact: dialog.local.contact };
+    const headers = { Contact: dialog.local.contact, ...this.#legs.get(legId)?.identity };
     // Avoid `modify()`, which never sends another re-INVITE after one was rejected (5.0.29).
     const { status, body = '' } = await this.#requestWithin(legId, dialog, {
       method: 'INVITE',
@@ -222,6 +230,18 @@ export class InDialogRequests {
     if (status !== 200) throw signallingErrors.SIGNALLING_REFUSED({ leg: legId, status });
     dialog.local.sdp = sdp;
     return sdpIn(body);
+  }
+
+  async sendIdentity(legId: string, { number, name }: Identity): Promise<number> {
+    const leg = this.#legs.get(legId);
+    await leg?.negotiation;
+    if (leg?.dialog?.connected !== true) throw signallingErrors.SIGNALLING_GONE({ leg: legId });
+    const uri = number === '' ? 'anonymous@anonymous.invalid' : `${asUser(number)}@localhost`;
+    leg.identity = { 'P-Asserted-Identity': `"${displayName(name ?? number)}" <sip:${uri}>` };
+    const headers = { Contact: leg.dialog.local.contact, ...leg.identity };
+    // Unlike a re-INVITE, this request never ends the leg: a phone that ignores UPDATE still has the call.
+    const asked = finalResponseTo(leg.dialog, { method: 'UPDATE', headers });
+    return (await this.#awaitResponse(legId, asked)).status;
   }
 
   probeDialog(legId: string): void {

@@ -8,10 +8,11 @@ import { isConnected, reportServing, sendElsewhere, whileConnected } from './ado
 import type { InDialogRequests } from './in-dialog.js';
 import type { Incoming, Leg, LegTable } from './leg-table.js';
 import { CAPABILITY_HEADERS } from './outgoing-leg.js';
-import { header, SDP_CONTENT_TYPE, sourceOf } from './sip-message.js';
+import { header, logForbidden, SDP_CONTENT_TYPE, sourceOf } from './sip-message.js';
 import {
   authenticatedUser,
   callerOf,
+  diversionsOf,
   isUnreadable,
   listeningPortOf,
   replacedIn,
@@ -86,6 +87,11 @@ export class IncomingLegs {
       ...callerOf(
         header(request, 'From') ?? '',
         header(request, 'P-Asserted-Identity'),
+        header(request, 'Privacy'),
+      ),
+      diversions: diversionsOf(
+        header(request, 'Diversion'),
+        header(request, 'History-Info'),
         header(request, 'Privacy'),
       ),
       sdp: sdpIn(request.body ?? ''),
@@ -219,9 +225,15 @@ export class IncomingLegs {
     });
   }
 
-  refuse(legId: string, status: number, retryAfterSeconds?: number): void {
+  refuse(
+    legId: string,
+    status: number,
+    retryAfterSeconds?: number,
+    reason = 'the callee refused the call',
+  ): void {
     const leg = this.#legs.get(legId);
     if (leg?.incoming === undefined) return;
+    if (status === 403) logForbidden(this.#options.log, leg.incoming.request, reason);
     this.#legs.remove(legId);
     const headers = {
       ...(retryAfterSeconds === undefined ? {} : { 'Retry-After': String(retryAfterSeconds) }),

@@ -3,7 +3,7 @@ import type { Timer } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { LegEvent, SignallingListener } from '../ports/signalling-port.js';
 import type { OutgoingLeg } from './outgoing-leg.js';
-import type { SrfDialog, SrfRequest, SrfResponse } from './srf-types.js';
+import type { Headers, SrfDialog, SrfRequest, SrfResponse } from './srf-types.js';
 
 /** An INVITE that has no final response. */
 export interface Incoming {
@@ -24,6 +24,8 @@ export interface Leg {
   dialog?: SrfDialog;
   /** The Event header for NOTIFYs about the leg's last REFER. */
   referral?: string;
+  /** The P-Asserted-Identity header for our re-INVITEs, once the party at the other end has changed. */
+  identity?: Headers;
   /** Serialises re-INVITEs (RFC 3261 14.1), because another call may still be offering media to the same party. */
   negotiation?: Promise<unknown>;
 }

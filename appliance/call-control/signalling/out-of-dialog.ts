@@ -1,5 +1,6 @@
 /** Sends and receives the requests that create no dialog: OPTIONS, REGISTER and unsolicited NOTIFY. */
 import type { Clock } from '../../../cluster/base/clock.js';
+import type { Log } from '../../../cluster/base/log.js';
 import type {
   OutgoingRegistration,
   ProbeAnswer,
@@ -8,7 +9,7 @@ import type {
 } from '../ports/signalling-port.js';
 import { answerOnce } from './answer-challenge.js';
 import { CAPABILITY_HEADERS } from './outgoing-leg.js';
-import { header, SDP_CONTENT_TYPE, sourceOf } from './sip-message.js';
+import { header, logForbidden, SDP_CONTENT_TYPE, sourceOf } from './sip-message.js';
 import { authenticatedUser, grantedSeconds, readContacts, userOf } from './sip-values.js';
 import type { SrfApi, SrfRequest, SrfResponse } from './srf-types.js';
 
@@ -28,8 +29,10 @@ function registerHeaders({ status, contacts, minExpiresSeconds }: RegisterAnswer
 export class OutOfDialogRequests {
   readonly #srf: SrfApi;
   readonly #clock: Clock;
+  readonly #log: Log;
 
-  constructor(srf: SrfApi, clock: Clock) {
+  constructor(srf: SrfApi, clock: Clock, log: Log) {
+    this.#log = log;
     this.#srf = srf;
     this.#clock = clock;
   }
@@ -44,6 +47,7 @@ export class OutOfDialogRequests {
     const parsed = request.has('Contact') && !isRemoveAll ? request.getParsedHeader('Contact') : [];
     const contacts = readContacts(parsed);
     if (user === undefined || contacts === undefined || contacts.length > CONTACTS_MAX) {
+      if (user === undefined) logForbidden(this.#log, request, 'a trunk address cannot register');
       response.send(user === undefined ? 403 : 400, undefined, {});
       return;
     }

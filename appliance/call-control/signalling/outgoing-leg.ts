@@ -3,10 +3,10 @@
  * in turn.
  */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
-import type { OutgoingCall, EarlyMedia } from '../ports/signalling-port.js';
+import type { OutgoingCall, EarlyMedia, Redirect } from '../ports/signalling-port.js';
 import { EngineGone, whileConnected } from './adopted-dialog.js';
 import { answerOnce } from './answer-challenge.js';
-import { asUser, displayName, sdpIn, userOf } from './sip-values.js';
+import { asUser, displayName, redirectsIn, sdpIn } from './sip-values.js';
 import type { SrfApi, SrfDialog, SrfRequest, SrfResponse } from './srf-types.js';
 
 export interface OutgoingLegEvents {
@@ -24,9 +24,9 @@ export interface OutgoingLegEvents {
   onAnswered(dialog: SrfDialog, earlySdp: string): void;
   /**
    * All devices have failed.
-   * @param forwardTo The number to which a phone redirected the call.
+   * @param redirects The targets to which a device redirected the call.
    */
-  onFailed(status: number, forwardTo?: string): void;
+  onFailed(status: number, redirects?: readonly Redirect[]): void;
 }
 
 /** Ranks the failures of several devices by how informative they are: busy above timeout, and unreachable last. */
@@ -71,11 +71,11 @@ function statusOf(error: unknown): number {
   return typeof status === 'number' && status >= 300 && status < 700 ? status : 503;
 }
 
-/** Returns the target number of a phone that is set to forward calls (RFC 3261 21.3.3). */
-function forwardOf(error: unknown): string | undefined {
+/** Returns the targets of a redirect by a carrier, or by a phone that is set to forward calls (RFC 3261 21.3). */
+function redirectsOf(error: unknown): readonly Redirect[] | undefined {
   const { res } = error as { readonly res?: SrfResponse };
-  const isForward = [301, 302].includes(statusOf(error)) && res?.has('Contact') === true;
-  return isForward ? userOf(res.get('Contact')) || undefined : undefined;
+  const isForward = [300, 301, 302].includes(statusOf(error)) && res?.has('Contact') === true;
+  return isForward ? redirectsIn(res.get('Contact')) : undefined;
 }
 
 export class OutgoingLeg {
@@ -88,7 +88,7 @@ export class OutgoingLeg {
   #noResponseTimer: Timer;
   #devicesLeft: number;
   #worst = 503;
-  #forwardTo: string | undefined;
+  #redirects: readonly Redirect[] | undefined;
   /** The contacts that have rung. */
   readonly #rung = new Set<string>();
   /** The SDP received as early media. */
@@ -161,7 +161,7 @@ export class OutgoingLeg {
           this.#isEngineLost = true;
           return;
         }
-        this.#forwardTo ??= forwardOf(error);
+        this.#redirects ??= redirectsOf(error);
         // A timeout after ringing means that the callee did not answer, not that the contact is unreachable.
         status = statusOf(error) === 408 && this.#rung.has(uri) ? 480 : statusOf(error);
         if (!isUnreached(status)) break;
@@ -274,7 +274,7 @@ export class OutgoingLeg {
   #fail(status: number): void {
     if (this.#isOver) return;
     this.cancel();
-    this.#events.onFailed(status, this.#forwardTo);
+    this.#events.onFailed(status, this.#redirects);
   }
 }
 

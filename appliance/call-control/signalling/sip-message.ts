@@ -1,5 +1,7 @@
 /** Reads common fields of drachtio-srf messages. */
+import type { Log } from '../../../cluster/base/log.js';
 import type { Source } from '../ports/signalling-port.js';
+import { callerOf } from './sip-values.js';
 import type { SrfMessage, SrfRequest } from './srf-types.js';
 
 export const SDP_CONTENT_TYPE = 'application/sdp';
@@ -11,4 +13,16 @@ export function header(message: SrfMessage, name: string): string | undefined {
 export function sourceOf(request: SrfRequest): Source {
   const { source_address: address, source_port: port, protocol } = request;
   return { address, port: Number(port), protocol };
+}
+
+/** Returns the number in P-Asserted-Identity: empty if it is withheld, undefined if there is no such header. */
+export function findAssertedNumber(message: SrfMessage): string | undefined {
+  const asserted = header(message, 'P-Asserted-Identity');
+  if (asserted === undefined) return undefined;
+  const { claimedNumber, isPrivate } = callerOf('', asserted, header(message, 'Privacy'));
+  return isPrivate ? '' : claimedNumber;
+}
+
+export function logForbidden(log: Log, request: SrfRequest, reason: string): void {
+  log.warn({ method: request.method, ...sourceOf(request), reason }, 'request refused with 403');
 }

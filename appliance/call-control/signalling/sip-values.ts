@@ -1,5 +1,5 @@
 /** Parses the header values that call control needs. Pure; no input from a peer makes it throw. */
-import type { RegisterContact, ReplacedDialog } from '../ports/signalling-port.js';
+import type { Diversion, Redirect, RegisterContact, ReplacedDialog } from '../ports/signalling-port.js';
 
 /** Values are truncated to this length; no real number is longer. */
 const VALUE_CHARACTERS_MAX = 256;
@@ -47,6 +47,66 @@ export function callerOf(
     claimedNumber: isAnonymous(known) ? '' : userOf(known),
     isPrivate: isAnonymous(from) || asked.some((one) => WITHHOLDING.includes(one)),
   };
+}
+
+/** No real call has more diversions or redirect targets than this. */
+const ADDRESSES_MAX = 10;
+
+interface Address {
+  readonly uri: string;
+  /** The header parameters, in lower case. */
+  readonly params: string;
+}
+
+/** Splits a header with several name-addr values. A display name may contain commas and angle brackets. */
+function addressesIn(value: string): readonly Address[] {
+  const plain = value.slice(0, 4096).replaceAll(/(;\s*[\w-]+\s*=\s*)"([\w-]*)"|"(?:[^"\\]|\\.)*"/g, '$1$2');
+  return (plain.match(/(?:<[^>]*>|[^,<])+/g) ?? []).slice(0, ADDRESSES_MAX).map((one) => {
+    const [, uri = '', params = ''] = /<([^>]*)>(.*)/s.exec(one) ?? /([^;]*)(.*)/s.exec(one) ?? [];
+    return { uri: uri.trim(), params: params.toLowerCase() };
+  });
+}
+
+/** Returns the targets in the Contact header of a 3xx response, by descending `q` (RFC 3261 8.1.3.4). */
+export function redirectsIn(contact: string): readonly Redirect[] {
+  const preferenceOf = ({ params }: Address): number =>
+    Number(/;\s*q\s*=\s*([01](?:\.\d*)?)/.exec(params)?.[1] ?? 1);
+  return addressesIn(contact)
+    .toSorted((a, b) => preferenceOf(b) - preferenceOf(a))
+    .map(({ uri }) => {
+      const port = Number(/^sips?:(?:[^@]*@)?[^:;?@]+:(\d{1,5})(?:[;?]|$)/i.exec(uri)?.[1]);
+      return {
+        number: userOf(uri),
+        host: hostOfUri(uri),
+        port: port > 0 && port < 65_536 ? port : undefined,
+      };
+    });
+}
+
+/**
+ * Returns the numbers from which a call was diverted, starting with the one that the caller dialled. Diversion lists the
+ * latest first (RFC 5806). History-Info lists the earliest first and ends with the current target (RFC 7044).
+ * @param privacy The Privacy header, which can withhold the whole history.
+ */
+export function diversionsOf(diversion = '', historyInfo = '', privacy = ''): readonly Diversion[] {
+  const hidesHistory = /\b(history|header|session)\b/i;
+  const diverted = addressesIn(diversion)
+    .toReversed()
+    .map(({ uri, params }) => ({
+      number: userOf(uri),
+      isPrivate: /;\s*privacy\s*=\s*(?!off|name|\s)/.test(params),
+    }));
+  const history = addressesIn(historyInfo)
+    .slice(0, -1)
+    .map(({ uri }) => ({
+      number: userOf(uri),
+      isPrivate: /[?&]privacy=(?!none)/i.test(uri) || hidesHistory.test(privacy),
+    }));
+  const isNumber = ({ number }: Diversion): boolean => /^\+?\d[\d.()-]{1,31}$/.test(number);
+  // A carrier may send both headers and request privacy in only one.
+  const isPrivate = [...diverted, ...history].some((one) => one.isPrivate);
+  const some = diverted.some(isNumber) ? diverted : history;
+  return some.filter(isNumber).map(({ number }) => ({ number, isPrivate }));
 }
 
 /**

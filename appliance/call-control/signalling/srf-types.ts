@@ -48,7 +48,7 @@ export interface SrfDialog extends EventEmitter {
   readonly id: string;
   /** The request and response that created the dialog; it sends over their connection. */
   readonly req: { socket: unknown } | undefined;
-  readonly res: { socket: unknown } | undefined;
+  readonly res: (SrfMessage & { socket: unknown }) | undefined;
   readonly sip: { readonly callId: string; readonly localTag: string; readonly remoteTag: string };
   readonly local: { sdp: string; contact: string };
   readonly remote: { readonly sdp: string };

@@ -8,6 +8,7 @@ import type { Log } from '../../../cluster/base/log.js';
 import type { Notice, SignallingListener } from '../ports/signalling-port.js';
 import { storePayload } from './adopted-dialog.js';
 import { authenticatedUser, hostOfUri, userOf } from './sip-values.js';
+import { logForbidden } from './sip-message.js';
 import type { SrfApi, SrfDialog, SrfRequest, SrfResponse } from './srf-types.js';
 
 interface SubscriptionRequest {
@@ -68,6 +69,7 @@ export class Subscriptions {
       void this.#accept(request, response, { target, event }, listener);
       return;
     }
+    if (status === 403) logForbidden(this.#log, request, 'only the phone of a seat may subscribe');
     response.send(status, undefined, status === 489 ? { headers: { 'Allow-Events': EVENTS } } : {});
   }
 

@@ -79,10 +79,11 @@ export class ReferHandler {
    * Follows a phone's redirect of a directly dialled call, as if the caller had dialled the new target. Queue offers
    * are not forwarded, because the queue has other seats.
    */
-  forward(call: CallSession, { legId, forwardTo }: LegFailed): void {
+  forward(call: CallSession, { legId, redirects = [] }: LegFailed): void {
     const { seats, dialPlan, applyPlan } = this.#options;
     const { ringing, openedWallMs } = call.state;
     const leg = ringing[legId];
+    const forwardTo = redirects.find(({ number }) => number !== '')?.number;
     const isDialled = leg?.target.kind === 'seat' && leg.offerId === undefined;
     if (forwardTo === undefined || !isDialled || this.#forwarded.has(call)) return;
     const plan = dialPlan.planTransfer(forwardTo, seats.findSeat(leg.target.seatId));

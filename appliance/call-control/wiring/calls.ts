@@ -8,6 +8,8 @@ import { Admission } from '../inbound/admission.js';
 import { DelayedOffers } from '../inbound/delayed-offers.js';
 import { InboundHandler } from '../inbound/inbound-handler.js';
 import { OverloadControl } from '../inbound/overload-control.js';
+import { CallPickup } from '../transfers/call-pickup.js';
+import { CarrierRedirects } from '../transfers/carrier-redirects.js';
 import { ReferHandler } from '../transfers/refer-handler.js';
 import type { CallControlOptions, Parts, Later } from './parts.js';
 
@@ -44,6 +46,7 @@ export function wireCalls(
     },
     onLegFailed: (call, event) => {
       later().refer.forward(call, event);
+      later().redirects.follow(call, event);
     },
     onNoResponse: (leg) => {
       later().queue.reportNoResponse(leg);
@@ -73,7 +76,7 @@ export function wireInbound(
     | 'transfers'
     | 'phones'
   >,
-): Pick<Parts, 'load' | 'admission' | 'inbound' | 'refer'> {
+): Pick<Parts, 'load' | 'admission' | 'inbound' | 'refer' | 'redirects' | 'pickup'> {
   const {
     calls,
     legs,
@@ -122,7 +125,9 @@ export function wireInbound(
     liveRecords,
     log,
   });
+  const pickup = new CallPickup({ telephony, calls, legs, seats, partner, media, signalling, clock, log });
   const inbound = new InboundHandler({
+    pickup,
     node,
     serviceAddresses,
     telephony,
@@ -151,7 +156,8 @@ export function wireInbound(
     limits: admission,
     applyPlan: inbound.applyPlan.bind(inbound),
   });
-  return { load, admission, inbound, refer };
+  const redirects = new CarrierRedirects({ telephony, dialPlan, log });
+  return { load, admission, inbound, refer, redirects, pickup };
 }
 
 function collectServices(parts: Parts): CallServices {

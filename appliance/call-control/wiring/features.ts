@@ -1,5 +1,6 @@
 /** Wires the features that are built on calls, queues and seats. */
 import { BlfNotifier } from '../agents/blf-notifier.js';
+import { ConnectedIdentity } from '../agents/connected-identity.js';
 import { PhoneRequests } from '../agents/phone-requests.js';
 import { CallbackCalls } from '../callbacks/callback-calls.js';
 import { CallbackService } from '../callbacks/callback-service.js';
@@ -161,6 +162,14 @@ export function wirePhones(
     log,
   });
   return { phones };
+}
+
+/** Keeps the phones' displays up to date. */
+export function wireConnectedIdentity(
+  { signalling, clock, log }: CallControlOptions,
+  { events, calls, destinations }: Pick<Parts, 'events' | 'calls' | 'destinations'>,
+): Pick<Parts, 'identity'> {
+  return { identity: new ConnectedIdentity({ events, calls, destinations, signalling, clock, log }) };
 }
 
 /** Creates call recording. */

@@ -30,6 +30,7 @@ export function wirePartner(
       },
     },
     ownCalls: () => buildSyncMessages(later()),
+    onPickup: (request) => later().pickup.serve(request),
     onReplicas: options.onReplicas,
     onCommand: (seatId, command) => later().phones.executeLocally(seatId, command),
     onLines: lines.onPartner.bind(lines),

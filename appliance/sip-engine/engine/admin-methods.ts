@@ -51,6 +51,7 @@ export function adminMethods(parts: AdminParts): RpcMethods {
       peersRevision: parts.peers.revision,
       continuity: continuity === undefined ? 'none' : { state: continuity.state(), ...continuity.counters() },
     }),
+    connectedContacts: () => engine.connectedContacts(),
     takeOver: ({ addressId, generation, isNotTakenOver = false }) =>
       engine.takeOver(addressId, generation, isNotTakenOver),
     release: ({ addressId, generation }) => {

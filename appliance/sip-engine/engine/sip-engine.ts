@@ -266,6 +266,13 @@ export class SipEngine {
     }
   }
 
+  connectedContacts(): readonly string[] {
+    const { bindings, routes } = this.#context;
+    return [...bindings].flatMap(({ contact, flow }) =>
+      flow.isReliable && routes.isAlive(flow) ? [contact] : [],
+    );
+  }
+
   /** Updates bindings and pending requests after a SIP connection has closed. */
   onConnectionClosed(flow: SipFlow): void {
     if (flow.connectionId === undefined) return;

@@ -41,6 +41,8 @@ export interface CallEnd {
   readonly reason: string;
   /** MOS of the worse leg, from 1.0 to 5.0. Undefined if unknown. */
   readonly mos?: number;
+  /** Further details for the final step. */
+  readonly detail?: CallStepRecord['detail'];
 }
 
 export interface TriggerRecord {

@@ -38,6 +38,10 @@ export interface Cdr extends Omit<OpenedCall, keyof CallAttributes | 'direction'
   readonly node: string;
   readonly direction: string;
   readonly endedWallMs: number | null;
+  /** Whether the end was not observed, so that the end time and the durations are estimates. */
+  readonly isEndEstimated: boolean;
+  /** The number from which the carrier diverted the call; empty if withheld, null if the call was not diverted. */
+  readonly divertedFrom: string | null;
   readonly waitedMs: number | null;
   readonly talkedMs: number | null;
   readonly endReason: string | null;

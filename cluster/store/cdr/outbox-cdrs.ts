@@ -31,6 +31,8 @@ export interface OutboxCdrsOptions {
   readonly dataKey: DataKeyPort;
   /** This node's ID. */
   readonly node: string;
+  /** When an earlier process was last known to be running (last-alive-file.ts). */
+  readonly lastAliveWallMs?: number;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -77,7 +79,8 @@ export class OutboxCdrs implements CdrPort {
       opened_wall_ms: Math.floor(openedWallMs),
       ...columnsOf(call),
     };
-    this.#write(row, known === undefined ? this.#newStep(callId, { kind: 'opened' }) : undefined);
+    if (known !== undefined) this.#write(row);
+    else this.#write(row, { ...this.#newStep(callId, { kind: 'opened' }), wall_ms: row.opened_wall_ms });
   }
 
   change(callId: string, fields: Partial<CallAttributes>): void {
@@ -94,7 +97,7 @@ export class OutboxCdrs implements CdrPort {
 
   close(callId: string, end: CallEnd): void {
     const row = this.#find(callId, 'close');
-    if (row !== undefined) this.#end(row, end, Math.floor(this.#options.clock.wallMs()), {});
+    if (row !== undefined) this.#end(row, end, Math.floor(this.#options.clock.wallMs()));
   }
 
   leave(callId: string): void {
@@ -141,18 +144,18 @@ export class OutboxCdrs implements CdrPort {
   closeOrphans(reason: string, continuingCallIds: ReadonlySet<string>): readonly string[] {
     const orphans = [...this.#inherited].filter((callId) => !continuingCallIds.has(callId));
     this.#inherited.clear();
-    // The time of the crash was not recorded, so use the time of the process's last entry.
-    const crashedWallMs = this.#options.outbox.inheritedWallMs;
+    const { outbox, lastAliveWallMs = 0 } = this.#options;
+    const crashedWallMs = Math.max(outbox.inheritedWallMs, lastAliveWallMs);
     for (const callId of orphans) {
       const row = this.#open.get(callId);
       if (row === undefined) continue;
       const endedWallMs = Math.max(crashedWallMs, row.answered_wall_ms ?? row.opened_wall_ms);
-      this.#end(row, { reason }, Math.floor(endedWallMs), { foundWallMs: String(this.#wallMs()) });
+      this.#end(row, { reason, detail: { foundWallMs: String(this.#wallMs()) } }, Math.floor(endedWallMs));
     }
     return orphans;
   }
 
-  #end(row: CallRow, { reason, mos }: CallEnd, endedWallMs: number, detail: StepRow['detail']): void {
+  #end(row: CallRow, { reason, mos, detail }: CallEnd, endedWallMs: number): void {
     const { call_id, answered_wall_ms, opened_wall_ms } = row;
     const answeredMs = answered_wall_ms ?? endedWallMs;
     const ended: CallRow = {
@@ -167,7 +170,10 @@ export class OutboxCdrs implements CdrPort {
     };
     this.#open.delete(call_id);
     this.#inherited.delete(call_id);
-    const step = this.#newStep(call_id, { kind: 'ended', detail: { reason, ...detail } });
+    const step = {
+      ...this.#newStep(call_id, { kind: 'ended', detail: { reason, ...detail } }),
+      wall_ms: endedWallMs,
+    };
     this.#put('call', { row: ended, step }, { key: `${KEEP_PREFIX}${call_id}`, value: undefined });
   }
 

@@ -1,7 +1,8 @@
 /**
  * Converts call entries of the outbox to SQL. Pure. A statement may arrive twice, late, or from a node that no longer
  * owns the call. A row is therefore replaced only by one with a higher (generation, revision) (continuity rule 15),
- * steps and triggers are inserted once, and an older disposition never replaces a newer one.
+ * steps and triggers are inserted once, and an older disposition never replaces a newer one. Every node that handles a
+ * call opens it and may close it, but its history has one `opened` step, and one `ended` step that matches the row.
  */
 import type { CallbackRecord, TriggerRecord } from './cdr-port.js';
 import type { LoginRecord } from './site-recovery-port.js';
@@ -167,6 +168,36 @@ function stepStatement({ call_id, step_no, wall_ms, kind, node, detail }: StepRo
   return insert('call_steps', values, 'DO NOTHING');
 }
 
+/** Inserts a step if the SQL condition holds. */
+function stepIf(
+  { call_id, step_no, wall_ms, kind, node, detail }: StepRow,
+  [condition, ...values]: Statement,
+): Statement {
+  const sql = `INSERT INTO call_steps (call_id, step_no, wall_ms, kind, node, detail)
+    SELECT ?, ?, ?, ?, ?, ? WHERE ${condition} ON CONFLICT DO NOTHING`;
+  return [sql, call_id, step_no, wall_ms, kind, node, JSON.stringify(detail), ...values];
+}
+
+function deleteEndIf(callId: string, [condition, ...values]: Statement): Statement {
+  return [`DELETE FROM call_steps WHERE call_id = ? AND kind = 'ended' AND ${condition}`, callId, ...values];
+}
+
+function isOpen(callId: string): Statement {
+  return ['EXISTS (SELECT 1 FROM calls WHERE call_id = ? AND ended_wall_ms IS NULL)', callId];
+}
+
+/** Plans the step that accompanies a row. These statements must follow the row's. */
+function planStep(step: StepRow, { call_id, generation, revision }: CallRow): readonly Statement[] {
+  if (step.kind === 'opened')
+    return [
+      stepIf(step, ["NOT EXISTS (SELECT 1 FROM call_steps WHERE call_id = ? AND kind = 'opened')", call_id]),
+    ];
+  if (step.kind !== 'ended') return [stepStatement(step)];
+  const sql = 'EXISTS (SELECT 1 FROM calls WHERE call_id = ? AND generation = ? AND revision = ?)';
+  const isCurrent: Statement = [sql, call_id, generation, revision];
+  return [deleteEndIf(call_id, isCurrent), stepIf(step, isCurrent)];
+}
+
 /** The revision is unchanged, so that a node that returns with its journal can still correct the row. */
 const END_CUT_OFF = `UPDATE calls SET end_reason = 'siteLost', ended_wall_ms = MAX(?, opened_wall_ms),
   waited_ms = MAX(0, COALESCE(answered_wall_ms, ?) - opened_wall_ms),
@@ -179,9 +210,13 @@ type Plans = {
 const PLANS: Plans = {
   call: ({ row, step }) => [
     upsert('calls', 'call_id', { ...row, number_hashes: row.number_hashes ?? null }),
-    ...(step === undefined ? [] : [stepStatement(step)]),
+    ...(step === undefined ? [] : planStep(step, row)),
   ],
-  'call-step': (step) => [stepStatement(step)],
+  // The previous node's estimate of the end may have reached the store before the news that the call continues.
+  'call-step': (step) => [
+    stepStatement(step),
+    ...(step.kind === 'adopted' ? [deleteEndIf(step.call_id, isOpen(step.call_id))] : []),
+  ],
   // The call's row may still be pending on another node. In that case insert a placeholder that any real row
   // supersedes.
   'call-disposition': ({ callId, node, code, wallMs }) => [
@@ -256,8 +291,8 @@ const PLANS: Plans = {
     }),
   ],
   'call-cut-off': ({ step, endedWallMs }) => [
+    stepIf(step, isOpen(step.call_id)),
     [END_CUT_OFF, endedWallMs, endedWallMs, endedWallMs, step.call_id],
-    stepStatement(step),
   ],
   audit: (entry) => [auditStatement(entry)],
 };

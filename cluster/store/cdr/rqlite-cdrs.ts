@@ -33,6 +33,12 @@ function checkLimit(limit: number): void {
     throw new RangeError(`the call limit must be 1 to ${String(CALLS_LIMIT_MAX)}, not ${String(limit)}`);
 }
 
+/** The end reasons of calls whose node failed. */
+const ESTIMATED_ENDS = ['processDied', 'siteLost', 'notRecorded'];
+
+const CALLS = `SELECT *, (SELECT json_extract(detail, '$.number') FROM call_steps
+  WHERE call_id = calls.call_id AND kind = 'diverted') AS diverted_from FROM calls`;
+
 type Condition = readonly [sql: string, ...parameters: readonly SqlValue[]];
 
 /** Excludes placeholder rows that hold only a disposition. */
@@ -80,7 +86,7 @@ export function planFindCalls(filter: CallFilter, dataKey: DataKeyPort): Stateme
   const where = conditions.map(([sql]) => sql).join(' AND ');
   const parameters = conditions.flatMap(([, ...values]) => values);
   const order = 'ORDER BY opened_wall_ms DESC, call_id DESC LIMIT ?';
-  return [`SELECT * FROM calls WHERE ${where} ${order}`, ...parameters, limit];
+  return [`${CALLS} WHERE ${where} ${order}`, ...parameters, limit];
 }
 
 /**
@@ -114,6 +120,7 @@ function numbersOf(row: Row, dataKey: DataKeyPort): Pick<Cdr, 'caller' | 'dialle
 }
 
 function callOf(row: Row, dataKey: DataKeyPort): Cdr {
+  const divertedFrom = textOrNull(row['diverted_from']);
   return {
     callId: text(row['call_id']),
     node: text(row['node']),
@@ -126,6 +133,8 @@ function callOf(row: Row, dataKey: DataKeyPort): Cdr {
     openedWallMs: Number(row['opened_wall_ms']),
     answeredWallMs: numberOrNull(row['answered_wall_ms']),
     endedWallMs: numberOrNull(row['ended_wall_ms']),
+    isEndEstimated: ESTIMATED_ENDS.includes(text(row['end_reason'])),
+    divertedFrom: divertedFrom === null ? null : showNumber(dataKey, 'call_steps.number', divertedFrom),
     waitedMs: numberOrNull(row['waited_ms']),
     talkedMs: numberOrNull(row['talked_ms']),
     seat: textOrNull(row['seat']),
@@ -165,7 +174,9 @@ function triggerOf(row: Row): RecordedTrigger {
   };
 }
 
-const STEPS = 'SELECT * FROM call_steps WHERE call_id = ? ORDER BY wall_ms, node, step_no';
+/** The first and last steps are placed explicitly, because an estimated end or another node's clock may be off. */
+const STEPS = `SELECT * FROM call_steps WHERE call_id = ?
+  ORDER BY kind <> 'opened', kind = 'ended', wall_ms, node, step_no`;
 const TRIGGERS_OF_CALL = 'SELECT * FROM trigger_log WHERE call_id = ? ORDER BY wall_ms, trigger_id';
 const COUNTS =
   'SELECT (SELECT COUNT(*) FROM calls WHERE ended_wall_ms IS NULL AND revision > 0) AS open_calls, ' +
@@ -184,7 +195,7 @@ export class RqliteCdrs implements CdrReadPort {
   }
 
   async findCall(callId: string): Promise<CallHistory | undefined> {
-    const [row] = await this.#query([`SELECT * FROM calls WHERE call_id = ? AND ${IS_CALL[0]}`, callId]);
+    const [row] = await this.#query([`${CALLS} WHERE call_id = ? AND ${IS_CALL[0]}`, callId]);
     if (row === undefined) return undefined;
     const [steps, triggers] = await Promise.all([
       this.#query([STEPS, callId]),

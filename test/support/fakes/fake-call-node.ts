@@ -5,6 +5,7 @@
 import { composeCallControl, type CallControlParts } from '../../../appliance/call-control/compose.js';
 import type { MediaPort } from '../../../appliance/call-control/ports/media-port.js';
 import type {
+  Diversion,
   Notice,
   ReplacedDialog,
   SignallingPort,
@@ -45,6 +46,14 @@ export class FakeCallNode {
   readonly promised: string[] = [];
   /** Legs that were sent a re-INVITE, in order. */
   readonly renegotiated: string[] = [];
+  /** The connected identities sent, as `<leg> <number>`. */
+  readonly identities: string[] = [];
+  /** The phones' response to them. */
+  updateStatus = 200;
+  /** The diversions of incoming INVITEs. */
+  diversions: readonly Diversion[] = [];
+  /** The CDR steps, as `<call> <kind> <detail values>`. */
+  readonly steps: string[] = [];
   /** The address at which each leg was called, by leg ID. */
   readonly addresses = new Map<string, string>();
   /** The last notification of each subscription, by subscription ID. */
@@ -111,7 +120,8 @@ export class FakeCallNode {
       recorder: { ...noopRecorder, client: (name, ...params) => this.recorderClient(name, ...params) },
       observer: {
         onState: ({ callId, dialled }) => void this.dialled.set(callId, dialled),
-        onStep: () => undefined,
+        onStep: ({ callId }, { kind, detail }) =>
+          void this.steps.push([callId, kind, ...Object.values(detail)].join(' ')),
         onClosed: ({ callId }, reason) => void this.records.set(callId, reason),
         onHandedOff: () => undefined,
         onTrigger: (callId) => `trigger of ${callId}`,
@@ -205,6 +215,7 @@ export class FakeCallNode {
       listeningPort: 5060,
       isPrivate: false,
       replaced: this.replaced,
+      diversions: this.diversions,
     });
   }
 
@@ -251,6 +262,10 @@ export class FakeCallNode {
       renegotiate: (legId) => {
         this.renegotiated.push(legId);
         return Promise.resolve('answer');
+      },
+      sendIdentity: (legId, { number }) => {
+        this.identities.push(`${legId} ${number}`);
+        return Promise.resolve(this.updateStatus);
       },
       probeDialog: (legId) => {
         report('UPDATE', legId);

@@ -32,6 +32,8 @@ const UNKNOWN = {
   agent: null,
   recording: null,
   endedWallMs: null,
+  isEndEstimated: false,
+  divertedFrom: null,
   waitedMs: null,
   talkedMs: null,
   endReason: null,

@@ -16,6 +16,7 @@ export const noopSignalling: SignallingPort = {
   call: () => undefined,
   end: () => undefined,
   renegotiate: () => Promise.resolve(''),
+  sendIdentity: () => Promise.resolve(200),
   probeDialog: () => undefined,
   notifyReferral: () => undefined,
   addressOf: () => undefined,

@@ -506,6 +506,10 @@ export class SignallingModel implements SignallingPort {
     this.#engine.end(leg);
   }
 
+  sendIdentity(): Promise<number> {
+    return Promise.resolve(200);
+  }
+
   probeDialog(): void {
     // Phone restarts are not modelled.
   }

@@ -37,6 +37,9 @@ const CdrView = Type.Object({
   direction: Type.String({ description: 'inbound, internal or outbound' }),
   caller: Type.String({ description: "Caller's number or seat; empty if withheld." }),
   dialled: Type.String(),
+  divertedFrom: nullable(
+    Type.String({ description: 'The number from which the carrier diverted the call; empty if withheld.' }),
+  ),
   department: nullable(Type.String()),
   priority: Type.Number(),
   isEmergency: Type.Boolean(),
@@ -45,6 +48,9 @@ const CdrView = Type.Object({
   }),
   answeredWallMs: nullable(Type.Number()),
   endedWallMs: nullable(Type.Number({ description: 'Null while the call is in progress.' })),
+  isEndEstimated: Type.Boolean({
+    description: 'Whether a failure hid the end, so that the end time and durations are estimates.',
+  }),
   waitedMs: nullable(Type.Number()),
   talkedMs: nullable(Type.Number()),
   seat: nullable(Type.String()),

@@ -48,6 +48,8 @@ function columnsIn(zone: string): readonly Column[] {
     ['Talk time (s)', ({ talkedMs }) => seconds(talkedMs)],
     ['Result', ({ endReason }) => endReason],
     ['Disposition', ({ disposition }) => disposition],
+    ['Diverted from', ({ divertedFrom }) => (divertedFrom === '' ? 'withheld' : divertedFrom)],
+    ['End time estimated', ({ isEndEstimated }) => isEndEstimated],
   ];
 }
 

@@ -3,6 +3,7 @@ import { countSpare } from './choose-seats.js';
 import type { DepartmentSettings, DispatchSettings } from './dispatch-settings.js';
 import type {
   PartnerSeatOffer,
+  AwaitedEmergency,
   DispatchEffect,
   DispatchEvent,
   DispatchState,
@@ -28,6 +29,7 @@ export class DispatchDraft {
   handling: DispatchState['handling'];
   isTakingOver: boolean;
   isPartnerKnown: boolean;
+  awaited: readonly AwaitedEmergency[];
   #nonRingingSeats: readonly Seat[] | undefined;
   #cachedAtChange = 0;
 
@@ -41,13 +43,14 @@ export class DispatchDraft {
     this.handling = state.handling;
     this.isTakingOver = state.isTakingOver;
     this.isPartnerKnown = state.isPartnerKnown;
+    this.awaited = state.awaited ?? [];
   }
 
   toStep(): DispatchStep {
     const { node, settings, handling, isTakingOver, isPartnerKnown, effects } = this;
     const [entries, seats, asked] = [this.entries.record, this.seats.record, this.asked.record];
     const state = { node, settings, entries, seats, handling, isTakingOver, isPartnerKnown, asked };
-    return { state, effects };
+    return { state: this.awaited.length === 0 ? state : { ...state, awaited: this.awaited }, effects };
   }
 
   ignore(event: DispatchEvent['kind'], why: string): void {

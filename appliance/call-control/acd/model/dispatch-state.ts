@@ -77,6 +77,7 @@ function apply(draft: DispatchDraft, event: DispatchEvent): void {
   else if (event.kind === 'callHandled') recordHandlingTime(draft, event.departmentId, event.durationMs);
   else if (event.kind === 'settingsChanged') draft.settings = event.settings;
   else if (event.kind === 'takingOver') draft.isTakingOver = event.isTakingOver;
+  else if (event.kind === 'awaiting') draft.awaited = event.awaited;
   // A tick needs no handler, because deadlines are processed after every event.
 }
 
@@ -109,6 +110,7 @@ type EntryEvent = Extract<DispatchEvent, { readonly kind: `entry${string}` | `em
 
 function applyToEntry(draft: DispatchDraft, event: EntryEvent): void {
   const callId = 'entry' in event ? event.entry.callId : event.callId;
+  if ('entry' in event) draft.awaited = draft.awaited.filter((one) => one.callId !== callId);
   const entry = draft.entries.get(callId);
   if (event.kind === 'entryRestored') restore(draft, entry, event.entry);
   else if (event.kind === 'entryArrived') arrive(draft, entry, event);
@@ -222,7 +224,14 @@ function refuse(
   { seatId, why }: Extract<OfferEvent, { readonly kind: 'offerRefused' }>,
 ): void {
   draft.noteOutcome(seatId, why === 'unrung' ? 'unrung' : 'refused');
-  draft.skipSeat(draft.withoutSeat(entry, seatId), seatId, why === 'forNow' ? TRANSIENT_SKIP_MS : undefined);
+  const isTransient = why === 'forNow' || why === 'takeover';
+  draft.skipSeat(draft.withoutSeat(entry, seatId), seatId, isTransient ? TRANSIENT_SKIP_MS : undefined);
+  if (why !== 'takeover') return;
+  // The phone recovers within milliseconds, and a later caller would then get it ahead of this one.
+  const order = draft.inOrder();
+  for (const other of order.slice(order.findIndex(({ callId }) => callId === entry.callId) + 1))
+    if (draft.isOurs(other) && other.emergency === undefined)
+      draft.skipSeat(other, seatId, TRANSIENT_SKIP_MS);
 }
 
 /**

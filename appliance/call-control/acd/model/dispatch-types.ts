@@ -16,6 +16,8 @@ export interface DispatchState {
   readonly handling: Readonly<Record<string, HandlingTimes>>;
   /** True while earlier callers are moving to this node; ordinary calls get no seat until they arrive. */
   readonly isTakingOver: boolean;
+  /** Emergencies that are moving to this node. A later emergency does not take a seat that they need. */
+  readonly awaited?: readonly AwaitedEmergency[];
   /** Whether the partner has sent its full state and is sending updates. */
   readonly isPartnerKnown: boolean;
   /**
@@ -23,6 +25,11 @@ export interface DispatchState {
    * meanwhile.
    */
   readonly asked: Readonly<Record<string, PartnerSeatOffer>>;
+}
+
+export interface AwaitedEmergency {
+  readonly callId: string;
+  readonly sinceWallMs: number;
 }
 
 export interface PartnerSeatOffer {
@@ -78,9 +85,9 @@ export type DispatchEvent =
       readonly seatId: string;
       /**
        * `forNow`: a transient failure on the path to the phone. `unrung`: the phone did not ring, so the agent did not
-       * decline.
+       * decline. `takeover`: a transient failure just after a takeover, which any caller would have met.
        */
-      readonly why?: 'forNow' | 'unrung' | undefined;
+      readonly why?: 'forNow' | 'takeover' | 'unrung' | undefined;
     }
   /** The phone has sent no response to the INVITE. */
   | { readonly kind: 'offerNoResponse'; readonly offerId: string; readonly seatId: string }
@@ -105,6 +112,7 @@ export type DispatchEvent =
   | { readonly kind: 'partnerLost' }
   /** The takeover of an address's callers has started or finished. */
   | { readonly kind: 'takingOver'; readonly isTakingOver: boolean }
+  | { readonly kind: 'awaiting'; readonly awaited: readonly AwaitedEmergency[] }
   | { readonly kind: 'settingsChanged'; readonly settings: DispatchSettings }
   /** Time has passed; see `nextDispatchDeadline`. */
   | { readonly kind: 'tick' };

@@ -21,9 +21,17 @@ export function offerCalls(draft: DispatchDraft): void {
     const entry = draft.entries.get(callId);
     if (entry?.emergency !== undefined) {
       // The node that owns an emergency rings any seat, including ours.
-      if (draft.isOurs(entry)) offerEmergency(draft, entry, ringsSince(entry.emergency, entry));
+      if (draft.isOurs(entry) && !mustLeaveSeats(draft, entry, entry.emergency.sinceWallMs))
+        offerEmergency(draft, entry, ringsSince(entry.emergency, entry));
     } else if (entry !== undefined && isWaiting(draft, entry) && !offerOrdinary(draft, entry)) return;
   }
+}
+
+/** Whether earlier emergencies that are moving to this node need all the free emergency seats. */
+function mustLeaveSeats(draft: DispatchDraft, { offer }: QueueEntry, sinceWallMs: number): boolean {
+  const earlier = draft.awaited.filter((one) => one.sinceWallMs < sinceWallMs).length;
+  if (earlier === 0 || offer !== undefined) return false;
+  return draft.nonRingingSeats().filter((seat) => isFree(seat) && takesEmergencies(seat)).length <= earlier;
 }
 
 /** Whether the entry needs a seat. With ring-all, a seat that becomes free joins those already ringing. */

@@ -10,6 +10,10 @@ export interface Binding {
   readonly sipCallId: string;
   readonly cseq: number;
   readonly sinceWallMs: number;
+  /** The transport of the REGISTER, if it was TCP or TLS. */
+  readonly connection?: string;
+  /** The connection is gone and the phone does not accept a new one. */
+  readonly isDisconnected?: boolean;
 }
 
 export interface RegistrarRules {
@@ -35,6 +39,11 @@ const LATE_REGISTER_MS = 15_000;
 
 export function liveBindings(bindings: readonly Binding[], nowWallMs: number): readonly Binding[] {
   return bindings.filter(({ untilWallMs }) => untilWallMs + LATE_REGISTER_MS > nowWallMs);
+}
+
+/** Returns the bindings at which the phone can be called. */
+export function usableBindings(bindings: readonly Binding[], nowWallMs: number): readonly Binding[] {
+  return liveBindings(bindings, nowWallMs).filter(({ isDisconnected }) => isDisconnected !== true);
 }
 
 /** Returns the user, host and port of a contact. They identify a binding that has no instance ID. */
@@ -93,12 +102,44 @@ export function applyRegister(
     const { sipCallId, cseq } = request;
     const untilWallMs = nowWallMs + Math.min(asked, expiresSecondsMax) * 1000;
     const sinceWallMs = known?.sinceWallMs ?? nowWallMs;
-    const binding = { uri, instance, regId, untilWallMs, sipCallId, cseq, sinceWallMs };
+    const { protocol } = request.source;
+    const connection = protocol === 'udp' ? {} : { connection: protocol };
+    const binding = { uri, instance, regId, untilWallMs, sipCallId, cseq, sinceWallMs, ...connection };
     bindings = asked === 0 ? others : [...others, binding];
   }
   // Evict the oldest binding, so that a phone that forgets its registrations does not lock itself out.
   bindings = bindings.slice(-bindingsMax);
   return { bindings, answer: answerWith(200, bindings, nowWallMs) };
+}
+
+/** A phone is reachable again within this time after it has lost its connection. */
+const RECONNECT_SECONDS = 10;
+/** With more TLS registrations than this rate allows, the refresh interval grows. */
+const REFRESHES_PER_SECOND_MAX = 20;
+
+/**
+ * Tells a TLS phone to refresh early. We cannot connect to it without a trusted certificate, so after a takeover only its
+ * next REGISTER restores the connection. RFC 5626 keep-alives do not help: baresip 1.0 then waits 30 to 60 s before it
+ * reconnects (section 4.5; measured). The binding keeps its full lifetime, so one failed refresh does not unregister it.
+ * @param countTls Counts the TLS registrations on this node.
+ */
+export function withEarlyRefresh(
+  answer: RegisterAnswer,
+  request: RegisterRequest,
+  countTls: () => number,
+): RegisterAnswer {
+  const { source, contacts } = request;
+  if (answer.status !== 200 || source.protocol !== 'tls') return answer;
+  const seconds = Math.max(RECONNECT_SECONDS, Math.ceil(countTls() / REFRESHES_PER_SECOND_MAX));
+  return {
+    ...answer,
+    contacts: answer.contacts.map(({ uri, expiresSeconds }) => ({
+      uri,
+      expiresSeconds: contacts.some((one) => one.uri === uri)
+        ? Math.min(expiresSeconds, seconds)
+        : expiresSeconds,
+    })),
+  };
 }
 
 /**
@@ -113,7 +154,7 @@ export function planDevices(
 ): readonly (readonly string[])[] {
   const devices = new Map<string, Set<string>>();
   for (const bindings of registrars)
-    for (const { instance, uri } of liveBindings(bindings, nowWallMs).toSorted(newestFirst)) {
+    for (const { instance, uri } of usableBindings(bindings, nowWallMs).toSorted(newestFirst)) {
       const key = instance ?? addressOf(uri).replace(/:\d+$/, '');
       devices.set(key, (devices.get(key) ?? new Set()).add(uri));
     }

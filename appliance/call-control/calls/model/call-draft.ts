@@ -17,6 +17,11 @@ export function callerLegId(callId: string): string {
   return `${callId}-0`;
 }
 
+/** Whether the leg has joined from another call, by an attended transfer or a pickup. */
+export function isFromAnotherCall({ callId }: CallState, { legId }: Leg): boolean {
+  return !legId.startsWith(`${callId}-`);
+}
+
 /**
  * Whether an agent has escalated the call to an emergency and stays connected to the patient until an emergency seat
  * answers.

@@ -1,5 +1,6 @@
 /** Transitions of a call that is not connected yet: its queue position and the legs that are ringing for it. */
 import { staysConnected, type CallDraft } from './call-draft.js';
+import { markIdentitiesDue } from './call-identity.js';
 import type { CallEvent, EndReason, Leg, Party, QueuePosition, RingingLeg, Target } from './call-types.js';
 import type { EarlyMedia } from '../../ports/signalling-port.js';
 
@@ -125,7 +126,14 @@ function answered(draft: CallDraft, { legId, target, offerId }: RingingLeg, sdp:
     return;
   }
   draft.forget(legId);
-  const party: Party = target.kind === 'seat' ? target : { ...target, trunkId: target.trunkIds[0] ?? '' };
+  const party: Party =
+    target.kind === 'seat'
+      ? target
+      : {
+          kind: 'trunk',
+          trunkId: target.trunkIds[0] ?? '',
+          number: target.redirect?.number ?? target.number,
+        };
   const leg: Leg = { legId, party, sdp, isAnswered: true, isHolding: false };
   draft.change({ name: 'connecting', joining: { leg, offerId } });
   const isClaimed = offerId !== undefined && target.kind === 'seat';
@@ -153,10 +161,38 @@ export function failed(draft: CallDraft, leg: RingingLeg, answered: number): voi
     target.trunkIds.length > 1
   ) {
     // Try every trunk for an emergency: "busy" may only mean that the carrier has no free line.
-    draft.ring({ ...target, trunkIds: target.trunkIds.slice(1) }, offerId);
+    draft.ring({ kind: 'trunk', trunkIds: target.trunkIds.slice(1), number: target.number }, offerId);
     return;
   } else if (draft.state.queuePosition !== undefined) draft.do({ kind: 'externalFailed' });
   endIfNoTargets(draft, reasonOf(status), status);
+}
+
+export function redirected(draft: CallDraft, event: Extract<CallEvent, { kind: 'legRedirected' }>): void {
+  const { legId, redirect } = event;
+  const leg = draft.state.ringing[legId];
+  if (leg?.target.kind !== 'trunk') {
+    draft.ignore(event, 'the leg is not ringing on a trunk');
+    return;
+  }
+  draft.forget(legId);
+  draft.note('redirected', { number: redirect.number });
+  draft.ring({ ...leg.target, redirect }, leg.offerId);
+}
+
+export function pickedUp(draft: CallDraft, event: Extract<CallEvent, { kind: 'pickedUp' }>): void {
+  const { name, queuePosition, caller } = draft.state;
+  const { leg } = event;
+  if (name !== 'waiting') {
+    draft.ignore(event, 'the call is no longer waiting');
+    return;
+  }
+  draft.note('pickedUp', describeParty(leg.party));
+  draft.change({ name: 'connecting', joining: { leg, offerId: undefined } });
+  draft.stopRinging(true);
+  if (queuePosition !== undefined) draft.do({ kind: 'leaveQueue', why: 'elsewhere' });
+  draft.occupySeat(leg.party);
+  if (caller.isAnswered) draft.do({ kind: 'stopMusic', legId: caller.legId });
+  draft.do({ kind: 'rejoin', legId: leg.legId });
 }
 
 /** Whether the status is a challenge or a redirect, which must not be passed on to the caller (RFC 3261 16.7). */
@@ -247,7 +283,8 @@ export function applyToJoin(draft: CallDraft, event: JoinEvent): void {
 }
 
 function joined(draft: CallDraft, leg: Leg): void {
-  const { caller, other, answeredWallMs, isEmergency, queuePosition } = draft.state;
+  const before = draft.state;
+  const { caller, other, answeredWallMs, isEmergency, queuePosition } = before;
   draft.note('answered', describeParty(leg.party));
   notifyTransfer(draft, 200);
   // The transferor is no longer needed.
@@ -263,6 +300,7 @@ function joined(draft: CallDraft, leg: Leg): void {
     answeredWallMs: answeredWallMs ?? draft.nowWallMs,
     isEmergency: isEmergency || queuePosition?.trigger !== undefined,
   });
+  markIdentitiesDue(draft, before, leg);
   if (caller.isHolding) draft.do({ kind: 'startMusic', legId: leg.legId });
 }
 

@@ -31,13 +31,31 @@ export interface Leg {
   /** False for a caller whose INVITE has no final response yet. */
   readonly isAnswered: boolean;
   readonly isHolding: boolean;
+  /** Who is at the far end of a trunk now, if the carrier has reported a change. Empty if withheld. */
+  readonly connectedNumber?: string;
+  /** The phone has not been told yet who is at the other end. */
+  readonly isIdentityDue?: boolean;
 }
 
 /** The destination to ring. */
 export type Target =
   | { readonly kind: 'seat'; readonly seatId: string }
   /** @property trunkIds The trunks to try, in order. */
-  | { readonly kind: 'trunk'; readonly trunkIds: readonly string[]; readonly number: string };
+  | {
+      readonly kind: 'trunk';
+      readonly trunkIds: readonly string[];
+      readonly number: string;
+      readonly redirect?: TrunkRedirect;
+    };
+
+/** Where the carrier of a target's first trunk has redirected the call. */
+export interface TrunkRedirect {
+  readonly number: string;
+  readonly host: string;
+  readonly port: number;
+  /** The number of redirects so far, including this one. */
+  readonly count: number;
+}
 
 export interface RingingLeg {
   readonly legId: string;
@@ -156,6 +174,8 @@ export interface CallState {
   readonly direction: CallDirection;
   /** User part of the Request-URI of the first INVITE. */
   readonly dialled: string;
+  /** The number from which the carrier diverted the call; empty if withheld. */
+  readonly divertedFrom?: string;
   readonly mediaCallId: string;
   /** The originating party or, after that party has transferred the call, the transferee. */
   readonly caller: Leg;
@@ -244,6 +264,13 @@ export type CallEvent =
   | { readonly kind: 'legAnswered'; readonly legId: string; readonly sdp: string }
   /** @property status SIP status code; 408 if there was no response. */
   | { readonly kind: 'legFailed'; readonly legId: string; readonly status: number }
+  | { readonly kind: 'legRedirected'; readonly legId: string; readonly redirect: TrunkRedirect }
+  /** Another seat takes the ringing call. Its leg is answered and has media in another session. */
+  | { readonly kind: 'pickedUp'; readonly leg: Leg }
+  | { readonly kind: 'diverted'; readonly from: string }
+  /** @property number The number that the leg's carrier has asserted; empty if withheld. */
+  | { readonly kind: 'identityReceived'; readonly legId: string; readonly number: string }
+  | { readonly kind: 'identitySent'; readonly legId: string }
   /** The ACD's reply to a claim: the seat gets the call, or the offer is no longer valid. */
   | { readonly kind: 'offerGranted'; readonly offerId: string; readonly seatId: string }
   | { readonly kind: 'offerOver'; readonly offerId: string; readonly seatId: string }
@@ -392,6 +419,9 @@ export interface CallStep {
     | 'transferRequested'
     | 'transferFailed'
     | 'dialled'
+    | 'diverted'
+    | 'redirected'
+    | 'pickedUp'
     | 'overflowed'
     | 'callbackRequested'
     | 'emergencyRaised'

@@ -28,11 +28,14 @@ import {
   describeParty,
   describeTarget,
   failed,
+  pickedUp,
   queue,
   reasonOf,
+  redirected,
   returnToWaiting,
   requeue,
 } from './call-queueing.js';
+import { identityReceived } from './call-identity.js';
 import { resume } from './resume-call.js';
 import { applyTransfer, leaveTransfer } from './call-transfer.js';
 import type { CallDirection, CallEvent, CallState, CallTransition, Leg, Party } from './call-types.js';
@@ -143,6 +146,16 @@ const HANDLERS: Handlers = {
   legRinging: applyToRinging,
   legAnswered: applyToRinging,
   legFailed: applyToRinging,
+  legRedirected: redirected,
+  pickedUp,
+  diverted: (draft, { from }) => {
+    draft.change({ divertedFrom: from });
+    draft.note('diverted', { number: from });
+  },
+  identityReceived,
+  identitySent: (draft, { legId }) => {
+    draft.changeLeg(legId, { isIdentityDue: false });
+  },
   joined: applyToJoin,
   joinFailed: applyToJoin,
   legEnded,

@@ -1,5 +1,5 @@
 /** Emits the effects that resume a call in a new process. Legs that were ringing in the old process are gone. */
-import { staysConnected, type CallDraft } from './call-draft.js';
+import { isFromAnotherCall, staysConnected, type CallDraft } from './call-draft.js';
 import { playInitialTreatment } from './call-queueing.js';
 import type { CallState } from './call-types.js';
 
@@ -10,7 +10,7 @@ export function resume(draft: CallDraft): void {
   if (wasSilenced || joining !== undefined) draft.do({ kind: 'unblockMedia' });
   if (name === 'talking') playToHeld(draft);
   // This leg has had separate media, either while the other parties stayed connected or in another call.
-  else if (joining !== undefined && other !== undefined)
+  else if (joining !== undefined && (other !== undefined || isFromAnotherCall(draft.state, joining.leg)))
     draft.do({ kind: 'rejoin', legId: joining.leg.legId });
   else if (joining !== undefined) draft.do({ kind: 'join', legId: joining.leg.legId, sdp: joining.leg.sdp });
   else if (name === 'waiting') resumeWaiting(draft, ringing);

@@ -9,6 +9,8 @@ export interface CallAttributes {
   readonly dialled: string;
   /** The caller number from the trunk; empty if withheld. */
   readonly caller: string;
+  /** The numbers from which the carrier diverted the call, starting with the one that the caller dialled. */
+  readonly divertedFrom?: readonly string[];
   readonly at: LocalTime;
 }
 
@@ -74,8 +76,18 @@ export function findOpen(config: RoutingConfig, departmentId: string, at: LocalT
   return undefined;
 }
 
+/**
+ * A diverted call follows the rule of the number that the caller dialled, if it has one and its department is open. An
+ * emergency number anywhere on the call's path comes first. A forged diversion therefore gains nothing that dialling
+ * the number would not.
+ */
 export function decideRoute(config: RoutingConfig, attributes: CallAttributes): Route {
-  return decide(config, attributes, config.otherwise);
+  const direct = decide(config, attributes, config.otherwise);
+  const diverted = (attributes.divertedFrom ?? []).map((dialled) =>
+    decideNamedRoute(config, { ...attributes, dialled }),
+  );
+  const emergency = [direct, ...diverted].find((route) => route.kind === 'queue' && route.isEmergency);
+  return emergency ?? diverted.find(({ kind }) => kind === 'queue') ?? direct;
 }
 
 /** Like `decideRoute`, but ignores the catch-all `otherwise` rule. */

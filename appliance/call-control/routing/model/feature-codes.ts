@@ -15,7 +15,7 @@ export type FeatureCommand =
   | { readonly kind: 'pauseRecording' }
   | { readonly kind: 'emergency' };
 
-export type FeatureCodes = Readonly<Record<FeatureCommand['kind'], string>>;
+export type FeatureCodes = Readonly<Record<FeatureCommand['kind'] | 'pickup', string>>;
 
 export const DEFAULT_FEATURE_CODES: FeatureCodes = {
   login: '*11',
@@ -26,6 +26,7 @@ export const DEFAULT_FEATURE_CODES: FeatureCodes = {
   record: '*16',
   pauseRecording: '*17',
   emergency: '*99',
+  pickup: '*8',
 };
 
 /** Whether the dialled string is or was meant to be a feature code. Phone numbers never contain `*` or `#`. */
@@ -97,4 +98,13 @@ export function findFeatureCommand(dialled: string, codes: FeatureCodes): Featur
     if (command !== undefined) return command;
   }
   return undefined;
+}
+
+/**
+ * Parses a pickup: the code alone for the group, or followed by an extension, as in `*8*8005` or `*88005`.
+ * @returns The extension, an empty string for a group pickup, or undefined if something else was dialled.
+ */
+export function findPickup(dialled: string, codes: FeatureCodes): string | undefined {
+  if (!dialled.startsWith(codes.pickup) || findFeatureCommand(dialled, codes) !== undefined) return undefined;
+  return /^\*?(\d{0,16})#?$/.exec(dialled.slice(codes.pickup.length))?.[1];
 }

@@ -14,6 +14,8 @@ export interface RouteQuery {
   readonly dialled: string;
   /** The claimed caller number; trusted only from a trunk. */
   readonly callerNumber: string;
+  /** The numbers from which the call was diverted; trusted only from a trunk. */
+  readonly divertedFrom?: readonly string[];
   /** Whether the phone may call external numbers. */
   readonly allowExternalCalls: boolean;
   readonly at: LocalTime;
@@ -36,7 +38,7 @@ export function planRoute(peer: Peer['kind'], question: RouteQuery): RoutePlan {
   const command = findFeatureCommand(dialled, telephony.featureCodes);
   // A phone's claimed identity must not affect routing (RFC 3325 9.1).
   return command === undefined
-    ? planTransfer({ ...question, callerNumber: '' })
+    ? planTransfer({ ...question, callerNumber: '', divertedFrom: [] })
     : { kind: 'command', command };
 }
 
@@ -80,6 +82,18 @@ export function mayCallBack(question: RouteQuery, isUrgent: boolean): boolean {
 }
 
 /**
+ * Whether a carrier's redirect to this number is followed. The callee may have chosen it, so it must be a domestic number
+ * that an outbound rule allows. An emergency needs no such rule, but obeys one that forbids the number.
+ */
+export function mayRedirect(question: RouteQuery, isUrgent: boolean): boolean {
+  const { numberPlan } = question.routing;
+  const number = normaliseNumber(question.dialled, numberPlan);
+  if (number === undefined || isCode(number) || !mayCallBack(question, false)) return false;
+  if (number.startsWith('+') && !number.startsWith(`+${numberPlan.countryCode}`)) return false;
+  return isUrgent || (planOutbound(question).kind === 'dial' && !isPublicEmergencyNumber(number));
+}
+
+/**
  * Returns the events for a call that overflows to another department. If that department is closed, the call goes to
  * the one that covers for it, or ends as having waited too long. Emergencies ignore business hours.
  * @param to The overflow department.
@@ -120,13 +134,17 @@ export function isPublicEmergencyNumber(number: string): boolean {
 }
 
 function planQueue(question: RouteQuery, decide = decideRoute): RoutePlan {
-  const { routing, dialled, callerNumber, at, nowWallMs } = question;
-  const route = decide(routing, { dialled, caller: callerNumber, at });
+  const { routing, dialled, callerNumber, divertedFrom = [], at, nowWallMs } = question;
+  const route = decide(routing, { dialled, caller: callerNumber, divertedFrom, at });
   if (route.kind === 'unknown') return { kind: 'refuse', status: 404, reason: route.reason };
   if (route.kind === 'closed')
     return { kind: 'closed', departmentId: route.departmentId, reason: route.reason };
   const { departmentId, priority, skills, isEmergency, reason } = route;
-  const trigger = isEmergency ? `number ${dialled}` : undefined;
+  // Name the emergency number, which may be one that the call was diverted from.
+  const number = [dialled, ...divertedFrom].find(
+    (one) => normaliseNumber(one, routing.numberPlan) === reason.values['number'],
+  );
+  const trigger = isEmergency ? `number ${number ?? dialled}` : undefined;
   return {
     kind: 'queue',
     queuePosition: { departmentId, priority, skills, arrivedWallMs: nowWallMs, trigger },

@@ -34,6 +34,7 @@ import type { ServerRequests } from './server-requests.js';
 const WITH_CONTACT = new Set(['INVITE', 'SUBSCRIBE', 'UPDATE', 'REFER', 'NOTIFY']);
 /** Default duration of a registration without an expiry (RFC 3261 10.2.1.1). */
 const REGISTER_SECONDS = 3600;
+const TLS_BINDING_SECONDS_MIN = 120;
 /** Grace period that keeps a phone reachable if it re-registers just as its registration expires. */
 const LATE_REGISTER_MS = 15_000;
 
@@ -375,7 +376,10 @@ export class ServerAnswers {
         bindings.remove(uri, request.addressId);
         continue;
       }
-      const binding = this.#bindingOf(request, uri, params, seconds);
+      // A TLS phone is reachable only over its connection, so the binding outlasts a missed short refresh.
+      const keptSeconds =
+        request.source.protocol === 'tls' ? Math.max(seconds, TLS_BINDING_SECONDS_MIN) : seconds;
+      const binding = this.#bindingOf(request, uri, params, keptSeconds);
       bindings.put(binding);
       publisher.putBinding(request.addressId, binding);
     }

@@ -7,6 +7,7 @@ import { writeDialogMessage } from '../../control/control-reply.js';
 import type { Dialog } from '../../dialog/dialog.js';
 import { ResponseRepeater } from '../../dialog/response-repeater.js';
 import { canonicalText } from '../../message/canonical-text.js';
+import { LimitedLog } from '../../observability/limited-log.js';
 import type { SipMessage } from '../../message/sip-message.js';
 import type { SipFlow } from '../../transport/sip-flow.js';
 import { buildResponse } from './build-response.js';
@@ -19,12 +20,14 @@ import { ServerRequest } from './server-request.js';
 
 export class ServerRequestTable {
   readonly #context: EngineContext;
+  readonly #forbiddenLog: LimitedLog;
   readonly #keeper: DialogKeeper;
   readonly #byId = new Map<string, ServerRequest>();
   readonly #byTx = new Map<ServerTx, ServerRequest>();
   #onSettled: ((request: ServerRequest) => void) | undefined;
 
   constructor(context: EngineContext, keeper: DialogKeeper) {
+    this.#forbiddenLog = new LimitedLog(context.log, context.clock);
     this.#context = context;
     this.#keeper = keeper;
   }
@@ -91,6 +94,11 @@ export class ServerRequestTable {
     const { message } = request;
     if (request.isAnswered || message === undefined) return;
     const dialog = request.isNew ? request.dialog : undefined;
+    if (rejection.status === 403) {
+      const { remoteAddress: address, remotePort: port, protocol } = request.source;
+      const fields = { method: request.method, address, port, protocol, reason: rejection.reason };
+      this.#forbiddenLog.write('warn', fields, 'request refused with 403');
+    }
     this.settle(request);
     const bytes = this.respond(request.tx, message, rejection, request.localTag);
     if (request.method === 'INVITE') this.onRejected(request, message, bytes);

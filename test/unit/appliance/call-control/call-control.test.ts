@@ -759,7 +759,12 @@ spec('a transfer that the target does not answer', (it) => {
 
 spec('a phone that forwards its calls', (it) => {
   const forwards = (node: FakeCallNode, legId: string, forwardTo: string): void => {
-    node.control.sip.onLeg({ kind: 'failed', legId, status: 302, forwardTo });
+    node.control.sip.onLeg({
+      kind: 'failed',
+      legId,
+      status: 302,
+      redirects: [{ number: forwardTo, host: '', port: undefined }],
+    });
   };
 
   it('forwards an internal call once but not a second time', async () => {
@@ -1165,7 +1170,12 @@ spec('concurrent call limits', (it) => {
     }
     const forwarded = a.calls('8007', '8006');
     await clock.advance(SOON_MS);
-    a.control.sip.onLeg({ kind: 'failed', legId: `${forwarded}-1`, status: 302, forwardTo: OTHER });
+    a.control.sip.onLeg({
+      kind: 'failed',
+      legId: `${forwarded}-1`,
+      status: 302,
+      redirects: [{ number: OTHER, host: '', port: undefined }],
+    });
     await clock.advance(SOON_MS);
     assert.is(a.addresses.get(`${forwarded}-2`), undefined);
     const talk = a.calls('8007', '8006');

@@ -19,7 +19,7 @@ const node = parseNode({ version: 1, nodeId: 'a', paths: {} });
 const { telephony, routing } = parseExampleCalls(site);
 
 /** Digest of the schemas at the last increment of `SCHEMA_RELEASE`. */
-const SCHEMAS_OF_RELEASE = 'e6430318269370be';
+const SCHEMAS_OF_RELEASE = '590c5670fd8739a0';
 
 async function writeConfigs(t: TestContext, siteText: string, nodeText: string): Promise<string[]> {
   const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));

@@ -301,6 +301,8 @@ spec('settings', (it) => {
 spec('CDRs', (it) => {
   const record = (callId: string, department: string | null): Cdr => ({
     callId,
+    isEndEstimated: false,
+    divertedFrom: null,
     node: 'a',
     generation: 1,
     direction: 'inbound',

@@ -46,7 +46,7 @@ export function describeStep({ detail }: Pick<RecordedStep, 'detail'>, translato
   return join(Object.entries(detail).map(([name, value]) => DETAILS[name]?.(value, translator) ?? ''));
 }
 
-/** Returns the steps to show. The call and its CDR both record the end, so the duplicate is dropped. */
+/** Returns the steps to show. Older releases recorded the end twice, so the duplicate is dropped. */
 export function visibleSteps(steps: readonly RecordedStep[]): readonly RecordedStep[] {
   return steps.filter(({ kind }, at) => kind !== 'ended' || steps[at + 1]?.kind !== 'ended');
 }

@@ -17,6 +17,7 @@ import { LoadOlder, PAGE_SIZE, useLongList } from '../../../ui/long-list.tsx';
 import { QueryResult } from '../../../ui/notice.tsx';
 import { agentName, departmentName, hasRole, useSite } from '../../../ui/site-context.ts';
 import { useTranslator } from '../../../ui/use-translator.ts';
+import { DialledNumber } from './dialled-number.tsx';
 
 interface SearchValues {
   readonly days: Days;
@@ -177,7 +178,8 @@ export function CdrWriter(): ReactNode {
     return callApi('POST /api/calls/search', { body });
   };
   const { query, found, isWhole, readOlder } = useLongList(['cdrs', wanted, settings.zone], read, callIdOf);
-  const duration = (ms: number | null): string => (ms === null ? '' : durationText(ms));
+  const duration = (ms: number | null, isEstimated: boolean): string =>
+    ms === null ? '' : `${isEstimated ? '≈ ' : ''}${durationText(ms)}`;
   const columns = [
     {
       title: t('records.opened'),
@@ -199,7 +201,11 @@ export function CdrWriter(): ReactNode {
       key: 'caller',
       render: (_: unknown, { caller }: Cdr) => (caller === '' ? t('calls.withheld') : seat(caller)),
     },
-    { title: t('calls.dialled'), dataIndex: 'dialled', key: 'dialled' },
+    {
+      title: t('calls.dialled'),
+      key: 'dialled',
+      render: (_: unknown, call: Cdr) => <DialledNumber call={call} />,
+    },
     {
       title: t('calls.department'),
       key: 'department',
@@ -218,12 +224,14 @@ export function CdrWriter(): ReactNode {
     {
       title: t('calls.waited'),
       key: 'waited',
-      render: (_: unknown, { waitedMs }: Cdr) => duration(waitedMs),
+      render: (_: unknown, { waitedMs, isEndEstimated, answeredWallMs }: Cdr) =>
+        duration(waitedMs, isEndEstimated && answeredWallMs === null),
     },
     {
       title: t('records.talked'),
       key: 'talked',
-      render: (_: unknown, { talkedMs }: Cdr) => duration(talkedMs),
+      render: (_: unknown, { talkedMs, isEndEstimated, answeredWallMs }: Cdr) =>
+        duration(talkedMs, isEndEstimated && answeredWallMs !== null),
     },
     {
       title: t('records.end'),

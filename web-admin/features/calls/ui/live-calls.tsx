@@ -7,6 +7,7 @@ import { useI18n, useTexts, codeText } from '../../../ui/i18n.tsx';
 import { useLive } from '../../../ui/live.ts';
 import { departmentName, hasRole, useSite } from '../../../ui/site-context.ts';
 import { CallActions, CallbackActions, usePartyText, useReasonText } from './call-actions.tsx';
+import { DialledNumber } from './dialled-number.tsx';
 import { RecordingTag } from './recording-tag.tsx';
 
 function StateTag({ call }: { readonly call: SnapshotCall }): ReactNode {
@@ -96,7 +97,11 @@ export function LiveCalls(): ReactNode {
         </button>
       ),
     },
-    { title: t('calls.dialled'), dataIndex: 'dialled', key: 'dialled' },
+    {
+      title: t('calls.dialled'),
+      key: 'dialled',
+      render: (_: unknown, call: SnapshotCall) => <DialledNumber call={call} />,
+    },
     {
       title: t('calls.department'),
       key: 'department',

@@ -1,4 +1,4 @@
-import { SiteRecovery } from '../../../../../appliance/call-control/failover/site-recovery.js';
+import { decideSiteOff, SiteRecovery } from '../../../../../appliance/call-control/failover/site-recovery.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
 import type { CallbackRecord } from '../../../../../cluster/store/cdr/cdr-port.js';
@@ -24,7 +24,7 @@ class Bench {
   open: CutOffCall[] = [];
   orphans: CutOffCall[] = [];
   isStoreDown = false;
-  wasSiteOff = false;
+  wasSiteOff: boolean | undefined = false;
   isDrill = false;
 
   constructor(id: 'a' | 'd') {
@@ -51,6 +51,7 @@ class Bench {
       },
       oldestUnwrittenMs: () => 0,
       settled: () => Promise.resolve(),
+      lastAliveWallMs: LOST_WALL_MS + 1,
       startedMs: clock.monotonicMs(),
       clock,
       log: openLog({ name: 'test', level: 'silent' }),
@@ -249,5 +250,46 @@ spec('a node that has started', (it) => {
       await bench.clock.advance(SOON_MS);
       assert.equal(bench.callbackNumbers, wasSiteOff ? [PATIENT] : []);
     }
+  });
+
+  it('calls back callers whose CDRs reach the store after the first read', async () => {
+    const bench = new Bench('a');
+    bench.wasSiteOff = undefined;
+    await bench.clock.advance(SOON_MS);
+    bench.wasSiteOff = true;
+    await bench.clock.advance(3000);
+    bench.orphans = [bench.cutOff('waiting', PATIENT)];
+    await bench.clock.advance(3000);
+    assert.equal(bench.callbackNumbers, [PATIENT]);
+  });
+
+  it("calls back its partner's callers once it is clear that the partner stays off", async () => {
+    const bench = new Bench('a');
+    bench.wasSiteOff = true;
+    bench.open = [bench.cutOff('waiting', PATIENT)];
+    await bench.clock.advance(SOON_MS);
+    assert.equal(bench.callbackNumbers, []);
+    bench.node.control.seats.setHolder('b', 'a', 1);
+    await bench.clock.advance(5000);
+    assert.equal([bench.callbackNumbers, bench.closed], [[PATIENT], [`waiting ${String(LOST_WALL_MS + 1)}`]]);
+  });
+
+  it('tells a partner that booted earlier from one that kept the calls', () => {
+    const note = {
+      homeNodeId: 'a',
+      generation: 2,
+      atWallMs: 0,
+      isPlanned: false,
+      tookMs: 1,
+      from: 'a',
+      to: 'b',
+      lost: 0,
+    };
+    const decide = (kept: number) =>
+      decideSiteOff(3, [{ generation: 1 }, { generation: 2, note: { ...note, kept } }]);
+    assert.equal(
+      [decide(0), decide(1), decideSiteOff(1, []), decideSiteOff(3, [])],
+      [true, false, true, undefined],
+    );
   });
 });

@@ -181,7 +181,7 @@ spec('takeover', (it) => {
 
   it('holds free seats for the arriving callers', async () => {
     const bench = new Bench();
-    bench.takeover.onHolder({ homeNodeId: 'b', holder: 'a', generation: 2 });
+    bench.takeover.onHolder({ homeNodeId: 'b', holder: 'a', generation: 2, isPlanned: true });
     assert.equal(bench.held, [true]);
     await bench.clock.advance(900);
     assert.equal(bench.held, [true, false]);
@@ -193,7 +193,7 @@ spec('takeover', (it) => {
     assert.equal(bench.released, ['address b']);
     bench.seats.areAllOurs = true;
     await bench.hold('b', 'a', 4);
-    assert.equal(bench.released.slice(1), ['address b', 'link']);
+    assert.equal(bench.released.slice(1), ['address b', 'link', 'otherAddress']);
   });
 
   it('takes over and hands off once per generation', async () => {

@@ -56,8 +56,8 @@ class Bench {
         this.noResponse += 1;
       },
       onAnswered: (_dialog: SrfDialog, recorded: string) => this.recorded.push(`answered ${recorded}`.trim()),
-      onFailed: (status: number, forwardTo = '') =>
-        this.recorded.push(`failed ${String(status)} ${forwardTo}`.trim()),
+      onFailed: (status: number, redirects: readonly { number: string }[] = []) =>
+        this.recorded.push(`failed ${String(status)} ${redirects[0]?.number ?? ''}`.trim()),
     };
     this.leg = new OutgoingLeg(srf as unknown as SrfApi, whole, events, this.clock);
     this.leg.start();

@@ -1,4 +1,6 @@
 import {
+  diversionsOf,
+  redirectsIn,
   asUser,
   authenticatedUser,
   callerOf,
@@ -141,5 +143,43 @@ spec('SIP header parsing', (it) => {
     assert.is(sinceTimeOfDay('00:00:00.250000', nowMs), 0);
     assert.is(sinceTimeOfDay('00:00:00.300000', nowMs), 0);
     assert.is(sinceTimeOfDay('soon', nowMs), 0);
+  });
+});
+
+spec('diversions and redirects', (it) => {
+  const read = (...headers: Parameters<typeof diversionsOf>): string =>
+    diversionsOf(...headers)
+      .map(({ number, isPrivate }) => `${number}${isPrivate ? ' private' : ''}`)
+      .join();
+
+  it('lists the originally dialled number first, from either header', () => {
+    assert.is(
+      read('"Desk, <2>" <sip:222@c>;reason="no-answer", <tel:+111>;privacy=off, <sip:voicemail@c>'),
+      '+111,222',
+    );
+    assert.is(
+      read(undefined, '<sip:111@c?Reason=SIP%3Bcause%3D302>;index=1,<sip:222@c;cause=302>;index=1.1;mp=1'),
+      '111',
+    );
+    assert.is(read('sip:111@c;counter=1'), '111');
+  });
+
+  it('honours every way of requesting privacy', () => {
+    const history = '<sip:111@c>;index=1,<sip:222@c>;index=1.1';
+    for (const headers of [
+      ['<sip:111@c>;privacy="full"'],
+      ['<sip:111@c>;privacy=uri'],
+      [undefined, history, 'history'],
+      ['<sip:111@c>', history.replace('@c', '@c?Privacy=history')],
+    ] as Parameters<typeof diversionsOf>[])
+      assert.is(read(...headers), '111 private');
+  });
+
+  it('orders the contacts of a 3xx by preference', () => {
+    assert.equal(redirectsIn('<tel:+111>;q=0.1, <sip:222@c:5080;user=phone>, sip:d:99999;q=0.5'), [
+      { number: '222', host: 'c', port: 5080 },
+      { number: '', host: 'd', port: undefined },
+      { number: '+111', host: '', port: undefined },
+    ]);
   });
 });

@@ -14,6 +14,8 @@ const CALL: Cdr = {
   isEmergency: false,
   openedWallMs: 1_800_000_000_000,
   answeredWallMs: null,
+  isEndEstimated: false,
+  divertedFrom: null,
   endedWallMs: null,
   waitedMs: 1499,
   talkedMs: null,
@@ -36,7 +38,7 @@ const rowOf = (call: Partial<Cdr>): string =>
 
 spec('CDR CSV export', (it) => {
   it("uses the hospital's time zone and whole seconds", () => {
-    assert.is(rowOf({}), 'c1,a,inbound,2027-01-15 16:00:00,,,139,010,reception,false,,,1,,,');
+    assert.is(rowOf({}), 'c1,a,inbound,2027-01-15 16:00:00,,,139,010,reception,false,,,1,,,,,false');
   });
 
   it('starts with a byte order mark and the column names, and notes truncation', () => {

@@ -961,6 +961,7 @@ const EVENTS: Readonly<Record<DispatchEvent['kind'], (bench: QueueBench) => Disp
   partnerSynced: () => ({ kind: 'partnerSynced' }),
   partnerLost: () => ({ kind: 'partnerLost' }),
   settingsChanged: () => ({ kind: 'settingsChanged', settings: settings({ departments: {} }) }),
+  awaiting: () => ({ kind: 'awaiting', awaited: [{ callId: 'c9', sinceWallMs: 0 }] }),
   takingOver: () => ({ kind: 'takingOver', isTakingOver: true }),
   tick: () => ({ kind: 'tick' }),
 };

@@ -508,6 +508,18 @@ const EVENTS: { readonly [K in CallEvent['kind']]: Extract<CallEvent, { kind: K 
   queued: { kind: 'queued', queuePosition: queuePosition() },
   dialled: { kind: 'dialled', target: external },
   externalRequested: { kind: 'externalRequested', target: external },
+  legRedirected: {
+    kind: 'legRedirected',
+    legId: 'c-1',
+    redirect: { number: '1', host: 'h', port: 5060, count: 1 },
+  },
+  pickedUp: {
+    kind: 'pickedUp',
+    leg: { legId: 'p-0', party: { kind: 'seat', seatId: 's8' }, sdp: '', isAnswered: true, isHolding: false },
+  },
+  diverted: { kind: 'diverted', from: '1' },
+  identityReceived: { kind: 'identityReceived', legId: 'c-1', number: '1' },
+  identitySent: { kind: 'identitySent', legId: 'c-0' },
   callerBack: { kind: 'callerBack', isAnswered: false },
   callerAnswered: { kind: 'callerAnswered' },
   callerAnswerFailed: { kind: 'callerAnswerFailed', status: 488 },
@@ -567,6 +579,9 @@ type Row = Readonly<Partial<Record<CallEvent['kind'], Outcome>>>;
 const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> = {
   waiting: {
     '*': 'waiting',
+    legRedirected: 'ignored',
+    identityReceived: 'ignored',
+    pickedUp: 'connecting',
     offerGranted: 'ignored',
     joined: 'ignored',
     joinFailed: 'ignored',
@@ -584,6 +599,9 @@ const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> =
   },
   connecting: {
     '*': 'connecting',
+    legRedirected: 'ignored',
+    identityReceived: 'ignored',
+    pickedUp: 'ignored',
     queued: 'ignored',
     dialled: 'ignored',
     externalRequested: 'ignored',
@@ -609,6 +627,8 @@ const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> =
   },
   talking: {
     '*': 'ignored',
+    diverted: 'talking',
+    identitySent: 'talking',
     callerAnswered: 'talking',
     legRenegotiated: 'talking',
     mediaLost: 'talking',
