@@ -12,6 +12,10 @@ interface Promotion {
   readonly isDrill?: boolean;
 }
 
+/** How long callers wait for the store. In a drill the primary site takes their calls meanwhile. */
+const RECOVERY_MS = 20_000;
+const DRILL_RECOVERY_MS = 600_000;
+
 /** A figure that was not measured is left out. */
 function describeEvidence(status: DrStatus): Findings {
   const { own, loss, outOfSyncMs, newestCallWallMs } = status;
@@ -82,11 +86,16 @@ function openingSteps(services: DrServices): readonly Step[] {
 export function promotionSteps(services: DrServices, promotion: Promotion): readonly Step[] {
   const { node, isAutomatic } = services;
   const recoverStore: Step = {
-    ...retryingStep(services, 'recoverStore', 20_000, async () => {
-      const { own, storeProblem = own.problem ?? 'it has no leader yet' } = await node('drStatus');
-      if (!own.isStoreReady) throw drErrors.DR_STORE_NOT_READY({ problem: storeProblem });
-      return {};
-    }),
+    ...retryingStep(
+      services,
+      'recoverStore',
+      promotion.isDrill === true ? DRILL_RECOVERY_MS : RECOVERY_MS,
+      async () => {
+        const { own, storeProblem = own.problem ?? 'it has no leader yet' } = await node('drStatus');
+        if (!own.isStoreReady) throw drErrors.DR_STORE_NOT_READY({ problem: storeProblem });
+        return {};
+      },
+    ),
     // Calls never wait long for the store. The node service keeps recovering it.
     continuesOnFailure: true,
   };

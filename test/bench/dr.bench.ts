@@ -2,6 +2,7 @@
  * Measures a shadow drill and a DR promotion over a poor WAN. Each trial has its own lab site. Calls run until the primary
  * site loses power, and two people then promote through the panel's API.
  */
+import { once } from 'node:events';
 import type { Operation } from '../../ops/runner/plan.js';
 import { DrSite, failuresOf, findingOf, SLOW, type Call, type DrPanel } from '../support/box/dr-site.js';
 import { clock, requestStore } from '../support/box/test-box.js';
@@ -117,22 +118,25 @@ async function measureFailback(site: DrSite, { add }: BenchContext): Promise<voi
   add('failbackMs', durationOf(assertPassed(await site.operate('failback'))));
 }
 
+async function runTrial(site: DrSite, context: BenchContext): Promise<void> {
+  const { add, log } = context;
+  await site.start();
+  const panel = await site.openPanel();
+  await site.box.wan('dr', WAN);
+  log('the site is up');
+  const drill = await runShadowDrill(panel);
+  if (drill.state === 'passed') add('shadowDrillMs', durationOf(drill));
+  log(`shadow drill ${drill.state} ${failuresOf(drill).join('; ')}`);
+  await measurePromotion(site, panel, context);
+  log('promoted');
+  await measureFailback(site, context);
+}
+
 export async function run(context: BenchContext): Promise<void> {
-  const { add, log, remainingMs } = context;
-  for (let trial = 1; trial <= context.trials && (trial === 1 || remainingMs() > TRIAL_MS); trial += 1) {
+  const { remainingMs, signal } = context;
+  for (let trial = 1; trial <= context.trials && !signal.aborted; trial += 1) {
+    if (trial > 1 && remainingMs() < TRIAL_MS) return;
     const site = await DrSite.create();
-    try {
-      await site.start();
-      const panel = await site.openPanel();
-      await site.box.wan('dr', WAN);
-      const drill = await runShadowDrill(panel);
-      if (drill.state === 'passed') add('shadowDrillMs', durationOf(drill));
-      log(`trial ${String(trial)}: shadow drill ${drill.state} ${failuresOf(drill).join('; ')}`);
-      await measurePromotion(site, panel, context);
-      log(`trial ${String(trial)}: promoted`);
-      await measureFailback(site, context);
-    } finally {
-      await site.stop();
-    }
+    await Promise.race([runTrial(site, context), once(signal, 'abort')]).finally(() => site.stop());
   }
 }
