@@ -21,8 +21,8 @@ const CALL_CONTROL = '^appliance/call-control/';
 /** The folders of call control, lowest first. A folder may import only the folders listed before it. */
 const CALL_CONTROL_FOLDERS = [
   'ports',
-  'signalling',
   'media',
+  'signalling',
   'prompts',
   'calls',
   'routing',

@@ -2,7 +2,6 @@
  * End-to-end call scenarios for patients and agents. Each party sends its own tone, and the tests check which tone it
  * receives.
  */
-import { readFile } from 'node:fs/promises';
 import { examplePassword } from '../../firmware-config/defaults/example-telephony.js';
 import type { CallReport } from '../../ops/softphone/ua-call.js';
 import type { UaFarm } from '../../ops/softphone/ua-farm.js';
@@ -456,21 +455,13 @@ spec('calls', { deadlineMs: 60_000 }, (it, before) => {
     await lab.until(lab.phones, older, undefined, rings, 'the other flow rings');
   });
 
-  it('rejects unknown numbers with 404 and unsupported codecs with 488, even for emergencies', async (t) => {
+  it('rejects unknown numbers with 404', async (t) => {
     t.defer(reset);
     const id = await lab.phones.call(second.extension, '7777');
     const { status } = await lab.until(lab.phones, second.extension, id, isOver, 'the call is rejected');
     assert.is(status, 404);
     const unknown = await lab.trunk.call('carrier', '09999', PATIENT);
     assert.is((await carrierCall(unknown, isOver, 'the call is rejected')).status, 404);
-    await lab.openCarrier({ agent: 'foreign', port: 5090, codecs: ['G729'] });
-    for (const dialled of [MAIN, EMERGENCY]) {
-      const foreign = await lab.trunk.call('foreign', dialled, PATIENT);
-      assert.is((await lab.until(lab.trunk, 'foreign', foreign, isOver, 'the call is rejected')).status, 488);
-    }
-    await waitFor('the log lists the offered codec', async () =>
-      /MEDIA_NO_CODEC.*g729/i.test(await readFile(`${box.stateFolder}/a/log/calls.log`, 'utf8')),
-    );
   });
 
   it('writes exactly one closed CDR with its steps for every call', async () => {

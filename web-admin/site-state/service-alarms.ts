@@ -24,7 +24,7 @@ export interface WatchedService extends ServiceState<{ readonly alarms: readonly
 /** Long enough for a service to restart, and for a new vault to generate its keys. */
 const UNREACHABLE_GRACE_MS = 30_000;
 
-/** Reported problems that lose audio or evidence. All others are warnings. */
+/** Reported problems that lose a call, audio or evidence. All others are warnings. */
 const CRITICAL: ReadonlySet<string> = new Set([
   'recorder.recordingDiskFull',
   'recorder.recordingAudioLost',
@@ -34,6 +34,7 @@ const CRITICAL: ReadonlySet<string> = new Set([
   'vault.vaultKeyMissing',
   'vault.vaultJournalFailed',
   'vault.vaultAuditMismatch',
+  'calls.emergencyRejected',
   'calls.notRecorded',
   'calls.recorderUnreachable',
 ]);

@@ -8,6 +8,7 @@ import type { CallRegistry } from '../calls/call-registry.js';
 import type { TestCalls } from '../diagnostics/test-calls.js';
 import type { Admission } from '../inbound/admission.js';
 import type { OverloadControl } from '../inbound/overload-control.js';
+import type { RejectedEmergencies } from '../inbound/rejected-emergencies.js';
 import type { CallRecording } from '../recording/call-recording.js';
 import type { Partner } from '../replication/partner-sync.js';
 import type { DialPlan } from '../routing/dial-plan.js';
@@ -33,6 +34,7 @@ export interface AdminControl {
   readonly recording: Pick<CallRecording, 'alarms' | 'statusOf'>;
   readonly registrar: Pick<TrunkRegistrar, 'list'>;
   readonly seats: Pick<SeatRegistry, 'findSeat' | 'list' | 'nodes' | 'ownDevicesOf'>;
+  readonly rejectedEmergencies: Pick<RejectedEmergencies, 'alarms'>;
   readonly tests: Pick<TestCalls, 'list' | 'run' | 'runToSite'>;
   readonly triggers: Pick<Triggers, 'trigger' | 'undo'>;
   readonly trunks: Pick<TrunkMonitor, 'list'>;

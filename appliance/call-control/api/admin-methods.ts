@@ -199,7 +199,7 @@ function statusOf(parts: AdminParts): Unserialised<ControlStatus> {
     },
     records: store.status(),
     liveState: liveRecords.status(),
-    alarms: [...control.recording.alarms, ...deviceAlarms(parts)],
+    alarms: [...control.rejectedEmergencies.alarms, ...control.recording.alarms, ...deviceAlarms(parts)],
     reconciled: reconciler.findings,
     takeovers: takeover.notes,
   };

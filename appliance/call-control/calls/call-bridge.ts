@@ -1,10 +1,11 @@
 /** Connects the parties of one call: answers the caller, rings targets, relays early media and bridges the legs. */
 import { isOperatingError } from '../../../cluster/base/errors.js';
-import { profileOf } from '../media/sdp.js';
+import { isHold, profileOf, withOfferedEvents, withOneCodec } from '../media/sdp.js';
 import type { MediaProfile } from '../ports/media-port.js';
 import type { EarlyMedia } from '../ports/signalling-port.js';
 import type { CallContext } from './call-context.js';
 import type { CallSessionOptions } from './call-session.js';
+import type { DtmfRelay } from './dtmf-relay.js';
 import { isRelayUnavailable, type MediaRecovery } from './media-recovery.js';
 import { staysConnected } from './model/call-draft.js';
 import { isSrtp } from './model/call-media.js';
@@ -13,6 +14,7 @@ import { isUrgent } from './model/shown-number.js';
 import type { PromptPlayer } from './prompt-player.js';
 
 export interface CallBridgeDependencies {
+  readonly dtmf: DtmfRelay;
   readonly player: PromptPlayer;
   readonly recovery: MediaRecovery;
   /** Registers a new leg as belonging to this call. */
@@ -44,6 +46,7 @@ function statusOf(error: unknown): number {
 export class CallBridge {
   readonly #call: CallContext;
   readonly #options: CallSessionOptions;
+  readonly #dtmf: DtmfRelay;
   readonly #player: PromptPlayer;
   readonly #recovery: MediaRecovery;
   readonly #ownLeg: (legId: string) => void;
@@ -55,14 +58,17 @@ export class CallBridge {
    * stay connected.
    */
   readonly #offeredAt = new Map<string, string>();
-  /** The leg whose early media the caller has heard. */
-  #earlyLegId: string | undefined;
+  /** The leg whose early media the caller has heard, and its SDP. */
+  #early: Pick<Leg, 'legId' | 'sdp'> | undefined;
+  /** Whether the caller has changed its media by UPDATE since legs were offered the call. */
+  #hasCallerUpdated = false;
   /** The pending or completed answer to the caller; undefined if none was requested. */
   #answering: Promise<boolean> | undefined;
 
   constructor(call: CallContext, options: CallSessionOptions, dependencies: CallBridgeDependencies) {
     this.#call = call;
     this.#options = options;
+    this.#dtmf = dependencies.dtmf;
     this.#player = dependencies.player;
     this.#recovery = dependencies.recovery;
     this.#ownLeg = dependencies.ownLeg;
@@ -160,6 +166,7 @@ export class CallBridge {
     try {
       const answer = await this.#call.inOrder(() => media.openAlone(this.#call.mediaLeg(legId), sdp));
       const isOut = await signalling.answer(legId, answer);
+      this.#dtmf.onOpenedAlone(mediaCallId);
       if (isOut) this.#call.apply({ kind: 'callerAnswered' });
       this.#rebuildIfSessionChanged(isOut, mediaCallId);
       return isOut;
@@ -209,24 +216,9 @@ export class CallBridge {
   #offerInSession(legId: string, profile: MediaProfile): Promise<string> {
     this.#offeredAt.set(legId, this.#call.state().mediaCallId);
     const offered = this.#offerFromCaller(legId, profile);
-    void this.#call.logOnError(() => this.#keepDtmfDetection(offered));
+    const isHeard = this.#call.state().caller.isAnswered || this.#answering !== undefined;
+    if (isHeard) void this.#call.logOnError(() => this.#dtmf.detectCallerDigits(offered));
     return offered;
-  }
-
-  /**
-   * Re-answers the waiting caller's media. rtpengine reports DTMF only while the caller's last offer has an answer
-   * (measured), so the placeholder peer supplies one.
-   */
-  #keepDtmfDetection(offered: Promise<unknown>): Promise<void> {
-    return this.#call.inOrder(async () => {
-      await offered;
-      const { name, caller, queuePosition } = this.#call.state();
-      const isHeard = caller.isAnswered || this.#answering !== undefined;
-      if (name !== 'waiting' || queuePosition === undefined || !isHeard) return;
-      this.#recovery.checkPort(
-        await this.#options.media.openAlone(this.#call.mediaLeg(caller.legId), this.#call.agreed(caller)),
-      );
-    });
   }
 
   #offerFromCaller(legId: string, profile: MediaProfile): Promise<string> {
@@ -307,6 +299,9 @@ export class CallBridge {
       if (!(await this.#ensureCallerAnswered(caller, answer, mediaCallId))) return;
       this.#call.apply({ kind: 'joined', legId, sdp });
       if (!isDirectMedia) this.#recovery.checkPort(answer);
+      // The other party may have been given the SRTP key that the caller has since replaced (trap G).
+      if (this.#hasCallerUpdated && isSrtp(caller)) this.#recovery.restoreBridge();
+      this.#hasCallerUpdated = false;
     } catch (error) {
       this.#call.log.error({ err: error, leg: legId }, 'failed to bridge the legs');
       this.#call.apply({ kind: 'joinFailed', legId, status: statusOf(error) });
@@ -352,7 +347,7 @@ export class CallBridge {
     const { signalling } = this.#options;
     try {
       const heard = this.#connect(caller, legId, sdp);
-      this.#earlyLegId = legId;
+      this.#early = { legId, sdp };
       const answer = await heard;
       // The leg may have answered or ended in the meantime.
       if (this.#call.state().ringing[legId] !== undefined)
@@ -364,26 +359,58 @@ export class CallBridge {
     }
   }
 
+  /** Whether the leg is a caller who has our SDP answer from early media but no final response. */
+  hasEarlyAnswer(legId: string): boolean {
+    const { name, caller } = this.#call.state();
+    return name === 'waiting' && caller.legId === legId && !caller.isAnswered && this.#early !== undefined;
+  }
+
+  /**
+   * Applies the offer in an UPDATE from a caller who hears early media.
+   * @returns The SDP answer.
+   * @throws MEDIA_NO_CODEC or another rtpengine error; the caller then keeps its media.
+   */
+  async answerEarlyOffer(sdp: string): Promise<string | undefined> {
+    const { caller } = this.#call.state();
+    const early = this.#early;
+    if (early === undefined) return undefined;
+    const record = (offer: string): void => {
+      this.#call.apply({ kind: 'legRenegotiated', legId: caller.legId, sdp: offer, isHold: isHold(offer) });
+    };
+    // Reject an unusable offer before it is recorded, because the callee may answer at any moment.
+    withOneCodec(sdp);
+    record(sdp);
+    this.#hasCallerUpdated = true;
+    const answer = this.#connect({ ...caller, sdp }, early.legId, early.sdp);
+    this.#early = early;
+    return answer.catch((error: unknown) => {
+      record(caller.sdp);
+      throw error;
+    });
+  }
+
   /**
    * Bridges the two legs in rtpengine.
    * @returns The SDP answer for the caller.
    */
   #connect(caller: Leg, legId: string, sdp: string): Promise<string> {
-    const { media } = this.#options;
+    const { media, signalling } = this.#options;
     const { other, wasSilenced } = this.#call.state();
     const [own, joined, before] = [
       this.#call.mediaLeg(caller.legId),
       this.#call.mediaLeg(legId),
-      other?.legId ?? this.#earlyLegId,
+      other?.legId ?? this.#early?.legId,
     ];
     const former = before === undefined || before === legId ? undefined : this.#call.mediaLeg(before);
-    const wasHeardEarly = this.#earlyLegId === legId;
-    this.#earlyLegId = undefined;
+    const isOfferStale = this.#early?.legId === legId || this.#hasCallerUpdated;
+    this.#early = undefined;
     return this.#call.inOrder(async () => {
       // Offer again: a second answer to the same offer may name another codec, which rtpengine would not transcode
       // (measured).
-      if (wasHeardEarly) await media.offerFrom(own, this.#call.agreed(caller), legId, profileOf(sdp));
-      const answer = await media.joinTo(own, caller.sdp, joined, sdp, former);
+      const offered = this.#call.agreed(caller);
+      if (isOfferStale) await media.offerFrom(own, offered, legId, profileOf(sdp));
+      const answered = withOfferedEvents(sdp, signalling.lastSentSdp(legId));
+      const answer = await media.joinTo(own, offered, joined, answered, former);
       // The new leg may inherit the block of a leg that left while blocked, and the party that held that leg is blocked
       // too.
       if (wasSilenced) await media.unblock([own, joined]);

@@ -17,6 +17,7 @@ import type { OutgoingCall, SignallingPort } from '../ports/signalling-port.js';
 import { CallBridge } from './call-bridge.js';
 import type { CallContext } from './call-context.js';
 import type { CallServices } from './call-services.js';
+import { DtmfRelay, type Digit } from './dtmf-relay.js';
 import { MediaRecovery } from './media-recovery.js';
 import { MediaTaps, type CallTaps } from './media-taps.js';
 import { PromptPlayer } from './prompt-player.js';
@@ -48,6 +49,7 @@ export class CallSession {
   readonly #player: PromptPlayer;
   readonly #recovery: MediaRecovery;
   readonly #taps: MediaTaps;
+  readonly #dtmf: DtmfRelay;
   readonly #events: CallEvent[] = [];
   #state: CallState;
   #isRunning = false;
@@ -160,7 +162,9 @@ export class CallSession {
     this.#player = new PromptPlayer(call, options);
     this.#recovery = new MediaRecovery(call, options, this.#player);
     this.#taps = new MediaTaps(call, options, this.#recovery);
+    this.#dtmf = new DtmfRelay(call, options, this.#recovery);
     this.#bridge = new CallBridge(call, options, {
+      dtmf: this.#dtmf,
       player: this.#player,
       recovery: this.#recovery,
       ownLeg: (legId) => {
@@ -231,6 +235,7 @@ export class CallSession {
       this.#taps.onRestored();
       this.#taps.update();
       for (const effect of effects) this.#run(effect);
+      this.#dtmf.onRestored();
     } catch (error) {
       this.#abort(error);
     }
@@ -268,7 +273,14 @@ export class CallSession {
 
   /** Handles an SDP offer in a re-INVITE or UPDATE; see {@link MediaRecovery.answerOffer}. */
   renew(legId: string, sdp: string, ours: string): Promise<string | undefined> {
-    return this.#recovery.answerOffer(legId, sdp, ours);
+    return this.#bridge.hasEarlyAnswer(legId)
+      ? this.#bridge.answerEarlyOffer(sdp)
+      : this.#recovery.answerOffer(legId, sdp, ours);
+  }
+
+  /** Handles a DTMF digit; see {@link DtmfRelay.onDigit}. */
+  onDigit(digit: Digit): boolean {
+    return this.#dtmf.onDigit(digit);
   }
 
   /** Sends the party the call's current service address; see {@link MediaRecovery.refreshContact}. */
@@ -295,6 +307,7 @@ export class CallSession {
   restorePlayback(): void {
     this.#player.restorePlayback();
     this.#taps.onRestored();
+    this.#dtmf.onRestored();
   }
 
   #step(event: CallEvent): void {
@@ -304,6 +317,7 @@ export class CallSession {
     services.onState(state);
     this.#taps.update();
     for (const effect of effects) this.#run(effect);
+    this.#dtmf.update();
     this.#player.forgetDepartedLegs();
     this.#bridge.forgetOffers(Object.keys(state.ringing).concat(state.joining?.leg.legId ?? []));
     this.#recovery.resumePendingRekey(state);

@@ -8,6 +8,7 @@ import type { Credentials, LegEvent, SignallingPort } from '../ports/signalling-
 import type { CallEventEmitter } from './call-events.js';
 import type { CallRegistry } from './call-registry.js';
 import type { CallSession } from './call-session.js';
+import type { Digit } from './dtmf-relay.js';
 import type { CallEvent, CallState, RingingLeg } from './model/call-types.js';
 
 export interface LegOwner {
@@ -90,7 +91,7 @@ export class LegRouter implements LegClaims {
       log.debug({ leg: legId, event: event.kind }, 'ignoring an event for an unknown leg');
       return;
     }
-    if (event.kind === 'key') this.#emitDtmf(legId, event.key);
+    if (event.kind === 'key') this.#onDigit({ ...event, transport: 'info' });
     else if (event.kind === 'noResponse') {
       const leg = call.state.ringing[legId];
       if (leg !== undefined) onNoResponse(leg);
@@ -128,7 +129,8 @@ export class LegRouter implements LegClaims {
   onMedia(event: MediaEvent): void {
     const { calls, onMediaRestored, log } = this.#options;
     if (event.kind === 'reachable') log.info({ isReachable: event.isReachable }, 'rtpengine');
-    else if (event.kind === 'dtmf') this.#emitDtmf(event.leg.legTag, event.key);
+    else if (event.kind === 'dtmf')
+      this.#onDigit({ legId: event.leg.legTag, key: event.key, transport: 'rtp' });
     else if (event.kind === 'returned') {
       const mediaCallIds = new Set(event.mediaCallIds);
       for (const call of calls.sessions.values())
@@ -151,9 +153,11 @@ export class LegRouter implements LegClaims {
         if (leg?.party.kind === 'seat' && leg.party.seatId === seatId) signalling.probeDialog(leg.legId);
   }
 
-  #emitDtmf(legId: string, digit: string): void {
+  #onDigit(digit: Digit): void {
+    const { legId, key } = digit;
     const call = this.#legs.get(legId);
-    if (call !== undefined) this.#options.events.emit('dtmf', { call: call.state, legId, digit });
+    if (call?.onDigit(digit) === true)
+      this.#options.events.emit('dtmf', { call: call.state, legId, digit: key });
   }
 }
 

@@ -7,16 +7,19 @@ import { mediaErrors } from '../media/errors.js';
 import {
   answerSameMedia,
   codecOf,
+  hasOneEventType,
   isAtOtherPort,
   isHold,
   isSameKey,
   isSrtpPassthrough,
+  needsConversion,
   profileOf,
+  withOfferedEvents,
 } from '../media/sdp.js';
 import type { JoinedLeg, MediaLeg } from '../ports/media-port.js';
 import type { CallContext } from './call-context.js';
 import type { CallSessionOptions } from './call-session.js';
-import { isSrtp, isTwoWayAudio, srtpLegTags } from './model/call-media.js';
+import { connectedLegs, isSrtp, isTwoWayAudio, srtpLegTags } from './model/call-media.js';
 import type { CallState, Leg } from './model/call-types.js';
 import type { PromptPlayer } from './prompt-player.js';
 
@@ -158,6 +161,20 @@ export class MediaRecovery {
     void this.#renew(() => this.#restoreBridge());
   }
 
+  /**
+   * Negotiates the bridge of two connected parties again inside rtpengine, with DTMF conversion. Never rejects.
+   * @returns false if the parties are not connected or rtpengine failed.
+   */
+  async renewBridge(): Promise<boolean> {
+    let isRenewed = false;
+    await this.#renew(async () => {
+      if (connectedLegs(this.#call.state()).length === 0) return;
+      await this.#restoreBridge(true);
+      isRenewed = true;
+    });
+    return isRenewed;
+  }
+
   /** Rebuilds the current rtpengine session once earlier renewals have finished. */
   rebuild(): void {
     const { mediaCallId } = this.#call.state();
@@ -197,13 +214,17 @@ export class MediaRecovery {
    * Restores the bridge, because an offer to another party has disconnected the caller's media from its peer
    * (measured).
    */
-  async #restoreBridge(): Promise<void> {
+  async #restoreBridge(isConverted = false): Promise<void> {
     const { caller, other, wasSilenced } = this.#call.state();
     if (other === undefined) return;
     const { media, signalling } = this.#options;
     const [own, sdp] = [this.#call.mediaLeg(caller.legId), this.#call.agreed(caller)];
-    const answer = await this.#call.inOrder(() => media.renew(own, sdp, this.#asJoined(other)));
+    const answer = await this.#call.inOrder(() =>
+      media.renew(own, sdp, { ...this.#asJoined(other), isConverted }),
+    );
     if (wasSilenced && isTwoWayAudio(this.#call.state())) await this.#player.unblock();
+    // A caller on hold was unblocked so that its tones are detected. Playing the music blocks it again.
+    else if (!hasOneEventType(sdp)) await this.#player.playMusic(caller.legId);
     const lastSdp = signalling.lastSentSdp(caller.legId);
     if (lastSdp === undefined || isSameKey(caller.sdp, lastSdp, answer)) return;
     const answered = await this.reinvite(caller.legId, answer);
@@ -258,7 +279,8 @@ export class MediaRecovery {
       media.offerFrom(own, agreed, other.legId, profileOf(other.sdp)),
     );
     const answered = await this.reinvite(other.legId, offer);
-    await this.#call.inOrder(() => media.joinTo(own, sdp, joined, answered, undefined));
+    const answer = withOfferedEvents(answered, this.#options.signalling.lastSentSdp(other.legId));
+    await this.#call.inOrder(() => media.joinTo(own, agreed, joined, answer, undefined));
   }
 
   /**
@@ -353,8 +375,9 @@ export class MediaRecovery {
   #planRekey(rekeyId: string, caller: Leg, other: Leg): (() => Promise<void>) | undefined {
     if (isSrtp(caller) && isSrtp(other)) {
       const lastSdp = this.#options.signalling.lastSentSdp(caller.legId) ?? other.sdp;
-      // If the parties use each other's keys, rtpengine keeps no counters, so none can be lost.
-      return isSrtpPassthrough(lastSdp, other.sdp)
+      // If the parties use each other's keys, rtpengine keeps no counters unless it converts their packets.
+      return isSrtpPassthrough(lastSdp, other.sdp) &&
+        !needsConversion(this.#call.agreed(caller), this.#call.agreed(other))
         ? undefined
         : () => this.#rekeyBoth(rekeyId, caller, other);
     }
@@ -366,9 +389,13 @@ export class MediaRecovery {
     const { media, signalling } = this.#options;
     const plain = { ...this.#replacementLeg(rtp, rekeyId), isPortUnannounced: true };
     const encrypted = this.#replacementLeg(srtp, rekeyId);
-    const offer = await this.#call.inOrder(() => media.offerFrom(plain, rtp.sdp, srtp.legId, 'srtp'));
+    const agreed = this.#call.agreed(rtp);
+    const offer = await this.#call.inOrder(() => media.offerFrom(plain, agreed, srtp.legId, 'srtp'));
     const sdp = await signalling.renegotiate(srtp.legId, offer);
-    const answer = await this.#call.inOrder(() => media.joinTo(plain, rtp.sdp, encrypted, sdp, undefined));
+    const answered = withOfferedEvents(sdp, signalling.lastSentSdp(srtp.legId));
+    const answer = await this.#call.inOrder(() =>
+      media.joinTo(plain, agreed, encrypted, answered, undefined),
+    );
     this.#call.apply({ kind: 'mediaRenewed', mediaCallId: rekeyId, legId: srtp.legId, sdp });
     await this.reinvite(rtp.legId, answer);
   }

@@ -25,6 +25,7 @@ import type { Admission } from './admission.js';
 import { dialledOf, partyOf, trustedDiversions, type Peers } from './caller-identification.js';
 import type { DelayedOffers } from './delayed-offers.js';
 import { findEncryptionFault } from './encryption-policy.js';
+import type { RejectedEmergencies } from './rejected-emergencies.js';
 
 export interface InboundHandlerOptions {
   readonly node: string;
@@ -39,6 +40,7 @@ export interface InboundHandlerOptions {
   readonly trunkSelector: TrunkSelector;
   readonly phones: Pick<PhoneRequests, 'onFeatureCode'>;
   readonly pickup: Pick<CallPickup, 'claims'>;
+  readonly rejectedEmergencies: Pick<RejectedEmergencies, 'onEnded'>;
   readonly tests: Pick<TestCalls, 'claims'>;
   readonly callbackCalls: Pick<CallbackCalls, 'awaitsEmergency' | 'inheritPosition'>;
   /** Writes the CDRs that call events do not cover, such as those of rejected calls. */
@@ -207,6 +209,20 @@ export class InboundHandler {
       this.#openAnswered({ ...incoming, sdp }, peer, { mediaCallId, hasRelay });
     } else if (outcome.kind === 'refused') this.#recordRejected(incoming, peer, outcome.status);
     else this.#recordEnded(incoming, peer, 'abandoned', {});
+    // Wardline hangs up on a caller whose ACK has no SDP answer.
+    if (outcome.kind !== 'answered') this.#reportIfEmergency(incoming, peer, plan);
+  }
+
+  /** Reports an emergency that ended before it had a call session. */
+  #reportIfEmergency(incoming: IncomingCall, peer: Peer, plan: RoutePlan): void {
+    if (plan.kind !== 'queue') return;
+    const { queuePosition } = plan;
+    const call = {
+      ...this.#prepare(incoming, peer, plan),
+      queuePosition,
+      departmentId: queuePosition.departmentId,
+    };
+    this.#options.rejectedEmergencies.onEnded(call, 'refused');
   }
 
   /**

@@ -20,7 +20,8 @@ export const mediaErrors = defineErrors({
   },
   MEDIA_NO_CODEC: {
     message: 'no audio codec in common: {offered} was offered',
-    action: 'Enable PCMA, PCMU, G.722 or Opus on the peer.',
+    action:
+      'Enable PCMA, PCMU or another codec that `rtpengine --codecs` lists as fully supported on the peer.',
     retryable: false,
   },
 });

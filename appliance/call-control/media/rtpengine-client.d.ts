@@ -9,6 +9,7 @@ declare module 'rtpengine-client' {
     | 'list'
     | 'query'
     | 'ping'
+    | 'playDTMF'
     | 'playMedia'
     | 'stopMedia'
     | 'blockMedia'

@@ -26,7 +26,13 @@ import { RtpengineTaps } from './rtpengine-taps.js';
 import { readSessions, type RelaySessions } from './model/relay-sessions.js';
 import {
   placeholderAnswer,
-  withSendRecv,
+  BUILT_IN_CODECS,
+  forRelay,
+  needsConversion,
+  withAgreedCodec,
+  withoutEvents,
+  withTypesOf,
+  type CodecName,
   codecOf,
   completeAnswer,
   findEndpoint,
@@ -71,10 +77,14 @@ const COMMON = {
  */
 const LEARNING_FLAGS = ['trust-address', 'port-latching', 'strict-source'] as const;
 const PINNED_FLAGS = [...LEARNING_FLAGS, 'asymmetric'] as const;
+/** Makes rtpengine decode the audio even if both parties use the same codec, so that it can insert digits. */
+const CONVERSION_FLAGS = ['inject-DTMF'] as const;
 
 /** An offer or answer command. */
 interface Negotiation {
   readonly sdp: string;
+  /** In addition to the flags for source pinning. */
+  readonly flags?: readonly string[];
   readonly [option: string]: unknown;
 }
 
@@ -91,12 +101,13 @@ const SDES = [
   'no-F8_128_HMAC_SHA1_32',
 ] as const;
 
-const TRANSCODED = ['PCMA', 'PCMU', 'G722', 'opus'] as const;
 const TRANSPORTS: Readonly<Record<MediaProfile, string>> = { rtp: 'RTP/AVP', srtp: 'RTP/SAVP' };
 /** Tag of the placeholder peer of a leg that has no real one. */
 const PLACEHOLDER_TAG = 'nobody';
 /** Tag of a placeholder subscriber. Unsubscribing a real party's tag would cut off its audio. */
 const DUMMY_SUBSCRIBER_TAG = 'bystander';
+/** In -dBm0. rtpengine 10.5.3 has no usable default. */
+const DTMF_VOLUME = 8;
 const LIST_INTERVAL_MS = 10_000;
 const LIST_RETRY_MS = 200;
 const CLI_TIMEOUT_MS = 1500;
@@ -123,6 +134,8 @@ export class RtpengineMedia implements MediaPort {
   readonly #open = new Set<string>();
   /** Calls whose first offer is still pending. They are not lost if missing from rtpengine's list. */
   readonly #opening = new Set<string>();
+  /** The codecs that rtpengine is known to transcode. */
+  readonly #codecs = new Set<CodecName>(BUILT_IN_CODECS);
   #dtmfListener: DtmfListener | undefined;
   #hasBeenReachable = false;
   #returns = 0;
@@ -240,7 +253,7 @@ export class RtpengineMedia implements MediaPort {
 
   async openAlone(leg: MediaLeg, sdp: string): Promise<string> {
     const { mediaCallId, legTag } = leg;
-    const own = withSendRecv(withOneCodec(sdp));
+    const own = await this.#chooseCodec(leg, sdp);
     // One placeholder per codec: a placeholder that has made an offer, or was restored with rtpengine, accepts only its
     // previous codec (measured).
     const placeholderTag = `${PLACEHOLDER_TAG}-${codecOf(own) ?? ''}`;
@@ -276,7 +289,7 @@ export class RtpengineMedia implements MediaPort {
       'via-branch': legTag,
       sdp: PLACEHOLDER_OFFER,
       'transport-protocol': TRANSPORTS[profile],
-      codec: { transcode: TRANSCODED },
+      codec: { transcode: [...this.#codecs, 'telephone-event'] },
     };
     return this.#offer(mediaCallId, offer, rankOf(leg));
   }
@@ -284,7 +297,7 @@ export class RtpengineMedia implements MediaPort {
   async answerAlone(leg: MediaLeg, sdp: string): Promise<void> {
     const { mediaCallId, legTag } = leg;
     const call = { ...COMMON, 'call-id': mediaCallId, 'from-tag': PLACEHOLDER_TAG };
-    const answer = { ...call, 'to-tag': legTag, 'via-branch': legTag, sdp: withSendRecv(sdp) };
+    const answer = { ...call, 'to-tag': legTag, 'via-branch': legTag, sdp: forRelay(sdp) };
     await this.#negotiate('answer', answer, rankOf(leg));
   }
 
@@ -303,7 +316,7 @@ export class RtpengineMedia implements MediaPort {
 
   async offerFrom(leg: MediaLeg, sdp: string, branch: string, profile: MediaProfile): Promise<string> {
     const { mediaCallId, legTag } = leg;
-    const own = withSendRecv(withOneCodec(sdp));
+    const own = await this.#chooseCodec(leg, sdp);
     const offer = {
       ...COMMON,
       ...this.#interfaceOptions(leg),
@@ -313,7 +326,7 @@ export class RtpengineMedia implements MediaPort {
       'via-branch': branch,
       sdp: own,
       'transport-protocol': TRANSPORTS[profile],
-      codec: { transcode: TRANSCODED },
+      codec: { transcode: [...this.#codecs, 'telephone-event'] },
     };
     return this.#offer(mediaCallId, offer, rankOf(leg));
   }
@@ -325,14 +338,20 @@ export class RtpengineMedia implements MediaPort {
     sdp: string,
     former: MediaLeg | undefined,
   ): Promise<string> {
-    const { mediaCallId, legTag } = leg;
-    const answered = {
+    const dialogue = {
       ...COMMON,
-      'call-id': mediaCallId,
-      'from-tag': legTag,
-      'to-tag': other.legTag,
+      'call-id': leg.mediaCallId,
+      'from-tag': leg.legTag,
       'via-branch': other.legTag,
-      sdp: withSendRecv(sdp),
+    };
+    const [chosen, agreed] = [forRelay(withOneCodec(offered)), forRelay(withAgreedCodec(sdp, sdp))];
+    const isConverted = codecOf(agreed) !== undefined && needsConversion(chosen, agreed);
+    if (isConverted) await this.#offerConversion(leg, dialogue, chosen, agreed);
+    const answered = {
+      ...dialogue,
+      'to-tag': other.legTag,
+      sdp: isConverted ? agreed : forRelay(sdp),
+      flags: isConverted ? CONVERSION_FLAGS : [],
     };
     // rtpengine advances the SRTP counter for the waiting party's packets from the offer onwards, but the receiver
     // counts from its answer. A change of address resets the counter (docs/developer/media-relay.md, trap N).
@@ -345,29 +364,89 @@ export class RtpengineMedia implements MediaPort {
 
   async renew(leg: MediaLeg, sdp: string, other: JoinedLeg | undefined): Promise<string> {
     if (other === undefined) return this.openAlone(leg, sdp);
-    const own = withSendRecv(withOneCodec(sdp));
-    const call = { ...COMMON, 'call-id': leg.mediaCallId };
+    const own = await this.#chooseCodec(leg, sdp);
+    const dialogue = {
+      ...COMMON,
+      'call-id': leg.mediaCallId,
+      'from-tag': leg.legTag,
+      'to-tag': other.leg.legTag,
+    };
     const profile = profileOf(other.sdp);
-    const [peerCodec, ownCodec] = [codecOf(other.sdp), codecOf(own)];
+    const peerCodec = codecOf(other.sdp);
+    // Request only the codec needed: rtpengine 10.5.3 crashes on some of these offers if all codecs are requested.
+    const transcode = [
+      ...(peerCodec === undefined || peerCodec === codecOf(own) ? [] : [peerCodec]),
+      ...(needsConversion(own, other.sdp) ? ['telephone-event'] : []),
+    ];
     const offer = await this.#negotiate('offer', {
-      ...call,
+      ...dialogue,
       ...this.#interfaceOptions(leg),
       ...securityOf(profile),
-      'from-tag': leg.legTag,
-      'to-tag': other.leg.legTag,
       sdp: own,
       'transport-protocol': TRANSPORTS[profile],
-      // Request only the codec needed: rtpengine 10.5.3 crashes on some of these offers if all codecs are requested.
-      ...(peerCodec === undefined || peerCodec === ownCodec ? {} : { codec: { transcode: [peerCodec] } }),
+      ...(transcode.length === 0 ? {} : { codec: { transcode } }),
     });
     const answered = await other.answerTo(sdpOf(offer));
+    const agreed = forRelay(withAgreedCodec(answered, answered));
+    const isConverted = other.isConverted === true || needsConversion(own, agreed);
+    if (other.isConverted === true) {
+      // Replace the transcoders, because each event that they have forwarded shortens the digits played later (trap Y).
+      await this.#offerConversion(leg, dialogue, withoutEvents(own), withoutEvents(agreed));
+      await this.#negotiate('answer', { ...dialogue, sdp: withoutEvents(agreed), flags: CONVERSION_FLAGS });
+    }
+    if (isConverted) await this.#offerConversion(leg, dialogue, own, agreed);
     const answer = await this.#negotiate('answer', {
-      ...call,
-      'from-tag': leg.legTag,
-      'to-tag': other.leg.legTag,
-      sdp: withSendRecv(answered),
+      ...dialogue,
+      sdp: isConverted ? agreed : forRelay(answered),
+      flags: isConverted ? CONVERSION_FLAGS : [],
     });
     return completeAnswer(sdpOf(answer), sdp);
+  }
+
+  /**
+   * Repeats an offer so that rtpengine accepts the answer's payload types and converts DTMF in both directions
+   * (docs/developer/media-relay.md, trap X). The resulting SDP is not sent to anyone.
+   */
+  async #offerConversion(leg: MediaLeg, dialogue: object, sdp: string, answer: string): Promise<void> {
+    const profile = profileOf(answer);
+    const offer = {
+      ...dialogue,
+      ...this.#interfaceOptions(leg),
+      ...securityOf(profile),
+      sdp: withTypesOf(sdp, answer),
+      'transport-protocol': TRANSPORTS[profile],
+      codec: { accept: ['all'], transcode: withoutEvents(answer) === answer ? [] : ['telephone-event'] },
+      flags: CONVERSION_FLAGS,
+    };
+    await this.#negotiate('offer', offer, rankOf(leg));
+  }
+
+  /**
+   * Reduces an offer to one codec.
+   * @throws MEDIA_NO_CODEC unless rtpengine can both decode and encode it.
+   */
+  async #chooseCodec(leg: MediaLeg, sdp: string): Promise<string> {
+    const own = forRelay(withOneCodec(sdp));
+    const codec = codecOf(own);
+    if (codec === undefined || this.#codecs.has(codec)) return own;
+    // rtpengine leaves a codec that it cannot transcode out of its offer.
+    const probe = { 'call-id': `${leg.mediaCallId}-codec`, 'from-tag': PLACEHOLDER_TAG };
+    const request = { ...probe, sdp: PLACEHOLDER_OFFER, codec: { mask: ['all'], transcode: [codec] } };
+    const offer = await this.#negotiate('offer', request, rankOf(leg));
+    await this.#ng.send('delete', { 'call-id': probe['call-id'] }, rankOf(leg)).catch(() => undefined);
+    if (codecOf(sdpOf(offer)) !== codec) throw mediaErrors.MEDIA_NO_CODEC({ offered: codec });
+    this.#codecs.add(codec);
+    return own;
+  }
+
+  async playDtmf({ mediaCallId, legTag }: MediaLeg, key: string, durationMs: number): Promise<void> {
+    await this.#ng.send('playDTMF', {
+      'call-id': mediaCallId,
+      'from-tag': legTag,
+      code: key,
+      duration: durationMs,
+      volume: DTMF_VOLUME,
+    });
   }
 
   async play(leg: MediaLeg, others: readonly MediaLeg[], options: PlayOptions): Promise<Playing> {
@@ -444,7 +523,8 @@ export class RtpengineMedia implements MediaPort {
   #negotiate(command: 'offer' | 'answer', message: Negotiation, rank?: Rank): Promise<NgAnswer> {
     const endpoint = findEndpoint(message.sdp);
     const isPinned = endpoint === undefined || this.#options.isPinned(endpoint.address);
-    return this.#ng.send(command, { ...message, flags: isPinned ? PINNED_FLAGS : LEARNING_FLAGS }, rank);
+    const flags = [...(isPinned ? PINNED_FLAGS : LEARNING_FLAGS), ...(message.flags ?? [])];
+    return this.#ng.send(command, { ...message, flags }, rank);
   }
 
   #interfaceOptions({ homeNodeId }: MediaLeg): object {

@@ -4,59 +4,31 @@
  */
 import type { RtpEndpoint } from '../ports/tap-port.js';
 import { mediaErrors } from './errors.js';
+import {
+  codecsOf,
+  editAudio,
+  findAudio,
+  formatOfLine,
+  isDynamic,
+  isTelephoneEvent,
+  keysOf,
+  parse,
+  rejected,
+  suiteOf,
+  withCodecs,
+  withCrypto,
+  write,
+  type Description,
+  type Section,
+} from './sdp-text.js';
 
-/** No real phone sends an SDP longer than this. */
-const CHARACTERS_MAX = 20_000;
-/** Codec preference for a leg without a peer, starting with those that every trunk supports. */
-export const CODECS = ['PCMA', 'PCMU', 'G722', 'opus'] as const;
-/** Payload types that need no rtpmap (RFC 3551 table 4). */
-const STATIC: Readonly<Record<string, string>> = { '0': 'pcmu', '8': 'pcma', '9': 'g722' };
-const TELEPHONE_EVENT = 'telephone-event';
+/** The codecs that Debian's rtpengine encodes and decodes, starting with those that every trunk supports. */
+export const BUILT_IN_CODECS = ['PCMA', 'PCMU', 'G722', 'opus', 'G729', 'GSM', 'G723', 'speex'] as const;
+/** Codec preference. Whether rtpengine can encode the last ones depends on the installed FFmpeg libraries. */
+const CODECS = [...BUILT_IN_CODECS, 'AMR-WB', 'AMR', 'iLBC'] as const;
+const DYNAMIC_TYPES = Array.from({ length: 32 }, (_, index) => String(96 + index));
 
-interface Section {
-  /** The media type, e.g. `audio`. */
-  readonly kind: string;
-  readonly port: string;
-  readonly protocol: string;
-  readonly formats: readonly string[];
-  readonly lines: readonly string[];
-}
-
-interface Description {
-  readonly session: readonly string[];
-  readonly media: readonly Section[];
-}
-
-function readMedia(lines: readonly string[]): Section {
-  const [kind = '', port = '0', protocol = '', ...formats] = (lines[0] ?? '').slice(2).trim().split(/ +/);
-  return { kind, port, protocol, formats, lines: lines.slice(1) };
-}
-
-function parse(sdp: string): Description {
-  const lines = sdp
-    .slice(0, CHARACTERS_MAX)
-    .split(/\r?\n/)
-    .filter((line) => line !== '');
-  const starts = lines.flatMap((line, index) => (line.startsWith('m=') ? [index] : []));
-  const media = starts.map((start, index) => readMedia(lines.slice(start, starts[index + 1])));
-  return { session: lines.slice(0, starts[0] ?? lines.length), media };
-}
-
-/** Returns lower-case codec names, keyed by payload type. */
-function codecsOf({ formats, lines }: Section): ReadonlyMap<string, string> {
-  const named = new Map(formats.map((format) => [format, STATIC[format] ?? '']));
-  for (const line of lines) {
-    const [, format = '', name = '', rate = ''] = /^a=rtpmap:(\d+) +([\w.-]+)\/(\d+)/.exec(line) ?? [];
-    // Telephone events with a different clock rate belong to a different codec (RFC 4733 2.1).
-    if (named.has(format))
-      named.set(format, `${name}${name === TELEPHONE_EVENT ? `/${rate}` : ''}`.toLowerCase());
-  }
-  return named;
-}
-
-function findFormat(codecs: ReadonlyMap<string, string>, name: string): string | undefined {
-  return [...codecs].find(([, codec]) => codec === name)?.[0];
-}
+export type CodecName = (typeof CODECS)[number];
 
 const DIRECTION = /^a=(sendrecv|sendonly|recvonly|inactive)$/;
 
@@ -68,26 +40,19 @@ export function withSendRecv(sdp: string): string {
   return sdp.replaceAll(/^a=(?:sendonly|recvonly|inactive)(?=\r?$)/gm, 'a=sendrecv');
 }
 
-/** Turns our last SDP into a sendrecv offer for a party that may have been on hold. */
-export function sendRecvOffer(ours: string): string {
-  const offer = withSendRecv(ours);
-  return offer === ours ? ours : offer.split('\r\n').map(nextVersion).join('\r\n');
-}
-
 /**
  * Keeps only the given formats. Also drops crypto lines offered with plain RTP (RFC 8643); otherwise rtpengine would
  * start encrypting at the next change and the phone would not.
  */
-function keepFormats(section: Section, kept: readonly string[]): string {
-  const { kind, port, protocol, lines } = section;
+function keepFormats(section: Section, kept: readonly string[]): Section {
+  const { protocol, lines } = section;
   const isOfOther = (line: string): boolean => {
-    const format = /^a=(?:rtpmap|fmtp|rtcp-fb):(\d+) /.exec(line)?.[1];
+    const format = formatOfLine(line);
     return format !== undefined && !kept.includes(format);
   };
   const isSecure = protocol.includes('SAVP');
   const isUnused = (line: string): boolean => (isSecure ? isNullCipher(line) : line.startsWith('a=crypto:'));
-  const rest = lines.filter((line) => !isOfOther(line) && !isUnused(line));
-  return [`m=${kind} ${port} ${protocol} ${kept.join(' ')}`, ...rest].join('\r\n');
+  return { ...section, formats: kept, lines: lines.filter((line) => !isOfOther(line) && !isUnused(line)) };
 }
 
 /**
@@ -98,38 +63,33 @@ function isNullCipher(line: string): boolean {
   return /^a=crypto:\d+ +NULL_/.test(line);
 }
 
-function findAudio(description: Description): Section | undefined {
-  return description.media.find(({ kind, port, protocol }) => {
-    return kind === 'audio' && port !== '0' && /^(UDP\/TLS\/)?RTP\/S?AVPF?$/.test(protocol);
-  });
-}
-
 /**
  * Reduces an offer to its first audio stream, with one supported codec and the matching telephone-event format.
  * Deterministic, so a party that joins later gets the codec that was agreed.
  * @throws MEDIA_NO_CODEC if the offer has no supported codec.
  */
 export function withOneCodec(sdp: string): string {
-  const description = parse(sdp);
-  const audio = findAudio(description);
-  const codecs = audio === undefined ? new Map<string, string>() : codecsOf(audio);
-  const format = CODECS.map((codec) => findFormat(codecs, codec.toLowerCase())).find(
-    (one) => one !== undefined,
-  );
-  if (audio === undefined || format === undefined) {
-    const offered = [...codecs.values()].filter((name) => name !== '').join(', ');
+  const codecs = [...codecsOf(findAudio(parse(sdp)))];
+  const [format] = CODECS.flatMap((name) => codecs.find(([, codec]) => nameOf(codec) === name)?.[0] ?? []);
+  if (format === undefined) {
+    const offered = codecs.flatMap(([, codec]) => (codec === '' ? [] : codec)).join(', ');
     throw mediaErrors.MEDIA_NO_CODEC({ offered: offered === '' ? 'no known codec' : offered });
   }
-  return keepCodec(description, audio, format);
+  return editAudio(sdp, (audio) => keepCodec(audio, format));
 }
 
-/** Keeps one codec and its matching telephone-event format. */
-function keepCodec({ session }: Description, audio: Section, format: string): string {
+/**
+ * Keeps one codec and its telephone events, which have the codec's clock rate (RFC 4733 2.1). Some phones list only
+ * 8000 Hz even with Opus. rtpengine would ignore those events, so they are given the codec's rate.
+ */
+function keepCodec(audio: Section, format: string): Section {
   const codecs = codecsOf(audio);
-  const rate = codecs.get(format) === 'opus' ? '48000' : '8000';
-  const keys = findFormat(codecs, `${TELEPHONE_EVENT}/${rate}`);
-  const kept = keys === undefined ? [format] : [format, keys];
-  return `${[...session, keepFormats(audio, kept)].join('\r\n')}\r\n`;
+  const wanted = (codecs.get(format) ?? '').replace(/^[^/]*/, 'telephone-event');
+  const events = [...codecs].filter(([, codec]) => isTelephoneEvent(codec));
+  const matching = events.filter(([, codec]) => codec === wanted);
+  const kept = (matching.length > 0 ? matching : events.slice(0, 1)).map(([type]) => type);
+  const section = keepFormats(audio, [format, ...kept]);
+  return matching.length > 0 ? section : withCodecs(section, new Map(kept.map((type) => [type, wanted])));
 }
 
 /**
@@ -139,23 +99,91 @@ function keepCodec({ session }: Description, audio: Section, format: string): st
  * @returns The SDP unchanged if no codec has been agreed.
  */
 export function withAgreedCodec(sdp: string, localSdp: string | undefined): string {
-  const [description, ours] = [parse(sdp), findAudio(parse(localSdp ?? ''))];
-  const audio = findAudio(description);
-  if (audio === undefined || ours === undefined) return sdp;
-  const known = new Set([...codecsOf(ours).values()].filter(isSpeech));
-  const format = [...codecsOf(audio)].find(([, name]) => known.has(name))?.[0];
-  return format === undefined ? sdp : keepCodec(description, audio, format);
+  const known = new Set([...codecsOf(findAudio(parse(localSdp ?? ''))).values()].filter(isSpeech));
+  const format = [...codecsOf(findAudio(parse(sdp)))].find(([, codec]) => known.has(codec))?.[0];
+  if (format === undefined) return sdp;
+  return editAudio(withOfferedEvents(sdp, localSdp), (audio) => keepCodec(audio, format));
 }
 
-function isSpeech(name: string): boolean {
-  return CODECS.some((codec) => codec.toLowerCase() === name);
+/**
+ * Adds our payload types for telephone events to an answer that has others. Such a party receives with its own type and
+ * should send with ours (RFC 3264 5.1), but many send with their own.
+ * @param localSdp The SDP last sent to the party, if any.
+ */
+export function withOfferedEvents(sdp: string, localSdp: string | undefined): string {
+  const theirs = codecsOf(findAudio(parse(sdp)));
+  const accepted = new Set([...theirs.values()].filter(isTelephoneEvent));
+  const missing = [...codecsOf(findAudio(parse(localSdp ?? '')))].filter(
+    ([format, codec]) => accepted.has(codec) && !theirs.has(format),
+  );
+  return missing.length === 0 ? sdp : editAudio(sdp, (audio) => withCodecs(audio, new Map(missing)));
+}
+
+/** Whether a party has exactly one payload type for telephone events. */
+export function hasOneEventType(sdp: string): boolean {
+  return eventTypesOf(findAudio(parse(sdp))).length === 1;
+}
+
+function eventTypesOf(audio: Section | undefined): readonly string[] {
+  return [...codecsOf(audio)].flatMap(([format, codec]) => (isTelephoneEvent(codec) ? format : []));
+}
+
+function dynamicCodecsOf(sdp: string): readonly (readonly [string, string])[] {
+  return [...codecsOf(findAudio(parse(sdp)))].filter(([format]) => isDynamic(format));
+}
+
+/**
+ * Whether two parties differ in their dynamic payload types, which include those of telephone events.
+ * @param one An SDP that is reduced to one codec, as is `other`.
+ */
+export function needsConversion(one: string, other: string): boolean {
+  return dynamicCodecsOf(one).join() !== dynamicCodecsOf(other).join();
+}
+
+/**
+ * Adds the answer's payload types to an offer, the dynamic ones as PCMA. rtpengine ignores a type whose number was not
+ * offered, but takes its meaning from the answer (docs/developer/media-relay.md, trap X). If only the answer has
+ * telephone events, their type is left as the lowest free one, which rtpengine then assigns to them (trap L).
+ */
+export function withTypesOf(offer: string, answer: string): string {
+  const theirs = findAudio(parse(answer));
+  return editAudio(offer, (audio) => {
+    const [free] = eventTypesOf(audio).length === 0 ? eventTypesOf(theirs) : [];
+    const lower = DYNAMIC_TYPES.filter((type) => Number(type) < Number(free));
+    const missing = [...new Set([...(theirs?.formats ?? []), ...lower])].filter(
+      (format) => format !== free && !audio.formats.includes(format),
+    );
+    const placeholders = new Map(missing.filter(isDynamic).map((format) => [format, 'PCMA/8000']));
+    return withCodecs({ ...audio, formats: [...audio.formats, ...missing] }, placeholders);
+  });
+}
+
+export function withoutEvents(sdp: string): string {
+  return editAudio(sdp, (audio) => {
+    const events = eventTypesOf(audio);
+    return keepFormats(
+      audio,
+      audio.formats.filter((format) => !events.includes(format)),
+    );
+  });
+}
+
+/** Prepares a party's SDP for rtpengine, which gets only the audio stream and no hold. */
+export function forRelay(sdp: string): string {
+  return withSendRecv(editAudio(sdp, (audio) => audio));
+}
+
+function nameOf(codec: string): CodecName | undefined {
+  return CODECS.find((name) => codec.startsWith(`${name.toLowerCase()}/`));
+}
+
+function isSpeech(codec: string): boolean {
+  return nameOf(codec) !== undefined;
 }
 
 /** Returns the first supported codec in an SDP. */
-export function codecOf(sdp: string): (typeof CODECS)[number] | undefined {
-  const audio = findAudio(parse(sdp));
-  const name = audio === undefined ? undefined : [...codecsOf(audio).values()].find(isSpeech);
-  return CODECS.find((codec) => codec.toLowerCase() === name);
+export function codecOf(sdp: string): CodecName | undefined {
+  return nameOf([...codecsOf(findAudio(parse(sdp))).values()].find(isSpeech) ?? '');
 }
 
 /**
@@ -227,8 +255,8 @@ export function isHold(sdp: string): boolean {
 }
 
 /**
- * Makes an answer match its offer: one m-line per offered stream, with port 0 for rejected streams (RFC 3264 6), and
- * the complementary direction.
+ * Makes an answer match its offer: one m-line per offered stream, with port 0 for rejected streams (RFC 3264 6),
+ * the complementary direction, and the clock rate that the party gave its telephone events.
  */
 export function completeAnswer(answer: string, offer: string): string {
   const offered = parse(offer);
@@ -237,13 +265,16 @@ export function completeAnswer(answer: string, offer: string): string {
   const ours = media[0];
   if (ours === undefined || audio === undefined) return answer;
   const direction = answerDirection(offered, audio);
-  const lines = ours.lines.filter((line) => !DIRECTION.test(line));
-  const head = `m=${ours.kind} ${ours.port} ${ours.protocol} ${ours.formats.join(' ')}`;
-  const accepted = [head, ...lines, `a=${direction}`].join('\r\n');
-  const sections = offered.media.map((section) =>
-    section === audio ? accepted : `m=${section.kind} 0 ${section.protocol} ${section.formats.join(' ')}`,
+  const own = codecsOf(ours);
+  const relabelled = [...codecsOf(audio)].filter(
+    ([format, codec]) => isTelephoneEvent(codec) && (own.get(format) ?? codec) !== codec,
   );
-  return `${[...session, ...sections].join('\r\n')}\r\n`;
+  const { lines } = withCodecs(ours, new Map(relabelled));
+  const accepted = { ...ours, lines: [...lines.filter((line) => !DIRECTION.test(line)), `a=${direction}`] };
+  return write(
+    session,
+    ...offered.media.map((section) => (section === audio ? accepted : rejected(section))),
+  );
 }
 
 function answerDirection({ session }: Description, { lines }: Section): string {
@@ -252,15 +283,6 @@ function answerDirection({ session }: Description, { lines }: Section): string {
   if (directions === 'a=sendonly') return 'recvonly';
   if (directions === 'a=recvonly') return 'sendonly';
   return directions === 'a=inactive' ? 'inactive' : 'sendrecv';
-}
-
-/** Returns suite and key, e.g. `AES_CM_128_HMAC_SHA1_80 inline:...`, keyed by crypto tag (RFC 4568 4). */
-function keysOf({ lines }: Section): ReadonlyMap<string, string> {
-  const keys = lines.flatMap((line) => {
-    const [, tag = '', key = ''] = /^a=crypto:(\d+) +(\S+ +\S+)/.exec(line) ?? [];
-    return tag === '' ? [] : [[tag, key] as const];
-  });
-  return new Map(keys);
 }
 
 /**
@@ -292,10 +314,6 @@ export function isSameKey(theirs: string, localSdp: string, now: string): boolea
     .find((suite) => before.some((key) => suiteOf(key) === suite));
   const find = (keys: readonly string[]): string | undefined => keys.find((key) => suiteOf(key) === used);
   return used === undefined || find(before) === find(after);
-}
-
-function suiteOf(key: string): string {
-  return key.split(' ', 1)[0] ?? '';
 }
 
 /**
@@ -330,9 +348,7 @@ export function answerSameMedia(ours: string, before: string, offer: string): st
   const formats = findSameFormats(ownAudio, past, audio);
   const key = audio.protocol.includes('SAVP') ? findSameKey(ownAudio, past, audio) : '';
   if (formats === undefined || key === undefined) return undefined;
-  const lines = ownAudio.lines.filter((line) => !line.startsWith('a=crypto:'));
-  const section = keepFormats({ ...ownAudio, lines: key === '' ? lines : [...lines, key] }, formats);
-  return completeAnswer([...own.session.map(nextVersion), section].join('\r\n'), offer);
+  return completeAnswer(write(own.session, keepFormats(withCrypto(ownAudio, key), formats)), offer);
 }
 
 /** Returns the address and port at which an SDP's author receives audio; undefined if it has no audio stream. */
@@ -355,21 +371,19 @@ function findAudioWithEndpoint(sdp: string): (Section & { readonly endpoint: str
 
 /**
  * Returns the payload types of the current codec and its telephone events; undefined if the party no longer offers all
- * of them.
+ * of them, or offers telephone events that have not been agreed under that payload type.
  */
 function findSameFormats(ours: Section, before: Section, offered: Section): readonly string[] | undefined {
   const [own, now] = [codecsOf(ours), codecsOf(offered)];
   const agreed = [...codecsOf(before)].filter(([format, name]) => own.get(format) === name);
-  const spoken = agreed.find(([, name]) => !name.startsWith(TELEPHONE_EVENT))?.[1];
-  const kept = agreed.filter(([, name]) => name === spoken || name.startsWith(TELEPHONE_EVENT));
+  const spoken = [...codecsOf(before).values()].find(
+    (name) => isSpeech(name) && [...own.values()].includes(name),
+  );
+  const kept = agreed.filter(([, name]) => name === spoken || isTelephoneEvent(name));
+  const names = kept.map(([, name]) => name);
   const isOffered = kept.every(([format, name]) => now.get(format) === name);
-  return spoken !== undefined && isOffered ? kept.map(([format]) => format) : undefined;
-}
-
-/** Increments the version in an `o=` line, as required for a changed SDP (RFC 3264 8). */
-function nextVersion(line: string): string {
-  const [, head = '', version = '', rest = ''] = /^(o=\S+ \S+ )(\d{1,15})( .*)$/.exec(line) ?? [];
-  return head === '' ? line : `${head}${String(Number(version) + 1)}${rest}`;
+  const hasNewEvents = [...now.values()].some(isTelephoneEvent) && !names.some(isTelephoneEvent);
+  return names.some(isSpeech) && isOffered && !hasNewEvents ? kept.map(([format]) => format) : undefined;
 }
 
 /** Whether two local SDPs have different audio ports. */

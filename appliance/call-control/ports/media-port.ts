@@ -52,7 +52,7 @@ export interface LegQuality {
 export type MediaStatistics = Readonly<Record<string, LegStatistics>>;
 
 export type MediaEvent =
-  /** A DTMF digit (RFC 4733), reported once when it ends. */
+  /** A DTMF digit (RFC 4733 or in-band), reported once when it ends. */
   | { readonly kind: 'dtmf'; readonly leg: MediaLeg; readonly key: string; readonly durationMs: number }
   /** rtpengine no longer has this call: the media timed out, or rtpengine restarted without it. */
   | { readonly kind: 'lost'; readonly mediaCallId: string }
@@ -71,6 +71,8 @@ export interface JoinedLeg {
   readonly leg: MediaLeg;
   /** The leg's SDP, reduced to the one codec that it uses. */
   readonly sdp: string;
+  /** Makes `playDtmf` possible between the two parties, at the cost of transcoding their audio. */
+  readonly isConverted?: boolean;
   /**
    * Receives rtpengine's new offer for this leg, which is sent to the leg only if the SRTP key has changed.
    * @returns The leg's SDP.
@@ -136,7 +138,7 @@ export interface MediaPort {
   offerFrom(leg: MediaLeg, sdp: string, branch: string, profile: MediaProfile): Promise<string>;
   /**
    * Bridges `leg` with a party that has answered an offer from `offerFrom`.
-   * @param offered The last offer of `leg`.
+   * @param offered The SDP that was passed to `offerFrom`.
    * @param other The new peer; its tag is the branch of the offer.
    * @param answer The new peer's answer.
    * @param former The previous peer, which is disconnected.
@@ -162,6 +164,11 @@ export interface MediaPort {
    * @param others Legs whose media is blocked meanwhile; may include `leg`.
    */
   play(leg: MediaLeg, others: readonly MediaLeg[], options: PlayOptions): Promise<Playing>;
+  /**
+   * Inserts a DTMF digit into the audio that `leg` sends, in the form that its peer has negotiated. Unlike the other
+   * methods it is not idempotent. The digit is also reported as a `dtmf` event of `leg`.
+   */
+  playDtmf(leg: MediaLeg, key: string, durationMs: number): Promise<void>;
   /** Stops playback and unblocks `others`. */
   stopPlaying(leg: MediaLeg, others: readonly MediaLeg[]): Promise<void>;
   /**

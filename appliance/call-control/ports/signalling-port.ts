@@ -1,7 +1,7 @@
 /**
  * The interface between call control and SIP. A *leg* is a dialog, or an INVITE that may become one, identified by an
  * ID that call control assigns. Methods do not block on the network or throw on network errors; outcomes are reported
- * to the listener.
+ * to the listener. Every SDP that is sent gets its dialog's origin and version (RFC 3264 8).
  */
 
 /** Media that the callee sends before answering, such as ringback or an announcement (RFC 3960). */
@@ -137,8 +137,13 @@ export type LegEvent =
    * @property number Empty if withheld.
    */
   | { readonly kind: 'identity'; readonly legId: string; readonly number: string }
-  /** A DTMF digit sent by INFO (application/dtmf-relay). rtpengine reports digits sent in RTP. */
-  | { readonly kind: 'key'; readonly legId: string; readonly key: string }
+  /** A DTMF digit sent by INFO (application/dtmf-relay or application/dtmf). rtpengine reports digits sent in RTP. */
+  | {
+      readonly kind: 'key';
+      readonly legId: string;
+      readonly key: string;
+      readonly durationMs?: number | undefined;
+    }
   /**
    * The leg was hung up, cancelled or abandoned by the engine.
    * @property cause The `Reason` text, for the CDR.
@@ -349,6 +354,8 @@ export interface SignallingPort {
    * @throws SIGNALLING_REFUSED or SIGNALLING_GONE if there is no response.
    */
   sendIdentity(legId: string, identity: Identity): Promise<number>;
+  /** Sends a DTMF digit by INFO (application/dtmf-relay). */
+  sendDtmf(legId: string, key: string, durationMs: number): void;
   /** Sends a NOTIFY with the progress of a transfer. */
   notifyReferral(legId: string, status: number): void;
   /** Sends a NOTIFY on a subscription. Does nothing if the subscription is not active. */

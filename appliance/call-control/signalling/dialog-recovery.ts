@@ -106,6 +106,7 @@ export class DialogRecovery {
     await adoptDialogs(this.#srf, TAG, wanted, isOurs, (found) => {
       const { dialog, state, isComing, payload } = found;
       if (isComing) {
+        if (dialog.local.sdp !== '') this.#legs.earlyAnswers.set(dialog.sip.callId, dialog.local.sdp);
         // Do not send a BYE, which would disconnect a caller who has not been answered yet.
         this.#srf.removeDialog(dialog);
         return;

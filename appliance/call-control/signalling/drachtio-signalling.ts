@@ -29,7 +29,7 @@ import { LegTable } from './leg-table.js';
 import { OutOfDialogRequests } from './out-of-dialog.js';
 import { OutgoingLeg } from './outgoing-leg.js';
 import { findAssertedNumber } from './sip-message.js';
-import { hostOfUri, sdpIn } from './sip-values.js';
+import { hostOfUri } from './sip-values.js';
 import { newSrf, type SrfApi, type SrfRequest, type SrfResponse } from './srf-types.js';
 import { Subscriptions } from './subscriptions.js';
 
@@ -168,16 +168,14 @@ export class DrachtioSignalling implements SignallingPort {
         onNoResponse: () => {
           if (isOurs()) this.#legs.emit({ kind: 'noResponse', legId });
         },
-        onAnswered: (dialog, earlySdp) => {
+        onAnswered: (dialog, sdp) => {
           delete leg.outgoing;
           if (!isOurs()) {
             this.#inDialog.destroy(dialog);
             return;
           }
           this.#inDialog.registerDialog(leg, dialog);
-          // Some parties send their SDP only in a provisional response.
-          const sdp = sdpIn(dialog.remote.sdp);
-          if (isOurs()) this.#legs.emit({ kind: 'answered', legId, sdp: sdp === '' ? earlySdp : sdp });
+          if (isOurs()) this.#legs.emit({ kind: 'answered', legId, sdp });
           const number = dialog.res && findAssertedNumber(dialog.res);
           if (number !== undefined && isOurs()) this.#legs.emit({ kind: 'identity', legId, number });
         },
@@ -245,6 +243,10 @@ export class DrachtioSignalling implements SignallingPort {
 
   sendIdentity(legId: string, identity: Identity): Promise<number> {
     return this.#inDialog.sendIdentity(legId, identity);
+  }
+
+  sendDtmf(legId: string, key: string, durationMs: number): void {
+    this.#inDialog.sendDtmf(legId, key, durationMs);
   }
 
   notifyReferral(legId: string, status: number): void {

@@ -2,13 +2,22 @@
 import { isOperatingError } from '../../../cluster/base/errors.js';
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
+import { asLaterOffer } from '../media/sdp-dialog.js';
 import type { Identity, Referral } from '../ports/signalling-port.js';
 import { storePayload, whileConnected } from './adopted-dialog.js';
 import { answerOnce } from './answer-challenge.js';
 import { signallingErrors } from './errors.js';
-import type { Leg, LegTable } from './leg-table.js';
+import { stampSdp, type Leg, type LegTable } from './leg-table.js';
 import { findAssertedNumber, header, logForbidden } from './sip-message.js';
-import { asUser, displayName, dtmfDigitOfInfo, replacedBy, sdpIn, userOf } from './sip-values.js';
+import {
+  asUser,
+  displayName,
+  dtmfDigitOfInfo,
+  dtmfDurationMsOfInfo,
+  replacedBy,
+  sdpIn,
+  userOf,
+} from './sip-values.js';
 import type { SrfApi, SrfDialog, SrfRequest, SrfResponse } from './srf-types.js';
 
 type RequestHandler = (request: SrfRequest, response: SrfResponse) => void;
@@ -125,7 +134,8 @@ export class InDialogRequests {
       this.#options.guarded((request, response) => {
         response.send(200, undefined, {});
         const key = dtmfDigitOfInfo(request.body);
-        if (key !== undefined) this.#legs.emit({ kind: 'key', legId, key });
+        const durationMs = dtmfDurationMsOfInfo(request.body);
+        if (key !== undefined) this.#legs.emit({ kind: 'key', legId, key, durationMs });
       }, legId),
     );
     // A BYE read together with the message that created the dialog was emitted before the listeners were attached.
@@ -141,9 +151,10 @@ export class InDialogRequests {
     const { body, method } = request;
     const headers = { Contact: dialog.local.contact };
     const accept = (sdp: string): void => {
+      dialog.local.sdp = stampSdp(leg, sdp);
       response.send(200, undefined, {
         headers: { ...headers, 'Content-Type': 'application/sdp' },
-        body: sdp,
+        body: dialog.local.sdp,
       });
     };
     if (body === undefined || body === '') {
@@ -172,7 +183,6 @@ export class InDialogRequests {
           response.send(answer.status, undefined, {});
           return;
         }
-        dialog.local.sdp = answer.sdp;
         accept(answer.sdp);
       },
       (error: unknown) => {
@@ -217,10 +227,12 @@ export class InDialogRequests {
   }
 
   async #renegotiate(legId: string, newSdp: string | undefined): Promise<string> {
-    const dialog = this.#legs.get(legId)?.dialog;
-    if (dialog?.connected !== true) throw signallingErrors.SIGNALLING_GONE({ leg: legId });
-    const sdp = newSdp ?? dialog.local.sdp;
-    const headers = { Contact: dialog.local.contact, ...this.#legs.get(legId)?.identity };
+    const leg = this.#legs.get(legId);
+    const dialog = leg?.dialog;
+    if (leg === undefined || dialog?.connected !== true)
+      throw signallingErrors.SIGNALLING_GONE({ leg: legId });
+    const sdp = stampSdp(leg, asLaterOffer(newSdp ?? dialog.local.sdp, dialog.local.sdp));
+    const headers = { Contact: dialog.local.contact, ...leg.identity };
     // Avoid `modify()`, which never sends another re-INVITE after one was rejected (5.0.29).
     const { status, body = '' } = await this.#requestWithin(legId, dialog, {
       method: 'INVITE',
@@ -287,6 +299,20 @@ export class InDialogRequests {
       isOver.abort();
       late.catch(() => undefined);
     }
+  }
+
+  sendDtmf(legId: string, key: string, durationMs: number): void {
+    const dialog = this.#legs.get(legId)?.dialog;
+    if (dialog?.connected !== true) return;
+    const headers = { 'Content-Type': 'application/dtmf-relay' };
+    const body = `Signal=${key}\r\nDuration=${String(durationMs)}\r\n`;
+    this.#requestWithin(legId, dialog, { method: 'INFO', headers, body })
+      .then(({ status }) => {
+        if (status >= 300) throw signallingErrors.SIGNALLING_REFUSED({ leg: legId, status });
+      })
+      .catch((error: unknown) => {
+        this.#options.log.warn({ err: error, leg: legId }, 'failed to send a DTMF digit by INFO');
+      });
   }
 
   notifyReferral(legId: string, status: number): void {

@@ -6,7 +6,7 @@ import type { Log } from '../../../cluster/base/log.js';
 import type { EarlyMedia, SignallingListener } from '../ports/signalling-port.js';
 import { isConnected, reportServing, sendElsewhere, whileConnected } from './adopted-dialog.js';
 import type { InDialogRequests } from './in-dialog.js';
-import type { Incoming, Leg, LegTable } from './leg-table.js';
+import { stampSdp, type Incoming, type Leg, type LegTable } from './leg-table.js';
 import { CAPABILITY_HEADERS } from './outgoing-leg.js';
 import { header, logForbidden, SDP_CONTENT_TYPE, sourceOf } from './sip-message.js';
 import {
@@ -41,6 +41,7 @@ const ACK_TIMEOUT_MS = 32_000;
 const REDELIVERY_TIMEOUT_MS = 3000;
 /** A quarter of the engine's fallback timeout (firmware-config/render/sip-fallback.ts). */
 const SERVING_INTERVAL_MS = 500;
+const UPDATE_RETRY_SECONDS = '2';
 
 /** Returns the host of `host:port`; an IPv6 address is given in brackets. */
 function hostOf(hostPort: string): string {
@@ -108,7 +109,7 @@ export class IncomingLegs {
     if (early === undefined) response.send(180, undefined, {});
     else {
       const headers = { 'Content-Type': 'application/sdp' };
-      response.send(early.status, undefined, { headers, body: early.sdp });
+      response.send(early.status, undefined, { headers, body: this.#stamp(leg, leg.incoming, early.sdp) });
     }
     // Each provisional response cancels the engine's fallback timer, so arm it again.
     if (leg.serving !== undefined) this.keepServing(legId);
@@ -134,7 +135,7 @@ export class IncomingLegs {
     const { incoming } = leg;
     try {
       const answered = this.#srf.createUAS(incoming.request, incoming.response, {
-        localSdp: sdp,
+        localSdp: this.#stamp(leg, incoming, sdp),
         headers: CAPABILITY_HEADERS,
       });
       const dialog = await whileConnected(this.#srf, answered);
@@ -309,8 +310,38 @@ export class IncomingLegs {
     else this.#refusals.set(request.get('Call-ID'), refusal);
   }
 
+  #stamp(leg: Leg, { request }: Incoming, sdp: string): string {
+    const sipCallId = request.get('Call-ID');
+    leg.sentSdp ??= this.#legs.earlyAnswers.get(sipCallId);
+    this.#legs.earlyAnswers.delete(sipCallId);
+    return stampSdp(leg, sdp);
+  }
+
+  /** Responds to the UPDATE of a caller who has not been answered yet (RFC 3311 5.2). */
+  async #onEarlyUpdate(leg: Leg, { body = '' }: SrfRequest, response: SrfResponse): Promise<void> {
+    const { listener } = this.#legs;
+    const offer = sdpIn(body);
+    if (offer === '') response.send(200, undefined, {});
+    // The offer in the INVITE has no answer yet.
+    else if (leg.sentSdp === undefined || listener === undefined)
+      response.send(500, undefined, { headers: { 'Retry-After': UPDATE_RETRY_SECONDS } });
+    else {
+      const answer = await listener.onRenegotiation(leg.legId, offer, leg.sentSdp);
+      if ('status' in answer) response.send(answer.status, undefined, {});
+      else {
+        const sdp = stampSdp(leg, answer.sdp);
+        response.send(200, undefined, { headers: { 'Content-Type': SDP_CONTENT_TYPE }, body: sdp });
+      }
+    }
+  }
+
   #trackIncoming(leg: Leg, request: SrfRequest, response: SrfResponse): void {
     leg.incoming = { request, response };
+    request.on('update', (update: SrfRequest, toUpdate: SrfResponse) => {
+      this.#onEarlyUpdate(leg, update, toUpdate).catch((error: unknown) => {
+        this.#options.log.error({ err: error, leg: leg.legId }, 'failed to answer an early UPDATE');
+      });
+    });
     request.on('cancel', (cancel: SrfMessage) => {
       if (leg.incoming === undefined) return;
       delete leg.incoming;

@@ -1,6 +1,7 @@
 /** The legs of this process, keyed by leg ID, and the delivery of their events to call control. */
 import type { Timer } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
+import { withOrigin } from '../media/sdp-dialog.js';
 import type { LegEvent, SignallingListener } from '../ports/signalling-port.js';
 import type { OutgoingLeg } from './outgoing-leg.js';
 import type { Headers, SrfDialog, SrfRequest, SrfResponse } from './srf-types.js';
@@ -22,6 +23,10 @@ export interface Leg {
   onBack?: () => void;
   outgoing?: OutgoingLeg;
   dialog?: SrfDialog;
+  /**
+   * The last SDP that this process sent. Unlike the dialog's local SDP, it may be a rejected offer or an early answer.
+   */
+  sentSdp?: string | undefined;
   /** The Event header for NOTIFYs about the leg's last REFER. */
   referral?: string;
   /** The P-Asserted-Identity header for our re-INVITEs, once the party at the other end has changed. */
@@ -30,9 +35,20 @@ export interface Leg {
   negotiation?: Promise<unknown>;
 }
 
+/**
+ * Returns the SDP to send next on a leg, with the dialog's origin. The engine replicates the dialog's local SDP, so the
+ * origin also continues after a takeover.
+ */
+export function stampSdp(leg: Leg, sdp: string): string {
+  leg.sentSdp = withOrigin(sdp, leg.sentSdp ?? leg.dialog?.local.sdp);
+  return leg.sentSdp;
+}
+
 export class LegTable {
   readonly #legs = new Map<string, Leg>();
   readonly #log: Log;
+  /** The early answers that a previous process sent, keyed by the Call-ID of the INVITE that will be redelivered. */
+  readonly earlyAnswers = new Map<string, string>();
   /** The receiver of leg events; undefined until signalling has started. */
   listener: SignallingListener | undefined;
 

@@ -6,6 +6,7 @@ import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { OutgoingCall, EarlyMedia, Redirect } from '../ports/signalling-port.js';
 import { EngineGone, whileConnected } from './adopted-dialog.js';
 import { answerOnce } from './answer-challenge.js';
+import { EarlyDialogs } from './early-dialogs.js';
 import { asUser, displayName, redirectsIn, sdpIn } from './sip-values.js';
 import type { SrfApi, SrfDialog, SrfRequest, SrfResponse } from './srf-types.js';
 
@@ -19,9 +20,9 @@ export interface OutgoingLegEvents {
   onNoResponse(): void;
   /**
    * A device has answered.
-   * @param earlySdp The SDP of its early media, if any.
+   * @param sdp Its current media, which may come from a provisional response or an UPDATE.
    */
-  onAnswered(dialog: SrfDialog, earlySdp: string): void;
+  onAnswered(dialog: SrfDialog, sdp: string): void;
   /**
    * All devices have failed.
    * @param redirects The targets to which a device redirected the call.
@@ -56,7 +57,7 @@ const BUSY_RETRY_MS = 500;
 
 /** Some phones offer attended transfer only if the peer advertises support for it. */
 export const CAPABILITY_HEADERS = {
-  Allow: 'INVITE, ACK, CANCEL, BYE, OPTIONS, INFO, UPDATE, REFER, NOTIFY',
+  Allow: 'INVITE, ACK, CANCEL, BYE, OPTIONS, INFO, UPDATE, PRACK, REFER, NOTIFY',
   Supported: 'replaces',
 } as const;
 const ELSEWHERE = 'SIP;cause=200;text="Call completed elsewhere"';
@@ -93,6 +94,7 @@ export class OutgoingLeg {
   readonly #rung = new Set<string>();
   /** The SDP received as early media. */
   #earlySdp = '';
+  readonly #earlyDialogs: EarlyDialogs;
   #isOver = false;
   /** Whether the SIP engine crashed while this leg was ringing. */
   #isEngineLost = false;
@@ -102,6 +104,7 @@ export class OutgoingLeg {
     this.#srf = srf;
     this.#call = call;
     this.#events = events;
+    this.#earlyDialogs = new EarlyDialogs(call.sdp);
     this.#devicesLeft = call.devices.length;
     this.#oldInviteUntilMs = call.oldInviteUntilMs ?? -Infinity;
     this.#clock = clock;
@@ -199,6 +202,8 @@ export class OutgoingLeg {
       ...(credentials === undefined ? {} : { auth: answerOnce(credentials) }),
       headers: {
         ...CAPABILITY_HEADERS,
+        // drachtio-srf acknowledges reliable provisional responses (RFC 3262).
+        Supported: `${CAPABILITY_HEADERS.Supported}, 100rel`,
         ...headers,
         ...(localAddress === undefined ? {} : { 'X-Send-From': localAddress }),
       },
@@ -211,18 +216,21 @@ export class OutgoingLeg {
         if (this.#isOver || isGivenUp) cancelRequest(request);
         else this.#pending.add(request);
       },
-      cbProvisional: ({ status, body = '' }: SrfResponse): void => {
+      cbProvisional: (provisional: SrfResponse): void => {
+        const { status } = provisional;
         hasResponded = true;
         this.#noResponseTimer.cancel();
         if (this.#isOver || isGivenUp || status <= 100) return;
         this.#rung.add(uri);
-        const sdp = sdpIn(body);
-        if (sdp === '') {
-          this.#events.onRinging();
-          return;
-        }
-        if (sdp !== this.#earlySdp) this.#events.onRinging({ status, sdp });
-        this.#earlySdp = sdp;
+        // Replace drachtio-srf's listener, which answers every UPDATE with our first offer (5.0.29).
+        provisional.req
+          ?.removeAllListeners('update')
+          .on('update', (update: SrfRequest, response: SrfResponse) => {
+            this.#onEarlyMedia(183, this.#earlyDialogs.onUpdate(update, response));
+          });
+        const sdp = this.#earlyDialogs.onProvisional(provisional);
+        if (sdp === '') this.#events.onRinging();
+        else this.#onEarlyMedia(status, sdp);
       },
     };
     // A crashed engine never reports the outcome, so the call would wait indefinitely.
@@ -253,6 +261,12 @@ export class OutgoingLeg {
     }
   }
 
+  #onEarlyMedia(status: number, sdp: string): void {
+    if (this.#isOver || sdp === '' || sdp === this.#earlySdp) return;
+    this.#earlySdp = sdp;
+    this.#events.onRinging({ status, sdp });
+  }
+
   #answered(dialog: SrfDialog): void {
     // The answer crossed our CANCEL, or another device answered first.
     if (this.#isOver) {
@@ -260,7 +274,13 @@ export class OutgoingLeg {
       return;
     }
     this.cancel(true);
-    this.#events.onAnswered(dialog, this.#earlySdp);
+    const { localSdp, remoteSdp } = this.#earlyDialogs.onResponse(
+      dialog.sip.remoteTag,
+      sdpIn(dialog.remote.sdp),
+    );
+    dialog.local.sdp = localSdp;
+    // Some parties send their SDP only in a provisional response, even under another tag.
+    this.#events.onAnswered(dialog, remoteSdp === '' ? this.#earlySdp : remoteSdp);
   }
 
   #deviceFailed(status: number): void {

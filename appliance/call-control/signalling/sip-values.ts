@@ -224,6 +224,11 @@ export function dtmfDigitOfInfo(body: string | undefined): string | undefined {
   return key !== undefined && DTMF_DIGITS.includes(key) ? key : undefined;
 }
 
+/** Returns the duration in an INFO body of type application/dtmf-relay. */
+export function dtmfDurationMsOfInfo(body: string | undefined): number | undefined {
+  return numberOf(/^\s*duration\s*=\s*(\d+)/im.exec((body ?? '').slice(0, 200))?.[1]);
+}
+
 /** Sanitises a display name by removing quotes and control characters. */
 export function displayName(name: string): string {
   return name.replaceAll(/["\\\p{Cc}]/gu, '').slice(0, 64);

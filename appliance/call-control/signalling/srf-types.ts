@@ -34,6 +34,8 @@ export interface SrfRequest extends SrfMessage, EventEmitter {
 }
 
 export interface SrfResponse extends SrfMessage, EventEmitter {
+  /** The request that it answers. */
+  readonly req?: SrfRequest;
   readonly finalResponseSent: boolean;
   readonly reason: string;
   send(

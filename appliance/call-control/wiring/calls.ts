@@ -8,6 +8,7 @@ import { Admission } from '../inbound/admission.js';
 import { DelayedOffers } from '../inbound/delayed-offers.js';
 import { InboundHandler } from '../inbound/inbound-handler.js';
 import { OverloadControl } from '../inbound/overload-control.js';
+import { RejectedEmergencies } from '../inbound/rejected-emergencies.js';
 import { CallPickup } from '../transfers/call-pickup.js';
 import { CarrierRedirects } from '../transfers/carrier-redirects.js';
 import { ReferHandler } from '../transfers/refer-handler.js';
@@ -69,6 +70,7 @@ export function wireInbound(
     | 'dialPlan'
     | 'lines'
     | 'trunkSelector'
+    | 'callbacks'
     | 'callbackCalls'
     | 'tests'
     | 'partner'
@@ -76,7 +78,7 @@ export function wireInbound(
     | 'transfers'
     | 'phones'
   >,
-): Pick<Parts, 'load' | 'admission' | 'inbound' | 'refer' | 'redirects' | 'pickup'> {
+): Pick<Parts, 'load' | 'admission' | 'rejectedEmergencies' | 'inbound' | 'refer' | 'redirects' | 'pickup'> {
   const {
     calls,
     legs,
@@ -126,7 +128,9 @@ export function wireInbound(
     log,
   });
   const pickup = new CallPickup({ telephony, calls, legs, seats, partner, media, signalling, clock, log });
+  const rejectedEmergencies = new RejectedEmergencies({ callbacks: parts.callbacks, clock, log });
   const inbound = new InboundHandler({
+    rejectedEmergencies,
     pickup,
     node,
     serviceAddresses,
@@ -157,7 +161,7 @@ export function wireInbound(
     applyPlan: inbound.applyPlan.bind(inbound),
   });
   const redirects = new CarrierRedirects({ telephony, dialPlan, log });
-  return { load, admission, inbound, refer, redirects, pickup };
+  return { load, admission, rejectedEmergencies, inbound, refer, redirects, pickup };
 }
 
 function collectServices(parts: Parts): CallServices {

@@ -1,12 +1,23 @@
 /** Connects the parts to the events of calls and of the SIP adapter. */
-import { sendRecvOffer } from '../media/sdp.js';
+import { withSendRecv } from '../media/sdp.js';
 import type { SignallingListener } from '../ports/signalling-port.js';
 import type { CallControlOptions, Parts } from './parts.js';
 
 /** Listeners run in the order in which they are added here, and that order is behaviour. Features add theirs later. */
 export function subscribeToCallEvents(
   { liveRecords, observer }: CallControlOptions,
-  parts: Pick<Parts, 'events' | 'blf' | 'callbacks' | 'legs' | 'queue' | 'recovery' | 'seats' | 'triggers'>,
+  parts: Pick<
+    Parts,
+    | 'events'
+    | 'blf'
+    | 'callbacks'
+    | 'legs'
+    | 'queue'
+    | 'recovery'
+    | 'rejectedEmergencies'
+    | 'seats'
+    | 'triggers'
+  >,
 ): object {
   const { events, blf, callbacks, legs, queue, recovery, seats, triggers } = parts;
   // Publish ended calls too; otherwise the partner would treat the call as active until it is closed.
@@ -68,6 +79,9 @@ export function subscribeToCallEvents(
   events.on('ended', ({ call }) => {
     callbacks.callClosed(call);
   });
+  events.on('ended', ({ call, reason }) => {
+    parts.rejectedEmergencies.onEnded(call, reason);
+  });
   return {};
 }
 
@@ -88,7 +102,7 @@ export function createSignallingListener({
     onLeg: legs.onLeg.bind(legs),
     onRenegotiation: legs.onRenegotiation.bind(legs),
     credentialsFor: legs.credentialsFor.bind(legs),
-    onOfferAsked: sendRecvOffer,
+    onOfferAsked: withSendRecv,
     onReferral: refer.onReferral.bind(refer),
     onRegister: phones.onRegister.bind(phones),
     onSubscribe: phones.onSubscribe.bind(phones),

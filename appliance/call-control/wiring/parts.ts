@@ -28,6 +28,7 @@ import type { OverloadControl } from '../inbound/overload-control.js';
 import type { MediaPort } from '../ports/media-port.js';
 import type { Credentials, SignallingPort } from '../ports/signalling-port.js';
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
+import type { RejectedEmergencies } from '../inbound/rejected-emergencies.js';
 import type { CallRecording, RecorderAccess } from '../recording/call-recording.js';
 import type { Partner, PartnerLink, PartnerOptions } from '../replication/partner-sync.js';
 import type { DestinationResolver, ServiceAddresses } from '../routing/destination-resolver.js';
@@ -112,6 +113,7 @@ export interface Parts {
   readonly redirects: CarrierRedirects;
   readonly refer: ReferHandler;
   readonly registrar: TrunkRegistrar;
+  readonly rejectedEmergencies: RejectedEmergencies;
   readonly seats: SeatRegistry;
   readonly tests: TestCalls;
   readonly transfers: AttendedTransfers;

@@ -17,6 +17,7 @@ export const noopSignalling: SignallingPort = {
   end: () => undefined,
   renegotiate: () => Promise.resolve(''),
   sendIdentity: () => Promise.resolve(200),
+  sendDtmf: () => undefined,
   probeDialog: () => undefined,
   notifyReferral: () => undefined,
   addressOf: () => undefined,

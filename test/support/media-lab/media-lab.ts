@@ -33,14 +33,14 @@ const GREETING_HZ = 3200;
 const NET_DELAY_MS = 10;
 /** Most phones answer a re-INVITE immediately, but some are slow. */
 const ANSWER_MS = [5, 10, 20, 40, 300] as const;
-const RECONNECT_MS = 2000;
+export const RECONNECT_MS = 2000;
 /** Long enough for one DTMF digit and two audio samples. */
 const WAIT_MS = 500;
 
 /** Prompt lengths in frames. A caller hears music on hold about a second after the greeting starts. */
 const FRAMES = { music: 250, greeting: 30 } as const;
 
-function writeTone(path: string, hz: number, frames: number): string {
+export function writeTone(path: string, hz: number, frames: number): string {
   const frame = [...toneFrame(hz, 'PCMA')].map(decodeALaw);
   const samples = Int16Array.from(
     { length: frame.length * frames },
@@ -51,7 +51,7 @@ function writeTone(path: string, hz: number, frames: number): string {
 }
 
 /** A clock whose timers can all be cancelled, because calls set timers that would outlive the test by minutes. */
-class LabClock extends RealClock {
+export class LabClock extends RealClock {
   readonly #timers = new Set<Timer>();
   #isOver = false;
 

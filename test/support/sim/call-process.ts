@@ -73,6 +73,7 @@ function mediaOf({ clock, relay, onJoined }: CallProcessOptions, open: Set<strin
     adopt: (mediaCallId) => {
       open.add(mediaCallId);
     },
+    playDtmf: () => Promise.resolve(),
     unblock: () => soon(undefined),
     persistCall: () => soon(undefined),
     takeOver: () => soon(undefined),

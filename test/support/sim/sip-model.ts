@@ -514,6 +514,10 @@ export class SignallingModel implements SignallingPort {
     // Phone restarts are not modelled.
   }
 
+  sendDtmf(): void {
+    // DTMF is not modelled.
+  }
+
   notifyReferral(): void {
     // Transfers are not modelled.
   }

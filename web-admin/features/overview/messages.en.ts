@@ -130,6 +130,9 @@ export const en: Record<keyof typeof zh, string> = {
     'Call control on node {node} cannot reach its recorder; calls are not being recorded',
   'alarm.calls.recorderUnreachable.next':
     'Calls continue. Check the wardline-recorder service on that node, or drain the node.',
+  'alarm.calls.emergencyRejected': 'Node {node} had to reject an emergency call in the last hour',
+  'alarm.calls.emergencyRejected.next':
+    'Make sure that the caller has been reached. A callback is queued if the call came from a trunk with a number that can be dialled. Find the call in the call history, and its cause in the call control log.',
   'alarm.calls.notRecorded': 'Calls on node {node} should be recorded, but no audio is being stored',
   'alarm.calls.notRecorded.next':
     'Calls continue. Check the other recorder alarms, the free disk space and the rtpengine log on that node.',

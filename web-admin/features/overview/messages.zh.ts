@@ -110,6 +110,9 @@ export const zh = {
   'alarm.calls.recorderUnreachable': '节点 {node} 的呼叫控制无法连接录音服务，通话未被录音',
   'alarm.calls.recorderUnreachable.next':
     '通话不受影响。请检查该节点的 wardline-recorder 服务，或排空该节点。',
+  'alarm.calls.emergencyRejected': '节点 {node} 在最近一小时内拒绝了急救来电',
+  'alarm.calls.emergencyRejected.next':
+    '请确认已联系上来电者。若呼叫来自中继且号码可以拨打，系统已自动安排回拨。请在通话记录中查找该呼叫，并在呼叫控制日志中查看原因。',
   'alarm.calls.notRecorded': '节点 {node} 上有通话应当录音，但未保存任何音频',
   'alarm.calls.notRecorded.next': '通话不受影响。请检查该节点的其他录音告警、磁盘剩余空间和 rtpengine 日志。',
   'alarm.calls.noticeFailed': '节点 {node} 无法播放录音提示，相关通话未被录音',

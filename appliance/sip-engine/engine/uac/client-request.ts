@@ -45,6 +45,8 @@ export class ClientRequest {
   /** The early dialogs created by provisional responses, and the last RSeq of each, keyed by remote tag. */
   readonly early = new Map<string, Dialog>();
   readonly lastRSeq = new Map<string, number>();
+  /** The reliable provisional responses that the application has not acknowledged yet, oldest first. */
+  readonly awaitingPrack: { readonly rseq: number; readonly tag: string }[] = [];
   /** The dialog confirmed by the first 2xx. */
   answered: Dialog | undefined;
   isCancelled = false;

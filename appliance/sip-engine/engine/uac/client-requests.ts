@@ -173,7 +173,8 @@ export class ClientRequests {
   sendInDialog(application: EngineApplication, command: SipInDialogCommand): void {
     const message = parseApplicationMessage(command.text);
     const ids = this.#ids(application, command.id);
-    const dialog = this.#context.dialogs.findById(command.dialogId);
+    const named = this.#context.dialogs.findById(command.dialogId);
+    const dialog = named && message.method === 'PRACK' ? this.#findFork(named, message) : named;
     if (message.method === 'ACK') {
       this.#acks.send(application, ids, dialog, message);
       return;
@@ -297,6 +298,15 @@ export class ClientRequests {
   #findPending(dialog: Dialog): ClientRequest | undefined {
     if (dialog.state !== 'early' || dialog.role !== 'uac') return undefined;
     return [...this.#byId.values()].find((request) => request.early.get(dialog.remoteTag) === dialog);
+  }
+
+  /** Finds the early dialog whose response a PRACK acknowledges. The dialogs of a forked INVITE share one ID. */
+  #findFork(named: Dialog, prack: ApplicationMessage): Dialog {
+    const request = this.#findPending(named);
+    const rseq = Number.parseInt(findApplicationHeader(prack, 'RAck') ?? '', 10);
+    const index = request?.awaitingPrack.findIndex((one) => one.rseq === rseq) ?? -1;
+    const [response] = index < 0 ? [] : (request?.awaitingPrack.splice(index, 1) ?? []);
+    return (response && request?.early.get(response.tag)) ?? named;
   }
 
   #ids(application: EngineApplication, requestId: string): AnswerIds {

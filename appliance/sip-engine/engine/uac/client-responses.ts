@@ -161,6 +161,7 @@ export class ClientResponses {
     const last = request.lastRSeq.get(tag);
     if (last !== undefined && rseq !== last + 1) return false;
     request.lastRSeq.set(tag, rseq);
+    request.awaitingPrack.push({ rseq, tag });
     return true;
   }
 

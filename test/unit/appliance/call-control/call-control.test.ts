@@ -442,6 +442,38 @@ spec('handling times', (it) => {
   });
 });
 
+spec('an emergency that is rejected', (it) => {
+  const followUp = (node: FakeCallNode) => ({
+    alarms: node.control.rejectedEmergencies.alarms.map(({ code }) => code),
+    callbacks: node.callbackRecords.map(({ number, trigger }) => [number, trigger !== undefined]),
+  });
+
+  for (const [name, end] of [
+    ['its codec', { kind: 'callerAnswerFailed', status: 488 }],
+    ['a failure of rtpengine', { kind: 'closeAsked', reason: 'mediaFailed' }],
+  ] as const)
+    it(`for ${name} raises an alarm for an hour and is called back`, async () => {
+      const clock = new FakeClock();
+      const a = new FakeCallNode('a', clock);
+      for (const callId of [a.calls(OTHER, MAIN), a.calls(PATIENT, EMERGENCY)])
+        a.control.calls.sessions.get(callId)?.apply(end);
+      await clock.advance(SOON_MS);
+      assert.equal(followUp(a), { alarms: ['emergencyRejected'], callbacks: [[PATIENT, true]] });
+      a.control.stop();
+      await clock.advance(HOUR_MS);
+      assert.equal(followUp(a).alarms, []);
+    });
+
+  it('before it has a session is followed up too', async () => {
+    const clock = new FakeClock();
+    const a = new FakeCallNode('a', clock);
+    a.hangsUpBeforeAnswer = true;
+    a.calls(PATIENT, EMERGENCY, 'a', '');
+    await clock.advance(SOON_MS);
+    assert.equal(followUp(a), { alarms: ['emergencyRejected'], callbacks: [[PATIENT, true]] });
+  });
+});
+
 spec('undoing an emergency', (it) => {
   it('updates the trigger log after a process restart', async () => {
     const clock = new FakeClock();

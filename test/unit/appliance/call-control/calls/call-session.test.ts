@@ -119,6 +119,7 @@ class Bench {
       isHung: false,
       readSlownessMs: () => 0,
       adopt: () => undefined,
+      playDtmf: () => Promise.resolve(),
       unblock: (legs) => relay(`unblock ${legs.map(({ legTag }) => legTag).join(' ')}`).then(() => undefined),
       persistCall: () => Promise.resolve(),
       takeOver: () => Promise.resolve(),

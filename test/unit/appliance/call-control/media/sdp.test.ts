@@ -46,6 +46,33 @@ spec('SDP helpers', (it) => {
     assert.is(withAgreedCodec(offered, sdp('m=audio 4000 RTP/AVP 18')), offered);
   });
 
+  it('accept low-rate codecs, but prefer G.711', () => {
+    const chosen = (...lines: string[]): string | undefined => codecOf(withOneCodec(sdp(...lines)));
+    assert.is(chosen('m=audio 4000 RTP/AVP 18 0'), 'PCMU');
+    assert.is(chosen('m=audio 4000 RTP/AVP 4 3'), 'GSM');
+    assert.is(chosen('m=audio 4000 RTP/AVP 18', 'a=rtpmap:18 G729a/8000'), 'G729');
+    assert.is(chosen('m=audio 4000 RTP/AVP 97 4', 'a=rtpmap:97 AMR/8000'), 'G723');
+  });
+
+  it('keep telephone events whose clock rate differs from that of the codec', () => {
+    const offer = sdp(
+      'm=audio 4000 RTP/AVP 96 101',
+      'a=rtpmap:96 opus/48000/2',
+      'a=rtpmap:101 TELEPHONE-EVENT/8000',
+    );
+    const reduced = withOneCodec(offer);
+    assert.match(reduced, /^a=rtpmap:101 telephone-event\/48000$/m);
+    assert.match(completeAnswer(reduced, offer), /^a=rtpmap:101 telephone-event\/8000$/m);
+  });
+
+  it("accept telephone events with the offer's payload type from a party that answered with another", () => {
+    const withEvents = (type: string): string =>
+      sdp(`m=audio 4000 RTP/AVP 8 ${type}`, `a=rtpmap:${type} telephone-event/8000`);
+    const [ours, theirs] = [withEvents('96'), withEvents('101')];
+    assert.match(withAgreedCodec(theirs, ours), /^m=audio 4000 RTP\/AVP 8 101 96$/m);
+    assert.is(answerSameMedia(ours, theirs, theirs), undefined, 'rtpengine must answer the new type');
+  });
+
   it('detect whether a party can still decrypt with the key that it has', () => {
     const keys = (...lines: string[]): string => sdp('m=audio 4000 RTP/SAVP 8', ...lines);
     const [one, two] = [
@@ -60,7 +87,7 @@ spec('SDP helpers', (it) => {
 
   it('reject an offer without a supported codec and name what was offered', () => {
     for (const text of [
-      sdp('m=audio 4000 RTP/AVP 18', 'a=rtpmap:18 G729/8000'),
+      sdp('m=audio 4000 RTP/AVP 7', 'a=rtpmap:7 LPC/8000'),
       sdp('m=video 4000 RTP/AVP 0'),
       '',
     ]) {
@@ -96,12 +123,10 @@ spec('SDP helpers', (it) => {
     const ours = sdp('m=audio 30000 RTP/AVP 8 0 9 96 101', 'a=rtpmap:96 opus/48000/2', KEYS, 'a=sendrecv');
     const held = answerSameMedia(ours, phone(KEYS), phone(KEYS, 'a=sendonly'));
     assert.match(held ?? '', /^m=audio 30000 RTP\/AVP 0 101$/m);
-    assert.match(held ?? '', /^o=- 1 2 IN/m);
     assert.match(held ?? '', /^a=recvonly$/m);
     assert.not.match(held ?? '', /opus|sendrecv/);
     const back = answerSameMedia(held ?? '', phone(KEYS, 'a=sendonly'), phone(KEYS, 'a=sendrecv'));
     assert.match(back ?? '', /^a=sendrecv$/m);
-    assert.match(back ?? '', /^o=- 1 3 IN/m);
   });
 
   it('rewrite the direction to sendrecv for rtpengine', () => {

@@ -67,7 +67,12 @@ class Bench {
     const name = uri.replace('sip:', '');
     this.recorded.push(`INVITE ${name}`);
     return new Promise((resolve, reject) => {
-      const dialog = { destroy: () => Promise.resolve(this.recorded.push(`BYE ${name}`)) };
+      const dialog = {
+        sip: { remoteTag: '' },
+        local: {},
+        remote: { sdp: '' },
+        destroy: () => Promise.resolve(this.recorded.push(`BYE ${name}`)),
+      };
       const answer = (): void => {
         resolve(dialog as unknown as SrfDialog);
       };
@@ -75,7 +80,10 @@ class Bench {
         const res = { has: () => contact !== undefined, get: () => contact };
         reject(Object.assign(new Error('refused'), { status, res }));
       };
-      this.invites.set(name, { ...progress, answer, fail });
+      const cbProvisional: Progress['cbProvisional'] = (response) => {
+        progress.cbProvisional(Object.assign({ has: () => false }, response));
+      };
+      this.invites.set(name, { ...progress, cbProvisional, answer, fail });
       progress.cbRequest(undefined, {
         cancel: ({ headers }: { headers?: object }) =>
           this.recorded.push(`CANCEL ${name}${headers === undefined ? '' : ' taken'}`),

@@ -1,0 +1,171 @@
+/**
+ * Makes each DTMF digit of a call count once and reach the other party. rtpengine converts between RFC 4733 events and
+ * in-band tones by itself. This class forwards the digits that arrive by SIP INFO, and sets up again what rtpengine does
+ * not keep across a transfer or a restore (docs/developer/media-relay.md, "DTMF").
+ */
+import { isOperatingError } from '../../../cluster/base/errors.js';
+import { codecOf, hasOneEventType, needsConversion } from '../media/sdp.js';
+import type { CallContext } from './call-context.js';
+import type { CallSessionOptions } from './call-session.js';
+import type { MediaRecovery } from './media-recovery.js';
+import { staysConnected } from './model/call-draft.js';
+import { connectedLegs } from './model/call-media.js';
+import type { Leg } from './model/call-types.js';
+
+export interface Digit {
+  readonly legId: string;
+  readonly key: string;
+  readonly transport: 'info' | 'rtp';
+  readonly durationMs?: number | undefined;
+}
+
+/** Some phones send each key press both by INFO and in RTP. The two arrive within this time of each other. */
+const SAME_PRESS_MS = 250;
+/** rtpengine reports a digit that it was told to play like any other, within this time of its end. */
+const ECHO_MS = 1000;
+const DURATION_MS = { min: 100, usual: 160, max: 2000 } as const;
+const PAUSE_MS = 100;
+const RESTORE_TRIES = 10;
+const RESTORE_RETRY_MS = 1000;
+/** Longer than any number that a person or an automatic dialler enters. */
+const PENDING_MAX = 64;
+
+export class DtmfRelay {
+  readonly #call: CallContext;
+  readonly #options: CallSessionOptions;
+  readonly #recovery: MediaRecovery;
+  /** The last digit that counted, and whether it has arrived by the other transport too. */
+  #last: { readonly digit: Digit; readonly atMs: number; isInBoth: boolean } | undefined;
+  /** Until when a report from rtpengine is that of a played digit, keyed by leg ID and digit. */
+  readonly #echoes = new Map<string, number>();
+  #forwarding: Promise<void> = Promise.resolve();
+  #pending = 0;
+  /** The session and the parties between which rtpengine can play digits; empty after a digit in RTP (trap Y). */
+  #playsFor = '';
+  /** The session in which the waiting caller's digits are detected. */
+  #detectsIn: string | undefined;
+
+  constructor(call: CallContext, options: CallSessionOptions, recovery: MediaRecovery) {
+    this.#call = call;
+    this.#options = options;
+    this.#recovery = recovery;
+  }
+
+  /**
+   * Handles a received digit.
+   * @returns false if it repeats a key press that has already counted.
+   */
+  onDigit(digit: Digit): boolean {
+    const { legId, key, transport } = digit;
+    const atMs = this.#options.clock.monotonicMs();
+    if (transport === 'rtp' && atMs < (this.#echoes.get(`${legId} ${key}`) ?? -Infinity)) return false;
+    if (transport === 'rtp') this.#playsFor = '';
+    const last = this.#last;
+    const isSame = last?.digit.legId === legId && last.digit.key === key && !last.isInBoth;
+    if (isSame && last.digit.transport !== transport && atMs - last.atMs < SAME_PRESS_MS) {
+      last.isInBoth = true;
+      return false;
+    }
+    const press = { digit, atMs, isInBoth: false };
+    this.#last = press;
+    if (transport === 'rtp' || this.#findListener(legId) === undefined) return true;
+    if (this.#pending >= PENDING_MAX) {
+      this.#call.log.warn({ leg: legId }, 'too many DTMF digits are waiting; the digit is not forwarded');
+      return true;
+    }
+    this.#pending += 1;
+    const waited = this.#options.clock.sleep(SAME_PRESS_MS);
+    this.#forwarding = Promise.all([waited, this.#forwarding]).then(async () => {
+      if (!press.isInBoth) await this.#call.logOnError(() => this.#forward(digit));
+      this.#pending -= 1;
+    });
+    return true;
+  }
+
+  /** Call this after each transition. Starts detection for a caller who is now queued without a peer. */
+  update(): void {
+    const { name, caller, other, queuePosition, mediaCallId } = this.#call.state();
+    const isAlone =
+      name === 'waiting' && caller.isAnswered && other === undefined && queuePosition !== undefined;
+    const before = this.#detectsIn;
+    this.#detectsIn = isAlone ? mediaCallId : undefined;
+    if (isAlone && before !== mediaCallId) void this.#call.logOnError(() => this.detectCallerDigits());
+  }
+
+  /** Records that the caller has just been given the placeholder peer. */
+  onOpenedAlone(mediaCallId: string): void {
+    this.#detectsIn = mediaCallId;
+  }
+
+  /** Call this after a takeover or an rtpengine restart. A restored session neither detects tones nor converts. */
+  onRestored(): void {
+    this.#playsFor = '';
+    const state = this.#call.state();
+    // Events are still reported, and after a node failure every rtpengine command delays the other calls.
+    const sdp = this.#call.agreed(state.caller);
+    this.#detectsIn = codecOf(sdp) === undefined || hasOneEventType(sdp) ? state.mediaCallId : undefined;
+    this.update();
+    const [one, other] = connectedLegs(state).map(this.#call.agreed);
+    if (one !== undefined && other !== undefined && needsConversion(one, other))
+      void this.#restoreConversion();
+  }
+
+  /** Retries, because rtpengine is busiest just after a restore. */
+  async #restoreConversion(): Promise<void> {
+    for (let tries = 0; tries < RESTORE_TRIES && connectedLegs(this.#call.state()).length > 0; tries += 1) {
+      if (await this.#recovery.renewBridge()) return;
+      await this.#options.clock.sleep(RESTORE_RETRY_MS);
+    }
+  }
+
+  /**
+   * Gives the waiting caller the placeholder peer. rtpengine reports DTMF only while the caller's last offer has an
+   * answer (trap J), and detects tones only while the caller is not blocked.
+   * @param offered An offer to another party, which must have succeeded first.
+   */
+  detectCallerDigits(offered?: Promise<unknown>): Promise<void> {
+    const { media } = this.#options;
+    return this.#call.inOrder(async () => {
+      await offered;
+      const state = this.#call.state();
+      const { name, caller, wasSilenced } = state;
+      if (name !== 'waiting' || staysConnected(state)) return;
+      const [leg, sdp] = [this.#call.mediaLeg(caller.legId), this.#call.agreed(caller)];
+      this.#recovery.checkPort(await media.openAlone(leg, sdp));
+      if (wasSilenced && !hasOneEventType(sdp)) await media.unblock([leg]);
+    });
+  }
+
+  /** Returns the party that hears this leg now. */
+  #findListener(legId: string): Leg | undefined {
+    const legs = connectedLegs(this.#call.state());
+    const isHeard = legs.some((leg) => leg.legId === legId) && !legs.some(({ isHolding }) => isHolding);
+    return isHeard ? legs.find((leg) => leg.legId !== legId) : undefined;
+  }
+
+  async #forward({ legId, key, durationMs: wanted = DURATION_MS.usual }: Digit): Promise<void> {
+    const { media, signalling, clock } = this.#options;
+    const listener = this.#findListener(legId);
+    if (listener === undefined) return;
+    const durationMs = Math.min(Math.max(wanted, DURATION_MS.min), DURATION_MS.max);
+    const parties = [this.#call.state().mediaCallId, ...[legId, listener.legId].sort()].join(' ');
+    if (this.#playsFor !== parties && (await this.#recovery.renewBridge())) {
+      this.#playsFor = parties;
+      // Let the new transcoder receive audio, into which the digit is inserted.
+      await clock.sleep(PAUSE_MS);
+    }
+    try {
+      await this.#call.inOrder(() => {
+        this.#echoes.set(`${legId} ${key}`, clock.monotonicMs() + durationMs + ECHO_MS);
+        return media.playDtmf(this.#call.mediaLeg(legId), key, durationMs);
+      });
+    } catch (error) {
+      // A slow rtpengine may still play the digit.
+      if (isOperatingError(error, 'MEDIA_TIMEOUT')) throw error;
+      // rtpengine inserts a digit into the sender's audio, so it fails if the sender has not sent any.
+      this.#call.log.info({ err: error, leg: legId }, 'failed to play a DTMF digit; forwarding it by INFO');
+      signalling.sendDtmf(listener.legId, key, durationMs);
+    }
+    await clock.sleep(durationMs + PAUSE_MS);
+  }
+}
