@@ -83,3 +83,8 @@ export function decideClockErrorMs({ own, peers, newestCallWallMs }: DrStatus): 
   );
   return errorMs > CLOCK_TOLERANCE_MS ? errorMs : 0;
 }
+
+/** The start of the IDs of the automatic promotions by a node. */
+export function automaticPromotionPrefix(nodeId: string): string {
+  return `automatic.${nodeId}.`;
+}

@@ -14,6 +14,7 @@ import type { EpochFile } from './epoch-file.js';
 import type { PeerStatus } from './epoch-keeper.js';
 import type { DrPhase, EpochState } from './epoch-state.js';
 import { drErrors } from './errors.js';
+import { automaticPromotionPrefix } from './preconditions.js';
 
 export interface SiteLeaseOptions {
   readonly nodeId: string;
@@ -39,11 +40,6 @@ const STORE_TIMEOUT_MS = 2000;
 export const LEASE_MS = 10_000;
 /** Rule 24 asks for 10 s after the end of the lease. The further second lets a primary node publish its role. */
 const PROMOTE_AFTER_MS = LEASE_MS + 10_000 + 1000;
-
-/** The start of the IDs of the automatic promotions by a node. */
-export function automaticPromotionPrefix(nodeId: string): string {
-  return `automatic.${nodeId}.`;
-}
 
 export class SiteLease {
   readonly #options: SiteLeaseOptions;

@@ -32,7 +32,7 @@ type Applicant = ParamsOf<JoinContract['join']>;
 interface Invitation extends InvitationStatus {
   readonly request: InvitationRequest;
   readonly secretHash: string;
-  /** Of the machine that has used the token. */
+  /** The keys of the machine that has used the token. */
   readonly publicKeys?: HostKeys;
   readonly versions?: Versions;
 }

@@ -14,7 +14,7 @@ import { hashPin, makeHa1 } from '../../firmware-config/secrets/telephony-secret
 import { ADDRESSES } from './plan-instance.js';
 
 export interface DrillCalls extends CallConfigs {
-  /** Of every simulated phone. */
+  /** The password of every simulated phone. */
   readonly password: string;
   readonly numbers: Readonly<Record<'ordinary' | 'emergency' | 'caller', string>>;
 }

@@ -356,8 +356,18 @@ spec('API reference page', { deadlineMs: 180_000 }, (it) => {
     page.setDefaultTimeout(60_000);
     await page.goto('https://panel.example/api');
     const seat = page.locator('.opblock-post', { has: page.locator('[data-path="/api/seat"]') });
+    await page.locator('.opblock').first().waitFor();
+    const { paths } = await page.evaluate(async () => {
+      const response = await fetch('/api/openapi.json');
+      return (await response.json()) as { paths: Record<string, object> };
+    });
+    assert.is(Object.values(paths).flatMap(Object.keys).length, Object.keys(CONTRACT).length);
+    // Swagger UI renders only the visible part of a long list.
+    while ((await seat.count()) === 0) {
+      await page.locator('.opblock').last().scrollIntoViewIfNeeded();
+      await page.evaluate('new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve, 50)))');
+    }
     await seat.locator('.opblock-summary-control').click();
-    assert.is(await page.locator('.opblock').count(), Object.keys(CONTRACT).length);
     await seat.getByText('"outcome"').waitFor();
     await seat.getByRole('tab', { name: 'Schema' }).first().click();
     await seat.getByRole('button', { name: 'Expand all' }).first().click();

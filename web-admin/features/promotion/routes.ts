@@ -8,8 +8,8 @@ import {
   assertMayPromote,
   decideClockErrorMs,
   decideRejoinState,
+  automaticPromotionPrefix,
 } from '../../../cluster/dr/preconditions.js';
-import { automaticPromotionPrefix } from '../../../cluster/dr/site-lease.js';
 import { DR_CONTRACT, type DrAction } from '../../../ops/dr/contract.js';
 import { failbackPlan } from '../../../ops/dr/failback-plan.js';
 import { fullSitePlan, type FullSiteServices } from '../../../ops/dr/full-site-plan.js';

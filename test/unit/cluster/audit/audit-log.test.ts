@@ -211,12 +211,10 @@ spec('the audit log', { deadlineMs: 30_000 }, (it, before) => {
     assert.is(await site.verify('a', logId), 'intact');
     await run('DELETE FROM audit_entries', 'DELETE FROM audit_heads');
     assert.is(await site.verify('a', logId), 'truncated 0');
-    site
-      .node('a')
-      .append({
-        ...exampleEntry(logId, 'auditProblemAcknowledged'),
-        detail: { problem: 'truncated', index: '0' },
-      });
+    site.node('a').append({
+      ...exampleEntry(logId, 'auditProblemAcknowledged'),
+      detail: { problem: 'truncated', index: '0' },
+    });
     await site.node('a').verify();
     assert.equal(site.node('a').alarms(), []);
   });

@@ -10,7 +10,7 @@ function Field(props: {
   readonly label: string;
   readonly isRequired?: boolean;
   readonly hint?: string;
-  /** Of 24 columns. */
+  /** The width in a grid of 24 columns. */
   readonly span?: number;
   readonly children?: ReactNode;
 }): ReactNode {
