@@ -14,7 +14,9 @@ interface Promotion {
 
 /** How long callers wait for the store. In a drill the primary site takes their calls meanwhile. */
 const RECOVERY_MS = 20_000;
-const DRILL_RECOVERY_MS = 600_000;
+const LARGE_RECOVERY_MS = 600_000;
+/** From this size, slow recovery is not a fault. A store of 250 MB took 20 s. */
+const LARGE_STORE_MIB = 50;
 
 /** A figure that was not measured is left out. */
 function describeEvidence(status: DrStatus): Findings {
@@ -32,7 +34,11 @@ function describeEvidence(status: DrStatus): Findings {
 async function recordEvidence({ node }: DrServices, { isOverride }: Promotion): Promise<Findings> {
   const status = await node('drStatus');
   assertMayPromote(status, isOverride);
-  return { ...(isOverride ? { isOverride } : {}), ...describeEvidence(status) };
+  return {
+    ...(isOverride ? { isOverride } : {}),
+    ...describeEvidence(status),
+    storeMib: Math.ceil(status.storeBytes / 2 ** 20),
+  };
 }
 
 async function checkTrunks({ calls }: DrServices): Promise<Findings> {
@@ -83,22 +89,40 @@ function openingSteps(services: DrServices): readonly Step[] {
   ];
 }
 
+async function checkStore({ node }: DrServices): Promise<Findings> {
+  const { own, storeProblem = own.problem ?? 'it has no leader yet' } = await node('drStatus');
+  if (!own.isStoreReady) throw drErrors.DR_STORE_NOT_READY({ problem: storeProblem });
+  return {};
+}
+
+/** Calls never wait long for the store. The node service keeps recovering it, and the last step waits for a large one. */
+function storeSteps(services: DrServices, isDrill: boolean): { recover: Step; confirm: Step } {
+  const check = (): Promise<Findings> => checkStore(services);
+  const recover = retryingStep(services, 'recoverStore', isDrill ? LARGE_RECOVERY_MS : RECOVERY_MS, check);
+  const confirm = retryingStep(services, 'confirmStore', LARGE_RECOVERY_MS, check);
+  return {
+    recover: {
+      ...recover,
+      continuesOnFailure: true,
+      run: (context) =>
+        recover.run(context).catch((error: unknown) => {
+          const isLarge = Number(context.findings['recordEvidence']?.['storeMib']) >= LARGE_STORE_MIB;
+          if (isDrill || !isLarge) throw error;
+          return { isStorePending: true };
+        }),
+    },
+    confirm: {
+      ...confirm,
+      run: async (context) =>
+        context.findings['recoverStore']?.['isStorePending'] === true ? confirm.run(context) : {},
+    },
+  };
+}
+
 export function promotionSteps(services: DrServices, promotion: Promotion): readonly Step[] {
   const { node, isAutomatic } = services;
-  const recoverStore: Step = {
-    ...retryingStep(
-      services,
-      'recoverStore',
-      promotion.isDrill === true ? DRILL_RECOVERY_MS : RECOVERY_MS,
-      async () => {
-        const { own, storeProblem = own.problem ?? 'it has no leader yet' } = await node('drStatus');
-        if (!own.isStoreReady) throw drErrors.DR_STORE_NOT_READY({ problem: storeProblem });
-        return {};
-      },
-    ),
-    // Calls never wait long for the store. The node service keeps recovering it.
-    continuesOnFailure: true,
-  };
+  const isDrill = promotion.isDrill === true;
+  const store = storeSteps(services, isDrill);
   return [
     { id: 'recordEvidence', deadlineMs: 15_000, run: () => recordEvidence(services, promotion) },
     {
@@ -108,8 +132,9 @@ export function promotionSteps(services: DrServices, promotion: Promotion): read
       }),
       isPointOfNoReturn: true,
     },
-    ...(isAutomatic === true ? [] : [recoverStore]),
+    ...(isAutomatic === true ? [] : [store.recover]),
     ...openingSteps(services),
+    ...(isAutomatic === true || isDrill ? [] : [store.confirm]),
   ];
 }
 

@@ -30,6 +30,7 @@ const SECTION_OF: Readonly<Record<string, SectionId>> = {
   recordEvidence: 'takeover',
   fenceSite: 'takeover',
   recoverStore: 'takeover',
+  confirmStore: 'takeover',
   openCalls: 'takeover',
   registerTrunks: 'takeover',
   placeSiteTestCall: 'takeover',
