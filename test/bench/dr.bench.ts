@@ -34,6 +34,9 @@ export const trials = { full: 5, quick: 1 };
 const WAN = { delayMs: 100, lossPercent: 2 };
 const CALLS_BEFORE = 6;
 const SAFE_MS = 2000;
+const REDIAL_MS = 1000;
+/** One agent may be busy with the callback to a caller who was cut off. */
+const EXTENSIONS = ['8005', '8006'];
 const TRIAL_MS = 150_000;
 
 function assertPassed(operation: Operation): Operation {
@@ -82,9 +85,21 @@ async function untilWritable({ box }: DrSite): Promise<number> {
   return clock.monotonicMs();
 }
 
-/** The caller redials while the DR site rejects the call. */
-function untilAnswered(site: DrSite): Promise<Call> {
-  return waitFor('a call is answered', () => site.talk(), { deadlineMs: SLOW.deadlineMs, intervalMs: 200 });
+/** Returns the first answered call. New callers keep dialling, because a rejected call waits 32 s for a dead node. */
+async function untilAnswered(site: DrSite): Promise<Call> {
+  const answered: Call[] = [];
+  return waitFor(
+    'a call is answered',
+    () => {
+      if (answered.length === 0)
+        site.talk().then(
+          (call) => answered.push(call),
+          () => undefined,
+        );
+      return answered[0];
+    },
+    { deadlineMs: SLOW.deadlineMs, intervalMs: REDIAL_MS },
+  );
 }
 
 async function measurePromotion(site: DrSite, panel: DrPanel, { add }: BenchContext): Promise<void> {
@@ -136,7 +151,7 @@ export async function run(context: BenchContext): Promise<void> {
   const { remainingMs, signal } = context;
   for (let trial = 1; trial <= context.trials && !signal.aborted; trial += 1) {
     if (trial > 1 && remainingMs() < TRIAL_MS) return;
-    const site = await DrSite.create();
+    const site = await DrSite.create({ extensions: EXTENSIONS });
     await Promise.race([runTrial(site, context), once(signal, 'abort')]).finally(() => site.stop());
   }
 }

@@ -8,7 +8,7 @@ import { waitFor } from '../support/wait.js';
 const DR_NODES = ['d', 'e'];
 const REMOTE_NODES = [...DR_NODES, 'w'];
 
-spec('the two-two-one layout', { deadlineMs: 150_000 }, (it, before) => {
+spec('the two-two-one layout', { deadlineMs: 240_000 }, (it, before) => {
   let site: DrSite;
 
   const untilAll = (

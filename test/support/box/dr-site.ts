@@ -24,12 +24,14 @@ import {
   clock,
   isEverythingInSync,
   makeTestBox,
+  RELAXED_TIMERS,
   SERVICE_ADDRESSES,
   SITE_NODES,
   type SiteNodeId,
 } from './test-box.js';
 
 export const SLOW = { deadlineMs: 60_000, intervalMs: 400 };
+const BOOT = { deadlineMs: 120_000, intervalMs: 2000 };
 export const DR_ADDRESS = '10.78.0.11';
 const MAIN = '01065129000';
 /** The numbers of all callers start with these digits. */
@@ -66,7 +68,8 @@ export class DrSite {
   #calls = 0;
 
   private constructor(options: Required<DrSiteOptions>, folder: string) {
-    const site = labSite(options.layout);
+    // Five nodes overload two cores, which would cause elections.
+    const site = { ...labSite(options.layout), ...(options.layout === 'pair+dr' ? {} : RELAXED_TIMERS) };
     const { routing } = parseExampleCalls(parseSite(site), true);
     const example = exampleTelephony() as { readonly trunks: readonly object[] };
     const [main, backup] = example.trunks;
@@ -96,7 +99,7 @@ export class DrSite {
   async start(): Promise<void> {
     const { layout, isRegistering, extensions } = this.#options;
     await this.box.start();
-    await waitFor('everything is in sync', () => isEverythingInSync(this.box), SLOW);
+    await waitFor('everything is in sync', () => isEverythingInSync(this.box), BOOT);
     const lab = (this.#lab = await CallLab.open(this.box));
     const others = [SERVICE_ADDRESSES.b, DR_ADDRESS, ...(layout === 'pair+dr' ? [] : ['10.78.0.12'])];
     const fallbacks = others.map((address) => ({ address, port: 5060 }));

@@ -49,6 +49,13 @@ export interface TestBoxOptions {
   readonly site?: object;
 }
 
+/** With the production timers, a stall of a busy machine causes a real failover or election in an unrelated test. */
+export const RELAXED_TIMERS = {
+  vrrp: { advertIntervalMs: 100 },
+  raft: { heartbeatTimeoutMs: 1500, electionTimeoutMs: 1500, leaderLeaseMs: 1500 },
+  callLink: { heartbeatIntervalMs: 500 },
+};
+
 /** Creates a lab site without starting it. The caller must stop it. With `isAllDay`, no department is ever closed. */
 export function makeTestBox(options: TestBoxOptions = {}): TestBox {
   const { isAllDay = false, calls, node = {}, mediaTimeoutSeconds, rqlited } = options;

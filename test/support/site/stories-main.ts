@@ -6,18 +6,17 @@ import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { pathToFileURL } from 'node:url';
 import { CallLab } from '../box/call-lab.js';
-import { isEverythingInSync, makeTestBox, NODE_ADDRESSES, SITE_NODES } from '../box/test-box.js';
+import {
+  isEverythingInSync,
+  makeTestBox,
+  RELAXED_TIMERS,
+  NODE_ADDRESSES,
+  SITE_NODES,
+} from '../box/test-box.js';
 import { assert, spec } from '../spec.js';
 import { waitFor } from '../wait.js';
 import { findLogErrors, OWN_LOGS } from './log-errors.js';
 import { stories, StorySite } from './story.js';
-
-/** With the production timers, a stall of a busy machine causes a real failover or election in an unrelated story. */
-const RELAXED_TIMERS = {
-  vrrp: { advertIntervalMs: 100 },
-  raft: { heartbeatTimeoutMs: 1500, electionTimeoutMs: 1500, leaderLeaseMs: 1500 },
-  callLink: { heartbeatIntervalMs: 500 },
-};
 
 const { box, warnings: serviceFailures } = makeTestBox({
   isAllDay: true,
