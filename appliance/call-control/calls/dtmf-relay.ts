@@ -25,6 +25,7 @@ const SAME_PRESS_MS = 250;
 const ECHO_MS = 1000;
 const DURATION_MS = { min: 100, usual: 160, max: 2000 } as const;
 const PAUSE_MS = 100;
+const PREPARE_TRIES = 3;
 const RESTORE_TRIES = 10;
 const RESTORE_RETRY_MS = 1000;
 /** Longer than any number that a person or an automatic dialler enters. */
@@ -40,7 +41,7 @@ export class DtmfRelay {
   readonly #echoes = new Map<string, number>();
   #forwarding: Promise<void> = Promise.resolve();
   #pending = 0;
-  /** The session and the parties between which rtpengine can play digits; empty after a digit in RTP (trap Y). */
+  /** The bridge in which rtpengine can play digits; empty after a digit in RTP (trap Y). */
   #playsFor = '';
   /** The session in which the waiting caller's digits are detected. */
   #detectsIn: string | undefined;
@@ -143,27 +144,55 @@ export class DtmfRelay {
     return isHeard ? legs.find((leg) => leg.legId !== legId) : undefined;
   }
 
-  async #forward({ legId, key, durationMs: wanted = DURATION_MS.usual }: Digit): Promise<void> {
-    const { media, signalling, clock } = this.#options;
-    const listener = this.#findListener(legId);
-    if (listener === undefined) return;
-    const durationMs = Math.min(Math.max(wanted, DURATION_MS.min), DURATION_MS.max);
-    const parties = [this.#call.state().mediaCallId, ...[legId, listener.legId].sort()].join(' ');
-    if (this.#playsFor !== parties && (await this.#recovery.renewBridge())) {
-      this.#playsFor = parties;
+  /** Identifies the bridge. A rekey, a transfer or a new offer changes it, and may remove the transcoders. */
+  #describeBridge(): string {
+    const state = this.#call.state();
+    return [state.mediaCallId, ...connectedLegs(state).flatMap(({ legId, sdp }) => [legId, sdp])].join(' ');
+  }
+
+  /**
+   * Gives the bridge new transcoders if it needs them. Without them rtpengine accepts and reports a digit, but does not
+   * send it (trap Y).
+   * @returns Whether a digit can be played now.
+   */
+  async #prepareBridge(): Promise<boolean> {
+    for (let tries = 0; tries < PREPARE_TRIES && this.#playsFor !== this.#describeBridge(); tries += 1) {
+      // Set first, so that a digit in RTP or a restore during the renewal causes another one.
+      this.#playsFor = this.#describeBridge();
+      if (!(await this.#recovery.renewBridge())) this.#playsFor = '';
       // Let the new transcoder receive audio, into which the digit is inserted.
-      await clock.sleep(PAUSE_MS);
+      await this.#options.clock.sleep(PAUSE_MS);
     }
+    return this.#playsFor === this.#describeBridge();
+  }
+
+  /** @returns false if the digit was not played. */
+  async #play(legId: string, key: string, durationMs: number): Promise<boolean> {
+    const { media, clock } = this.#options;
     try {
       await this.#call.inOrder(() => {
         this.#echoes.set(`${legId} ${key}`, clock.monotonicMs() + durationMs + ECHO_MS);
         return media.playDtmf(this.#call.mediaLeg(legId), key, durationMs);
       });
+      return true;
     } catch (error) {
       // A slow rtpengine may still play the digit.
       if (isOperatingError(error, 'MEDIA_TIMEOUT')) throw error;
       // rtpengine inserts a digit into the sender's audio, so it fails if the sender has not sent any.
-      this.#call.log.info({ err: error, leg: legId }, 'failed to play a DTMF digit; forwarding it by INFO');
+      this.#call.log.info({ err: error, leg: legId }, 'failed to play a DTMF digit');
+      return false;
+    }
+  }
+
+  async #forward({ legId, key, durationMs: wanted = DURATION_MS.usual }: Digit): Promise<void> {
+    const { signalling, clock } = this.#options;
+    if (this.#findListener(legId) === undefined) return;
+    const durationMs = Math.min(Math.max(wanted, DURATION_MS.min), DURATION_MS.max);
+    const isPrepared = await this.#prepareBridge();
+    const listener = this.#findListener(legId);
+    if (listener === undefined) return;
+    if (!isPrepared || !(await this.#play(legId, key, durationMs))) {
+      this.#call.log.info({ leg: legId }, 'forwarding a DTMF digit by INFO');
       signalling.sendDtmf(listener.legId, key, durationMs);
     }
     await clock.sleep(durationMs + PAUSE_MS);

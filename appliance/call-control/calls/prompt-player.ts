@@ -1,7 +1,9 @@
 /** Plays music on hold and announcements to the legs of one call, and blocks the other media during playback. */
+import { hasOneEventType } from '../media/sdp.js';
 import type { MediaLeg } from '../ports/media-port.js';
 import type { CallContext } from './call-context.js';
 import type { CallSessionOptions } from './call-session.js';
+import { staysConnected } from './model/call-draft.js';
 
 /** Repeat count for music on hold, high enough to outlast any wait. */
 const MOH_REPEATS = 1000;
@@ -156,6 +158,7 @@ export class PromptPlayer {
       this.#isGreeted = true;
       // Delay the greeting, so that a caller who is connected immediately does not hear a fragment of it.
       await this.#options.clock.sleep(GREETING_AFTER_MS);
+      if (this.#call.state().answeredWallMs !== undefined) return;
       await this.#playAnnouncements(legId, [
         ...this.#options.services.greeting(this.#call.state()),
         ...this.#afterGreeting,
@@ -273,9 +276,13 @@ export class PromptPlayer {
    */
   #silence(legId: string): readonly MediaLeg[] {
     const others = this.#otherLegs(legId);
-    const { caller, other } = this.#call.state();
+    const state = this.#call.state();
+    const { name, caller, other } = state;
     if (!caller.isHolding && other?.isHolding !== true) return others;
     this.#silenced.add(legId);
+    // A caller who is being transferred sends to the placeholder peer, and a block would stop the detection of its tones.
+    const isTransferred = name === 'waiting' && legId === caller.legId && !staysConnected(state);
+    if (isTransferred && !hasOneEventType(this.#call.agreed(caller))) return others;
     return [this.#call.mediaLeg(legId), ...others];
   }
 
