@@ -67,7 +67,7 @@ export async function* decryptBackup(
   const [keyId] = message.getEncryptionKeyIDs();
   if (keyId === undefined) throw new Error('it is not encrypted to a key');
   const key = await readPrivateKey({ armoredKey: getKey(keyId.toHex().toUpperCase()).armored });
-  const { data, signatures } = await decrypt({
+  const decrypted = await decrypt({
     message,
     decryptionKeys: key,
     verificationKeys: key.toPublic(),
@@ -75,9 +75,9 @@ export async function* decryptBackup(
     date,
     config,
   });
-  const [signature] = signatures;
+  const [signature] = decrypted.signatures;
   if (signature === undefined) throw new Error('it is not signed');
-  yield* data as unknown as Chunks;
+  yield* decrypted.data as Chunks;
   await signature.verified;
 }
 

@@ -201,15 +201,18 @@ async function checkConfiguration(
   { store, readConfig, clock }: BackupServices,
   signal: AbortSignal,
 ): Promise<void> {
-  for (const kind of ['routing', 'settings'] as const)
-    for (const endMs = clock.monotonicMs() + CATCH_UP_MS; ; await clock.sleep(POLL_INTERVAL_MS, signal)) {
+  for (const kind of ['routing', 'settings'] as const) {
+    const endMs = clock.monotonicMs() + CATCH_UP_MS;
+    for (;;) {
       const sql = 'SELECT version FROM config_versions WHERE kind = ? AND is_active';
       const [row] = await store.query([sql, kind], 'weak', STORE_TIMEOUT_MS);
       const { version, refused } = await readConfig(kind);
       if (row === undefined || version === row['version']) break;
       if (clock.monotonicMs() > endMs)
         throw backupErrors.BACKUP_CONFIG_REFUSED({ kind, problem: refused?.problem ?? 'it has not read it' });
+      await clock.sleep(POLL_INTERVAL_MS, signal);
     }
+  }
 }
 
 /** Takes the parameter `backupId` or `uploadId`. */

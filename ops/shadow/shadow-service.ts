@@ -75,7 +75,7 @@ export class ShadowService {
     this.#lease?.cancel();
     const stopped = current?.instance.stop();
     const remove = async (): Promise<void> => {
-      await Promise.all([stopped, Promise.all(current?.steps.values() ?? [])]);
+      await Promise.all([stopped, Promise.all([...(current?.steps.values() ?? [])])]);
       // The step that was running may have opened something since.
       await current?.instance.stop();
       await this.#options.removeFiles();

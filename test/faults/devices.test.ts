@@ -176,7 +176,7 @@ spec('phones and trunks in the panel', { deadlineMs: 60_000 }, (it, before) => {
         WHERE call_id IN (SELECT call_id FROM calls WHERE seat = 'seat-8013') ORDER BY step_no`,
       );
       const found = rows.flat().filter((value) => value !== null);
-      return found.join() === 'sip+rtp,tls+srtp' || notYet(found);
+      return found.map(String).join() === 'sip+rtp,tls+srtp' || notYet(found);
     });
   });
 

@@ -33,7 +33,7 @@ spec('the two-two-one layout', { deadlineMs: 240_000 }, (it, before) => {
     await untilAll(
       SITE_NODES,
       'the primary site is fenced',
-      async (id) => (await site.box.nodeStatus(id)).isFenced === true,
+      async (id) => (await site.box.nodeStatus(id)).isFenced,
     );
     await site.registerPhones();
     await site.talk();

@@ -116,7 +116,9 @@ spec('an UPDATE during ringing', { deadlineMs: 60_000 }, (it) => {
     const port = await findFreePort();
     const lab = await SipLab.open(t, { carrierPort: port });
     const sipp = new Sipp({ scenario: earlyUpdateCallee(ADDRESS, socket.address().port), port });
-    t.defer(async () => void (await sipp.stop().catch(() => undefined)));
+    t.defer(async () => {
+      await sipp.stop().catch(() => undefined);
+    });
     const phone = lab.callOut(await lab.openRtp({ hz: 450 }), '8005', '13900000042');
     await phone.until(200);
     types.clear();

@@ -189,7 +189,17 @@ export class PanelBrowser {
     await this.page.evaluate((to) => {
       (globalThis as unknown as { location: { hash: string } }).location.hash = `/${to}`;
     }, route);
-    await this.page.locator('h1').first().waitFor();
+    await this.page
+      .locator('h1')
+      .first()
+      .waitFor()
+      .catch(async (cause: unknown) => {
+        const shown = await this.page.locator('body').innerText();
+        throw new Error(
+          `the page "${route}" did not open; errors: ${this.errors.join('; ')}; shown: ${shown}`,
+          { cause },
+        );
+      });
     // Wait until both the page and its data have loaded.
     await this.page.waitForFunction(
       () =>

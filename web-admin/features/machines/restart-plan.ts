@@ -165,7 +165,9 @@ export function restartPlan(site: DrillSite, scope: RestartScope): Plan {
           id: 'drainNode',
           deadlineMs: 2 * MOVE_MS + CALLS_END_MS + MARGIN_MS,
           run: (context) => plan.drain(context),
-          undo: async (context) => void (await plan.resume(context)),
+          undo: async (context) => {
+            await plan.resume(context);
+          },
         },
         {
           id: scope === 'reboot' ? 'rebootNode' : 'restartNode',

@@ -37,7 +37,10 @@ class Sites {
       this.hasQuorum[nodeId] ? Promise.resolve(act()) : Promise.reject(new Error('no leader'));
     const store: StorePort = {
       query: () => attempt(() => [{ ...this.row }]),
-      execute: (statements) => attempt(() => void statements.map((one) => void this.#apply(one))),
+      execute: (statements) =>
+        attempt(() => {
+          for (const one of statements) this.#apply(one);
+        }),
     };
     const readState = (): EpochState => this.drState;
     const lease = new SiteLease({

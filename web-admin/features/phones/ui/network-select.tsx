@@ -4,12 +4,6 @@ import type { ReactNode } from 'react';
 /** An input for a list of addresses and networks. */
 export function NetworkSelect(props: SelectProps): ReactNode {
   return (
-    <Select
-      {...props}
-      mode="tags"
-      tokenSeparators={[',', ' ', ';']}
-      suffixIcon={null}
-      notFoundContent={null}
-    />
+    <Select {...props} mode="tags" tokenSeparators={[',', ' ', ';']} suffix={null} notFoundContent={null} />
   );
 }

@@ -70,7 +70,7 @@ function Secret(props: {
   );
 }
 
-const LIST = <Select mode="tags" open={false} suffixIcon={null} tokenSeparators={[' ', ',', '，']} />;
+const LIST = <Select mode="tags" open={false} suffix={null} tokenSeparators={[' ', ',', '，']} />;
 
 function Network(): ReactNode {
   const t = useTexts();

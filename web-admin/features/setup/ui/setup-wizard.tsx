@@ -33,9 +33,9 @@ function toJson(values: Values): string {
   const answers = {
     ...values,
     repeated: undefined,
-    trunk: Boolean(values.trunk?.host) ? values.trunk : undefined,
-    administrator: Boolean(values.administrator?.name) ? values.administrator : undefined,
-    keys: Boolean(values.keys?.pin) ? values.keys : undefined,
+    trunk: (values.trunk?.host ?? '') !== '' ? values.trunk : undefined,
+    administrator: (values.administrator?.name ?? '') !== '' ? values.administrator : undefined,
+    keys: (values.keys?.pin ?? '') !== '' ? values.keys : undefined,
   };
   return JSON.stringify(answers, (_name, value: unknown) =>
     value === '' || value === null || (Array.isArray(value) && value.length === 0) ? undefined : value,
