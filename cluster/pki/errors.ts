@@ -15,7 +15,7 @@ export const pkiErrors = defineErrors({
   },
   PKI_REVOKED: {
     message: 'the certificate of {peer} is revoked, because the host was replaced',
-    action: 'Erase this machine. To use it again, install it anew and join it with a new token.',
+    action: 'Erase this machine. To use it again, reinstall Wardline and join it with a new token.',
     retryable: false,
   },
   PKI_PEER_UNREACHABLE: {
