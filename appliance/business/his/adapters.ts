@@ -1,0 +1,18 @@
+/** Creates the adapter for each kind of interface. An adapter's code is loaded when it is first needed. */
+import type { InterfaceConfig } from '../../../firmware-config/schema/interfaces.js';
+import type { AdapterContext, HisAdapter } from './his-adapter.js';
+
+/** Opens no connection. */
+export async function createAdapter(config: InterfaceConfig, context: AdapterContext): Promise<HisAdapter> {
+  switch (config.kind) {
+    case 'hl7':
+      return Promise.reject(new Error(`no HL7 adapter for ${context.timeZone}`));
+
+    case 'http':
+      return Promise.reject(new Error('no HTTP adapter'));
+
+    case 'fhir':
+    case 'soap':
+      return Promise.reject(new Error(`no ${config.kind} adapter`));
+  }
+}

@@ -1,0 +1,140 @@
+/**
+ * The interface between the business process and the protocol adapters. An adapter translates and transports. It has no
+ * retries, deadlines, cache or storage of its own.
+ */
+import type { Clock } from '../../../cluster/base/clock.js';
+import type { Log } from '../../../cluster/base/log.js';
+import type {
+  Appointment,
+  CallNote,
+  Medication,
+  Patient,
+  Report,
+  Slot,
+} from '../../../cluster/contracts/patient.js';
+
+/**
+ * - `refused`: the HIS understood the request and declined it. It had no effect, and the interface is healthy.
+ * - `notSent`: the request certainly had no effect: no connection, a failed login, or "try again later".
+ * - `unknown`: the request may have reached the HIS, and no valid response arrived.
+ */
+export type HisFailure = 'refused' | 'notSent' | 'unknown';
+
+/** Any other error from an adapter counts as `unknown`. */
+export class HisError extends Error {
+  override readonly name = 'HisError';
+  readonly failure: HisFailure;
+
+  /** @param message Is logged and shown in alarms, so it must not quote the HIS's response or any patient data. */
+  constructor(failure: HisFailure, message: string) {
+    super(message);
+    this.failure = failure;
+  }
+}
+
+/** One outbound operation. */
+export interface Exchange {
+  /** Aborted at the deadline. The adapter then closes its connection and rejects at once, as `notSent` if it can. */
+  readonly signal: AbortSignal;
+  /**
+   * Adds to the encrypted message log. Call it before sending, and call the returned function with the response. Leave
+   * out credentials.
+   * @param type Such as `QBP^Q22` or `GET Patient`. Stored in clear.
+   */
+  trace(type: string, request: string): (response: string) => void;
+}
+
+export interface WriteExchange extends Exchange {
+  /** 20 hexadecimal digits that are the same in every attempt of this write. Use it as MSH-10 or as an identifier. */
+  readonly writeId: string;
+}
+
+export interface SlotQuery {
+  readonly departmentCode?: string;
+  readonly fromWallMs: number;
+  readonly toWallMs: number;
+}
+
+/** An operation that the protocol or the configuration does not support is absent. Each rejects with `HisError`. */
+export interface HisAdapter {
+  /**
+   * Checks the outbound connection without changing anything in the HIS. Absent if the interface only receives.
+   * @returns What answered, such as the server's name and version.
+   */
+  test?(exchange: Exchange): Promise<string>;
+
+  /** @param number In national format as a HIS stores it, such as `13800138000` or `01065123456`. */
+  findPatients?(number: string, exchange: Exchange): Promise<readonly Patient[]>;
+  /** Returns all appointments from today on. A future one that the index has and the result lacks is removed. */
+  listAppointments?(patient: Patient, exchange: Exchange): Promise<readonly Appointment[]>;
+  listReports?(patient: Patient, exchange: Exchange): Promise<readonly Report[]>;
+  listMedication?(patient: Patient, exchange: Exchange): Promise<readonly Medication[]>;
+  listSlots?(query: SlotQuery, exchange: Exchange): Promise<readonly Slot[]>;
+
+  /** A write resolves only when the HIS has confirmed that it took effect. An accept acknowledgement is not enough. */
+  book?(patient: Patient, slot: Slot, exchange: WriteExchange): Promise<Appointment>;
+  confirm?(patient: Patient, appointment: Appointment, exchange: WriteExchange): Promise<void>;
+  cancel?(patient: Patient, appointment: Appointment, exchange: WriteExchange): Promise<void>;
+  sendCallNote?(patient: Patient, note: CallNote, exchange: WriteExchange): Promise<void>;
+
+  /** Sends a request of an `http` interface. */
+  request?(
+    requestId: string,
+    values: Readonly<Record<string, string>>,
+    exchange: Exchange | WriteExchange,
+  ): Promise<Readonly<Record<string, string>>>;
+
+  /**
+   * Starts to accept inbound messages on all local addresses, which include the service addresses. Not called for a
+   * config that is only being tested.
+   * @throws If the port is in use. The call is repeated later.
+   */
+  listen?(sink: InboundSink): Promise<void>;
+  /** Closes the listener and all connections. */
+  close?(): Promise<void>;
+}
+
+/** An absent field keeps its stored value. An empty string or list clears it. */
+export type HisEvent =
+  | { readonly kind: 'patient'; readonly patient: Patient }
+  /** The record `mergedId` is a duplicate of `patientId`, which survives. */
+  | { readonly kind: 'merge'; readonly patientId: string; readonly mergedId: string }
+  | {
+      readonly kind: 'appointment';
+      readonly patientId: string;
+      /** A cancellation may lack the time. */
+      readonly appointment: Pick<Appointment, 'id' | 'status'> & Partial<Appointment>;
+    }
+  | { readonly kind: 'report'; readonly patientId: string; readonly report: Report }
+  | { readonly kind: 'medication'; readonly patientId: string; readonly medication: Medication };
+
+export interface InboundMessage {
+  /** Identifies the message within the interface, such as MSH-3, MSH-4 and MSH-10 joined. */
+  readonly messageId: string;
+  /** Such as `ADT^A08`. Stored in clear. */
+  readonly type: string;
+  /** When the HIS recorded the event. An event does not overwrite a newer one. Default: now. */
+  readonly eventWallMs?: number;
+  /** Applied in order, in one transaction. May be empty. */
+  readonly events: readonly HisEvent[];
+  /** The decoded message, for the message log. */
+  readonly text: string;
+}
+
+export interface InboundSink {
+  /**
+   * Resolves once the message is in the store; acknowledge it only then. Concurrent calls share a transaction and are
+   * applied in the order of the calls. A duplicate, which has the ID and the text of an earlier message, has no effect.
+   * @throws If the store is unavailable. Tell the sender to try again.
+   */
+  accept(message: InboundMessage): Promise<'stored' | 'duplicate'>;
+  /** Counts and logs a message that the adapter has refused. `text` and `problem` are stored encrypted. */
+  refuse(message: { readonly type: string; readonly text: string; readonly problem: string }): void;
+}
+
+export interface AdapterContext {
+  /** The hospital's IANA time zone, for times that have no offset. */
+  readonly timeZone: string;
+  readonly clock: Clock;
+  readonly log: Log;
+}

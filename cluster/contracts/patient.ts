@@ -1,0 +1,70 @@
+/**
+ * What Wardline knows about a patient. Adapters produce these records, and the patient index stores them encrypted.
+ * Every value is patient data: keep it out of logs, metrics, CDRs and audit details.
+ */
+
+export interface Patient {
+  /** The hospital's patient ID. All interfaces must use the same one. */
+  readonly id: string;
+  readonly name?: string;
+  /** `YYYY-MM-DD`. */
+  readonly birthDate?: string;
+  readonly sex?: 'female' | 'male' | 'other';
+  /** The number of the resident identity card. */
+  readonly idNumber?: string;
+  /** As the HIS writes them. The index normalises them. */
+  readonly phones?: readonly string[];
+  /** The logical ID of the FHIR resource. */
+  readonly resourceId?: string;
+}
+
+export interface HisDepartment {
+  /** The HIS's code, which need not match a Wardline department. */
+  readonly code: string;
+  readonly name: string;
+}
+
+export interface Slot {
+  readonly id: string;
+  readonly startWallMs: number;
+  readonly endWallMs?: number;
+  readonly department?: HisDepartment;
+  readonly doctor?: string;
+  readonly location?: string;
+}
+
+export interface Appointment extends Slot {
+  /** `confirmed`: the patient has said that they will attend. */
+  readonly status: 'booked' | 'confirmed' | 'cancelled' | 'noShow' | 'fulfilled';
+}
+
+export interface Report {
+  readonly id: string;
+  /** The name of the examination. */
+  readonly title: string;
+  readonly status: 'pending' | 'preliminary' | 'final' | 'cancelled';
+  /** When the report was issued or, if it is pending, ordered. */
+  readonly wallMs: number;
+  /** The findings. Only `readReport` returns them. */
+  readonly text?: string;
+}
+
+export interface Medication {
+  readonly id: string;
+  readonly name: string;
+  readonly instructions?: string;
+  readonly status: 'active' | 'stopped';
+  /** When it was prescribed. */
+  readonly wallMs: number;
+}
+
+export interface CallNote {
+  readonly callId: string;
+  readonly callWallMs: number;
+  readonly writtenWallMs: number;
+  /** The agent's account name. */
+  readonly author: string;
+  readonly text: string;
+  /** The address of the recording in the panel, which still requires a grant. */
+  readonly recordingUrl?: string;
+}

@@ -1,0 +1,168 @@
+/**
+ * Schema of the interfaces to hospital systems. They are edited in the panel and kept, encrypted, in the store. A field's
+ * `description` is the fix that is shown when its value is invalid.
+ */
+import Type, { type Static } from 'typebox';
+import { HL7_PORTS } from '../defaults/hl7-ports.js';
+import { flag, id, milliseconds, name, port, strict } from './fields.js';
+
+/** What an interface can be used for. Each is served by at most one enabled interface. */
+export const INTERFACE_USES = [
+  'patients',
+  'appointments',
+  'slots',
+  'booking',
+  'reports',
+  'medication',
+  'callNotes',
+] as const;
+
+const text = (maxLength: number, description: string) =>
+  Type.String({ minLength: 1, maxLength, description });
+
+const secret = Type.Optional(
+  Type.String({ maxLength: 16_384, description: 'Enter at most 16,384 characters.' }),
+);
+
+const certificate = Type.Optional(
+  Type.String({
+    pattern: '^\\s*-----BEGIN CERTIFICATE-----',
+    maxLength: 32_768,
+    description: 'Paste a certificate in PEM format.',
+  }),
+);
+
+const url = Type.String({
+  pattern: '^https?://[^\\s/?#@]+(/[^\\s#]*)?$',
+  maxLength: 512,
+  description: 'Enter a URL that starts with https:// or http://, without a user name.',
+});
+
+const common = {
+  id: id('the interface'),
+  name,
+  isEnabled: flag(true),
+  uses: Type.Array(Type.Enum(INTERFACE_USES, { description: `Use ${INTERFACE_USES.join(', ')}.` }), {
+    uniqueItems: true,
+    default: [],
+    description: 'List each use at most once.',
+  }),
+  /** For one outbound operation, including the connection. */
+  deadlineMs: milliseconds(200, 10_000, 3000),
+  /** The CA of the other system's certificate, if it is not a public one. */
+  caCertificate: certificate,
+  /** Wardline's own certificate. Its key is `secrets.privateKey`. */
+  certificate,
+};
+
+const Hl7Schema = Type.Object(
+  {
+    kind: Type.Literal('hl7'),
+    ...common,
+    /** For outbound messages, and for inbound ones whose MSH-18 is empty. */
+    charset: Type.Enum(['utf-8', 'gb18030'], { default: 'utf-8', description: 'Use "utf-8" or "gb18030".' }),
+    inbound: Type.Optional(
+      Type.Object(
+        {
+          port: Type.Integer({
+            minimum: HL7_PORTS.min,
+            maximum: HL7_PORTS.max,
+            default: HL7_PORTS.min,
+            description: `Enter a port from ${String(HL7_PORTS.min)} to ${String(HL7_PORTS.max)}.`,
+          }),
+          isTls: flag(true),
+          /** The listener closes connections from other addresses. */
+          sources: Type.Array(
+            Type.String({
+              pattern: '^\\d{1,3}(\\.\\d{1,3}){3}(/([1-9]|[12]\\d|3[0-2]))?$',
+              description: 'Enter an IPv4 address or a network such as 10.20.0.0/24.',
+            }),
+            { minItems: 1, maxItems: 32, description: 'List the addresses that may send messages.' },
+          ),
+        },
+        strict,
+      ),
+    ),
+    outbound: Type.Optional(
+      Type.Object(
+        {
+          host: text(253, 'Enter the host name or address of the HIS.'),
+          port: port(2575),
+          isTls: flag(true),
+        },
+        strict,
+      ),
+    ),
+    secrets: Type.Object({ privateKey: secret }, { ...strict, default: {} }),
+  },
+  strict,
+);
+
+const FhirSchema = Type.Object(
+  {
+    kind: Type.Literal('fhir'),
+    ...common,
+    url,
+    secrets: Type.Object({ privateKey: secret, clientSecret: secret }, { ...strict, default: {} }),
+  },
+  strict,
+);
+
+const SoapSchema = Type.Object(
+  {
+    kind: Type.Literal('soap'),
+    ...common,
+    url,
+    secrets: Type.Object({ privateKey: secret, password: secret }, { ...strict, default: {} }),
+  },
+  strict,
+);
+
+const fieldName = Type.String({
+  pattern: '^[a-zA-Z][a-zA-Z0-9]{0,31}$',
+  description: 'Enter a name of letters and digits, starting with a letter.',
+});
+
+/** A JSON service that the HTTP request step of an IVR flow may call. A flow can send only the requests listed here. */
+const HttpSchema = Type.Object(
+  {
+    kind: Type.Literal('http'),
+    ...common,
+    url,
+    requests: Type.Array(
+      Type.Object(
+        {
+          id: id('the request'),
+          /** GET sends the step's values as query parameters. POST sends them as a JSON object, at most once. */
+          method: Type.Enum(['GET', 'POST'], { default: 'GET', description: 'Use "GET" or "POST".' }),
+          /** Appended to the URL. */
+          path: Type.String({
+            pattern: '^(/[^\\s?#]*)?$',
+            maxLength: 256,
+            default: '',
+            description: 'Enter a path that starts with "/", without a query.',
+          }),
+          /** If true, the caller must have passed the identity check, and the request carries `patientId`. */
+          needsIdentity: flag(true),
+          /** The members of the JSON response that the flow receives. */
+          results: Type.Array(fieldName, { maxItems: 16, default: [], description: 'List up to 16 names.' }),
+        },
+        strict,
+      ),
+      { minItems: 1, maxItems: 32, description: 'List 1 to 32 requests.' },
+    ),
+    /** `authorization` is the value of the Authorization header. */
+    secrets: Type.Object({ privateKey: secret, authorization: secret }, { ...strict, default: {} }),
+  },
+  strict,
+);
+
+/** Everything in `secrets` is write-only: the business process never returns it. */
+export const InterfaceSchema = Type.Union([Hl7Schema, FhirSchema, SoapSchema, HttpSchema], {
+  description: 'Set "kind" to "hl7", "fhir", "soap" or "http".',
+});
+
+export type InterfaceConfig = Static<typeof InterfaceSchema>;
+export type InterfaceKind = InterfaceConfig['kind'];
+export type InterfaceOfKind<Kind extends InterfaceKind> = Extract<InterfaceConfig, { kind: Kind }>;
+export type InterfaceUse = (typeof INTERFACE_USES)[number];
