@@ -52,6 +52,7 @@ const PORT = '[^/]*-port[.]ts$';
 const RECORDINGS = '^web-admin/features/recordings/';
 const PANEL_IMPORTS = [
   '^(web-admin|ops)/',
+  '^firmware-config/speech/',
   BASE,
   SCHEMA,
   CONTRACTS,

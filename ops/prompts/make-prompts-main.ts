@@ -8,7 +8,7 @@ import { RealClock } from '../../cluster/base/clock.js';
 import { describeErrorChain } from '../../cluster/base/errors.js';
 import { runCommand } from '../../cluster/base/run-command.js';
 import { holdMusic } from './melody.js';
-import { allPrompts, VOICES } from './prompt-catalogue.js';
+import { allPrompts, VOICES } from '../../firmware-config/speech/model/prompt-catalogue.js';
 import { readWav, writeWav } from './wav.js';
 
 const clock = new RealClock();

@@ -10,7 +10,7 @@ const PROGRAM = 'dist/ops/prompts/make-prompts-main.js';
 const STAMP = `${OUTPUT}/.made`;
 /** The files that affect the generated prompts. */
 const SOURCES = [
-  'ops/prompts/prompt-catalogue.ts',
+  'firmware-config/speech/model/prompt-catalogue.ts',
   'ops/prompts/melody.ts',
   'ops/prompts/make-prompts-main.ts',
   'ops/prompts/wav.ts',

@@ -1,6 +1,6 @@
 /** Checks how the installed espeak-ng pronounces the built-in Chinese prompts. */
 import { execFileSync } from 'node:child_process';
-import { allPrompts, VOICES } from '../../ops/prompts/prompt-catalogue.js';
+import { allPrompts, VOICES } from '../../firmware-config/speech/model/prompt-catalogue.js';
 import { assert, spec } from '../support/spec.js';
 
 /** @returns One entry per syllable in espeak-ng's phoneme notation, where the digits are the tone contour. */

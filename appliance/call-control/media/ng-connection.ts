@@ -5,7 +5,7 @@
  * s. Send one command at a time (see ng-pool.ts).
  */
 
-import client, { type Command, type WsClient } from 'rtpengine-client';
+import client, { type BaseClient, type Command, type WsClient } from 'rtpengine-client';
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import { mediaErrors } from './errors.js';
@@ -13,6 +13,26 @@ import { mediaErrors } from './errors.js';
 /** rtpengine can block for half a second on a write when its Redis hangs (docs/developer/media-relay.md, trap C). */
 export const DEADLINE_MS = 1500;
 const RECONNECT_MS = 100;
+
+/**
+ * The package converts each message to a UTF-8 string, which corrupts binary values. The `blob` of `play media` is
+ * therefore inserted into the encoded dictionary afterwards; rtpengine accepts keys in any order.
+ */
+function supportBlobs(): void {
+  const base = Object.getPrototypeOf(client.WsClient) as BaseClient;
+  const encode = base.encodeMessage;
+  base.encodeMessage = (cookie, { blob, ...options }) => {
+    const message = encode(cookie, options);
+    if (blob === undefined) return message;
+    return Buffer.concat([
+      message.subarray(0, -1),
+      Buffer.from(`4:blob${String(blob.length)}:`),
+      blob,
+      message.subarray(-1),
+    ]);
+  };
+}
+supportBlobs();
 
 export type NgAnswer = Readonly<Record<string, unknown>>;
 

@@ -26,7 +26,12 @@ declare module 'rtpengine-client' {
     _connect: (...args: unknown[]) => void;
   }
 
+  /** The static side of the superclass of `WsClient`. */
+  interface BaseClient {
+    encodeMessage: (cookie: string, options: { readonly blob?: Uint8Array }) => Buffer;
+  }
+
   const client: { readonly WsClient: typeof WsClient };
   export default client;
-  export { type Command, type WsClient };
+  export { type BaseClient, type Command, type WsClient };
 }

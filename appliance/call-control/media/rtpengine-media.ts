@@ -455,7 +455,7 @@ export class RtpengineMedia implements MediaPort {
     const { duration } = await this.#ng.send('playMedia', {
       'call-id': leg.mediaCallId,
       'from-tag': leg.legTag,
-      file,
+      ...(typeof file === 'string' ? { file } : { blob: file }),
       ...(repeatTimes === undefined ? {} : { 'repeat-times': repeatTimes }),
     });
     return { lengthMs: typeof duration === 'number' ? duration : 0 };

@@ -60,9 +60,11 @@ export type MediaEvent =
   | { readonly kind: 'returned'; readonly mediaCallIds: readonly string[] }
   | { readonly kind: 'reachable'; readonly isReachable: boolean };
 
+/** The absolute path of a WAV file that rtpengine can read, or the contents of one. Never log the contents. */
+export type Audio = string | Uint8Array;
+
 export interface PlayOptions {
-  /** Absolute path of a WAV file that rtpengine can read. */
-  readonly file: string;
+  readonly file: Audio;
   /** Plays once if undefined. */
   readonly repeatTimes?: number;
 }

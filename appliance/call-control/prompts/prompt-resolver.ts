@@ -1,7 +1,22 @@
-/** Maps prompts to audio files. Pure. */
-import { SPOKEN_MINUTES, SPOKEN_POSITIONS } from '../../../firmware-config/defaults/spoken-numbers.js';
+/** Maps prompts and spoken values to playable audio. Pure. */
+import { allPrompts } from '../../../firmware-config/speech/model/prompt-catalogue.js';
+import type {
+  SpeechLanguage,
+  SpeechSegment,
+  ValueSegment,
+} from '../../../firmware-config/speech/model/speech-segment.js';
+import { SPOKEN_MINUTES, SPOKEN_POSITIONS } from '../../../firmware-config/speech/model/spoken-numbers.js';
+import type { Audio } from '../ports/media-port.js';
 
-export type PromptLanguage = 'zh' | 'en';
+export type PromptLanguage = SpeechLanguage;
+
+/** Joins prepared clips into a WAV file in memory. Returns undefined if there is nothing to say. */
+export type SpeakValues = (
+  values: readonly ValueSegment[],
+  language: SpeechLanguage,
+) => Uint8Array | undefined;
+
+const BUILT_IN: ReadonlySet<string> = new Set(Object.keys(allPrompts()));
 
 /** Folder names of the languages (BCP 47). */
 const FOLDERS: Readonly<Record<PromptLanguage, string>> = { zh: 'zh-CN', en: 'en' };
@@ -20,16 +35,44 @@ export class PromptResolver {
   readonly #folder: string;
   readonly #languages: () => readonly PromptLanguage[];
   readonly #findRecording: FindRecording;
+  readonly #speakValues: SpeakValues;
 
   /** @param languages Returns the hospital's languages in their current playback order. */
   constructor(
     folder: string,
     languages: () => readonly PromptLanguage[],
     findRecording: FindRecording = () => undefined,
+    speakValues: SpeakValues = () => undefined,
   ) {
     this.#folder = folder;
     this.#languages = languages;
     this.#findRecording = findRecording;
+    this.#speakValues = speakValues;
+  }
+
+  /** Whether this is a built-in prompt, or a custom prompt that this node has in at least one language. */
+  has(id: string): boolean {
+    return BUILT_IN.has(id) || this.#findCustom(id) !== undefined;
+  }
+
+  /**
+   * Returns the audio to play for these segments, in order, without any I/O. Prompts are files. Adjacent values are
+   * joined in memory, because they may be personal data. A custom prompt that exists only in the other language is played
+   * in that language.
+   */
+  say(segments: readonly SpeechSegment[], language: SpeechLanguage): readonly Audio[] {
+    const audio: (Audio | undefined)[] = [];
+    const values: ValueSegment[] = [];
+    for (const [index, segment] of segments.entries()) {
+      if (segment.kind === 'prompt') {
+        audio.push(this.#fileOf(language, segment.id));
+        continue;
+      }
+      values.push(segment);
+      if ((segments[index + 1]?.kind ?? 'prompt') === 'prompt')
+        audio.push(this.#speakValues(values.splice(0), language));
+    }
+    return audio.filter((one) => one !== undefined);
   }
 
   /** Returns the files for these prompts: all of them in the first language, then all in the next. */
@@ -46,7 +89,13 @@ export class PromptResolver {
   }
 
   #fileOf(language: PromptLanguage, id: string): string {
-    return this.#file(`${FOLDERS[language]}/${id}`);
+    const prompt = `${FOLDERS[language]}/${id}`;
+    if (BUILT_IN.has(id)) return this.#file(prompt);
+    return this.#findRecording(prompt) ?? this.#findCustom(id) ?? this.#file(prompt);
+  }
+
+  #findCustom(id: string): string | undefined {
+    return this.#findRecording(`${FOLDERS.zh}/${id}`) ?? this.#findRecording(`${FOLDERS.en}/${id}`);
   }
 
   get music(): string {

@@ -1,6 +1,6 @@
 /** Reads the built-in prompts from this node's files. */
 import { readdir, readFile, stat } from 'node:fs/promises';
-import { allPrompts } from '../../../ops/prompts/prompt-catalogue.js';
+import { allPrompts } from '../../../firmware-config/speech/model/prompt-catalogue.js';
 import { wavLengthMs } from '../../../ops/prompts/wav.js';
 import type { PromptInfo, PromptName } from './prompt-port.js';
 

@@ -1,6 +1,10 @@
 import { holdMusic, RATE } from '../../../../ops/prompts/melody.js';
-import { SPOKEN_MINUTES, SPOKEN_POSITIONS } from '../../../../firmware-config/defaults/spoken-numbers.js';
-import { allPrompts, chineseNumber } from '../../../../ops/prompts/prompt-catalogue.js';
+import {
+  chineseNumber,
+  SPOKEN_MINUTES,
+  SPOKEN_POSITIONS,
+} from '../../../../firmware-config/speech/model/spoken-numbers.js';
+import { allPrompts } from '../../../../firmware-config/speech/model/prompt-catalogue.js';
 import { readWav, WAV_RATE, wavLengthMs, writeWav } from '../../../../ops/prompts/wav.js';
 import { writePcmWav } from '../../../support/pcm-wav.js';
 import { assert, spec } from '../../../support/spec.js';

@@ -150,7 +150,7 @@ class Bench {
       play: (leg, _others, { file }) =>
         file === this.damaged
           ? Promise.reject(mediaErrors.MEDIA_REFUSED({ command: 'playMedia', reason: file }))
-          : relay(`play ${leg.legTag} ${file.replace(/^.*\//, '')}`).then(() => ({ lengthMs: 1000 })),
+          : relay(`play ${leg.legTag} ${String(file).replace(/^.*\//, '')}`).then(() => ({ lengthMs: 1000 })),
       stopPlaying: (leg) => relay(`stop ${leg.legTag}`).then(() => undefined),
       close: (id) => {
         this.closed.push(id);

@@ -3,7 +3,7 @@
  * file by file (docs/administrator/telephony.md).
  */
 
-import { SPOKEN_MINUTES, SPOKEN_POSITIONS } from '../../firmware-config/defaults/spoken-numbers.js';
+import { chineseCount, chineseNumber, SPOKEN_MINUTES, SPOKEN_POSITIONS } from './spoken-numbers.js';
 
 export interface PromptText {
   readonly zh: string;
@@ -46,6 +46,34 @@ export const PROMPTS: Readonly<Record<string, PromptText>> = {
     zh: '很抱歉，目前所有坐席都在忙，请您稍后再拨。',
     en: 'Sorry, all of our agents are busy. Please call again later.',
   },
+  ivrKeys: {
+    zh: '急症请按一，人工服务请按零。',
+    en: 'In an emergency, press one. To speak to an agent, press zero.',
+  },
+  ivrEmergencyStar: { zh: '如果是急症，请按星号键。', en: 'In an emergency, press star.' },
+  ivrInvalid: { zh: '输入有误，请重新输入。', en: 'That entry is not valid. Please try again.' },
+  ivrNoInput: { zh: '没有收到您的按键。', en: 'We did not receive your entry.' },
+  ivrEnterPhone: {
+    zh: '请输入您在医院登记的电话号码，按井号键结束。如果就是本机号码，请直接按井号键。',
+    en: 'Enter the phone number registered with the hospital, then press hash. If you are calling from that number, just press hash.',
+  },
+  ivrEnterBirthDate: {
+    zh: '请输入患者的出生日期，年、月、日，共八位数字。',
+    en: "Enter the patient's date of birth as eight digits: year, month and day.",
+  },
+  ivrEnterIdDigits: {
+    zh: '请输入患者身份证号码的最后六位数字，字母不用输入。',
+    en: "Enter the last six digits of the patient's ID card number, leaving out any letter.",
+  },
+  ivrIdentityWrong: { zh: '您输入的信息与登记的信息不一致。', en: 'Those details do not match our records.' },
+  ivrUnavailable: {
+    zh: '自助服务暂时无法使用，正在为您转接人工服务。',
+    en: 'Self-service is not available at the moment. We are connecting you to an agent.',
+  },
+  voicemail: {
+    zh: '请在提示音后留言，留言将被录音。留言结束请挂机，我们会尽快给您回电。',
+    en: 'Please leave a message after the tone. It will be recorded. Hang up when you have finished, and we will call you back.',
+  },
   loginOk: { zh: '签入成功，已示闲。', en: 'You are logged in and ready.' },
   loginWrong: { zh: '工号或密码错误。', en: 'Incorrect agent number or PIN.' },
   loginLocked: {
@@ -75,15 +103,6 @@ export const PROMPTS: Readonly<Record<string, PromptText>> = {
   noCall: { zh: '当前没有通话。', en: 'No active call.' },
 };
 
-const UNITS = ['', '一', '二', '三', '四', '五', '六', '七', '八', '九'];
-
-/** Returns the spoken Chinese form of 1 to 99, as used for a queue position. */
-export function chineseNumber(value: number): string {
-  const [tens, units] = [Math.floor(value / 10), value % 10];
-  if (tens === 0) return UNITS[units] ?? '';
-  return `${tens === 1 ? '' : (UNITS[tens] ?? '')}十${UNITS[units] ?? ''}`;
-}
-
 /** Returns all prompts by ID, including queue positions and waiting times. */
 export function allPrompts(): Readonly<Record<string, PromptText>> {
   const numbers = Array.from({ length: SPOKEN_POSITIONS }, (_, index) => {
@@ -94,10 +113,10 @@ export function allPrompts(): Readonly<Record<string, PromptText>> {
     ] as const;
   });
   const waits = SPOKEN_MINUTES.map((minutes) => {
-    const [zh, en] = [chineseNumber(minutes), minutes === 1 ? 'one minute' : `${String(minutes)} minutes`];
+    const [zh, en] = [chineseCount(minutes), minutes === 1 ? 'one minute' : `${String(minutes)} minutes`];
     return [
       `wait-${String(minutes)}`,
-      { zh: `预计还要等待约${zh === '二' ? '两' : zh}分钟。`, en: `Your wait is about ${en}.` },
+      { zh: `预计还要等待约${zh}分钟。`, en: `Your wait is about ${en}.` },
     ] as const;
   });
   return { ...PROMPTS, ...Object.fromEntries<PromptText>([...numbers, ...waits]) };
