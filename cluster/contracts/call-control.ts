@@ -1,4 +1,5 @@
 /** The contract of call control's admin socket. An invalid parameter is rejected with CALLS_BAD_COMMAND. */
+import type { Flows } from '../../firmware-config/flows/model/flow-types.js';
 import type { Routing } from '../../firmware-config/schema/routing.js';
 import type { Settings } from '../../firmware-config/schema/settings.js';
 import type { StaffChange } from '../../firmware-config/schema/telephony.js';
@@ -142,6 +143,15 @@ export const CALL_CONTROL_CONTRACT = {
   proposeSettings: propose,
   activateSettings: activate,
   rollBackSettings: rollBack,
+
+  flows: method({}).returns<ControlConfig<Flows>>(),
+  flowsVersions: listVersions,
+  /** Returns the content of any stored version. */
+  flowsVersion: method({ version }).returns<Flows>(),
+  proposeFlows: propose,
+  /** Also rejects a changed flow whose prompts or departments do not exist. */
+  activateFlows: activate,
+  rollBackFlows: rollBack,
 
   changeStaff: method({ change: staffChange, by }).returns<{ readonly done: true }>(),
 

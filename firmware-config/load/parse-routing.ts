@@ -4,6 +4,7 @@
  */
 import { normalisePattern, type NumberPlan } from '../../cluster/base/telephone-number.js';
 import { RECORDING_DECLINE_KEY } from '../../cluster/base/recording-policy.js';
+import { RESERVED_KEYS } from '../flows/model/flow-steps.js';
 import { checkDuplicates, isInCycle } from '../validate/check-lists.js';
 import { checkAgainstSchema } from '../validate/check-schema.js';
 import { deepFreeze, invalidConfig, type Problem } from '../validate/problems.js';
@@ -81,6 +82,23 @@ function checkDeclineKey({ departments, dtmf }: Routing): Problem[] {
   });
 }
 
+/** An IVR flow tells its callers that 1 is the emergency key and 0 reaches an agent, so queues must agree. */
+function checkFlowKeys({ numbers, dtmf }: Routing): Problem[] {
+  if (numbers.every(({ flowId }) => flowId === undefined)) return [];
+  const problems = numbers.flatMap(({ flowId, isEmergency }, index) => {
+    if (flowId === undefined || !isEmergency) return [];
+    const problem = 'calls to an emergency number skip the IVR';
+    return [{ path: `numbers[${String(index)}].flowId`, problem, fix: 'Remove the flow from this number.' }];
+  });
+  const problem = 'while a number has an IVR flow, 1 is the emergency key and 0 is reserved in every queue';
+  for (const [index, { key, action }] of dtmf.entries())
+    if (key === RESERVED_KEYS.agent || (key === RESERVED_KEYS.emergency && action.kind !== 'emergency'))
+      problems.push({ path: `dtmf[${String(index)}].key`, problem, fix: 'Choose another key.' });
+  if (!dtmf.some(({ key, departmentId }) => key === RESERVED_KEYS.emergency && departmentId === undefined))
+    problems.push({ path: 'dtmf', problem, fix: 'Add key 1 with the emergency action for all departments.' });
+  return problems;
+}
+
 function isInOrder(from: string, to: string): boolean {
   return from < to;
 }
@@ -151,6 +169,7 @@ export function parseRouting(input: unknown): Routing {
     ...checkUnique(routing),
     ...checkEmergency(routing),
     ...checkDeclineKey(routing),
+    ...checkFlowKeys(routing),
     ...checkHours(routing),
     ...checkCycles(routing),
   ];

@@ -141,6 +141,7 @@ export const RoutingConfigSchema = Type.Object(
           number: numberPattern,
           ...target,
           isEmergency: Type.Boolean({ default: false, description: 'Use true or false.' }),
+          flowId: Type.Optional(id('the IVR flow')),
         },
         strict,
       ),

@@ -1,5 +1,6 @@
 /** The single entry point for validating config changes made at run time. Pure, but slow to load. */
 import { checkDevicesChange, type DevicesToCheck } from './check-devices-change.js';
+import { checkFlowsChange } from './check-flows.js';
 import { checkStaffChange } from './check-staff-change.js';
 import { checkRoutingChange } from './check-routing-change.js';
 import { checkSettingsChange } from './check-settings-change.js';
@@ -13,6 +14,7 @@ import type { Site } from '../derive/site-nodes.js';
 /** A proposed change, with this node's other configs. */
 export type ChangeToCheck = { readonly telephony: Telephony; readonly site: Site } & (
   | { readonly kind: 'routing'; readonly config: unknown }
+  | { readonly kind: 'flows'; readonly config: unknown }
   | { readonly kind: 'staff'; readonly config: Staff; readonly routing: Routing }
   | { readonly kind: 'settings'; readonly config: unknown; readonly routing: Routing }
   | ({ readonly kind: 'devices'; readonly routing: Routing } & DevicesToCheck)
@@ -29,6 +31,8 @@ export function checkConfigChange(change: ChangeToCheck): string {
   switch (change.kind) {
     case 'routing':
       return checkRoutingChange(change.config, telephony, site);
+    case 'flows':
+      return checkFlowsChange(change.config);
     case 'staff':
       return checkStaffChange(change.config, telephony, { routing: change.routing, site });
     case 'settings':

@@ -36,6 +36,7 @@ import type { OpenedRecords } from '../cdr/open-cdr-store.js';
 import type { RejectedMediaMonitor } from '../diagnostics/rejected-media.js';
 import type { SelfTest } from '../diagnostics/self-test.js';
 import type { RtpengineMedia } from '../media/rtpengine-media.js';
+import type { PromptResolver } from '../prompts/prompt-resolver.js';
 import type { TriggerInput } from '../routing/model/decide-trigger.js';
 import type { RoutingConfig } from '../routing/model/routing-types.js';
 import type { Reconciler } from '../failover/reconciler.js';
@@ -44,6 +45,7 @@ import type { Takeover } from '../failover/takeover.js';
 
 export interface AdminParts extends DeviceParts {
   readonly media: Pick<RtpengineMedia, 'isHung' | 'isReachable'>;
+  readonly prompts: Pick<PromptResolver, 'has'>;
   readonly store: Pick<OpenedRecords, 'status'>;
   readonly liveRecords: Pick<LiveRecordsPort, 'status'>;
   readonly reconciler: Pick<Reconciler, 'findings'>;
@@ -278,7 +280,7 @@ function snapshotMethods(parts: AdminParts): Pick<Handlers<CallControlContract>,
 
 export function adminMethods(parts: AdminParts): RpcMethods {
   const { control, runtimeConfig } = parts;
-  const { routing, staff, settings, telephony } = runtimeConfig;
+  const { routing, staff, settings, flows, telephony } = runtimeConfig;
   const callOf = ({ call: callId }: { readonly call: string }) => {
     const call = control.calls.states.find((one) => one.callId === callId);
     if (call === undefined) throw applianceErrors.CALLS_NO_SUCH_CALL({ callId });
@@ -313,6 +315,16 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     proposeSettings: ({ config, by }) => settings.propose(config, by),
     activateSettings: ({ version, by, insteadOf }) => settings.activate(version, by, insteadOf),
     rollBackSettings: ({ by, insteadOf }) => settings.rollBack(by, insteadOf),
+    flows: () => flows.status(),
+    flowsVersions: () => flows.versions(),
+    flowsVersion: ({ version }) => flows.read(version),
+    proposeFlows: ({ config, by }) => flows.propose(config, by),
+    activateFlows: (params) =>
+      flows.activateChecked(params, {
+        hasPrompt: (prompt) => parts.prompts.has(prompt),
+        hasDepartment: (id) => control.dialPlan.routing.departments.some((one) => one.id === id),
+      }),
+    rollBackFlows: ({ by, insteadOf }) => flows.rollBack(by, insteadOf),
     changeStaff: async ({ change, by }) => {
       await staff.change(await withPinHash(change), by);
       return { done: true };

@@ -20,6 +20,7 @@ import { settingsOf, withoutOrphanedQueues, withSettings } from '../../../firmwa
 import type { Site } from '../../../firmware-config/derive/site-nodes.js';
 import { ConfigSet } from './config-set.js';
 import { DeviceConfig } from './device-config.js';
+import { FlowConfig } from './flow-config.js';
 import { StaffConfig } from './staff-config.js';
 import { VersionedRouting, type VersionedRoutingOptions } from './routing-config.js';
 import { VersionedConfig } from './versioned-config.js';
@@ -46,6 +47,7 @@ export interface RuntimeConfig {
   readonly staff: StaffConfig;
   readonly settings: VersionedConfig<Settings>;
   readonly devices: DeviceConfig;
+  readonly flows: FlowConfig;
   /** A live view of the telephony configuration with the current devices, staff and settings applied. */
   readonly telephony: Telephony;
   /**
@@ -67,7 +69,7 @@ function liveTelephonyView(now: () => Telephony): Telephony {
   return Object.defineProperties({}, Object.fromEntries(fields)) as Telephony;
 }
 
-type Files = Readonly<Record<keyof ChangedConfigs, SignedFile>>;
+type Files = Readonly<Record<keyof ChangedConfigs | 'flows', SignedFile>>;
 
 /**
  * Loads the accepted configuration from disk.
@@ -82,6 +84,7 @@ export async function openConfig(options: OpenConfigOptions): Promise<RuntimeCon
     staff: await fileOf('staff'),
     settings: await fileOf('settings'),
     routing: await fileOf('routing'),
+    flows: await fileOf('flows'),
   };
   const configs = new StoredRuntimeConfig(options, files);
   await configs.open();
@@ -93,6 +96,7 @@ class StoredRuntimeConfig implements RuntimeConfig {
   readonly staff: StaffConfig;
   readonly settings: VersionedConfig<Settings>;
   readonly routing: VersionedRouting;
+  readonly flows: FlowConfig;
   readonly telephony: Telephony;
   readonly #options: OpenConfigOptions;
   readonly #set: ConfigSet;
@@ -192,6 +196,13 @@ class StoredRuntimeConfig implements RuntimeConfig {
         this.#checkCompatible('routing', this.#currentTelephony(), config);
       },
     });
+    this.flows = new FlowConfig({
+      configVersions,
+      file: files.flows,
+      check: (config) => options.check({ kind: 'flows', config, telephony: given.telephony, site: options.site }),
+      clock,
+      log: log.child({ part: 'flows' }),
+    });
   }
 
   #makeSet(): ConfigSet {
@@ -233,6 +244,7 @@ class StoredRuntimeConfig implements RuntimeConfig {
 
   async open(): Promise<void> {
     const configs = this.#configs;
+    await this.flows.open();
     for (const config of configs) await config.open();
     const isConsistent =
       configs.every(({ accepted }) => accepted.status().refused === null) || (await this.#set.accept());
@@ -266,11 +278,11 @@ class StoredRuntimeConfig implements RuntimeConfig {
   }
 
   start(): void {
-    for (const config of this.#configs) config.start();
+    for (const config of [...this.#configs, this.flows]) config.start();
   }
 
   stop(): void {
-    for (const config of this.#configs) config.stop();
+    for (const config of [...this.#configs, this.flows]) config.stop();
   }
 
   /**

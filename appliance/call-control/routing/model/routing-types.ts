@@ -49,6 +49,8 @@ export interface NumberRule extends Target {
   readonly number: string;
   /** Whether this is an emergency number, which ignores business hours. */
   readonly isEmergency: boolean;
+  /** The IVR flow that answers. The department then gets the callers who ask for an agent or whose flow fails. */
+  readonly flowId?: string;
 }
 
 export interface CallerRule {

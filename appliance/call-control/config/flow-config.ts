@@ -1,0 +1,88 @@
+/** Manages the versions of the IVR flows. They are valid on their own, so they are not part of the config set. */
+import { createHash } from 'node:crypto';
+import type { ConfigVersion } from '../../../cluster/store/config/config-versions-port.js';
+import { DEFAULT_FLOWS } from '../../../firmware-config/defaults/default-flows.js';
+import { toConfigProblem } from '../../../firmware-config/flows/flow-problems.js';
+import type { Flow, Flows } from '../../../firmware-config/flows/model/flow-types.js';
+import { validateReferences, type FlowReferences } from '../../../firmware-config/flows/model/validate-flow.js';
+import { invalidConfig } from '../../../firmware-config/validate/problems.js';
+import { VersionedConfig, type VersionedConfigOptions } from './versioned-config.js';
+
+export interface RevisedFlow {
+  readonly flow: Flow;
+  /** Identifies the content of the flow, and is the same on every node. */
+  readonly revision: string;
+}
+
+/** Where calls find their flows. */
+export interface FlowSource {
+  findActive(flowId: string): RevisedFlow | undefined;
+  /** Also finds a flow that was replaced recently, so that a call finishes the flow that it began. */
+  findRevision(revision: string): Flow | undefined;
+}
+
+export type FlowConfigOptions = Pick<
+  VersionedConfigOptions<Flows>,
+  'file' | 'configVersions' | 'check' | 'clock' | 'log'
+>;
+
+const VERSIONS_KEPT = 5;
+const REVISION_CHARACTERS = 16;
+
+function revisionOf(flow: Flow): string {
+  return createHash('sha256').update(JSON.stringify(flow)).digest('hex').slice(0, REVISION_CHARACTERS);
+}
+
+export class FlowConfig extends VersionedConfig<Flows> implements FlowSource {
+  /** The flows of the versions that were last active, newest first. */
+  #recent: readonly (readonly RevisedFlow[])[] = [];
+
+  constructor(options: FlowConfigOptions) {
+    super({
+      ...options,
+      kind: 'flows',
+      given: DEFAULT_FLOWS,
+      acceptTogether: () => Promise.resolve(false),
+      checkCompatible: () => undefined,
+      onAccepted: (config) => {
+        this.#remember(config);
+      },
+    });
+  }
+
+  override async open(): Promise<Flows> {
+    const config = await super.open();
+    this.#remember(config);
+    return config;
+  }
+
+  findActive(flowId: string): RevisedFlow | undefined {
+    return this.#recent[0]?.find(({ flow }) => flow.id === flowId);
+  }
+
+  findRevision(revision: string): Flow | undefined {
+    return this.#recent.flat().find((one) => one.revision === revision)?.flow;
+  }
+
+  /**
+   * Activates a version if the prompts and departments of its changed flows exist. Other nodes do not check this,
+   * because a new prompt may reach them later than the version.
+   * @throws CONFIG_INVALID, CONFIG_CONFLICT, or any error from the store.
+   */
+  async activateChecked(
+    { version, by, insteadOf }: { version: number; by: string; insteadOf?: number | undefined },
+    references: FlowReferences,
+  ): Promise<ConfigVersion> {
+    const config = await this.read(version);
+    const changed = config.flows.filter((flow) => this.findActive(flow.id)?.revision !== revisionOf(flow));
+    const found = changed.flatMap((flow) => validateReferences(flow, references));
+    const problems = found.map((problem) => toConfigProblem(config, problem));
+    if (problems.length > 0) throw invalidConfig('flows', problems);
+    return this.activate(version, by, insteadOf);
+  }
+
+  #remember({ flows }: Flows): void {
+    const revised = flows.map((flow) => ({ flow, revision: revisionOf(flow) }));
+    this.#recent = [revised, ...this.#recent].slice(0, VERSIONS_KEPT);
+  }
+}

@@ -1,0 +1,4 @@
+/** The flows with which a site starts. A flow takes no calls until a routing number names it. */
+import type { Flows } from '../flows/model/flow-types.js';
+
+export const DEFAULT_FLOWS: Flows = { version: 1, flows: [] };

@@ -1,0 +1,93 @@
+/** What each kind of step offers: its exits, and the variables that it reads and sets. */
+import type { FlowStep, HisOperation, SayPart } from './flow-types.js';
+
+/** The keys that a flow cannot redefine. During digit entry 1 and 0 are data. */
+export const RESERVED_KEYS = { emergency: '1', agent: '0', emergencyInEntry: '*' } as const;
+
+/** Set from the start: the caller's number (empty if withheld) and the dialled number. */
+export const CALL_VARIABLES = ['caller', 'dialled'] as const;
+
+/** Dates are `2026-11-26` and times `08:30`. `report.status` is `ready` or `pending`. */
+const APPOINTMENT = ['appointment.date', 'appointment.time', 'appointment.department'];
+const SLOT = ['slot.date', 'slot.time', 'slot.department'];
+const REPORT = ['report.date', 'report.status'];
+
+const LOOKUP = ['found', 'none', 'unavailable'];
+const WRITE = ['done', 'refused', 'unavailable'];
+
+interface OperationInfo {
+  readonly exits: readonly string[];
+  readonly reads: readonly string[];
+  readonly sets: readonly string[];
+}
+
+/** `next...` moves on from the item that the previous lookup found; a write applies to that item. */
+export const HIS_OPERATIONS: Readonly<Record<HisOperation, OperationInfo>> = {
+  firstAppointment: { exits: LOOKUP, reads: [], sets: APPOINTMENT },
+  nextAppointment: { exits: LOOKUP, reads: ['appointment.date'], sets: APPOINTMENT },
+  confirmAppointment: { exits: WRITE, reads: ['appointment.date'], sets: [] },
+  cancelAppointment: { exits: WRITE, reads: ['appointment.date'], sets: [] },
+  firstSlot: { exits: LOOKUP, reads: [], sets: SLOT },
+  nextSlot: { exits: LOOKUP, reads: ['slot.date'], sets: SLOT },
+  bookSlot: { exits: WRITE, reads: ['slot.date'], sets: [] },
+  firstReport: { exits: LOOKUP, reads: [], sets: REPORT },
+  nextReport: { exits: LOOKUP, reads: ['report.date'], sets: REPORT },
+};
+
+/** Whether a variable describes the identified patient. The names that a flow chooses contain no dot. */
+export function isPatientVariable(name: string): boolean {
+  return name.includes('.');
+}
+
+/** Lists the exits of a step, all of which must be connected. The first is the one taken on success. */
+export function exitsOf(step: FlowStep): readonly string[] {
+  switch (step.kind) {
+    case 'menu':
+      return [...step.keys, 'noInput'];
+    case 'play':
+      return ['next'];
+    case 'collect':
+      return ['entered', 'noInput'];
+    case 'identify':
+      return ['verified', 'failed', 'unavailable'];
+    case 'hours':
+      return ['open', 'closed'];
+    case 'condition':
+      return ['yes', 'no'];
+    case 'his':
+      return HIS_OPERATIONS[step.operation].exits;
+    case 'http':
+      return WRITE;
+    case 'callback':
+      return ['unavailable'];
+    case 'voicemail':
+      return ['saved', 'unavailable'];
+    case 'queue':
+    case 'transfer':
+    case 'hangUp':
+      return [];
+  }
+}
+
+export function sayOf(step: FlowStep): readonly SayPart[] {
+  return 'say' in step ? step.say : [];
+}
+
+export function variablesRead(step: FlowStep): readonly string[] {
+  if (step.kind === 'condition') return [step.variable];
+  if (step.kind === 'his') return HIS_OPERATIONS[step.operation].reads;
+  if (step.kind === 'http') return step.send;
+  return sayOf(step).flatMap((part) => (part.kind === 'prompt' ? [] : part.variable));
+}
+
+/** Lists the variables that a step sets when it takes its first exit. */
+export function variablesSet(step: FlowStep): readonly string[] {
+  if (step.kind === 'collect') return [step.variable];
+  if (step.kind === 'his') return HIS_OPERATIONS[step.operation].sets;
+  return step.kind === 'http' ? step.receive : [];
+}
+
+export function needsIdentity(step: FlowStep): boolean {
+  if (step.kind === 'his' || (step.kind === 'http' && step.needsIdentity)) return true;
+  return variablesRead(step).some(isPatientVariable);
+}

@@ -1,0 +1,90 @@
+/** The types of a running flow (run-flow.ts). All are plain JSON data, except `FlowContext`. */
+import type { SpeechSegment } from '../../speech/model/speech-segment.js';
+import type { StepOf } from './flow-types.js';
+
+export type Variables = Readonly<Record<string, string>>;
+
+/** A caller's position in a flow. */
+export interface FlowState {
+  readonly stepId: string;
+  /** How often each step has been entered, keyed by step ID. */
+  readonly visits: Readonly<Record<string, number>>;
+  /** The failed attempts in this visit of the step. */
+  readonly failures: number;
+  /** Also holds the opaque IDs that answers have returned, under names with a dot. */
+  readonly variables: Variables;
+  readonly isIdentified: boolean;
+  /** The digits entered in this step so far. They are never saved: a resumed step asks again. */
+  readonly entry?: FlowEntry | undefined;
+}
+
+export interface FlowEntry {
+  readonly digits: string;
+  /** In an identity check, the phone number, once it is complete. */
+  readonly number?: string;
+  /** The identity check has been requested. */
+  readonly isComplete?: true;
+}
+
+/** The facts that a flow can ask about the call. */
+export interface FlowContext {
+  /** @param departmentId Undefined for the department of the dialled number. */
+  isOpen(departmentId: string | undefined): boolean;
+  /** Whether the caller's number may be called back. */
+  canCallBack(): boolean;
+}
+
+/** `visit` identifies this visit of the step within the call. A step that is resumed has the same one. */
+export type FlowRequest =
+  | {
+      readonly kind: 'identify';
+      /** Also counts the attempt. */
+      readonly visit: string;
+      readonly number: string;
+      readonly proof: StepOf<'identify'>['proof'];
+      readonly digits: string;
+    }
+  | {
+      readonly kind: 'step';
+      readonly step: StepOf<'his' | 'http'>;
+      readonly visit: string;
+      readonly variables: Variables;
+    };
+
+export type FlowDestination =
+  | { readonly kind: 'emergency'; readonly key: string }
+  /** The queue of the dialled number. */
+  | { readonly kind: 'agent' }
+  | Pick<StepOf<'queue'>, 'kind' | 'departmentId' | 'priority' | 'skills'>
+  | Pick<StepOf<'transfer'>, 'kind' | 'number'>
+  | Pick<StepOf<'callback'>, 'kind' | 'departmentId'>
+  | { readonly kind: 'hangUp' };
+
+/** What to do next. It replaces the previous action, whose result is then no longer wanted. */
+export type FlowAction =
+  /** Plays the speech, waits for `waitMs` and reports `finished`. */
+  | { readonly kind: 'say'; readonly speech: readonly SpeechSegment[]; readonly waitMs: number }
+  /** Asks the business process and reports `answered`, with the exit `unavailable` after the deadline. */
+  | { readonly kind: 'request'; readonly request: FlowRequest }
+  /** Plays the speech, records a message and reports `answered`. The key # ends the message. */
+  | { readonly kind: 'record'; readonly speech: readonly SpeechSegment[]; readonly step: StepOf<'voicemail'> }
+  /** Ends the flow. */
+  | { readonly kind: 'leave'; readonly to: FlowDestination };
+
+export type FlowEvent =
+  | { readonly kind: 'key'; readonly key: string }
+  | { readonly kind: 'finished' }
+  /** @property exit An exit of the step or, for an identity check, `wrong` if the caller may try again. */
+  | { readonly kind: 'answered'; readonly exit: string; readonly variables?: Variables }
+  /** Another process continues the call and repeats the current step. */
+  | { readonly kind: 'resumed' };
+
+export interface FlowTransition {
+  readonly state: FlowState;
+  /** The IDs of the steps entered, in order. */
+  readonly entered: readonly string[];
+  /** Undefined if the previous action continues. */
+  readonly action: FlowAction | undefined;
+  /** Why the flow cannot continue. The action then sends the caller to an agent. */
+  readonly fault?: string;
+}

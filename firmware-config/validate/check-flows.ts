@@ -1,0 +1,32 @@
+/** Validates a flows config: first its schema, then each flow's graph. Pure, but slow to load. */
+import { validateFlow } from '../flows/model/validate-flow.js';
+import type { Flows } from '../flows/model/flow-types.js';
+import { toConfigProblem } from '../flows/flow-problems.js';
+import { sealConfig } from '../load/sealed-config.js';
+import { FlowsConfigSchema, type CheckedFlows } from '../schema/flows.js';
+import { checkDuplicates } from './check-lists.js';
+import { checkAgainstSchema } from './check-schema.js';
+import { invalidConfig } from './problems.js';
+
+/** Prompts and departments come and go independently of a stored version, so call control checks them on activation. */
+const ANY_REFERENCE = { hasPrompt: () => true, hasDepartment: () => true };
+
+/**
+ * @param input The unvalidated user input.
+ * @returns The text of the sealed config.
+ * @throws CONFIG_INVALID, listing every problem.
+ */
+export function checkFlowsChange(input: unknown): string {
+  const { config, problems } = checkAgainstSchema(FlowsConfigSchema, input);
+  if (problems.length > 0) throw invalidConfig('flows', problems);
+  const checked: Flows = config as CheckedFlows;
+  const ids = checked.flows.map(({ id }) => id);
+  const found = [
+    ...checkDuplicates('flows', 'id', ids, 'Use a unique ID for each flow.'),
+    ...checked.flows.flatMap((flow) =>
+      validateFlow(flow, ANY_REFERENCE).map((problem) => toConfigProblem(checked, problem)),
+    ),
+  ];
+  if (found.length > 0) throw invalidConfig('flows', found);
+  return sealConfig('flows', checked);
+}
