@@ -5,11 +5,12 @@
 import type { DispatchSettings } from './acd/model/dispatch-settings.js';
 import type { SignallingListener } from './ports/signalling-port.js';
 import type { RoutingConfig } from './routing/model/routing-types.js';
-import { wireCalls, wireInbound } from './wiring/calls.js';
+import { wireApplications, wireCalls, wireInbound } from './wiring/calls.js';
 import {
   wireBlf,
   wireCallbacks,
   wireConnectedIdentity,
+  wireIvr,
   wirePhones,
   wireRecording,
   wireTestCalls,
@@ -39,6 +40,8 @@ function createParts(options: CallControlOptions): Parts {
     .add(wireRecovery)
     .add(subscribeToCallEvents)
     .add(wireConnectedIdentity)
+    .add(wireApplications)
+    .add(wireIvr)
     .add(wireRecording).parts;
   return parts;
 }

@@ -23,7 +23,7 @@ const REALM = 'shadow';
 const CARRIER_PORT = 5060;
 const EXTERNAL_NUMBER_LENGTH = 13;
 
-/** Every department is open, because a drill usually runs at night. Emergency calls are always recorded. */
+/** Every department is open, because a drill usually runs at night, and no IVR answers. Emergency calls are always recorded. */
 function adaptRouting(routing: Routing): Routing {
   const isEmergency = (id: string): boolean =>
     routing.numbers.some((rule) => rule.isEmergency && rule.departmentId === id);
@@ -31,7 +31,15 @@ function adaptRouting(routing: Routing): Routing {
     const isKept = recording !== undefined && !(isEmergency(id) && recording.mode === 'never');
     return isKept ? { id, names, recording } : { id, names };
   });
-  return { ...routing, departments };
+  const numbers = routing.numbers.map(({ id, number, departmentId, priority, skills, isEmergency }) => ({
+    id,
+    number,
+    departmentId,
+    priority,
+    skills,
+    isEmergency,
+  }));
+  return { ...routing, departments, numbers };
 }
 
 /** Returns a number of the first such rule, preferring one that a carrier can deliver. */

@@ -43,6 +43,7 @@ export interface CallServices extends QueueServices, CallReporter {
   findRoute(target: Target, state: CallState): Route | undefined;
   /** Creates a callback request for the caller with this queue position. */
   requestCallback(state: CallState, queuePosition: QueuePosition, reason: CallbackRequest['reason']): void;
+  runApplication(callId: string): void;
   seatBusy(seatId: string, callId: string): void;
   seatFree(seatId: string, callId: string, needsWrapUp: boolean): void;
   /** Registers a leg as belonging to the call. */

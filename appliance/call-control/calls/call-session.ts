@@ -9,7 +9,7 @@
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { CallEffect, CallEvent, CallState, CallTransition, EndReason, Leg } from './model/call-types.js';
-import type { MediaLeg, MediaPort, MediaProfile, MediaStatistics } from '../ports/media-port.js';
+import type { Audio, MediaLeg, MediaPort, MediaProfile, MediaStatistics } from '../ports/media-port.js';
 import { isUrgent } from './model/shown-number.js';
 import { nextCallState } from './model/next-call-state.js';
 import { withAgreedCodec } from '../media/sdp.js';
@@ -68,6 +68,9 @@ export class CallSession {
     },
     answerCaller: () => {
       this.#bridge.answerCaller();
+    },
+    runApplication: () => {
+      this.#options.services.runApplication(this.#state.callId);
     },
     refuseCaller: ({ status }) => {
       this.#options.signalling.refuse(this.#state.caller.legId, status);
@@ -296,6 +299,11 @@ export class CallSession {
   /** Plays an announcement to a waiting caller; see {@link PromptPlayer.announce}. */
   announce(files: readonly string[], ifBusy: 'wait' | 'skip'): void {
     this.#player.announce(files, ifBusy);
+  }
+
+  /** Plays the prompts of a call application; see {@link PromptPlayer.playPrompts}. */
+  playPrompts(audio: readonly Audio[], stopped: AbortSignal): Promise<void> {
+    return this.#player.playPrompts(audio, stopped);
   }
 
   /** Plays a notice that takes precedence over other playback; see {@link PromptPlayer.playNotice}. */

@@ -1,6 +1,6 @@
 /** Plays music on hold and announcements to the legs of one call, and blocks the other media during playback. */
 import { hasOneEventType } from '../media/sdp.js';
-import type { MediaLeg } from '../ports/media-port.js';
+import type { Audio, MediaLeg } from '../ports/media-port.js';
 import type { CallContext } from './call-context.js';
 import type { CallSessionOptions } from './call-session.js';
 import { staysConnected } from './model/call-draft.js';
@@ -11,6 +11,9 @@ const MOH_REPEATS = 1000;
 const GREETING_AFTER_MS = 300;
 /** Upper limit on the wait for each file of a closing announcement. */
 const CLOSING_ANNOUNCEMENT_MS_MAX = 15_000;
+/** rtpengine may need a moment after a restart or a takeover. */
+const PROMPT_TRIES = 4;
+const PROMPT_RETRY_MS = 500;
 /** A shared abort reason; otherwise each abort creates an error with a stack trace. */
 const GONE = new Error('the caller has hung up or the call was handed off');
 
@@ -32,6 +35,8 @@ export class PromptPlayer {
   #announcements: { readonly files: string[]; readonly stopped: AbortController } | undefined;
   /** The notice that is playing. Music and announcements wait until it is over. */
   #notice: { readonly over: Promise<void>; isDue: boolean } | undefined;
+  /** Aborted to play the prompts of the call application again from their beginning. */
+  #promptsCutOff: AbortController | undefined;
   #closingAnnouncement: Promise<void> = Promise.resolve();
   readonly #hasHungUp = new AbortController();
 
@@ -89,8 +94,58 @@ export class PromptPlayer {
   restorePlayback(): void {
     // The restart cut the notice off, so it is played again.
     if (this.#notice !== undefined) this.#notice.isDue = true;
+    this.#promptsCutOff?.abort();
     if (this.#call.state().wasSilenced) void this.#call.logOnError(() => this.unblock());
     for (const legId of this.#music) void this.#call.logOnError(() => this.playMusic(legId));
+  }
+
+  /**
+   * Plays audio to a caller who has no peer and no music. The prompts take the place of the greeting.
+   * @throws If it is stopped or rtpengine cannot play it.
+   */
+  async playPrompts(audio: readonly Audio[], stopped: AbortSignal): Promise<void> {
+    if (audio.length === 0) return;
+    const { media, clock } = this.#options;
+    const { legId } = this.#call.state().caller;
+    const stop = (): void =>
+      void this.#call.logOnError(() =>
+        this.#call.inOrder(async () => {
+          if (this.#call.isHere(legId)) await media.stopPlaying(this.#call.mediaLeg(legId), []);
+        }),
+      );
+    if (!this.#isGreeted) {
+      this.#isGreeted = true;
+      await clock.sleep(GREETING_AFTER_MS, stopped);
+    }
+    stopped.addEventListener('abort', stop);
+    try {
+      for (let failures = 0; ; ) {
+        const cutOff = (this.#promptsCutOff = new AbortController()).signal;
+        try {
+          await this.#playPromptsOnce(legId, audio, AbortSignal.any([stopped, cutOff]));
+          return;
+        } catch (error) {
+          stopped.throwIfAborted();
+          if (cutOff.aborted) continue;
+          failures += 1;
+          if (failures >= PROMPT_TRIES) throw error;
+          await clock.sleep(PROMPT_RETRY_MS, stopped);
+        }
+      }
+    } finally {
+      stopped.removeEventListener('abort', stop);
+    }
+  }
+
+  async #playPromptsOnce(legId: string, audio: readonly Audio[], stopped: AbortSignal): Promise<void> {
+    const { media, clock } = this.#options;
+    for (const file of audio) {
+      const { lengthMs } = await this.#call.inOrder(() => {
+        stopped.throwIfAborted();
+        return media.play(this.#call.mediaLeg(legId), [], { file });
+      });
+      await clock.sleep(lengthMs, stopped);
+    }
   }
 
   /**

@@ -13,6 +13,7 @@ import { openCall } from '../calls/model/next-call-state.js';
 import { isUrgent } from '../calls/model/shown-number.js';
 import type { CallObserver } from '../cdr/call-observer.js';
 import type { TestCalls } from '../diagnostics/test-calls.js';
+import type { IvrApplication } from '../ivr/ivr-application.js';
 import type { Diversion, IncomingCall, SignallingPort } from '../ports/signalling-port.js';
 import type { ServiceAddresses } from '../routing/destination-resolver.js';
 import type { CallPlan, DialPlan } from '../routing/dial-plan.js';
@@ -39,6 +40,7 @@ export interface InboundHandlerOptions {
   readonly delayedOffers: DelayedOffers;
   readonly trunkSelector: TrunkSelector;
   readonly phones: Pick<PhoneRequests, 'onFeatureCode'>;
+  readonly ivr: Pick<IvrApplication, 'start'>;
   readonly pickup: Pick<CallPickup, 'claims'>;
   readonly rejectedEmergencies: Pick<RejectedEmergencies, 'onEnded'>;
   readonly tests: Pick<TestCalls, 'claims'>;
@@ -191,7 +193,15 @@ export class InboundHandler {
     const call = calls.open(this.#prepare(incoming, peer, plan));
     legs.attach(callerLegId(callId), call);
     this.#noteDiversion(call, incoming, peer);
-    this.applyPlan(call, plan);
+    if (!this.#startFlow(call, plan)) this.applyPlan(call, plan);
+  }
+
+  /** @returns false if no IVR flow answers the call. A caller who is owed an emergency callback skips the IVR. */
+  #startFlow(call: CallSession, plan: CallPlan): boolean {
+    const { ivr, callbackCalls } = this.#options;
+    const { party } = call.state.caller;
+    if (plan.kind === 'dial' || plan.flow === undefined) return false;
+    return !(party.kind === 'trunk' && callbackCalls.awaitsEmergency(party)) && ivr.start(call, plan.flow);
   }
 
   /** Handles an INVITE without SDP: answers with our own offer, then routes the caller as already answered. */
@@ -250,6 +260,7 @@ export class InboundHandler {
     legs.attach(callerLegId(callId), call);
     this.#noteDiversion(call, incoming, peer);
     if (media === undefined) call.apply({ kind: 'mediaLost' });
+    if (this.#startFlow(call, plan)) return;
     this.applyPlan(call, plan);
     if (plan.kind === 'queue') call.apply({ kind: 'callerAnswered' });
   }

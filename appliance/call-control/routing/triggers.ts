@@ -176,7 +176,7 @@ export class Triggers {
     if (department === undefined || this.#options.isExpected(state.callId)) return 'tooLate';
     const { departmentId, priority, skills } = department;
     const queuePosition = { departmentId, priority, skills, arrivedWallMs: state.openedWallMs, trigger };
-    if (isBeingTransferred(state)) call.apply({ kind: 'queued', queuePosition });
+    if (isBeingTransferred(state) || state.application !== undefined) call.apply({ kind: 'queued', queuePosition });
     else if (state.name !== 'talking' || by === undefined) return 'tooLate';
     else
       call.apply({
@@ -193,7 +193,8 @@ export class Triggers {
  * Whether a patient is being transferred to a seat that has not answered yet. External targets are excluded because
  * they may be an ambulance.
  */
-function isBeingTransferred({ name, queuePosition, caller, ringing }: CallState): boolean {
+function isBeingTransferred({ name, queuePosition, caller, ringing, application }: CallState): boolean {
+  if (application !== undefined) return false;
   const isInternal = Object.values(ringing).every(({ target }) => target.kind === 'seat');
   return name === 'waiting' && queuePosition === undefined && caller.party.kind === 'trunk' && isInternal;
 }

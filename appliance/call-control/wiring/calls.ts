@@ -1,4 +1,5 @@
 /** Wires the call sessions and the handlers that open them. */
+import { CallApplications } from '../calls/call-applications.js';
 import { CallEventEmitter } from '../calls/call-events.js';
 import { CallRegistry } from '../calls/call-registry.js';
 import type { CallServices } from '../calls/call-services.js';
@@ -58,6 +59,17 @@ export function wireCalls(
   return { events, calls, legs };
 }
 
+/**
+ * Creates the runner of call applications. It subscribes after the triggers, so that a key with which a caller leaves
+ * an application is not applied to the queue as well.
+ */
+export function wireApplications(
+  { log }: CallControlOptions,
+  { events, calls }: Pick<Parts, 'events' | 'calls'>,
+): Pick<Parts, 'applications'> {
+  return { applications: new CallApplications({ events, calls, log }) };
+}
+
 /** Creates admission control and the handlers of INVITE and REFER. */
 export function wireInbound(
   options: CallControlOptions,
@@ -78,6 +90,7 @@ export function wireInbound(
     | 'transfers'
     | 'phones'
   >,
+  later: Later,
 ): Pick<Parts, 'load' | 'admission' | 'rejectedEmergencies' | 'inbound' | 'refer' | 'redirects' | 'pickup'> {
   const {
     calls,
@@ -132,6 +145,7 @@ export function wireInbound(
   const inbound = new InboundHandler({
     rejectedEmergencies,
     pickup,
+    ivr: { start: (call, plan) => later().ivr.start(call, plan) },
     node,
     serviceAddresses,
     telephony,
@@ -165,7 +179,7 @@ export function wireInbound(
 }
 
 function collectServices(parts: Parts): CallServices {
-  const { admission, callbacks, calls, destinations, legs, queue, recording, seats } = parts;
+  const { admission, applications, callbacks, calls, destinations, legs, queue, recording, seats } = parts;
   return {
     enqueue: recording.enqueue.bind(recording),
     leaveQueue: queue.leaveQueue.bind(queue),
@@ -181,6 +195,7 @@ function collectServices(parts: Parts): CallServices {
     onClosed: calls.onClosed.bind(calls),
     findRoute: destinations.find.bind(destinations),
     requestCallback: callbacks.keep.bind(callbacks),
+    runApplication: applications.run.bind(applications),
     seatBusy: seats.callBegan.bind(seats),
     seatFree: seats.callEnded.bind(seats),
     ownLeg: legs.attach.bind(legs),

@@ -5,6 +5,9 @@ import { PhoneRequests } from '../agents/phone-requests.js';
 import { CallbackCalls } from '../callbacks/callback-calls.js';
 import { CallbackService } from '../callbacks/callback-service.js';
 import { TestCalls } from '../diagnostics/test-calls.js';
+import { FlowDestinations } from '../ivr/flow-destinations.js';
+import { IvrApplication } from '../ivr/ivr-application.js';
+import { SelfService } from '../ivr/self-service.js';
 import { CallRecording } from '../recording/call-recording.js';
 import { localTimeOf } from '../routing/local-time.js';
 import { Triggers } from '../routing/triggers.js';
@@ -170,6 +173,28 @@ export function wireConnectedIdentity(
   { events, calls, destinations }: Pick<Parts, 'events' | 'calls' | 'destinations'>,
 ): Pick<Parts, 'identity'> {
   return { identity: new ConnectedIdentity({ events, calls, destinations, signalling, clock, log }) };
+}
+
+/** Creates the IVR. */
+export function wireIvr(
+  options: CallControlOptions,
+  parts: Pick<Parts, 'applications' | 'callbackCalls' | 'callbacks' | 'dialPlan' | 'inbound' | 'triggers'>,
+): Pick<Parts, 'ivr'> {
+  const { applications, callbackCalls, callbacks, dialPlan, inbound, triggers } = parts;
+  const { flows, prompts, clock, log } = options;
+  const applyPlan = inbound.applyPlan.bind(inbound);
+  const ivr = new IvrApplication({
+    applications,
+    flows,
+    selfService: new SelfService(options.selfService, log),
+    destinations: new FlowDestinations({ dialPlan, triggers, callbackCalls, applyPlan, clock }),
+    dialPlan,
+    callbacks,
+    prompts,
+    clock,
+    log,
+  });
+  return { ivr };
 }
 
 /** Creates call recording. */

@@ -2,6 +2,8 @@
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { Rng } from '../../../cluster/base/rng.js';
+import type { SelfServiceContract } from '../../../cluster/contracts/business.js';
+import type { Client } from '../../../cluster/contracts/contract.js';
 import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
 import type { LoginRecord } from '../../../cluster/store/cdr/site-recovery-port.js';
 import type { Telephony } from '../../../firmware-config/schema/telephony.js';
@@ -15,16 +17,19 @@ import type { PhoneRequests } from '../agents/phone-requests.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallbackCalls } from '../callbacks/callback-calls.js';
 import type { CallbackService } from '../callbacks/callback-service.js';
+import type { CallApplications } from '../calls/call-applications.js';
 import type { CallEvents } from '../calls/call-events.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { LegRouter } from '../calls/leg-router.js';
 import type { CallObserver } from '../cdr/call-observer.js';
+import type { FlowSource } from '../config/flow-config.js';
 import type { TestCalls, TonePartyPort } from '../diagnostics/test-calls.js';
 import type { CallRecovery } from '../failover/call-recovery.js';
 import type { Admission } from '../inbound/admission.js';
 import type { Peers } from '../inbound/caller-identification.js';
 import type { InboundHandler } from '../inbound/inbound-handler.js';
 import type { OverloadControl } from '../inbound/overload-control.js';
+import type { IvrApplication } from '../ivr/ivr-application.js';
 import type { MediaPort } from '../ports/media-port.js';
 import type { Credentials, SignallingPort } from '../ports/signalling-port.js';
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
@@ -61,6 +66,9 @@ export interface CallControlOptions {
   readonly signalling: SignallingPort;
   readonly prompts: PromptResolver;
   readonly recorder: RecorderAccess;
+  readonly flows: FlowSource;
+  /** The client of this node's business process. */
+  readonly selfService: Client<SelfServiceContract>;
   readonly observer: CallObserver;
   /** Writes an agent's login to the store, without waiting. */
   readonly onLogin: (login: LoginRecord) => void;
@@ -90,6 +98,7 @@ export interface Parts {
   readonly acd: Acd;
   readonly admission: Admission;
   readonly afterHours: AfterHours;
+  readonly applications: CallApplications;
   readonly blf: BlfNotifier;
   readonly callbackCalls: CallbackCalls;
   readonly callbacks: CallbackService;
@@ -100,6 +109,7 @@ export interface Parts {
   readonly hasPartner: boolean;
   readonly identity: ConnectedIdentity;
   readonly inbound: InboundHandler;
+  readonly ivr: IvrApplication;
   readonly legs: LegRouter;
   readonly lines: TrunkCapacity;
   readonly load: OverloadControl;

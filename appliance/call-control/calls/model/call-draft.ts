@@ -128,9 +128,22 @@ export class CallDraft {
     this.do({ kind: 'seatFree', seatId: party.seatId, needsWrapUp });
   }
 
+  /**
+   * Ends the call's application, if it has one.
+   * @param cause Recorded unless the application has given its own. A fault is always recorded.
+   */
+  endApplication(cause: 'callerHungUp' | 'emergency' | 'fault' | 'interrupted'): void {
+    const { application } = this.state;
+    if (application === undefined) return;
+    const { kind, detail } = application.exitStep;
+    this.note(kind, { ...detail, exit: cause === 'fault' ? cause : (detail['exit'] ?? cause) });
+    this.change({ application: undefined });
+  }
+
   /** Ends the call and all its legs. Legs that have already ended must be absent from the state or passed as `gone`. */
   end(reason: EndReason, gone?: string): void {
     const { caller, other, queuePosition, transfer, joining, isEmergency } = this.state;
+    this.endApplication('interrupted');
     this.stopRinging();
     if (queuePosition !== undefined)
       this.do({ kind: 'leaveQueue', why: reason === 'abandoned' ? 'abandoned' : 'elsewhere' });

@@ -12,7 +12,7 @@ export function queue(draft: CallDraft, wanted: QueuePosition, rule?: string): v
     wanted.trigger === undefined ? wanted : { ...wanted, urgentSinceWallMs: draft.nowWallMs };
   const { departmentId: department, priority } = queuePosition;
   draft.note('queued', { department, priority: String(priority), ...(rule === undefined ? {} : { rule }) });
-  draft.change({ queuePosition, departmentId: queuePosition.departmentId });
+  draft.change({ queuePosition, departmentId: queuePosition.departmentId, fallback: undefined });
   draft.do({ kind: 'enqueue', queuePosition });
   if (!draft.state.caller.isAnswered) playInitialTreatment(draft, queuePosition);
 }
@@ -186,6 +186,7 @@ export function pickedUp(draft: CallDraft, event: Extract<CallEvent, { kind: 'pi
     draft.ignore(event, 'the call is no longer waiting');
     return;
   }
+  draft.endApplication('interrupted');
   draft.note('pickedUp', describeParty(leg.party));
   draft.change({ name: 'connecting', joining: { leg, offerId: undefined } });
   draft.stopRinging(true);
@@ -212,13 +213,16 @@ export function reasonOf(status: number): EndReason {
 
 /** If the call is neither queued nor ringing anywhere, returns it to the transferor or ends it. */
 function endIfNoTargets(draft: CallDraft, reason: EndReason, status = 480): void {
-  const { name, queuePosition, ringing, caller, transfer, other } = draft.state;
+  const { name, queuePosition, ringing, caller, transfer, other, fallback } = draft.state;
   if (name !== 'waiting' || queuePosition !== undefined || Object.keys(ringing).length > 0) return;
   if (transfer !== undefined) {
     transferFailed(draft, transfer.recallSeatId, other, status);
     return;
   }
-  if (!caller.isAnswered) {
+  if (fallback !== undefined) {
+    queue(draft, { ...fallback, arrivedWallMs: draft.nowWallMs });
+    draft.do({ kind: 'startMusic', legId: caller.legId });
+  } else if (!caller.isAnswered) {
     draft.do({ kind: 'refuseCaller', status });
     draft.end(reason, caller.legId);
   } else if (!requeue(draft)) draft.end(reason);
@@ -295,6 +299,7 @@ function joined(draft: CallDraft, leg: Leg): void {
     joining: undefined,
     queuePosition: undefined,
     transfer: undefined,
+    fallback: undefined,
     joinsFailed: 0,
     caller: { ...caller, isAnswered: true },
     answeredWallMs: answeredWallMs ?? draft.nowWallMs,

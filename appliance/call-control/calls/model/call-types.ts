@@ -107,6 +107,8 @@ export type EndReason =
   | 'closed'
   /** The caller requested a callback and keeps the queue position. */
   | 'callback'
+  /** The call ended in a call application such as the IVR, without being queued. */
+  | 'selfService'
   /** The other party moved to another call. */
   | 'transferred'
   | 'mediaFailed'
@@ -164,6 +166,15 @@ export interface CallRecordingState {
   readonly generation?: number;
 }
 
+/** The call application that talks to the caller (calls/call-applications.ts). */
+export interface CallApplicationState {
+  readonly name: string;
+  /** The application's own JSON data. */
+  readonly state: object;
+  /** The CDR event to write when the application ends. Unless it has the detail `exit`, the cause is added as that. */
+  readonly exitStep: CallStep;
+}
+
 export interface CallState {
   readonly callId: string;
   /** Call-ID of the initial INVITE. */
@@ -211,6 +222,10 @@ export interface CallState {
   readonly triggerId?: string;
   readonly tapStreams?: readonly TapStream[];
   readonly recording?: CallRecordingState;
+  /** Set only while the call is `waiting` and neither queued nor ringing anywhere. */
+  readonly application?: CallApplicationState | undefined;
+  /** The queue that gets the caller if the application fails, or if a target that it has dialled does not answer. */
+  readonly fallback?: QueuePosition | undefined;
   /** Set on a callback call: the request that it serves. */
   readonly callback?: CallbackRequest;
   /** Set for a queue call, which requires wrap-up by the seat that answered it. */
@@ -315,8 +330,15 @@ export type CallEvent =
   | { readonly kind: 'externalRequested'; readonly target: Target }
   | { readonly kind: 'waitedTooLong' }
   | { readonly kind: 'departmentClosed' }
-  /** The caller requested a callback instead of waiting. */
-  | { readonly kind: 'callbackRequested' }
+  /** The caller requested a callback instead of waiting. A call application gives the queue position. */
+  | { readonly kind: 'callbackRequested'; readonly queuePosition?: QueuePosition }
+  | {
+      readonly kind: 'applicationStarted';
+      readonly application: CallApplicationState;
+      readonly fallback: QueuePosition | undefined;
+    }
+  | ({ readonly kind: 'applicationChanged'; readonly steps: readonly CallStep[] } & Omit<CallApplicationState, 'name'>)
+  | { readonly kind: 'applicationFailed' }
   /** The call has a new rtpengine session, and this leg has answered a re-INVITE for it. */
   | {
       readonly kind: 'mediaRenewed';
@@ -350,6 +372,8 @@ export type CallEffect =
    * Sets up the caller's media in rtpengine, then sends 200 OK. Results in `callerAnswered` or `callerAnswerFailed`.
    */
   | { readonly kind: 'answerCaller' }
+  /** Starts or resumes the call's application. The caller has been answered. */
+  | { readonly kind: 'runApplication' }
   | { readonly kind: 'refuseCaller'; readonly status: number }
   /** Plays a closing announcement with the reason, then hangs up the leg. */
   | {
@@ -428,6 +452,8 @@ export interface CallStep {
     | 'emergencyUndone'
     | 'moved'
     | 'mediaLost'
+    | 'ivrStep'
+    | 'ivrExit'
     | 'recordingRequested'
     | 'recordingConsent'
     | 'recordingStarted'

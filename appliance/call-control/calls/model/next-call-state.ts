@@ -11,7 +11,7 @@
  *
  * - waiting: the caller is not connected yet, and has a queue position, ringing legs or both. The caller hears
  *   ringback, or music on hold once the INVITE is answered. After `transferRequested` the transferor is still present as
- *   `other`.
+ *   `other`. Before that, a call application such as the IVR may talk to the caller.
  * - connecting: a leg has answered. The ACD confirms that the seat gets the call, then rtpengine bridges the legs.
  * - talking: two parties are connected; either may put the call on hold.
  * - ended: the CDR is closed. A leg that answers afterwards is hung up.
@@ -19,6 +19,7 @@
  * Invariants: every leg that rang or answered is ended or moves to another call; `close` is emitted once and last; a
  * queued call keeps its waiting time wherever it moves; every event is handled in every state.
  */
+import { applyToApplication } from './call-application.js';
 import { CallDraft, callerLegId, staysConnected } from './call-draft.js';
 import {
   applyToJoin,
@@ -117,7 +118,10 @@ const HANDLERS: Handlers = {
       // meanwhile.
       draft.occupySeat(draft.state.caller.party);
       leaveTransfer(draft);
+      const { application, caller } = draft.state;
+      draft.endApplication(event.queuePosition.trigger === undefined ? 'interrupted' : 'emergency');
       queue(draft, event.queuePosition, event.rule);
+      if (application !== undefined && caller.isAnswered) draft.do({ kind: 'startMusic', legId: caller.legId });
     } else draft.ignore(event, 'the call is no longer waiting');
   },
   dialled: dial,
@@ -133,7 +137,8 @@ const HANDLERS: Handlers = {
   callerAnswered: (draft) => {
     const { legId } = draft.state.caller;
     draft.changeLeg(legId, { isAnswered: true });
-    if (draft.state.name === 'waiting') draft.do({ kind: 'startMusic', legId });
+    if (draft.state.application !== undefined) draft.do({ kind: 'runApplication' });
+    else if (draft.state.name === 'waiting') draft.do({ kind: 'startMusic', legId });
   },
   callerAnswerFailed: (draft, { status }) => {
     draft.do({ kind: 'refuseCaller', status });
@@ -188,7 +193,8 @@ const HANDLERS: Handlers = {
     else endWithAnnouncement(draft, 'closed');
   },
   callbackRequested: (draft, event) => {
-    const { name, queuePosition, caller } = draft.state;
+    const { name, caller } = draft.state;
+    const queuePosition = draft.state.queuePosition ?? event.queuePosition;
     if (
       name !== 'waiting' ||
       queuePosition === undefined ||
@@ -198,10 +204,15 @@ const HANDLERS: Handlers = {
       draft.ignore(event, 'the caller is not answered and queued, or the call is an emergency');
       return;
     }
+    draft.endApplication('interrupted');
+    draft.change({ departmentId: queuePosition.departmentId });
     draft.note('callbackRequested');
     draft.do({ kind: 'requestCallback', queuePosition });
     endWithAnnouncement(draft, 'callback');
   },
+  applicationStarted: applyToApplication,
+  applicationChanged: applyToApplication,
+  applicationFailed: applyToApplication,
   mediaRenewed: (draft, { mediaCallId, legId, sdp }) => {
     draft.change({ mediaCallId });
     draft.changeLeg(legId, { sdp });
@@ -244,6 +255,7 @@ function dial(draft: CallDraft, event: Extract<CallEvent, { kind: 'dialled' | 'e
     draft.ignore(event, 'the call is no longer waiting');
     return;
   }
+  draft.endApplication('interrupted');
   if (event.kind === 'dialled') draft.occupySeat(caller.party);
   // In a callback the agent is already on the line and hears music while the patient is dialled.
   if (event.kind === 'dialled' && caller.isAnswered) draft.do({ kind: 'startMusic', legId: caller.legId });
@@ -259,12 +271,15 @@ function endWithAnnouncement(draft: CallDraft, reason: 'maxWait' | 'closed' | 'c
 }
 
 function legEnded(draft: CallDraft, event: Extract<CallEvent, { kind: 'legEnded' }>): void {
-  const { caller, other, ringing, joining, name } = draft.state;
+  const { caller, other, ringing, joining, name, application } = draft.state;
   const { legId } = event;
   const rings = ringing[legId];
   const leg = draft.findLeg(legId);
   if (event.isLost === true && name === 'talking' && leg !== undefined) onConnectedLegLost(draft, leg);
-  else if (legId === caller.legId) {
+  else if (legId === caller.legId && application !== undefined) {
+    draft.endApplication('callerHungUp');
+    draft.end('selfService', legId);
+  } else if (legId === caller.legId) {
     draft.end(draft.state.answeredWallMs === undefined ? 'abandoned' : 'completed', legId);
   } else if (rings !== undefined) failed(draft, rings, 480);
   else if (joining?.leg.legId === legId) {

@@ -1,4 +1,5 @@
 /** Emits the effects that resume a call in a new process. Legs that were ringing in the old process are gone. */
+import { runApplication } from './call-application.js';
 import { isFromAnotherCall, staysConnected, type CallDraft } from './call-draft.js';
 import { playInitialTreatment } from './call-queueing.js';
 import type { CallState } from './call-types.js';
@@ -13,6 +14,7 @@ export function resume(draft: CallDraft): void {
   else if (joining !== undefined && (other !== undefined || isFromAnotherCall(draft.state, joining.leg)))
     draft.do({ kind: 'rejoin', legId: joining.leg.legId });
   else if (joining !== undefined) draft.do({ kind: 'join', legId: joining.leg.legId, sdp: joining.leg.sdp });
+  else if (draft.state.application !== undefined) runApplication(draft);
   else if (name === 'waiting') resumeWaiting(draft, ringing);
 }
 

@@ -14,6 +14,11 @@ export interface CallAttributes {
   readonly at: LocalTime;
 }
 
+/** The IVR flow that answers a call, and the target of the callers who leave it for an agent. */
+export interface FlowRoute extends Target {
+  readonly flowId: string;
+}
+
 export type Route =
   | {
       readonly kind: 'queue';
@@ -22,15 +27,17 @@ export type Route =
       readonly skills: readonly string[];
       readonly isEmergency: boolean;
       readonly reason: Reason;
+      readonly flow?: FlowRoute;
     }
   /** The caller hears that the department is closed. */
-  | { readonly kind: 'closed'; readonly departmentId: string; readonly reason: Reason }
+  | { readonly kind: 'closed'; readonly departmentId: string; readonly reason: Reason; readonly flow?: FlowRoute }
   /** No rule matches the number. */
   | { readonly kind: 'unknown'; readonly reason: Reason };
 
 interface Found extends Target {
   readonly isEmergency: boolean;
   readonly reason: Reason;
+  readonly flowId?: string | undefined;
 }
 
 type Otherwise = RoutingConfig['otherwise'];
@@ -39,7 +46,7 @@ function findTarget(config: RoutingConfig, dialled: string, otherwise: Otherwise
   const rule = findNumberRule(config.numbers, dialled);
   if (rule !== undefined) {
     const reason = { key: 'route.number', ruleId: rule.id, values: { number: dialled } };
-    return { ...targetOf(rule), isEmergency: rule.isEmergency, reason };
+    return { ...targetOf(rule), isEmergency: rule.isEmergency, reason, flowId: rule.flowId };
   }
   if (otherwise === undefined) return undefined;
   const reason = { key: 'route.otherwise', ruleId: undefined, values: { number: dialled } };
@@ -50,7 +57,7 @@ function targetOf({ departmentId, priority, skills }: Target): Target {
   return { departmentId, priority, skills };
 }
 
-/** Applies a caller rule. It never changes the priority or department of an emergency. */
+/** Applies a caller rule. It never changes the priority or department of an emergency. A rule that names a department skips the IVR. */
 function withCaller(found: Found, rule: CallerRule | undefined): Found {
   if (rule === undefined || found.isEmergency) return found;
   const departmentId = rule.departmentId ?? found.departmentId;
@@ -59,7 +66,8 @@ function withCaller(found: Found, rule: CallerRule | undefined): Found {
     ruleId: rule.id,
     values: { ...found.reason.values, caller: rule.number },
   };
-  return { ...found, departmentId, priority: found.priority + rule.priority, reason };
+  const flowId = rule.departmentId === undefined ? found.flowId : undefined;
+  return { ...found, departmentId, priority: found.priority + rule.priority, reason, flowId };
 }
 
 /** Follows the chain of covering departments to the first open one; returns undefined at a dead end or a cycle. */
@@ -87,7 +95,7 @@ export function decideRoute(config: RoutingConfig, attributes: CallAttributes): 
     decideNamedRoute(config, { ...attributes, dialled }),
   );
   const emergency = [direct, ...diverted].find((route) => route.kind === 'queue' && route.isEmergency);
-  return emergency ?? diverted.find(({ kind }) => kind === 'queue') ?? direct;
+  return emergency ?? diverted.find((route) => route.kind === 'queue' || 'flow' in route) ?? direct;
 }
 
 /** Like `decideRoute`, but ignores the catch-all `otherwise` rule. */
@@ -104,17 +112,18 @@ function decide(config: RoutingConfig, { dialled, caller, at }: CallAttributes, 
   }
   const from = normaliseNumber(caller, config.numberPlan);
   const found = withCaller(target, from === undefined ? undefined : findNumberRule(config.callers, from));
-  const { departmentId, priority, skills, isEmergency, reason } = found;
+  const { departmentId, priority, skills, isEmergency, reason, flowId } = found;
   if (isEmergency) return { kind: 'queue', departmentId, priority, skills, isEmergency, reason };
+  const flow = flowId === undefined ? {} : { flow: { flowId, ...targetOf(found) } };
   const open = findOpen(config, departmentId, at);
   if (open === undefined) {
     const { ruleId } = reason;
-    return { kind: 'closed', departmentId, reason: { key: 'route.closed', ruleId, values: reason.values } };
+    return { kind: 'closed', departmentId, reason: { key: 'route.closed', ruleId, values: reason.values }, ...flow };
   }
   const isElsewhere = open.id !== departmentId;
   const values = { ...reason.values, closed: departmentId };
   const why = isElsewhere ? { key: 'route.closedTo', ruleId: reason.ruleId, values } : reason;
-  return { kind: 'queue', departmentId: open.id, priority, skills, isEmergency, reason: why };
+  return { kind: 'queue', departmentId: open.id, priority, skills, isEmergency, reason: why, ...flow };
 }
 
 export type OutboundRoute =

@@ -15,6 +15,8 @@ export type TriggerInput =
       /** 0 to 1; 1 for a person. */
       readonly confidence: number;
     }
+  /** A key that a call application has announced as the emergency key. It needs no rule. */
+  | { readonly kind: 'emergencyKey'; readonly key: string }
   /** An agent's hot key. */
   | { readonly kind: 'hotKey' };
 
@@ -32,6 +34,11 @@ export function decideTrigger(config: RoutingConfig, input: TriggerInput): Trigg
   switch (input.kind) {
     case 'key':
       return decideKey(config, input.key, input.departmentId);
+    case 'emergencyKey':
+      return {
+        action: { kind: 'emergency' },
+        reason: { key: 'trigger.emergencyKey', ruleId: undefined, values: { key: input.key } },
+      };
     case 'text':
       return decideText(config, input);
     case 'hotKey':

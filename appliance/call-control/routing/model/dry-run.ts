@@ -35,6 +35,7 @@ const EXAMPLES_MAX = 100;
 export const NO_CALLS: DryRunReport = { calls: 0, same: 0, changed: [], moves: [], emergenciesLost: [] };
 
 function outcomeOf(route: Route): string {
+  if (route.kind !== 'unknown' && route.flow !== undefined) return `IVR ${route.flow.flowId}`;
   switch (route.kind) {
     case 'queue':
       return `${route.isEmergency ? '!' : ''}${route.departmentId}`;

@@ -4,7 +4,7 @@ import type { Telephony, TelephonySeat } from '../../../../firmware-config/schem
 import type { CallEvent, QueuePosition, Target } from '../../calls/model/call-types.js';
 import { findFeatureCommand, isCode, type FeatureCommand } from './feature-codes.js';
 import type { LocalTime } from './business-hours.js';
-import { decideNamedRoute, decideOutbound, decideRoute, findOpen } from './decide-route.js';
+import { decideNamedRoute, decideOutbound, decideRoute, findOpen, type FlowRoute } from './decide-route.js';
 import type { Reason, RoutingConfig } from './routing-types.js';
 import type { Peer } from './peer.js';
 
@@ -23,11 +23,17 @@ export interface RouteQuery {
   findByExtension(extension: string): TelephonySeat | undefined;
 }
 
+/** The IVR flow that answers a new call in place of the plan's department. Transfers ignore it. */
+export interface FlowPlan {
+  readonly flowId: string;
+  readonly fallback: QueuePosition;
+}
+
 export type RoutePlan =
-  | { readonly kind: 'queue'; readonly queuePosition: QueuePosition; readonly reason: Reason }
+  | { readonly kind: 'queue'; readonly queuePosition: QueuePosition; readonly reason: Reason; readonly flow?: FlowPlan }
   | { readonly kind: 'dial'; readonly target: Target; readonly isOutbound: boolean }
   | { readonly kind: 'command'; readonly command: FeatureCommand }
-  | { readonly kind: 'closed'; readonly departmentId: string; readonly reason: Reason }
+  | { readonly kind: 'closed'; readonly departmentId: string; readonly reason: Reason; readonly flow?: FlowPlan }
   | { readonly kind: 'refuse'; readonly status: number; readonly reason: Reason };
 
 const EMERGENCY_NUMBER_DIGITS_MAX = 3;
@@ -133,12 +139,19 @@ export function isPublicEmergencyNumber(number: string): boolean {
   return number.length <= EMERGENCY_NUMBER_DIGITS_MAX;
 }
 
+function planFlow(route: FlowRoute | undefined, arrivedWallMs: number): { readonly flow?: FlowPlan } {
+  if (route === undefined) return {};
+  const { flowId, ...target } = route;
+  return { flow: { flowId, fallback: { ...target, arrivedWallMs, trigger: undefined } } };
+}
+
 function planQueue(question: RouteQuery, decide = decideRoute): RoutePlan {
   const { routing, dialled, callerNumber, divertedFrom = [], at, nowWallMs } = question;
   const route = decide(routing, { dialled, caller: callerNumber, divertedFrom, at });
   if (route.kind === 'unknown') return { kind: 'refuse', status: 404, reason: route.reason };
+  const flow = planFlow(route.flow, nowWallMs);
   if (route.kind === 'closed')
-    return { kind: 'closed', departmentId: route.departmentId, reason: route.reason };
+    return { kind: 'closed', departmentId: route.departmentId, reason: route.reason, ...flow };
   const { departmentId, priority, skills, isEmergency, reason } = route;
   // Name the emergency number, which may be one that the call was diverted from.
   const number = [dialled, ...divertedFrom].find(
@@ -149,6 +162,7 @@ function planQueue(question: RouteQuery, decide = decideRoute): RoutePlan {
     kind: 'queue',
     queuePosition: { departmentId, priority, skills, arrivedWallMs: nowWallMs, trigger },
     reason,
+    ...flow,
   };
 }
 

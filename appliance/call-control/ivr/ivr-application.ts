@@ -1,0 +1,166 @@
+/** Runs IVR flows as a call application. The interpreter decides (firmware-config/flows/model/run-flow.ts). */
+import type { Clock } from '../../../cluster/base/clock.js';
+import type { Log } from '../../../cluster/base/log.js';
+import type { Flow } from '../../../firmware-config/flows/model/flow-types.js';
+import { nextFlowState, startFlow } from '../../../firmware-config/flows/model/run-flow.js';
+import type {
+  FlowAction,
+  FlowContext,
+  FlowEvent,
+  FlowState,
+  FlowTransition,
+} from '../../../firmware-config/flows/model/run-types.js';
+import type { SpeechSegment } from '../../../firmware-config/speech/model/speech-segment.js';
+import type {
+  ApplicationEvent,
+  ApplicationTransition,
+  CallApplication,
+  CallApplications,
+  StartApplication,
+} from '../calls/call-applications.js';
+import type { CallSession } from '../calls/call-session.js';
+import type { CallState, CallStep } from '../calls/model/call-types.js';
+import type { FlowSource } from '../config/flow-config.js';
+import type { Audio } from '../ports/media-port.js';
+import type { PromptResolver } from '../prompts/prompt-resolver.js';
+import type { DialPlan } from '../routing/dial-plan.js';
+import type { FlowPlan } from '../routing/model/plan-route.js';
+import type { FlowDestinations } from './flow-destinations.js';
+import { UNAVAILABLE } from './model/self-service-answers.js';
+import type { SelfService } from './self-service.js';
+
+export interface Voicemail {
+  /**
+   * Plays the greeting and records the caller until the key #, the maximum length or `stopped`. A takeover calls it again.
+   * @returns false if no message was saved.
+   */
+  record(
+    call: CallSession,
+    message: { readonly greeting: readonly Audio[]; readonly departmentId: string; readonly lengthMsMax: number },
+    stopped: AbortSignal,
+  ): Promise<boolean>;
+}
+
+export interface IvrOptions {
+  readonly applications: Pick<CallApplications, 'register'>;
+  readonly flows: FlowSource;
+  readonly selfService: Pick<SelfService, 'ask'>;
+  readonly destinations: FlowDestinations;
+  readonly voicemail?: Voicemail;
+  readonly dialPlan: Pick<DialPlan, 'closedUntil' | 'normalise'>;
+  readonly callbacks: { canCallBack(state: CallState): boolean };
+  readonly prompts: Pick<PromptResolver, 'has' | 'say'>;
+  readonly clock: Clock;
+  readonly log: Log;
+}
+
+interface IvrState {
+  readonly flowId: string;
+  readonly revision: string;
+  /** Undefined until the caller is answered. */
+  readonly position?: FlowState;
+}
+
+type IvrAction = FlowAction & Pick<Flow, 'language'>;
+
+/** @param exit How the flow ends; undefined if it continues. */
+function exitStepOf(flow: string, step: string, exit?: CallStep['detail']): CallStep {
+  return { kind: 'ivrExit', detail: { flow, step, ...exit } };
+}
+
+export class IvrApplication implements CallApplication<IvrState, IvrAction, FlowEvent> {
+  readonly name = 'ivr';
+  readonly #options: IvrOptions;
+  readonly #start: StartApplication<IvrState>;
+
+  constructor(options: IvrOptions) {
+    this.#options = options;
+    this.#start = options.applications.register(this);
+  }
+
+  /** @returns false if the flow does not exist. The call is then unchanged. */
+  start(call: CallSession, { flowId, fallback }: FlowPlan): boolean {
+    const { flows, log } = this.#options;
+    const active = flows.findActive(flowId);
+    if (active === undefined) {
+      log.error({ call: call.state.callId, flow: flowId }, 'the IVR flow does not exist; routing to the department');
+      return false;
+    }
+    const { flow, revision } = active;
+    this.#start(call, { state: { flowId, revision }, exitStep: exitStepOf(flowId, flow.start), fallback });
+    return true;
+  }
+
+  next(
+    state: IvrState,
+    event: ApplicationEvent<FlowEvent>,
+    call: CallState,
+  ): ApplicationTransition<IvrState, IvrAction> {
+    const { flowId, revision } = state;
+    const flow = this.#options.flows.findRevision(revision);
+    if (flow === undefined) throw new Error(`this process does not have the call's version of flow "${flowId}"`);
+    const { state: position, entered, action, fault } = this.#interpret(flow, state.position, event, call);
+    const exit = action?.kind === 'leave' ? { exit: action.to.kind } : undefined;
+    return {
+      state: { ...state, position },
+      steps: entered.map((step) => ({ kind: 'ivrStep', detail: { flow: flowId, step } })),
+      exitStep: exitStepOf(flowId, position.stepId, fault === undefined ? exit : { exit: 'fault', cause: fault }),
+      action: action === undefined ? undefined : { ...action, language: flow.language },
+    };
+  }
+
+  toSaved({ position, ...state }: IvrState): IvrState {
+    return position === undefined ? state : { ...state, position: { ...position, entry: undefined } };
+  }
+
+  async perform(action: IvrAction, call: CallSession, stopped: AbortSignal): Promise<FlowEvent | undefined> {
+    const { selfService, destinations, voicemail, clock } = this.#options;
+    switch (action.kind) {
+      case 'say':
+        await call.playPrompts(this.#audioOf(action.speech, action.language), stopped);
+        await clock.sleep(action.waitMs, stopped);
+        return { kind: 'finished' };
+      case 'request':
+        return selfService.ask(call.state.callId, action.request);
+      case 'record': {
+        const { step, speech, language } = action;
+        const { departmentId } = destinations.positionOf(call.state, step);
+        const message = { greeting: this.#audioOf(speech, language), departmentId, lengthMsMax: step.lengthMsMax };
+        const isSaved = await voicemail?.record(call, message, stopped);
+        return isSaved === true ? { kind: 'answered', exit: 'saved' } : UNAVAILABLE;
+      }
+      case 'leave':
+        destinations.send(call, action.to);
+        return undefined;
+    }
+  }
+
+  #interpret(
+    flow: Flow,
+    position: FlowState | undefined,
+    event: ApplicationEvent<FlowEvent>,
+    call: CallState,
+  ): FlowTransition {
+    const { dialPlan, callbacks } = this.#options;
+    const { caller, dialled, fallback } = call;
+    const context: FlowContext = {
+      isOpen: (id = fallback?.departmentId ?? '') => dialPlan.closedUntil(id) === undefined,
+      canCallBack: () => callbacks.canCallBack(call),
+    };
+    if (position === undefined) {
+      const number = caller.party.kind === 'trunk' ? caller.party.number : '';
+      return startFlow(flow, { caller: dialPlan.normalise(number), dialled: dialPlan.normalise(dialled) }, context);
+    }
+    if (event.kind === 'ready') return nextFlowState(flow, position, { kind: 'resumed' }, context);
+    return nextFlowState(flow, position, event.kind === 'key' ? event : event.result, context);
+  }
+
+  /** @throws If a prompt is missing, because the rest of the announcement could mislead the caller. */
+  #audioOf(speech: readonly SpeechSegment[], language: Flow['language']): readonly Audio[] {
+    const { prompts } = this.#options;
+    for (const segment of speech)
+      if (segment.kind === 'prompt' && !prompts.has(segment.id))
+        throw new Error(`the prompt "${segment.id}" does not exist`);
+    return prompts.say(speech, language);
+  }
+}

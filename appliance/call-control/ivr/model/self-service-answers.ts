@@ -1,0 +1,57 @@
+/** Turns the results of the business process into the exits and variables of a flow. */
+import type { IdentityResult, WriteResult } from '../../../../cluster/contracts/business.js';
+import type { FlowEvent, Variables } from '../../../../firmware-config/flows/model/run-types.js';
+import type { LocalTime } from '../../routing/model/business-hours.js';
+
+export type FlowAnswer = Extract<FlowEvent, { readonly kind: 'answered' }>;
+
+export const UNAVAILABLE: FlowAnswer = { kind: 'answered', exit: 'unavailable' };
+
+/** An appointment, slot or report, reduced to what a flow may speak or act on. */
+export interface ListedItem {
+  readonly wallMs: number;
+  readonly fields: Variables;
+}
+
+export interface ItemList {
+  /** The prefix of the variables. */
+  readonly name: 'appointment' | 'slot' | 'report';
+  /** Reports are listed newest first, the others earliest first. */
+  readonly items: readonly ListedItem[];
+}
+
+export function answerIdentity({ outcome, ...result }: IdentityResult): FlowAnswer {
+  if (outcome === 'verified' || outcome === 'unavailable') return { kind: 'answered', exit: outcome };
+  const mayRetry = 'attemptsLeft' in result && result.attemptsLeft > 0;
+  return { kind: 'answered', exit: mayRetry ? 'wrong' : 'failed' };
+}
+
+/** A write whose outcome is unknown is never announced as done or as refused. */
+export function answerWrite({ outcome }: WriteResult): FlowAnswer {
+  return outcome === 'done' || outcome === 'refused' ? { kind: 'answered', exit: outcome } : UNAVAILABLE;
+}
+
+/**
+ * Selects an item. The position is kept as a time and a rank among the items with that time, because the list changes
+ * when the caller cancels or books one.
+ * @param previous The variables that name the item after which to continue; undefined for the first item.
+ */
+export function answerLookup(
+  { name, items }: ItemList,
+  previous: Variables | undefined,
+  localTimeOf: (wallMs: number) => LocalTime,
+): FlowAnswer {
+  const ranked = items.map((item, index) => ({
+    ...item,
+    order: name === 'report' ? -item.wallMs : item.wallMs,
+    rank: index - items.findIndex(({ wallMs }) => wallMs === item.wallMs),
+  }));
+  const [order = -Infinity, rank = 0] = previous?.[`${name}.position`]?.split(' ').map(Number) ?? [];
+  const item = ranked.find((one) => one.order > order || (one.order === order && one.rank > rank));
+  if (item === undefined) return { kind: 'answered', exit: 'none' };
+  const { date, minutes } = localTimeOf(item.wallMs);
+  const time = [Math.floor(minutes / 60), minutes % 60].map((part) => String(part).padStart(2, '0')).join(':');
+  const fields = { ...item.fields, date, time, position: `${String(item.order)} ${String(item.rank)}` };
+  const variables = Object.entries(fields).map(([field, value]) => [`${name}.${field}`, value] as const);
+  return { kind: 'answered', exit: 'found', variables: Object.fromEntries(variables) };
+}
