@@ -44,7 +44,7 @@ const CALL_CONTROL_FOLDERS = [
   'api',
   'wiring',
 ];
-const PURE = '^(appliance|web-admin)/.*/model/';
+const PURE = '^(appliance|firmware-config|web-admin)/.*/model/';
 const BROWSER = '^web-admin/(ui|features/[^/]+/ui)/';
 const MESSAGES = '^web-admin/features/[^/]+/messages[.](en|zh)[.]ts$';
 /** Port files are named after the port: store-port.ts, cdr-read-port.ts. */
@@ -52,7 +52,7 @@ const PORT = '[^/]*-port[.]ts$';
 const RECORDINGS = '^web-admin/features/recordings/';
 const PANEL_IMPORTS = [
   '^(web-admin|ops)/',
-  '^firmware-config/speech/',
+  '^firmware-config/(flows|speech)/',
   BASE,
   SCHEMA,
   CONTRACTS,
@@ -149,9 +149,9 @@ module.exports = {
     ),
     roomRule(
       'cluster-imports',
-      'cluster contains no telephony code and imports only the schema from firmware-config.',
+      'cluster contains no telephony code and imports only the schema and the flow types from firmware-config.',
       { path: '^cluster/', pathNot: [BASE, MAIN] },
-      ['^cluster/', SCHEMA],
+      ['^cluster/', SCHEMA, '^firmware-config/flows/model/flow-types[.]ts$'],
     ),
     roomRule(
       'process-imports',

@@ -16,6 +16,7 @@ import { serveRpc } from '../../cluster/base/local-rpc.js';
 import { openLog, type Log } from '../../cluster/base/log.js';
 import { systemRng, type Rng } from '../../cluster/base/rng.js';
 import { openServiceNotify } from '../../cluster/base/service-notify.js';
+import type { SelfServiceContract } from '../../cluster/contracts/business.js';
 import type { CallControlContract } from '../../cluster/contracts/call-control.js';
 import { socketClient } from '../../cluster/contracts/contract.js';
 import type { SipEngineContract } from '../../cluster/contracts/sip-engine.js';
@@ -25,6 +26,7 @@ import { findSiteRole, isDrServing, isIsolated } from '../../cluster/site-role/s
 import { dispatchSettingsOf } from '../../firmware-config/derive/dispatch-settings.js';
 import { createPinningRule } from '../../firmware-config/derive/media-networks.js';
 import { sipPeersOf } from '../../firmware-config/render/sip-engine-json.js';
+import { businessFiles } from '../../firmware-config/paths/business-files.js';
 import { panelFiles } from '../../firmware-config/paths/panel-files.js';
 import { readApplianceConfigs, type ApplianceConfigs } from '../../firmware-config/load/read-config.js';
 import {
@@ -55,6 +57,7 @@ import {
   type Holding,
   type AddressOwnershipOptions,
 } from './replication/address-ownership.js';
+import { SELF_SERVICE_DEADLINE_MS } from './ivr/self-service.js';
 import { ToneParty } from './media/tone-party.js';
 import { RtpengineMedia } from './media/rtpengine-media.js';
 import { checkInWorker } from './config/validate-in-worker.js';
@@ -376,6 +379,7 @@ async function main(): Promise<void> {
   const signalling = new DrachtioSignalling({ host: LOOPBACK, port: site.ports.control, secret, clock, log });
   const partner = openPartner({ site, own, telephony, generation, clock, log }, () => control.partner);
   const recordings = await CustomPrompts.start({ files: panelFiles(node), clock, log });
+  const prompts = promptsOf({ ...configs, telephony }, recordings);
   const control: CallControlParts = composeCallControl({
     ...(partner === undefined ? {} : { partner }),
     node: own.id,
@@ -393,7 +397,13 @@ async function main(): Promise<void> {
     nextCallId: nextId,
     dispatch: dispatchSettingsOf(telephony, routing),
     serviceAddresses: serviceAddressesOf(site, own.id),
-    prompts: promptsOf({ ...configs, telephony }, recordings),
+    prompts,
+    flows: runtimeConfig.flows,
+    selfService: socketClient<SelfServiceContract>({
+      path: businessFiles(node).callsSocket,
+      deadlineMs: SELF_SERVICE_DEADLINE_MS,
+      clock,
+    }),
     recorder: openRecorder(configs, clock),
     credentialsOf: (id) => secrets.find(id),
     onReplicas: (listeners) => void reconciler.onPartner(listeners),
@@ -493,6 +503,7 @@ async function main(): Promise<void> {
   });
   const { admin, engine, notify } = await serveAdminSocket(node, {
     selfTest,
+    prompts,
     rejectedMedia,
     control,
     media,

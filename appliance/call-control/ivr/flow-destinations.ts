@@ -34,7 +34,11 @@ export class FlowDestinations {
     const { dialPlan, triggers, callbackCalls, applyPlan } = this.#options;
     switch (to.kind) {
       case 'emergency': {
-        const result = triggers.trigger(call.state.callId, { kind: 'emergencyKey', key: to.key });
+        const result = triggers.trigger(call.state.callId, {
+          kind: 'key',
+          key: to.key,
+          isEmergencyKey: true,
+        });
         if (result?.outcome !== 'done') throw new Error('the call could not be raised to an emergency');
         return;
       }

@@ -22,7 +22,7 @@ import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
 import { dispatchSettingsOf } from '../../../firmware-config/derive/dispatch-settings.js';
 import { parseSite } from '../../../firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '../example-calls.js';
-import { noopRecorder, noopTaps } from './fake-call-services.js';
+import { noIvr, noopRecorder, noopTaps } from './fake-call-services.js';
 import { FakeLiveRecords } from './fake-live-records.js';
 
 const configs = parseExampleCalls(parseSite(exampleSite()), true);
@@ -102,6 +102,7 @@ export class FakeCallNode {
       send: (message: PartnerMessage) => this.#send(message),
     };
     this.control = composeCallControl({
+      ...noIvr,
       node: id,
       isDrSite: id === 'd',
       isStandby: () => this.isStandby,

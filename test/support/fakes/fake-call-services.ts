@@ -1,4 +1,5 @@
 /** No-op implementations of the interfaces that a call session depends on. Tests override only what they need. */
+import type { CallControlOptions } from '../../../appliance/call-control/wiring/parts.js';
 import type { SignallingPort } from '../../../appliance/call-control/ports/signalling-port.js';
 import type { CallServices } from '../../../appliance/call-control/calls/call-services.js';
 import type { TapPort } from '../../../appliance/call-control/ports/tap-port.js';
@@ -48,6 +49,7 @@ export const noopServices: CallServices = {
   refuseOffer: () => undefined,
   externalFailed: () => undefined,
   partyLost: () => undefined,
+  runApplication: () => undefined,
   seatBusy: () => undefined,
   seatFree: () => undefined,
   hasPartnerForCalls: () => false,
@@ -66,6 +68,12 @@ export const noopTaps: TapPort = {
 };
 
 /** A recorder that reports a fresh segment for every call. */
+/** For a node that has no IVR flows and no business process. */
+export const noIvr: Pick<CallControlOptions, 'flows' | 'selfService'> = {
+  flows: { findActive: () => undefined, findRevision: () => undefined },
+  selfService: () => Promise.reject(new Error('there is no business process')),
+};
+
 export const noopRecorder: RecorderAccess = {
   client: createClient<RecorderContract>((_name, params) => {
     const calls = params['calls'] as readonly RecordedCall[];

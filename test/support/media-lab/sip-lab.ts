@@ -19,7 +19,7 @@ import { dispatchSettingsOf } from '../../../firmware-config/derive/dispatch-set
 import { parseSite } from '../../../firmware-config/load/parse-site.js';
 import { MediaTicker } from '../../../ops/softphone/media-ticker.js';
 import { parseExampleCalls } from '../example-calls.js';
-import { noopRecorder } from '../fakes/fake-call-services.js';
+import { noIvr, noopRecorder } from '../fakes/fake-call-services.js';
 import { FakeLiveRecords } from '../fakes/fake-live-records.js';
 import { findFreePort } from '../free-port.js';
 import { EngineProcess } from '../sip/engine-process.js';
@@ -284,6 +284,7 @@ export class SipLab {
     const signalling = new DrachtioSignalling({ host: LOOPBACK, port, secret: engine.secret, clock, log });
     const ignore = (): void => undefined;
     const control: CallControlParts = composeCallControl({
+      ...noIvr,
       node: 'a',
       isDrSite: false,
       isStandby: () => false,

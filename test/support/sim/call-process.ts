@@ -26,7 +26,7 @@ import type { CallObserver } from '../../../appliance/call-control/cdr/call-obse
 const log = openLog({ name: 'simulation', level: 'silent' });
 const POLL_INTERVAL_MS = 50;
 const RING_MS = 3000;
-import { noopRecorder, noopTaps } from '../fakes/fake-call-services.js';
+import { noIvr, noopRecorder, noopTaps } from '../fakes/fake-call-services.js';
 
 export interface CallProcessOptions {
   readonly node: string;
@@ -127,6 +127,7 @@ export class CallProcess {
     this.#options = options;
     const { node, partner, configs, link, clock, rng, liveRecords, observer } = options;
     this.control = composeCallControl({
+      ...noIvr,
       node,
       partner: { id: partner, link },
       serviceAddresses: options.serviceAddresses,

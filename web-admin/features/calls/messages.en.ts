@@ -80,6 +80,7 @@ export const en: Record<keyof typeof zh, string> = {
   'end.refused': 'Rejected',
   'end.busy': 'Busy',
   'end.noAnswer': 'No answer',
+  'end.selfService': 'Ended in the IVR',
   'end.maxWait': 'Queue timeout',
   'end.closed': 'After hours',
   'end.transferred': 'Transferred',

@@ -74,6 +74,7 @@ export const zh = {
   'end.refused': '拒接',
   'end.busy': '占线',
   'end.noAnswer': '无人接听',
+  'end.selfService': 'IVR 中结束',
   'end.maxWait': '排队超时',
   'end.closed': '非工作时间',
   'end.transferred': '已转接',

@@ -7,6 +7,8 @@ import type { Reason, RoutingConfig, TriggerAction } from './routing-types.js';
 
 export type TriggerInput =
   | { readonly kind: 'key'; readonly key: string; readonly departmentId: string }
+  /** A key that a call application has announced as the emergency key. It needs no rule. */
+  | { readonly kind: 'key'; readonly key: string; readonly isEmergencyKey: true }
   | {
       readonly kind: 'text';
       readonly text: string;
@@ -15,8 +17,6 @@ export type TriggerInput =
       /** 0 to 1; 1 for a person. */
       readonly confidence: number;
     }
-  /** A key that a call application has announced as the emergency key. It needs no rule. */
-  | { readonly kind: 'emergencyKey'; readonly key: string }
   /** An agent's hot key. */
   | { readonly kind: 'hotKey' };
 
@@ -33,11 +33,10 @@ const NONE = { kind: 'none' } as const;
 export function decideTrigger(config: RoutingConfig, input: TriggerInput): TriggerDecision {
   switch (input.kind) {
     case 'key':
-      return decideKey(config, input.key, input.departmentId);
-    case 'emergencyKey':
+      if ('departmentId' in input) return decideKey(config, input.key, input.departmentId);
       return {
         action: { kind: 'emergency' },
-        reason: { key: 'trigger.emergencyKey', ruleId: undefined, values: { key: input.key } },
+        reason: { key: 'trigger.key', ruleId: undefined, values: { key: input.key } },
       };
     case 'text':
       return decideText(config, input);

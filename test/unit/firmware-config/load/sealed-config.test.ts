@@ -6,6 +6,7 @@ import { exampleSite } from '../../../../firmware-config/defaults/example-site.j
 import { parseNode } from '../../../../firmware-config/load/parse-node.js';
 import { parseSite } from '../../../../firmware-config/load/parse-site.js';
 import { readApplianceConfigs, readConfigs } from '../../../../firmware-config/load/read-config.js';
+import { FlowsConfigSchema } from '../../../../firmware-config/schema/flows.js';
 import { NodeConfigSchema } from '../../../../firmware-config/schema/node.js';
 import { RoutingConfigSchema } from '../../../../firmware-config/schema/routing.js';
 import { SiteConfigSchema } from '../../../../firmware-config/schema/site.js';
@@ -19,7 +20,7 @@ const node = parseNode({ version: 1, nodeId: 'a', paths: {} });
 const { telephony, routing } = parseExampleCalls(site);
 
 /** Digest of the schemas at the last increment of `SCHEMA_RELEASE`. */
-const SCHEMAS_OF_RELEASE = '590c5670fd8739a0';
+const SCHEMAS_OF_RELEASE = '3de80933bad276ae';
 
 async function writeConfigs(t: TestContext, siteText: string, nodeText: string): Promise<string[]> {
   const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));
@@ -47,7 +48,13 @@ spec('sealed configs', (it) => {
   });
 
   it('requires SCHEMA_RELEASE to be incremented when a schema changes', () => {
-    const schemas = [SiteConfigSchema, NodeConfigSchema, RoutingConfigSchema, TelephonyConfigSchema];
+    const schemas = [
+      SiteConfigSchema,
+      NodeConfigSchema,
+      RoutingConfigSchema,
+      TelephonyConfigSchema,
+      FlowsConfigSchema,
+    ];
     const text = JSON.stringify([SCHEMA_RELEASE, ...schemas]);
     const digest = createHash('sha256').update(text).digest('hex').slice(0, 16);
     assert.is(digest, SCHEMAS_OF_RELEASE, 'increment SCHEMA_RELEASE, then update this digest');

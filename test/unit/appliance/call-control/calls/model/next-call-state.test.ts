@@ -561,6 +561,18 @@ const EVENTS: { readonly [K in CallEvent['kind']]: Extract<CallEvent, { kind: K 
   },
   tapsRemoved: { kind: 'tapsRemoved', tapIds: ['t'] },
   recordingChanged: { kind: 'recordingChanged', recording: { state: 'paused' } },
+  applicationStarted: {
+    kind: 'applicationStarted',
+    application: { name: 'ivr', state: {}, exitStep: { kind: 'ivrExit', detail: {} } },
+    fallback: undefined,
+  },
+  applicationChanged: {
+    kind: 'applicationChanged',
+    state: {},
+    steps: [],
+    exitStep: { kind: 'ivrExit', detail: {} },
+  },
+  applicationFailed: { kind: 'applicationFailed' },
   closeAsked: { kind: 'closeAsked', reason: 'closedByOperator' },
 };
 
@@ -579,6 +591,9 @@ type Row = Readonly<Partial<Record<CallEvent['kind'], Outcome>>>;
 const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> = {
   waiting: {
     '*': 'waiting',
+    applicationStarted: 'ignored',
+    applicationChanged: 'ignored',
+    applicationFailed: 'ignored',
     legRedirected: 'ignored',
     identityReceived: 'ignored',
     pickedUp: 'connecting',
@@ -599,6 +614,9 @@ const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> =
   },
   connecting: {
     '*': 'connecting',
+    applicationStarted: 'ignored',
+    applicationChanged: 'ignored',
+    applicationFailed: 'ignored',
     legRedirected: 'ignored',
     identityReceived: 'ignored',
     pickedUp: 'ignored',
