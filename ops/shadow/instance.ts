@@ -215,7 +215,9 @@ export class Instance {
   }
 
   async #readConfig(kind: 'routing' | 'settings'): Promise<unknown> {
-    const sql = 'SELECT json FROM config_versions WHERE kind = ? AND is_active = 1';
+    // Caller rules are encrypted, and no drill call matches one.
+    const sql = `SELECT json_replace(json, '$.config.callers', json('[]')) AS json FROM config_versions
+      WHERE kind = ? AND is_active = 1`;
     const [row] = await this.#store.query([sql, kind], 'weak', REQUEST_TIMEOUT_MS);
     if (row === undefined) throw shadowErrors.SHADOW_RESTORE_FAILED({ problem: `it has no ${kind} config` });
     return openSealed(kind, JSON.parse(String(row['json']))).config;

@@ -9,6 +9,7 @@ import type { SiteConfig } from '../../firmware-config/schema/site.js';
 import type { AccountRecord } from '../../cluster/store/identity/identity-port.js';
 import { callerScopeOf, isWallBoard, AGENT_ROLES } from '../auth/model/roles.js';
 import type { IdentityCache } from '../auth/identity-cache.js';
+import { maskLiveCalls, seesFullNumbers } from '../features/calls/model/mask-numbers.js';
 import type { PromptsPort } from '../features/prompts/prompt-port.js';
 import type { StatusSourcePort } from './status-source.js';
 import type { Directory } from './directory.js';
@@ -138,13 +139,16 @@ export class LiveMonitor {
     return snapshot;
   }
 
-  /** Returns the part of the snapshot that an account may see. */
+  /** Returns the part of the snapshot that an account may see, with phone numbers masked according to its roles. */
   snapshotOf(account: AccountRecord, snapshot = this.siteSnapshot()): SiteSnapshot {
     // Require an agent role. Otherwise a user who manages agents could link the own account to a seat and see its
     // callers.
     const maySit = AGENT_ROLES.some((role) => account.roles.includes(role));
     const seat = maySit ? findOwnSeat(this.#directory, snapshot, account.name) : undefined;
-    const seen = snapshotFor(snapshot, callerScopeOf(account), this.#directory, seat?.seatId);
+    const inScope = snapshotFor(snapshot, callerScopeOf(account), this.#directory, seat?.seatId);
+    const seen = seesFullNumbers(account.roles)
+      ? inScope
+      : { ...inScope, calls: maskLiveCalls(inScope.calls, account.roles) };
     if (isWallBoard(account.roles)) return withoutStaff(seen);
     const approvals = approvalsFor(snapshot, account);
     // Reuse the object where possible, so that it is serialised only once for all such clients (json-text.ts).

@@ -134,7 +134,7 @@ const TakeoverView = Type.Object({
 
 const PartyView = Type.Object({
   kind: Type.Enum(['trunk', 'seat']),
-  number: text('Phone number; empty if withheld.'),
+  number: text('Phone number, masked for most roles; empty if withheld.'),
   trunkId: Type.String(),
   seatId: Type.String(),
 });

@@ -2,7 +2,10 @@
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { ConfigVersionsPort } from '../../../cluster/store/config/config-versions-port.js';
-import { encryptedConfigVersions } from '../../../cluster/store/config/encrypted-config-versions.js';
+import {
+  encryptedConfigVersions,
+  withEncryptedCallerRules,
+} from '../../../cluster/store/config/encrypted-config-versions.js';
 import type { DataKeyPort } from '../../../cluster/store/data-key-port.js';
 import { devicesOf, retireNetworks, withDevices } from '../../../firmware-config/derive/devices.js';
 import { withStaff } from '../../../firmware-config/derive/staff.js';
@@ -101,6 +104,7 @@ class StoredRuntimeConfig implements RuntimeConfig {
   readonly #options: OpenConfigOptions;
   readonly #set: ConfigSet;
   readonly #encrypted: ConfigVersionsPort;
+  readonly #routingVersions: ConfigVersionsPort;
   #isOpen = false;
   #current: Telephony;
 
@@ -117,6 +121,7 @@ class StoredRuntimeConfig implements RuntimeConfig {
     };
     const shared = { configVersions, acceptTogether, clock };
     this.#encrypted = encryptedConfigVersions(configVersions, options.dataKey);
+    this.#routingVersions = withEncryptedCallerRules(configVersions, options.dataKey);
     this.devices = new DeviceConfig({
       ...shared,
       configVersions: this.#encrypted,
@@ -185,6 +190,7 @@ class StoredRuntimeConfig implements RuntimeConfig {
     });
     this.routing = new VersionedRouting({
       ...shared,
+      configVersions: this.#routingVersions,
       given: given.routing,
       past,
       file: files.routing,
@@ -268,8 +274,8 @@ class StoredRuntimeConfig implements RuntimeConfig {
     const checked = openSealed('devices', JSON.parse(texts.devices)).config as Devices;
     const text = sealConfig('devices', retireNetworks(site, before, checked, clock.wallMs()));
     const devices = await this.#encrypted.add('devices', text, by);
-    const versions = [devices];
-    for (const kind of ['routing', 'staff', 'settings'] as const)
+    const versions = [devices, await this.#routingVersions.add('routing', texts.routing, by)];
+    for (const kind of ['staff', 'settings'] as const)
       versions.push(await configVersions.add(kind, texts[kind], by));
     await configVersions.activateAll(versions, by);
     // A version that depends on the others is rejected first, and accepted with them in the second round.

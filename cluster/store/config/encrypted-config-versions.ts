@@ -1,22 +1,55 @@
-/** Encrypts the text of every version with the site data key, for a config that holds passwords. */
+/**
+ * Encrypts versions of a config with the site data key. The methods that read or write a text may also throw
+ * DATA_KEY_MISSING or DATA_KEY_WRONG.
+ */
 import type { DataKeyPort } from '../data-key-port.js';
 import type { ConfigVersionsPort, StoredConfig } from './config-versions-port.js';
 
 const FIELD = 'config_versions.json';
 
-/** The methods that read or write a text may also throw DATA_KEY_MISSING or DATA_KEY_WRONG. */
+/** A non-empty list of caller rules. A rule contains no brackets. */
+const CALLER_RULES = /"callers":\s*\[\s*\{[^\]]*\]/;
+const ENCRYPTED_CALLER_RULES = /"callers":"(enc:[^"]+)"/;
+
+/** Encrypts the whole text, for a config that holds passwords. */
 export function encryptedConfigVersions(
   versions: ConfigVersionsPort,
   dataKey: DataKeyPort,
 ): ConfigVersionsPort {
+  return withCipher(
+    versions,
+    // Removing the indentation halves the size.
+    (json) => dataKey.encrypt(FIELD, JSON.stringify(JSON.parse(json))),
+    (stored) => dataKey.decrypt(FIELD, stored),
+  );
+}
+
+/**
+ * Encrypts only the caller rules of the routing config, which hold patients' numbers. A shadow drill reads the rest
+ * without the key.
+ */
+export function withEncryptedCallerRules(
+  versions: ConfigVersionsPort,
+  dataKey: DataKeyPort,
+): ConfigVersionsPort {
+  return withCipher(
+    versions,
+    (json) => json.replace(CALLER_RULES, (rules) => `"callers":"${dataKey.encrypt(FIELD, rules)}"`),
+    (stored) => stored.replace(ENCRYPTED_CALLER_RULES, (_, rules: string) => dataKey.decrypt(FIELD, rules)),
+  );
+}
+
+function withCipher(
+  versions: ConfigVersionsPort,
+  encrypt: (json: string) => string,
+  decryptOnce: (stored: string) => string,
+): ConfigVersionsPort {
   /** The active version is polled every second. */
   let last = { stored: '', json: '' };
   const decrypt = (stored: string): string => {
-    if (stored !== last.stored) last = { stored, json: dataKey.decrypt(FIELD, stored) };
+    if (stored !== last.stored) last = { stored, json: decryptOnce(stored) };
     return last.json;
   };
-  // Removing the indentation halves the size.
-  const encrypt = (json: string): string => dataKey.encrypt(FIELD, JSON.stringify(JSON.parse(json)));
   const open = (config: StoredConfig): StoredConfig => ({ ...config, json: decrypt(config.json) });
   const openIfAny = (config: StoredConfig | undefined): StoredConfig | undefined => config && open(config);
   return {

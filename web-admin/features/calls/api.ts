@@ -2,6 +2,7 @@
 import Type, { type Static } from 'typebox';
 import { OPERATOR_ROLES } from '../../auth/model/roles.js';
 import { frozen, nullable, strict, text, type Endpoint } from '../../http/endpoint.js';
+import { REVEALER_ROLES } from './model/mask-numbers.js';
 
 const CALL_ROLES = [
   'operations',
@@ -26,7 +27,7 @@ const callFilter = {
   emergency: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
   open: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
 };
-const callParams = Type.Object({ callId: text(40, 'Enter a call ID.') }, strict);
+export const callParams = Type.Object({ callId: text(40, 'Enter a call ID.') }, strict);
 
 const CdrView = Type.Object({
   callId: Type.String(),
@@ -35,7 +36,9 @@ const CdrView = Type.Object({
     description: 'Ownership generation of the service address that handled the call.',
   }),
   direction: Type.String({ description: 'inbound, internal or outbound' }),
-  caller: Type.String({ description: "Caller's number or seat; empty if withheld." }),
+  caller: Type.String({
+    description: "Caller's number or seat; empty if withheld. Most roles get masked numbers.",
+  }),
   dialled: Type.String(),
   divertedFrom: nullable(
     Type.String({ description: 'The number from which the carrier diverted the call; empty if withheld.' }),
@@ -165,6 +168,13 @@ export const CALLS_API = {
     params: callParams,
     response: CallHistoryView,
     isPassThrough: true,
+  },
+  'POST /api/calls/:callId/number': {
+    summary:
+      "Reveal the full number of a call's external party; audited, and limited to live calls for agents",
+    access: REVEALER_ROLES,
+    params: callParams,
+    response: Type.Object({ number: Type.String({ description: 'Empty if withheld or internal.' }) }),
   },
   'POST /api/calls/:callId/complaint': {
     summary: "Submit the caller's symptoms, typed or from speech recognition, to the keyword rules",

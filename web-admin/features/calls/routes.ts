@@ -1,5 +1,4 @@
 /** Routes for CDRs and for commands on active calls. */
-import { commonDigits } from '../../../cluster/base/telephone-number.js';
 import type { CallControlContract } from '../../../cluster/contracts/call-control.js';
 import type { ArgsOf, MethodName, ResultOf } from '../../../cluster/contracts/contract.js';
 import {
@@ -11,9 +10,17 @@ import {
 import { panelErrors } from '../../errors.js';
 import { callerScopeOf, isInScope } from '../../auth/model/roles.js';
 import type { Session } from '../../auth/identity.js';
-import type { Directory } from '../../site-state/directory.js';
 import { handlersOf } from '../../site-state/model/own-seat.js';
 import { CallsCsv } from './calls-csv.js';
+import {
+  findExternalNumber,
+  findRecordedNumber,
+  maskCdr,
+  maskHistory,
+  mayRevealPastCalls,
+  seesFullNumbers,
+} from './model/mask-numbers.js';
+import { digitsToFind } from './number-search.js';
 import { commandPrimarySite } from '../../http/primary-site-commands.js';
 import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
 
@@ -29,22 +36,15 @@ interface SearchCriteria {
   readonly open?: boolean;
 }
 
-/**
- * Normalises a searched number with the number plan. Until call control has supplied the plan, the number is used as
- * typed.
- */
-function digitsToFind({ numberPlan }: Directory, typed: string): string {
-  return numberPlan === undefined ? typed : commonDigits(typed, numberPlan);
-}
-
 function filterOf(
-  { live }: RouteParts,
+  parts: RouteParts,
+  { account }: Session,
   { from, to, number, department, emergency, open }: SearchCriteria,
 ): Omit<CallFilter, 'limit'> {
   return {
     fromWallMs: from,
     toWallMs: to,
-    ...(number === undefined ? {} : { number: digitsToFind(live.directory, number) }),
+    ...(number === undefined ? {} : { number: digitsToFind(parts, account, number) }),
     ...(department === undefined ? {} : { department }),
     ...(emergency === undefined ? {} : { isEmergency: emergency }),
     ...(open === undefined ? {} : { isOpen: open }),
@@ -73,14 +73,15 @@ function maySee({ live }: RouteParts, { account }: Session, { call, steps }: Cal
   return agents.includes(call.agent ?? '') || seats.includes(call.seat ?? '');
 }
 
-/** Returns the matching CDRs that the account may see, newest first. */
+/** Returns the matching CDRs that the account may see, newest first, masked according to its roles. */
 async function findRecords(parts: RouteParts, session: Session, filter: CallFilter): Promise<readonly Cdr[]> {
   const filters = filtersFor(parts, session, filter);
   const lists = await Promise.all(filters.map((one) => parts.records.findCalls(one)));
   // Remove duplicates: a call that moved between two of the departments is found in both.
-  return [...new Map(lists.flat().map((call) => [call.callId, call])).values()]
+  const found = [...new Map(lists.flat().map((call) => [call.callId, call])).values()]
     .sort((a, b) => b.openedWallMs - a.openedWallMs || (a.callId < b.callId ? 1 : -1))
     .slice(0, filter.limit);
+  return seesFullNumbers(session.account.roles) ? found : found.map(maskCdr);
 }
 
 /** Yields all matching CDRs page by page, up to the CSV row limit. */
@@ -110,6 +111,28 @@ function getLiveCall({ live }: RouteParts, session: Session, callId: string): { 
   const call = live.snapshotOf(session.account).calls.find((one) => one.callId === callId);
   if (call === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'call', id: callId });
   return call;
+}
+
+/** @throws PANEL_NOT_FOUND if there is no such CDR, or it belongs to another department. */
+async function getHistory(parts: RouteParts, session: Session, callId: string): Promise<CallHistory> {
+  const history = await parts.records.findCall(callId);
+  if (history === undefined || !maySee(parts, session, history))
+    throw panelErrors.PANEL_NOT_FOUND({ what: 'call', id: callId });
+  return history;
+}
+
+/** @throws PANEL_NOT_FOUND if the account may not reveal the number of this call. */
+async function getFullNumber(parts: RouteParts, session: Session, callId: string): Promise<string> {
+  const { live } = parts;
+  const isCall = (one: { readonly callId: string }): boolean => one.callId === callId;
+  const site = live.siteSnapshot();
+  const call = live.snapshotOf(session.account, site).calls.some(isCall)
+    ? site.calls.find(isCall)
+    : undefined;
+  if (call !== undefined) return findExternalNumber(call) ?? '';
+  if (!mayRevealPastCalls(session.account.roles))
+    throw panelErrors.PANEL_NOT_FOUND({ what: 'call', id: callId });
+  return findRecordedNumber((await getHistory(parts, session, callId)).call) ?? '';
 }
 
 function sendCallCommand<Name extends MethodName<CallControlContract>>(
@@ -164,29 +187,33 @@ function addTestCalls(routes: RouteRegistry, parts: RouteParts): void {
 }
 
 export function addCallRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { records, identity } = parts;
+  const { identity } = parts;
   routes.add('POST /api/calls/search', ({ body, session }) => {
     const { beforeMs, beforeId, limit, ...wanted } = body;
     const before =
       beforeMs === undefined || beforeId === undefined
         ? {}
         : { before: { openedWallMs: beforeMs, callId: beforeId } };
-    return findRecords(parts, session, { ...filterOf(parts, wanted), ...before, limit });
+    return findRecords(parts, session, { ...filterOf(parts, session, wanted), ...before, limit });
   });
   routes.add('POST /api/calls/csv', async ({ body, session, reply }) => {
     const csv = new CallsCsv(parts.settings.zone);
-    for await (const page of findPages(parts, session, filterOf(parts, body))) csv.add(page);
-    identity.audit(session.account.accountId, 'callsExported', String(csv.count), 'done', {});
+    for await (const page of findPages(parts, session, filterOf(parts, session, body))) csv.add(page);
+    const detail = seesFullNumbers(session.account.roles) ? { fullNumbers: 'true' } : {};
+    identity.audit(session.account.accountId, 'callsExported', String(csv.count), 'done', detail);
     return reply
       .type('text/csv; charset=utf-8')
       .header('content-disposition', 'attachment; filename="calls.csv"')
       .send(csv.end(csv.count < CSV_ROWS_MAX));
   });
   routes.add('GET /api/calls/:callId', async ({ params, session }) => {
-    const history = await records.findCall(params.callId);
-    if (history === undefined || !maySee(parts, session, history))
-      throw panelErrors.PANEL_NOT_FOUND({ what: 'call', id: params.callId });
-    return history;
+    const history = await getHistory(parts, session, params.callId);
+    return seesFullNumbers(session.account.roles) ? history : maskHistory(history);
+  });
+  routes.add('POST /api/calls/:callId/number', async ({ params: { callId }, session }) => {
+    const number = await getFullNumber(parts, session, callId);
+    identity.audit(session.account.accountId, 'numberRevealed', callId, 'done', {});
+    return { number };
   });
   addCommands(routes, parts);
   addTestCalls(routes, parts);

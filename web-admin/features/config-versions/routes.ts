@@ -1,11 +1,14 @@
 /** Routes for the versioned routing and settings, which call control validates and applies. */
 import { isOperatingError } from '../../../cluster/base/errors.js';
-import type { ControlDryRun } from '../../../cluster/contracts/call-control-config.js';
+import type { ControlConfig, ControlDryRun } from '../../../cluster/contracts/call-control-config.js';
 import type { ConfigVersion } from '../../../cluster/store/config/config-versions-port.js';
+import type { Routing } from '../../../firmware-config/schema/routing.js';
+import { OPERATOR_ROLES } from '../../auth/model/roles.js';
 import { panelErrors } from '../../errors.js';
 import type { Session } from '../../auth/identity.js';
 import { queryAllNodes } from '../../http/primary-site-commands.js';
 import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
+import { maskNumber } from '../calls/model/mask-numbers.js';
 
 /**
  * Waits for a command to call control and audits it.
@@ -47,15 +50,34 @@ function latestOf(runs: readonly (ControlDryRun | null | undefined)[]): ControlD
   );
 }
 
+/** Caller rules hold patients' numbers. Only the roles that edit routing see them in full. */
+function seesCallerRules({ account }: Session): boolean {
+  return OPERATOR_ROLES.some((role) => account.roles.includes(role));
+}
+
+function maskCallerRules(status: ControlConfig<Routing>): ControlConfig<Routing> {
+  const callers = status.config.callers.map((rule) => ({ ...rule, number: maskNumber(rule.number) }));
+  return { ...status, config: { ...status.config, callers } };
+}
+
+/** Removes the examples, whose reasons quote caller rules. */
+function withoutExamples(run: ControlDryRun): ControlDryRun {
+  return { ...run, report: { ...run.report, changed: [] } };
+}
+
 function addRouting(routes: RouteRegistry, parts: RouteParts): void {
   const { commands } = parts;
-  routes.add('GET /api/routing', () =>
+  routes.add('GET /api/routing', ({ session }) =>
     readConfig(async () => {
       const [status, versions] = await Promise.all([
         commands.ask('calls', 'routing'),
         commands.ask('calls', 'routingVersions'),
       ]);
-      return { isEditable: true, status, versions };
+      return {
+        isEditable: true,
+        status: seesCallerRules(session) ? status : maskCallerRules(status),
+        versions,
+      };
     }),
   );
   routes.add('POST /api/routing/versions', ({ body, session }) => {
@@ -65,9 +87,10 @@ function addRouting(routes: RouteRegistry, parts: RouteParts): void {
     });
     return audited(parts, session, 'routingProposed', command);
   });
-  routes.add('GET /api/routing/dry-run', async () => ({
-    dryRun: latestOf(await queryAllNodes(parts, 'routingDryRun')),
-  }));
+  routes.add('GET /api/routing/dry-run', async ({ session }) => {
+    const dryRun = latestOf(await queryAllNodes(parts, 'routingDryRun'));
+    return { dryRun: dryRun === null || seesCallerRules(session) ? dryRun : withoutExamples(dryRun) };
+  });
   routes.add('POST /api/routing/versions/:version/dry-run', ({ params, session }) => {
     const command = commands.ask('calls', 'dryRunRouting', { ...params, by: session.account.name });
     return audited(parts, session, 'routingDryRun', command);

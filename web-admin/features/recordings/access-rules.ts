@@ -1,10 +1,11 @@
 /** Lookups and permission checks that the routes of this feature share. */
-import { commonDigits } from '../../../cluster/base/telephone-number.js';
 import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
 import { callerScopeOf } from '../../auth/model/roles.js';
 import { panelErrors } from '../../errors.js';
 import type { RouteParts } from '../../http/route-registry.js';
 import { handlersOf } from '../../site-state/model/own-seat.js';
+import { seesFullNumbers } from '../calls/model/mask-numbers.js';
+import { digitsToFind } from '../calls/number-search.js';
 import type { RequestView } from './api.js';
 import { requestsIn, stateOf, type AccessRequest } from './model/access-request.js';
 import { loadPolicy, type Decide, type Question } from './policy.js';
@@ -17,17 +18,18 @@ export function badField(path: string, problem: string, fix: string): Error {
 
 /** Searches the recordings that the account may see. */
 export async function findVisible(
-  { store, dataKey, live }: RouteParts,
+  parts: RouteParts,
   account: AccountRecord,
   filter: RecordingFilter,
 ): Promise<readonly Recording[]> {
-  const { directory } = live;
-  const { numberPlan } = directory;
+  const { store, dataKey } = parts;
+  const { directory } = parts.live;
   const { number } = filter;
   const scope = callerScopeOf(account);
   const found = await findRecordings(store, dataKey, {
     ...filter,
-    number: number === undefined || numberPlan === undefined ? number : commonDigits(number, numberPlan),
+    number: number === undefined ? undefined : digitsToFind(parts, account, number),
+    masksNumbers: !seesFullNumbers(account.roles),
     scope:
       scope.kind === 'all' ? undefined : { ...handlersOf(directory, scope), departments: [...scope.ids] },
   });

@@ -1,6 +1,7 @@
 /** Searches the index that the recorders write, joined with the CDRs. Reads the local replica, so it needs no leader. */
 import { QUEUEING_STEPS, type CallHandlers } from '../../../cluster/store/cdr/cdr-read-port.js';
 import type { SqlValue, StorePort } from '../../../cluster/store/store-port.js';
+import { maskDialled, maskNumber } from '../calls/model/mask-numbers.js';
 import type { RecordingView } from './api.js';
 import type { DataKeyPort } from '../../../cluster/store/data-key-port.js';
 import { endingIn, showNumber } from '../../../cluster/store/cdr/call-numbers.js';
@@ -32,6 +33,7 @@ export interface RecordingFilter {
   readonly beforeMs?: number | undefined;
   readonly beforeId?: string | undefined;
   readonly limit: number;
+  readonly masksNumbers?: boolean;
 }
 
 const PARTS = `SELECT json_group_array(json_object(
@@ -45,7 +47,7 @@ const LISTED = '(SELECT value FROM json_each(?))';
 const OF_DEPARTMENTS = `(department IN ${LISTED} OR EXISTS (SELECT 1 FROM (${QUEUED_IN}) WHERE id IN ${LISTED}))`;
 
 /** A recording is represented by its first part, so that the index on the start time gives the order. */
-const SELECT = `SELECT head.call_id, calls.caller, calls.dialled, calls.department, calls.agent, calls.seat,
+const SELECT = `SELECT head.call_id, calls.direction, calls.caller, calls.dialled, calls.department, calls.agent, calls.seat,
     calls.is_emergency, (${PARTS}) AS parts, (SELECT json_group_array(id) FROM (${QUEUED_IN})) AS queued_in,
     (SELECT json_group_array(retention_class) FROM raised_classes WHERE call_id = head.call_id) AS raised
   FROM recording_parts head LEFT JOIN calls ON calls.call_id = head.call_id AND calls.revision > 0
@@ -56,7 +58,8 @@ interface IndexRow {
   readonly call_id: string;
   /** Null if the CDR is missing. */
   readonly caller: string | null;
-  readonly dialled: string;
+  readonly dialled: string | null;
+  readonly direction: string;
   readonly department: string | null;
   readonly agent: string | null;
   readonly seat: string | null;
@@ -100,8 +103,10 @@ function conditionsOf(filter: RecordingFilter, dataKey: DataKeyPort): readonly C
   ];
 }
 
-function recordingOf(row: IndexRow, dataKey: DataKeyPort): Recording {
-  const { caller, dialled, department, agent } = row;
+function recordingOf(row: IndexRow, dataKey: DataKeyPort, masksNumbers: boolean): Recording {
+  const { department, agent } = row;
+  const caller = showNumber(dataKey, 'calls.caller', row.caller ?? '');
+  const dialled = showNumber(dataKey, 'calls.dialled', row.dialled ?? '');
   const parts = (JSON.parse(row.parts) as IndexedPart[]).sort((a, b) => a.startedWallMs - b.startedWallMs);
   const departments = [department, ...(JSON.parse(row.queued_in) as (string | null)[])];
   const classes = [
@@ -116,11 +121,11 @@ function recordingOf(row: IndexRow, dataKey: DataKeyPort): Recording {
     retentionClass: CLASS_ORDER.findLast((name) => classes.includes(name)) ?? classes[0] ?? '',
     copies: (parts[0]?.copies ?? []).filter((holder) => parts.every(({ copies }) => copies.includes(holder))),
     call:
-      caller === null
+      row.caller === null
         ? null
         : {
-            caller: showNumber(dataKey, 'calls.caller', caller),
-            dialled: showNumber(dataKey, 'calls.dialled', dialled),
+            caller: masksNumbers ? maskNumber(caller) : caller,
+            dialled: masksNumbers ? maskDialled(row.direction, dialled) : dialled,
             department,
             agent,
             isEmergency: row.is_emergency === 1,
@@ -151,5 +156,7 @@ export async function findRecordings(
     'none',
     QUERY_TIMEOUT_MS,
   );
-  return (rows as unknown as readonly IndexRow[]).map((row) => recordingOf(row, dataKey));
+  return (rows as unknown as readonly IndexRow[]).map((row) =>
+    recordingOf(row, dataKey, filter.masksNumbers === true),
+  );
 }

@@ -127,6 +127,7 @@ const FIXES: Readonly<Record<string, string>> = {
   'Enter the phone number, or at least its last four digits.': '请输入完整号码，或至少末四位。',
   'Enter a call ID.': '请填写通话编号。',
   'Enter the ID of the last entry received, or leave it empty.': '请填写已获取的最后一条记录的编号，或留空。',
+  'Enter the whole phone number, or only its last four digits.': '请填写完整号码，或只填后四位。',
   'Enter what the caller says, in at most 500 characters.': '请输入来电人的描述，最多 500 个字符。',
   'Enter the recognition confidence from 0 to 1, or leave it empty.': '请填写识别置信度（0 至 1），或留空。',
   'Enter the home node of the address.': '请填写该虚拟IP的归属节点。',

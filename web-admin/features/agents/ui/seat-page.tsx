@@ -12,8 +12,10 @@ import { useI18n, useTexts, codeText } from '../../../ui/i18n.tsx';
 import type { TextKey } from '../../../ui/messages.ts';
 import { useLive } from '../../../ui/live.ts';
 import { agentName, departmentName, useSite } from '../../../ui/site-context.ts';
+import { findExternalNumber } from '../../calls/model/mask-numbers.ts';
 import { CallActions, usePartyText, useReasonText } from '../../calls/ui/call-actions.tsx';
 import { RecordingTag } from '../../calls/ui/recording-tag.tsx';
+import { RevealNumber } from '../../calls/ui/reveal-number.tsx';
 
 type Command = Body<'POST /api/seat'>;
 type Send = (command: Command) => void;
@@ -318,6 +320,7 @@ function Caller({ call, seat, isBusy, send }: SeatProps & { readonly call: Snaps
         <span className="hint">
           {t(isCallback ? 'seatPage.ringsBack' : isRinging ? 'seatPage.rings' : 'seatPage.talks')}
         </span>
+        <RevealNumber callId={call.callId} number={findExternalNumber(call)} isLive />
       </div>
       <dl className="details">
         {details.map(([name, value]) => (

@@ -6,6 +6,7 @@ import 'dayjs/locale/zh-cn';
 import { useState, type ReactNode } from 'react';
 import type { Cdr } from '../../../../cluster/store/cdr/cdr-read-port.ts';
 import { visibleSteps, describeStep, describeTrigger } from '../model/describe-call.ts';
+import { findRecordedNumber } from '../model/mask-numbers.ts';
 import { lastDays, periodOf, type Days } from '../model/whole-days.ts';
 import { REQUESTER_ROLES } from '../../recordings/model/access-request.ts';
 import { callApi, download } from '../../../ui/api.ts';
@@ -18,6 +19,7 @@ import { QueryResult } from '../../../ui/notice.tsx';
 import { agentName, departmentName, hasRole, useSite } from '../../../ui/site-context.ts';
 import { useTranslator } from '../../../ui/use-translator.ts';
 import { DialledNumber } from './dialled-number.tsx';
+import { RevealNumber } from './reveal-number.tsx';
 
 interface SearchValues {
   readonly days: Days;
@@ -50,7 +52,8 @@ function CallSteps({ callId, close }: { readonly callId: string; readonly close:
           <>
             <p>
               {call.caller === '' ? t('calls.withheld') : seat(call.caller)} → {call.dialled} ·{' '}
-              {department(call.department ?? '')}
+              {department(call.department ?? '')}{' '}
+              <RevealNumber callId={callId} number={findRecordedNumber(call)} isLive={false} />
             </p>
             {call.recording === true && hasRole(account, ...REQUESTER_ROLES) ? (
               <p>

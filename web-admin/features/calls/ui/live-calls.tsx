@@ -6,9 +6,11 @@ import { durationText, useNow } from '../../../ui/clock.ts';
 import { useI18n, useTexts, codeText } from '../../../ui/i18n.tsx';
 import { useLive } from '../../../ui/live.ts';
 import { departmentName, hasRole, useSite } from '../../../ui/site-context.ts';
+import { findExternalNumber } from '../model/mask-numbers.ts';
 import { CallActions, CallbackActions, usePartyText, useReasonText } from './call-actions.tsx';
 import { DialledNumber } from './dialled-number.tsx';
 import { RecordingTag } from './recording-tag.tsx';
+import { RevealNumber } from './reveal-number.tsx';
 
 function StateTag({ call }: { readonly call: SnapshotCall }): ReactNode {
   const t = useTexts();
@@ -54,6 +56,9 @@ function CallDrawer({ call, close }: { readonly call: SnapshotCall; readonly clo
           </div>
         ))}
       </dl>
+      <p>
+        <RevealNumber callId={call.callId} number={findExternalNumber(call)} isLive />
+      </p>
       {mayAct ? <Actions call={call} /> : null}
     </Drawer>
   );

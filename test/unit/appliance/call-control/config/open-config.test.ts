@@ -78,6 +78,22 @@ async function pollAll(runtimeConfig: RuntimeConfig): Promise<void> {
     await versioned.accepted.poll();
 }
 
+spec('caller rules', (it) => {
+  it('are encrypted in the store, and read back by another node', async (t) => {
+    const configVersions = new FakeConfigVersions();
+    const [here, there] = [
+      await openAt(makeFolder(t), configVersions),
+      await openAt(makeFolder(t), configVersions),
+    ];
+    const callers = [{ id: 'vip', number: '+8613800130901', priority: 5 }];
+    const { version } = await here.routing.propose({ ...given.routing, callers }, 'li');
+    await here.routing.activate(version, 'li');
+    assert.not.match((await configVersions.getVersion('routing', version)).json, /13800130901/);
+    await pollAll(there);
+    assert.equal(there.routing.status().config.callers, callers);
+  });
+});
+
 spec('configuration changes that are individually incompatible with the initial setup', (it, before) => {
   const configVersions = new FakeConfigVersions();
 

@@ -1,0 +1,25 @@
+/** Prepares a search by phone number, for CDRs and recordings. */
+import { commonDigits } from '../../../cluster/base/telephone-number.js';
+import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
+import { panelErrors } from '../../errors.js';
+import type { RouteParts } from '../../http/route-registry.js';
+import { maskNumber, searchKindOf, seesFullNumbers } from './model/mask-numbers.js';
+
+/**
+ * Normalises a searched number with the number plan. Until call control has supplied the plan, the number is used as
+ * typed. A search that tests masked digits is audited.
+ * @throws PANEL_BAD_REQUEST if the search could undo a mask.
+ */
+export function digitsToFind({ live, identity }: RouteParts, account: AccountRecord, typed: string): string {
+  const { numberPlan } = live.directory;
+  const digits = numberPlan === undefined ? typed : commonDigits(typed, numberPlan);
+  if (seesFullNumbers(account.roles)) return digits;
+  const kind = searchKindOf(digits);
+  if (kind === 'partial') {
+    const problem = 'it is an incomplete number';
+    const fix = 'Enter the whole phone number, or only its last four digits.';
+    throw panelErrors.PANEL_BAD_REQUEST({ problem, problems: [{ path: 'number', problem, fix }] });
+  }
+  if (kind === 'whole') identity.audit(account.accountId, 'numberSearched', maskNumber(digits), 'done', {});
+  return digits;
+}
