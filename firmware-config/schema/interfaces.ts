@@ -55,12 +55,21 @@ const common = {
   certificate,
 };
 
+const hl7Name = (fallback?: string) =>
+  Type.String({
+    pattern: '^[^|~\\\\&\\r\\n]{1,180}$',
+    ...(fallback === undefined ? {} : { default: fallback }),
+    description: 'Enter a name of at most 180 characters, without |, ~, \\ and &.',
+  });
+
 const Hl7Schema = Type.Object(
   {
     kind: Type.Literal('hl7'),
     ...common,
     /** For outbound messages, and for inbound ones whose MSH-18 is empty. */
     charset: Type.Enum(['utf-8', 'gb18030'], { default: 'utf-8', description: 'Use "utf-8" or "gb18030".' }),
+    /** PID-3.4 of the hospital's patient ID. Needed only if messages carry the IDs of several authorities. */
+    assigningAuthority: Type.Optional(text(180, 'Enter the assigning authority as it appears in PID-3.4.')),
     inbound: Type.Optional(
       Type.Object(
         {
@@ -71,6 +80,8 @@ const Hl7Schema = Type.Object(
             description: `Enter a port from ${String(HL7_PORTS.min)} to ${String(HL7_PORTS.max)}.`,
           }),
           isTls: flag(true),
+          /** With TLS: a sender must present a certificate that `caCertificate` has signed. */
+          needsClientCertificate: flag(false),
           /** The listener closes connections from other addresses. */
           sources: Type.Array(
             Type.String({
@@ -89,6 +100,11 @@ const Hl7Schema = Type.Object(
           host: text(253, 'Enter the host name or address of the HIS.'),
           port: port(2575),
           isTls: flag(true),
+          /** MSH-3 to MSH-6. `^` separates components. */
+          sendingApplication: hl7Name('WARDLINE'),
+          sendingFacility: Type.Optional(hl7Name()),
+          receivingApplication: Type.Optional(hl7Name()),
+          receivingFacility: Type.Optional(hl7Name()),
         },
         strict,
       ),

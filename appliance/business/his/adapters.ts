@@ -6,7 +6,7 @@ import type { AdapterContext, HisAdapter } from './his-adapter.js';
 export async function createAdapter(config: InterfaceConfig, context: AdapterContext): Promise<HisAdapter> {
   switch (config.kind) {
     case 'hl7':
-      return Promise.reject(new Error(`no HL7 adapter for ${context.timeZone}`));
+      return (await import('./hl7/hl7-adapter.js')).createHl7Adapter(config, context);
 
     case 'http':
       return Promise.reject(new Error('no HTTP adapter'));

@@ -96,7 +96,8 @@ export interface HisAdapter {
 
 /** An absent field keeps its stored value. An empty string or list clears it. */
 export type HisEvent =
-  | { readonly kind: 'patient'; readonly patient: Patient }
+  /** A secondary source, such as a laboratory, may have an old copy. It only fills the fields that the index lacks. */
+  | { readonly kind: 'patient'; readonly patient: Patient; readonly isSecondary?: boolean }
   /** The record `mergedId` is a duplicate of `patientId`, which survives. */
   | { readonly kind: 'merge'; readonly patientId: string; readonly mergedId: string }
   | {

@@ -1,0 +1,125 @@
+/** Turns an inbound HL7 message into events for the patient index. Pure. */
+import { VERSION_PATTERN } from '../../../../cluster/hl7/acknowledgement.js';
+import { Hl7Error, type Message, type Segment } from '../../../../cluster/hl7/message.js';
+import type { HisEvent } from '../his-adapter.js';
+import {
+  findAppointmentStatus,
+  readMedication,
+  readPatient,
+  readPatientId,
+  readReport,
+  readSchedule,
+  readSlot,
+  type Dialect,
+} from './read-records.js';
+
+type Reader = (message: Message, dialect: Dialect, wallMs: number) => HisEvent[];
+
+/** Keeps one message from holding up the store. */
+const EVENTS_MAX = 200;
+
+function getGroups(message: Message, name: string): Message[] {
+  message.get(name);
+  return message.groups(name);
+}
+
+const readUpdate: Reader = (message, dialect) =>
+  getGroups(message, 'PID').map((group) => ({ kind: 'patient', patient: readPatient(group.get('PID'), dialect) }));
+
+const readMerge: Reader = (message, dialect) =>
+  getGroups(message, 'PID').flatMap((group) => {
+    const patient = readPatient(group.get('PID'), dialect);
+    const mergedId = readPatientId(group.get('MRG'), 1, dialect);
+    const update = { kind: 'patient', patient } as const;
+    // The IDs are equal if the message changes an identifier that Wardline does not use.
+    return mergedId === patient.id ? [update] : [update, { kind: 'merge', patientId: patient.id, mergedId }];
+  });
+
+/** Returns the patient of a message that is about something else, followed by the events that `read` returns. */
+function withPatient(pid: Segment, dialect: Dialect, read: (patientId: string) => HisEvent[]): HisEvent[] {
+  const patient = readPatient(pid, dialect);
+  return [{ kind: 'patient', patient, isSecondary: true }, ...read(patient.id)];
+}
+
+const readBooking: Reader = (message, dialect) =>
+  withPatient(message.get('PID'), dialect, (patientId) => {
+    const status = findAppointmentStatus(message.get('SCH')) ?? 'booked';
+    if (status === 'requested') return [];
+    return [{ kind: 'appointment', patientId, appointment: { ...readSlot(message, dialect), status } }];
+  });
+
+function readEnd(status: 'cancelled' | 'noShow'): Reader {
+  return (message, dialect) =>
+    withPatient(message.get('PID'), dialect, (patientId) => [
+      { kind: 'appointment', patientId, appointment: { ...readSchedule(message, dialect), status } },
+    ]);
+}
+
+const readResults: Reader = (message, dialect, wallMs) =>
+  getGroups(message, 'PID').flatMap((group) =>
+    withPatient(group.get('PID'), dialect, (patientId) =>
+      getGroups(group, 'OBR').map((order) => ({ kind: 'report', patientId, report: readReport(order, dialect, wallMs) })),
+    ),
+  );
+
+const readPrescriptions: Reader = (message, dialect, wallMs) =>
+  withPatient(message.get('PID'), dialect, (patientId) =>
+    getGroups(message, 'ORC').map((order) => ({
+      kind: 'medication',
+      patientId,
+      medication: readMedication(order, dialect, wallMs),
+    })),
+  );
+
+const READERS: readonly (readonly [type: string, events: RegExp, read: Reader])[] = [
+  ['ADT', /^A(0[1-9]|1[0-7]|2[1235-8]|3[1238])$/, readUpdate],
+  ['ADT', /^A(18|34|40|47)$/, readMerge],
+  ['SIU', /^S1[234]$/, readBooking],
+  ['SIU', /^S1[567]$/, readEnd('cancelled')],
+  ['SIU', /^S26$/, readEnd('noShow')],
+  ['ORU', /^R01$/, readResults],
+  ['RDE', /^O(01|11)$/, readPrescriptions],
+];
+
+/** Returns the message type if it is well-formed, because it is stored in clear. */
+export function describeType(message: Message | undefined): string {
+  return /^[A-Z0-9]{3}(\^[A-Z0-9]{3})?$/.exec(message?.type ?? '')?.[0] ?? 'unknown';
+}
+
+function getReader(message: Message): Reader {
+  const { header } = message;
+  if (header.get(9) === '') throw new Hl7Error(101, 'MSH-9', 'the message type is missing');
+  if (message.controlId === '') throw new Hl7Error(101, 'MSH-10', 'the message control ID is missing');
+  if (!VERSION_PATTERN.test(header.get(12)))
+    throw new Hl7Error(203, 'MSH-12', 'expected an HL7 version 2, such as 2.5');
+  const readers = READERS.filter(([type]) => type === header.get(9));
+  if (readers.length === 0)
+    throw new Hl7Error(200, 'MSH-9', `${describeType(message)} is not accepted; send only ADT, SIU, ORU and RDE`);
+  const event = header.get(9, 2) || (message.find('EVN')?.get(1) ?? '');
+  const [, , read] = readers.find(([, events]) => events.test(event)) ?? [];
+  if (read === undefined) throw new Hl7Error(201, 'MSH-9', `the event of ${describeType(message)} is not accepted`);
+  return read;
+}
+
+/**
+ * Returns the latest instant at which the event can have been recorded, so that an imprecise time does not make it
+ * look older than a change that preceded it. A time in the future would block later updates, and counts as now.
+ */
+function readEventTime(message: Message, { timestamps }: Dialect, nowWallMs: number): number {
+  const text = [message.find('EVN')?.get(2), message.header.get(7)].find(Boolean) ?? '';
+  const wallMs = /^\d{12}/.test(text) ? timestamps.find(text) : undefined;
+  return Math.min(nowWallMs, (wallMs ?? nowWallMs) + (/^\d{14}/.test(text) ? 999 : 59_999));
+}
+
+/** @throws Hl7Error if the message is unsupported, or lacks something that the index needs. */
+export function readEvents(
+  message: Message,
+  dialect: Dialect,
+  nowWallMs: number,
+): { readonly events: readonly HisEvent[]; readonly eventWallMs: number } {
+  const eventWallMs = readEventTime(message, dialect, nowWallMs);
+  const events = getReader(message)(message, dialect, eventWallMs);
+  if (events.length > EVENTS_MAX)
+    throw new Hl7Error(100, '', `at most ${String(EVENTS_MAX)} patients and orders are accepted in one message`);
+  return { events, eventWallMs };
+}

@@ -1,0 +1,34 @@
+/** The methods with which the lab and the tests control the demo HIS. */
+import { method } from '../../../cluster/contracts/contract.js';
+import { integer, oneOf, text } from '../../../cluster/contracts/params.js';
+
+/**
+ * - `slow`: carries out each request at once, and answers 2 s later.
+ * - `hung`: accepts connections and requests, and neither carries them out nor answers.
+ * - `down`: refuses connections.
+ * - `garbage`: answers with random bytes.
+ */
+export const HIS_MODES = ['up', 'slow', 'hung', 'down', 'garbage'] as const;
+export type HisMode = (typeof HIS_MODES)[number];
+
+export interface ReceivedMessage {
+  /** For example `SRM^S04`, which is a cancellation. */
+  readonly type: string;
+  readonly controlId: string;
+  readonly patientId: string;
+  readonly text: string;
+}
+
+export const DEMO_HIS_CONTRACT = {
+  setMode: method({ mode: oneOf(...HIS_MODES) }).returns<null>(),
+  /** The last 1,000 requests in any mode, oldest first. A request that was sent twice is listed twice. */
+  received: method({}).returns<readonly ReceivedMessage[]>(),
+  /** Sends everything about the first patients to the site, and returns when it is acknowledged. */
+  feed: method({ patients: integer(0) }).returns<null>(),
+  /** Registers a range of patients with ADT messages over several connections at once. */
+  register: method({ from: integer(0), count: integer(0), connections: integer(1) }).returns<null>(),
+  /** Sends one message to the site, and returns MSA-1 and the explanation. */
+  send: method({ message: text(65_536) }).returns<{ readonly code: string; readonly text: string }>(),
+};
+
+export type DemoHisContract = typeof DEMO_HIS_CONTRACT;
