@@ -70,6 +70,11 @@ const PACKAGE_ROOMS = [
   { package: 'rqlite-js', names: 'rqlite-js', room: '^cluster/store/' },
   { package: 'redis', names: 'redis|@redis/[^/]+|ioredis', room: '^cluster/live-state/' },
   { package: 'openpgp', names: 'openpgp', room: '^cluster/openpgp/' },
+  {
+    package: 'iconv-lite',
+    names: 'iconv-lite',
+    room: '^(cluster/hl7/charset|appliance/business/his/soap/soap-client)[.]ts$',
+  },
   { package: 'aws4fetch', names: 'aws4fetch', room: '^appliance/recorder/archive/s3-bucket[.]ts$' },
   { package: 'pkcs11js', names: 'pkcs11js', room: '^appliance/key-vault/token/token[.]ts$' },
   { package: 'node-cron', names: 'node-cron', room: '^ops/schedule(/|[.]ts$)' },

@@ -23,7 +23,8 @@ export interface MllpServerOptions {
   /** IPv4 addresses and networks in CIDR notation. */
   readonly allowedSources: readonly string[];
   /** In PEM. With `ca`, a client must present a certificate that this authority has signed. */
-  readonly tls?: { readonly cert: string; readonly key: string; readonly ca?: string | undefined } | undefined;
+  readonly tls?:
+    { readonly cert: string; readonly key: string; readonly ca?: string | undefined } | undefined;
   /** Returns the reply. If it rejects, the connection is closed. */
   readonly onFrame: (frame: Frame, source: string) => Promise<Buffer>;
   /** Reports a connection that was refused or that sent something other than frames. */
@@ -48,7 +49,10 @@ function createSourceList(sources: readonly string[]): BlockList {
 }
 
 /** Never rejects. */
-async function serveConnection(socket: Socket, { onFrame, onProblem, clock }: MllpServerOptions): Promise<void> {
+async function serveConnection(
+  socket: Socket,
+  { onFrame, onProblem, clock }: MllpServerOptions,
+): Promise<void> {
   const source = socket.remoteAddress ?? '';
   const reader = new FrameReader();
   let stall: Timer | undefined;
@@ -65,6 +69,8 @@ async function serveConnection(socket: Socket, { onFrame, onProblem, clock }: Ml
     if (unfinished !== undefined) await answer(unfinished).catch(() => undefined);
     socket.destroySoon();
   };
+  // A sender may close its side after the last message and still wait for the acknowledgement.
+  socket.allowHalfOpen = true;
   socket.on('error', () => socket.destroy());
   try {
     for await (const chunk of socket.iterator({ destroyOnReturn: false })) {
@@ -74,7 +80,10 @@ async function serveConnection(socket: Socket, { onFrame, onProblem, clock }: Ml
         await answer(received);
       }
       if (strayBefore === 0 && reader.strayBytes > 0)
-        onProblem('bytes outside an MLLP frame were ignored; check that both sides use MLLP and agree on TLS', source);
+        onProblem(
+          'bytes outside an MLLP frame were ignored; check that both sides use MLLP and agree on TLS',
+          source,
+        );
       if (reader.isInsideFrame) stall ??= clock.schedule(STALL_TIMEOUT_MS, () => void finish());
     }
   } catch {
@@ -98,14 +107,18 @@ function createTlsLayer(options: MllpServerOptions, tls: NonNullable<MllpServerO
       void serveConnection(socket, options);
       return;
     }
-    const reason = socket.getPeerX509Certificate() === undefined ? 'none was sent' : socket.authorizationError;
+    const reason =
+      socket.getPeerX509Certificate() === undefined ? 'none was sent' : socket.authorizationError;
     options.onProblem(`the client certificate was refused: ${String(reason)}`, socket.remoteAddress ?? '');
     socket.destroy();
   });
   server.on('tlsClientError', (error: NodeJS.ErrnoException, socket) => {
     // A port check that connects and closes is not a fault.
     if (error.code !== 'ECONNRESET')
-      options.onProblem(`the TLS handshake failed: ${error.code ?? error.message}`, socket.remoteAddress ?? '');
+      options.onProblem(
+        `the TLS handshake failed: ${error.code ?? error.message}`,
+        socket.remoteAddress ?? '',
+      );
     socket.destroy();
   });
   return server;
@@ -119,10 +132,16 @@ export async function listenMllp(options: MllpServerOptions): Promise<MllpServer
   const sockets = new Set<Socket>();
   const findRefusal = (source: string): string | undefined => {
     if (!sources.check(source)) return 'the address is not an allowed source';
-    return sockets.size < CONNECTIONS_MAX ? undefined : `${String(CONNECTIONS_MAX)} connections are already open`;
+    return sockets.size < CONNECTIONS_MAX
+      ? undefined
+      : `${String(CONNECTIONS_MAX)} connections are already open`;
   };
-  // A sender may close its side after the last message and still wait for the acknowledgement.
-  const settings = { allowHalfOpen: true, noDelay: true, keepAlive: true, keepAliveInitialDelay: KEEP_ALIVE_MS };
+  const settings = {
+    allowHalfOpen: true,
+    noDelay: true,
+    keepAlive: true,
+    keepAliveInitialDelay: KEEP_ALIVE_MS,
+  };
   const server = createServer(settings, (socket) => {
     const source = socket.remoteAddress ?? '';
     const refusal = findRefusal(source);

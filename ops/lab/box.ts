@@ -21,6 +21,7 @@ import { pkiFolder } from '../../firmware-config/paths/recording-files.js';
 import { createClusterCa } from '../../firmware-config/secrets/cluster-ca.js';
 import type { DerivedCertificate } from '../../firmware-config/secrets/deterministic-certificate.js';
 import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
+import type { BusinessContract } from '../../cluster/contracts/business.js';
 import type { CallControlContract } from '../../cluster/contracts/call-control.js';
 import type { ArgsOf, MethodName, ResultOf } from '../../cluster/contracts/contract.js';
 import type { NodeServiceContract, NodeServiceStatus } from '../../cluster/contracts/node-service.js';
@@ -91,6 +92,7 @@ function demonstrationHospital({ site, hasDemoLogin = false, guestNetwork }: Box
 const program = (relative: string): string => fileURLToPath(new URL(relative, import.meta.url));
 
 export class Box {
+  readonly site: Site;
   readonly plan: BoxPlan;
   readonly network: BoxNetwork;
   readonly stateFolder: string;
@@ -108,6 +110,7 @@ export class Box {
 
   constructor(options: BoxOptions) {
     this.#options = options;
+    this.site = options.site;
     this.plan = planBox(options.boxId, options.site);
     this.stateFolder = stateFolderOf(options.boxId);
     this.network = new BoxNetwork({
@@ -308,6 +311,18 @@ export class Box {
     ...args: ArgsOf<NodeServiceContract[Name]>
   ): Promise<ResultOf<NodeServiceContract[Name]>> {
     return this.#getOn(nodeId).requestNodeService(method, ...args);
+  }
+
+  /**
+   * Calls an RPC method of a node's business process, as its panel would.
+   * @throws The method's operational error, or LAB_NODE_OFF.
+   */
+  requestBusiness<Name extends MethodName<BusinessContract>>(
+    nodeId: string,
+    method: Name,
+    ...args: ArgsOf<BusinessContract[Name]>
+  ): Promise<ResultOf<BusinessContract[Name]>> {
+    return this.#getOn(nodeId).requestBusiness(method, ...args);
   }
 
   /** Returns the status that a node's node service reports. */

@@ -6,6 +6,7 @@
 import { appendFile, mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { RealClock } from '../../../cluster/base/clock.js';
 import { callRpc, serveRpc, type RpcParams } from '../../../cluster/base/local-rpc.js';
+import { businessFiles } from '../../../firmware-config/paths/business-files.js';
 import { nftablesPath, renderNftables } from '../../../firmware-config/render/nftables.js';
 import { renderNetworkSysctl, renderNode } from '../../../firmware-config/render/render-node.js';
 import { writeRendered } from '../../../firmware-config/render/write-rendered.js';
@@ -89,12 +90,13 @@ async function signalService(params: RpcParams): Promise<unknown> {
 
 /** Calls an RPC method on the local admin socket of a service. */
 function callService(
-  service: 'node' | 'calls' | 'sip-engine',
+  service: 'node' | 'calls' | 'sip-engine' | 'business',
   method: unknown,
   params: unknown,
 ): Promise<unknown> {
   return callRpc({
-    path: `${node.paths.run}/${service}/admin.sock`,
+    path:
+      service === 'business' ? businessFiles(node).adminSocket : `${node.paths.run}/${service}/admin.sock`,
     method: String(method),
     params: params as RpcParams,
     deadlineMs: NODE_DEADLINE_MS,
@@ -134,6 +136,7 @@ const server = await serveRpc(layout.socket, {
   signal: signalService,
   askNode: ({ method, params }) => callService('node', method, params),
   askCalls: ({ method, params }) => callService('calls', method, params),
+  askBusiness: ({ method, params }) => callService('business', method, params),
   askEngine: ({ method, params }) => callService('sip-engine', method, params),
 });
 

@@ -8,6 +8,7 @@ import { mkdir, open, readdir, readFile, readlink, rm, writeFile } from 'node:fs
 import { createInterface } from 'node:readline';
 import type { Clock } from '../../../cluster/base/clock.js';
 import { callRpc, type RpcParams } from '../../../cluster/base/local-rpc.js';
+import type { BusinessContract } from '../../../cluster/contracts/business.js';
 import type { CallControlContract } from '../../../cluster/contracts/call-control.js';
 import { createClient } from '../../../cluster/contracts/contract.js';
 import type { NodeServiceContract } from '../../../cluster/contracts/node-service.js';
@@ -162,6 +163,11 @@ export class Machine {
   /** Calls an RPC method of the machine's SIP engine. Throws like `requestNodeService`. */
   readonly requestEngine = createClient<SipEngineContract>((method, params) =>
     this.request('askEngine', { method, params }, NODE_DEADLINE_MS),
+  );
+
+  /** Calls an RPC method of the machine's business process. Throws like `requestNodeService`. */
+  readonly requestBusiness = createClient<BusinessContract>((method, params) =>
+    this.request('askBusiness', { method, params }, NODE_DEADLINE_MS),
   );
 
   /** Sends a signal to every process of the machine: SIGSTOP freezes, SIGCONT thaws. */

@@ -1,5 +1,11 @@
 /** Reads patients, appointments, reports and prescriptions from HL7 segments (docs/integrator/hl7.md). Pure. */
-import type { Appointment, Medication, Patient, Report, Slot } from '../../../../cluster/contracts/patient.js';
+import type {
+  Appointment,
+  Medication,
+  Patient,
+  Report,
+  Slot,
+} from '../../../../cluster/contracts/patient.js';
 import { Hl7Error, type Field, type Message, type Segment } from '../../../../cluster/hl7/message.js';
 import type { Timestamps } from '../../../../cluster/hl7/timestamp.js';
 
@@ -89,12 +95,18 @@ function findTime(
 /** Selects the hospital's patient ID from PID-3 or MRG-1. */
 export function readPatientId(segment: Segment, field: number, { assigningAuthority }: Dialect): string {
   const location = `${segment.name}-${String(field)}`;
-  const ids = segment.repetitions(field).filter((id) => id.get() !== '' && !NATIONAL_ID_TYPES.includes(id.get(5)));
+  const ids = segment
+    .repetitions(field)
+    .filter((id) => id.get() !== '' && !NATIONAL_ID_TYPES.includes(id.get(5)));
   const own = ids.filter(
     (id) => assigningAuthority === undefined || [id.get(4, 1), id.get(4, 2)].includes(assigningAuthority),
   );
   if (ids.length > 0 && own.length === 0)
-    throw new Hl7Error(101, location, `no identifier has the assigning authority ${String(assigningAuthority)}`);
+    throw new Hl7Error(
+      101,
+      location,
+      `no identifier has the assigning authority ${String(assigningAuthority)}`,
+    );
   return getId(location, (own.find((id) => PATIENT_ID_TYPES.includes(id.get(5))) ?? own[0])?.get());
 }
 
@@ -105,8 +117,9 @@ function joinName(family: string, given: string): string {
 /** Prefers the name in Chinese characters to its pinyin, and the legal name to an alias. */
 function readName(pid: Segment): string {
   const names = pid.repetitions(5);
-  const name = names.find((one) => HAN.test(one.get())) ?? names.find((one) => one.get(7) === 'L') ?? names[0];
-  return name === undefined ? '' : joinName(name.get(1), name.get(2));
+  const name =
+    names.find((one) => HAN.test(one.get())) ?? names.find((one) => one.get(7) === 'L') ?? names[0];
+  return name === undefined ? '' : joinName(name.get(1), `${name.get(2)} ${name.get(3)}`.trim());
 }
 
 function readBirthDate(pid: Segment, { timestamps }: Dialect): string {
@@ -120,7 +133,8 @@ function readBirthDate(pid: Segment, { timestamps }: Dialect): string {
 function readPhone(field: Field): string {
   if (['Internet', 'X.400', 'FX'].includes(field.get(3))) return '';
   const [country, local] = [field.get(5), field.get(7)];
-  const composed = local === '' ? '' : `${country === '' ? '' : `+${country.replace('+', '')}`}${field.get(6)}${local}`;
+  const composed =
+    local === '' ? '' : `${country === '' ? '' : `+${country.replace('+', '')}`}${field.get(6)}${local}`;
   return shorten([field.get(1), field.get(12), composed].find(Boolean) ?? '');
 }
 
@@ -141,7 +155,10 @@ export function readPatient(pid: Segment, dialect: Dialect): Patient {
 
 /** Reads a group that starts with SCH. */
 export function readSchedule(group: Message, dialect: Dialect): Pick<Slot, 'id'> & Partial<Slot> {
-  const [sch, tq1, ais, ail, aip] = [group.get('SCH'), ...['TQ1', 'AIS', 'AIL', 'AIP'].map((name) => group.find(name))];
+  const [sch, tq1, ais, ail, aip] = [
+    group.get('SCH'),
+    ...['TQ1', 'AIS', 'AIL', 'AIP'].map((name) => group.find(name)),
+  ];
   const startWallMs = findTime(dialect, [tq1, 7], [sch, 11, 4], [ais, 4], [ail, 6], [aip, 6]);
   const endWallMs = findTime(dialect, tq1?.has(7) === true ? [tq1, 8] : [sch, 11, 5]);
   const [code = '', room = '', ...rest] = (ail ?? group.find('PV1'))?.field(3).components() ?? [];
@@ -191,7 +208,9 @@ function readFinding(segment: Segment): string {
   if (value === '') return '';
   const label = segment.get(3, 2) || segment.get(3);
   const range = segment.get(7) === '' ? '' : `(${segment.get(7)})`;
-  return [label === '' ? '' : `${label}:`, value, segment.get(6), range, segment.get(8)].filter(Boolean).join(' ');
+  return [label === '' ? '' : `${label}:`, value, segment.get(6), range, segment.get(8)]
+    .filter(Boolean)
+    .join(' ');
 }
 
 function readReportStatus(group: Message): Report['status'] {
