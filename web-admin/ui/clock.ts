@@ -1,6 +1,6 @@
 /** Time hooks and formatting in the hospital's time zone. */
 import { useEffect, useState } from 'react';
-import { nodeNowMs, useLive } from './live.ts';
+import { nodeNowMs, useLivePart } from './live.ts';
 
 /** Returns the nodes' current time, updated every second. */
 export function useTimeOfDay(): number {
@@ -18,9 +18,9 @@ export function useTimeOfDay(): number {
 
 /** Returns the node time for durations derived from the site snapshot. It is frozen while the link is not open. */
 export function useNow(): number {
-  const { link, heardAtWallMs } = useLive();
+  const frozenMs = useLivePart(({ link, heardAtWallMs }) => (link === 'open' ? undefined : heardAtWallMs));
   const nowMs = useTimeOfDay();
-  return link === 'open' ? nowMs : heardAtWallMs;
+  return frozenMs ?? nowMs;
 }
 
 /** Formats a duration as `1:05` or `1:02:03`. */
@@ -34,14 +34,20 @@ export function durationText(ms: number): string {
     : `${String(minutes)}:${two(seconds % 60)}`;
 }
 
+/** Creating a formatter costs far more than using one, and tables format many times on every render. */
+const formatters = new Map<string, Intl.DateTimeFormat>();
+
+function format(wallMs: number, options: Intl.DateTimeFormatOptions): string {
+  const key = JSON.stringify(options);
+  const formatter = formatters.get(key) ?? new Intl.DateTimeFormat('sv-SE', options);
+  formatters.set(key, formatter);
+  return formatter.format(wallMs);
+}
+
 export function timeText(wallMs: number, zone: string, withDate = false): string {
-  return new Intl.DateTimeFormat('sv-SE', {
-    timeZone: zone,
-    timeStyle: 'medium',
-    ...(withDate ? { dateStyle: 'short' } : {}),
-  }).format(wallMs);
+  return format(wallMs, { timeZone: zone, timeStyle: 'medium', ...(withDate ? { dateStyle: 'short' } : {}) });
 }
 
 export function dateText(wallMs: number, zone: string): string {
-  return new Intl.DateTimeFormat('sv-SE', { timeZone: zone, dateStyle: 'short' }).format(wallMs);
+  return format(wallMs, { timeZone: zone, dateStyle: 'short' });
 }

@@ -41,7 +41,7 @@ import { durationText, timeText, useNow, useTimeOfDay } from './clock.ts';
 import { useI18n, useTexts } from './i18n.tsx';
 import { LanguageButton } from './language-button.tsx';
 import { LinkStrip } from './link-strip.tsx';
-import { useLive } from './live.ts';
+import { useLive, useLivePart } from './live.ts';
 import { lazyPage, PageGuard } from './page-guard.tsx';
 import { hasRole, useSite } from './site-context.ts';
 import { StaleOverlay } from './stale-overlay.tsx';
@@ -300,14 +300,14 @@ function Clock(): ReactNode {
 function Header({ isDark, setDark }: GateProps): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const { snapshot } = useLive();
+  const node = useLivePart(({ snapshot }) => snapshot?.node);
   const logOut = useLogOut();
   return (
     <Layout.Header className="head">
       <SiteLight />
       <span className="head-rest">
         <span className="served">
-          {snapshot === undefined ? '' : t('head.servedBy', { node: snapshot.node.toUpperCase() })}
+          {node === undefined ? '' : t('head.servedBy', { node: node.toUpperCase() })}
         </span>
         <Clock />
         <LanguageButton />
@@ -340,19 +340,22 @@ interface NavigationProps {
 function Navigation({ pages, route, isDark }: NavigationProps): ReactNode {
   const t = useTexts();
   const { account } = useSite();
-  const { snapshot } = useLive();
+  const approvals = useLivePart(({ snapshot }) => snapshot?.approvals);
+  const alarmCount = useLivePart(({ snapshot }) => snapshot?.alarms.length ?? 0);
+  const breakGlassCount = useLivePart(({ snapshot }) =>
+    Number(snapshot?.alarms.find(({ code }) => code === 'breakGlass')?.params['count'] ?? 0),
+  );
   const outcomes = useOutcomes('approvals', route);
   const recordingOutcomes = useOutcomes('recordings', route);
   // Users cannot approve their own requests.
-  const waiting = (snapshot?.approvals ?? []).filter(
+  const waiting = (approvals ?? []).filter(
     ({ kind, requestedBy }) =>
       requestedBy !== account.accountId &&
       (kind === KINDS.request ? hasRole(account, ...APPROVER_ROLES) : mayDecide(kind, account.roles)),
   );
-  const breakGlass = snapshot?.alarms.find(({ code }) => code === 'breakGlass');
-  const reviews = hasRole(account, 'securityAdministrator') ? Number(breakGlass?.params['count'] ?? 0) : 0;
+  const reviews = hasRole(account, 'securityAdministrator') ? breakGlassCount : 0;
   const counts: Readonly<Record<string, number>> = {
-    overview: snapshot?.alarms.length ?? 0,
+    overview: alarmCount,
     approvals: outcomes + waiting.length + reviews,
     recordings: recordingOutcomes,
   };

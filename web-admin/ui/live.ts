@@ -10,8 +10,14 @@ const POLL_INTERVAL_MS = 500;
  */
 const BACKGROUND_ROUTES = new Set(['wall', 'seat']);
 
+/** After rendering a live update, the page stays free for this multiple of the time that the render took. */
+const PAUSE_FACTOR = 2;
+const PAUSE_MS_MAX = 3000;
+
 const listeners = new Set<() => void>();
 let watch: number | undefined;
+let pausedUntilMs = 0;
+let pendingRender: number | undefined;
 
 const link = new PageLink({
   open: (onEvent) => {
@@ -33,10 +39,34 @@ const link = new PageLink({
   },
   nowMs: () => Date.now(),
   isSeen: () => !document.hidden || BACKGROUND_ROUTES.has(window.location.hash.replace(/^#\/?/, '')),
-  onChange: () => {
-    for (const listener of listeners) listener();
-  },
+  onChange: renderWhenFree,
 });
+
+/** The state that the page shows. It lags behind `link.state` during a pause. */
+let shown = link.state;
+
+function render(): void {
+  window.clearTimeout(pendingRender);
+  pendingRender = undefined;
+  const startMs = performance.now();
+  shown = link.state;
+  for (const listener of listeners) listener();
+  // React has just queued its own microtask for the render, so this one runs after it.
+  queueMicrotask(() => {
+    const endMs = performance.now();
+    pausedUntilMs = endMs + Math.min((endMs - startMs) * PAUSE_FACTOR, PAUSE_MS_MAX);
+  });
+}
+
+/**
+ * Combines updates that arrive faster than the computer can render them. Live updates have React's highest priority,
+ * so without pauses a slow computer would never get to handle input or open another page.
+ */
+function renderWhenFree(): void {
+  const waitMs = pausedUntilMs - performance.now();
+  if (waitMs <= 0) render();
+  else pendingRender ??= window.setTimeout(render, waitMs);
+}
 
 const poll = (): void => {
   link.poll();
@@ -59,6 +89,7 @@ export function stopLive(): void {
   window.clearInterval(watch);
   watch = undefined;
   link.stop();
+  render();
 }
 
 function subscribe(listener: () => void): () => void {
@@ -76,7 +107,7 @@ export function useLive(): PageState {
  * @param part Selects a value that changes rarely.
  */
 export function useLivePart<T>(part: (state: PageState) => T): T {
-  return useSyncExternalStore(subscribe, () => part(link.state));
+  return useSyncExternalStore(subscribe, () => part(shown));
 }
 
 /** Returns the current time by the nodes' clock rather than the browser's. */

@@ -3,11 +3,10 @@
  * frozen (`useNow`), and `LinkStrip` shows since when.
  */
 import type { ReactNode } from 'react';
-import { useLive } from './live.ts';
+import { useLivePart } from './live.ts';
 
 export function StaleOverlay({ children }: { readonly children: ReactNode }): ReactNode {
-  const { snapshot, link } = useLive();
-  const isMissing = snapshot === undefined && link === 'lost';
-  const isOld = snapshot !== undefined && link !== 'open';
+  const isMissing = useLivePart(({ snapshot, link }) => snapshot === undefined && link === 'lost');
+  const isOld = useLivePart(({ snapshot, link }) => snapshot !== undefined && link !== 'open');
   return <div className={isMissing ? 'is-missing' : isOld ? 'is-stale' : ''}>{children}</div>;
 }

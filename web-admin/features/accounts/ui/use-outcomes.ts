@@ -1,6 +1,6 @@
 /** Tracks the outcomes of the user's requests, which the menu flags until the user opens the page that shows them. */
 import { useEffect } from 'react';
-import { useLive } from '../../../ui/live.ts';
+import { useLivePart } from '../../../ui/live.ts';
 import { useSite } from '../../../ui/site-context.ts';
 import { isRecordingKind, KINDS } from '../../recordings/model/access-request.ts';
 
@@ -14,8 +14,8 @@ const SEEN = { approvals: 'wardline.outcomes', recordings: 'wardline.recordingOu
 export function useOutcomes(page: keyof typeof SEEN, route: string): number {
   const isShown = route === page;
   const { account } = useSite();
-  const { snapshot } = useLive();
-  const ids = (snapshot?.approvals ?? [])
+  const approvals = useLivePart(({ snapshot }) => snapshot?.approvals);
+  const ids = (approvals ?? [])
     .filter(({ state, requestedBy }) => state !== 'pending' && requestedBy === account.accountId)
     .filter(({ kind }) => (page === 'recordings' ? kind === KINDS.request : !isRecordingKind(kind)))
     .map(({ approvalId }) => approvalId);

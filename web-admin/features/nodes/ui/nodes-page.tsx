@@ -1,6 +1,6 @@
 /** Page for the nodes: their services, the addresses they hold, and the predicted impact of their failure. */
 import { App, Button, Card, Dropdown, Popconfirm, Skeleton, Space, Table, Tag } from 'antd';
-import { useState, type ReactNode } from 'react';
+import { memo, useState, type ReactNode } from 'react';
 import { useRoute } from 'wouter';
 import { RESTARTABLE, type RestartableService } from '../../../../firmware-config/schema/restartable.ts';
 import type { SiteSnapshot, SnapshotNode } from '../../../site-state/site-snapshot.ts';
@@ -219,6 +219,45 @@ function Reconciled({ node }: { readonly node: SnapshotNode }): ReactNode {
   );
 }
 
+/** Each snapshot brings a new list, which rarely differs from the last one. */
+const ServiceTable = memo(
+  function ServiceTable({ daemons }: Pick<SnapshotNode, 'daemons'>): ReactNode {
+    const t = useTexts();
+    return (
+      <Table
+        size="small"
+        rowKey="name"
+        pagination={false}
+        dataSource={[...daemons]}
+        columns={[
+          {
+            title: t('daemon.name'),
+            dataIndex: 'name',
+            render: (name: string) => (
+              <>
+                {codeText(t, 'daemonRole', name)} <div className="hint">{name}</div>
+              </>
+            ),
+          },
+          {
+            title: t('daemon.state'),
+            dataIndex: 'state',
+            render: (state: string) => (
+              <Tag color={severityColour(state)}>{codeText(t, 'daemonState', state)}</Tag>
+            ),
+          },
+          {
+            title: t('daemon.detail'),
+            dataIndex: 'detail',
+            render: (detail: string) => daemonDetail(t, detail),
+          },
+        ]}
+      />
+    );
+  },
+  (before, after) => JSON.stringify(before) === JSON.stringify(after),
+);
+
 function NodeCard({
   node,
   snapshot,
@@ -267,35 +306,7 @@ function NodeCard({
           {node.state === 'fresh' ? <RestartButton node={node} /> : null}
         </Space>
       ) : null}
-      <Table
-        size="small"
-        rowKey="name"
-        pagination={false}
-        dataSource={[...node.daemons]}
-        columns={[
-          {
-            title: t('daemon.name'),
-            dataIndex: 'name',
-            render: (name: string) => (
-              <>
-                {codeText(t, 'daemonRole', name)} <div className="hint">{name}</div>
-              </>
-            ),
-          },
-          {
-            title: t('daemon.state'),
-            dataIndex: 'state',
-            render: (state: string) => (
-              <Tag color={severityColour(state)}>{codeText(t, 'daemonState', state)}</Tag>
-            ),
-          },
-          {
-            title: t('daemon.detail'),
-            dataIndex: 'detail',
-            render: (detail: string) => daemonDetail(t, detail),
-          },
-        ]}
-      />
+      <ServiceTable daemons={node.daemons} />
       <Machine node={node} />
       <Reconciled node={node} />
       <FailureImpactSection node={node} snapshot={snapshot} />
@@ -303,21 +314,27 @@ function NodeCard({
   );
 }
 
-function AllNodes(): ReactNode {
-  const t = useTexts();
+function NodeCards(): ReactNode {
   const { snapshot } = useLive();
   if (snapshot === undefined) return <Skeleton active />;
   return (
+    <div className="nodes">
+      {snapshot.nodes.map((node) => (
+        <NodeCard key={node.nodeId} node={node} snapshot={snapshot} />
+      ))}
+    </div>
+  );
+}
+
+function AllNodes(): ReactNode {
+  const t = useTexts();
+  return (
     <>
       <h1>{t('nav.nodes')}</h1>
-      <ServiceAddresses snapshot={snapshot} />
+      <ServiceAddresses />
       <MembershipCard />
       <FailbackSetting />
-      <div className="nodes">
-        {snapshot.nodes.map((node) => (
-          <NodeCard key={node.nodeId} node={node} snapshot={snapshot} />
-        ))}
-      </div>
+      <NodeCards />
     </>
   );
 }

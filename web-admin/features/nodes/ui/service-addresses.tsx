@@ -1,9 +1,10 @@
 /** Shows the owner of each service address, and the outcome for calls in recent takeovers. */
 import { Card, Table, Tag } from 'antd';
 import type { ReactNode } from 'react';
-import type { SiteSnapshot, SnapshotAddress, SnapshotTakeover } from '../../../site-state/site-snapshot.ts';
+import type { SnapshotAddress, SnapshotTakeover } from '../../../site-state/site-snapshot.ts';
 import { timeText } from '../../../ui/clock.ts';
 import { useTexts } from '../../../ui/i18n.tsx';
+import { useLivePart } from '../../../ui/live.ts';
 import { useSite } from '../../../ui/site-context.ts';
 
 function Owners({ addresses }: { readonly addresses: readonly SnapshotAddress[] }): ReactNode {
@@ -84,12 +85,14 @@ function Takeovers({ takeovers }: { readonly takeovers: readonly SnapshotTakeove
   );
 }
 
-export function ServiceAddresses({ snapshot }: { readonly snapshot: SiteSnapshot }): ReactNode {
+export function ServiceAddresses(): ReactNode {
+  const addresses = useLivePart(({ snapshot }) => snapshot?.addresses);
+  const takeovers = useLivePart(({ snapshot }) => snapshot?.takeovers);
   const t = useTexts();
   return (
     <Card size="small" title={t('address.title')} className="gap-below">
-      <Owners addresses={snapshot.addresses} />
-      <Takeovers takeovers={snapshot.takeovers} />
+      <Owners addresses={addresses ?? []} />
+      <Takeovers takeovers={takeovers ?? []} />
     </Card>
   );
 }
