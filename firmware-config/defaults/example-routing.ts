@@ -37,6 +37,11 @@ export const exampleRouting = {
       hours: { weekly: [{ days: [1, 2, 3, 4, 5], from: '08:30', to: '17:00' }], exceptions: [] },
       recording: { mode: 'never', retentionClass: 'outpatient' },
     },
+    {
+      id: 'pharmacy',
+      names: { zh: '用药咨询', en: 'Pharmacy' },
+      recording: { mode: 'always', retentionClass: 'outpatient' },
+    },
   ],
   numbers: [
     { id: 'emergency-line', number: '+861065129120', departmentId: 'emergency', isEmergency: true },
@@ -44,6 +49,7 @@ export const exampleRouting = {
     { id: 'main-line', number: '+861065129000', departmentId: 'reception' },
     { id: 'appointment-line', number: '+861065129114', departmentId: 'appointments' },
     { id: 'complaint-line', number: '+861065129315', departmentId: 'complaints' },
+    { id: 'self-service-line', number: '+861065129100', departmentId: 'reception', flowId: 'hospital' },
   ],
   dtmf: [
     { id: 'key-emergency', key: '1', action: { kind: 'emergency' } },

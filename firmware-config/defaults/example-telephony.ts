@@ -33,8 +33,8 @@ const SEATS: Readonly<Record<string, readonly string[]>> = {
   '8006': ['reception', 'appointments'],
   '8007': ['appointments'],
   '8008': ['appointments'],
-  '8009': ['fever-clinic', 'appointments'],
-  '8010': ['fever-clinic', 'appointments'],
+  '8009': ['fever-clinic', 'appointments', 'pharmacy'],
+  '8010': ['fever-clinic', 'appointments', 'pharmacy'],
   '8011': ['complaints', 'reception'],
   '8012': ['complaints', 'reception'],
 };

@@ -64,7 +64,8 @@ function configs() {
       { id: 'dental', names, hours: never, closedTo: 'reception' },
     ],
     numbers: [
-      ...exampleRouting.numbers,
+      // A number with an IVR flow would require the emergency key.
+      ...exampleRouting.numbers.filter(({ flowId }) => flowId === undefined),
       line('english', 'reception', ['english']),
       line('fever', 'fever-clinic'),
       line('travel', 'travel'),

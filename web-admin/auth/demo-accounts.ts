@@ -21,7 +21,7 @@ const DEMO_ACCOUNTS: Readonly<Record<DemoRole, DemoAccount>> = {
   supervisor: {
     name: 'demo.supervisor',
     displayName: '坐席主管 Supervisor',
-    departments: ['emergency', 'reception', 'appointments', 'fever-clinic', 'complaints'],
+    departments: ['emergency', 'reception', 'appointments', 'fever-clinic', 'complaints', 'pharmacy'],
   },
   agent: { name: DEMO_AGENT.account, displayName: '坐席 Agent', departments: ['emergency', 'reception'] },
   wallBoard: { name: 'demo.wallboard', displayName: '监控大屏 Wallboard' },

@@ -3,6 +3,7 @@
  * file by file (docs/administrator/telephony.md).
  */
 
+import { HOSPITAL_FLOW_PROMPTS } from './hospital-flow-prompts.js';
 import { chineseCount, chineseNumber, SPOKEN_MINUTES, SPOKEN_POSITIONS } from './spoken-numbers.js';
 
 export interface PromptText {
@@ -70,6 +71,7 @@ export const PROMPTS: Readonly<Record<string, PromptText>> = {
     zh: '自助服务暂时无法使用，正在为您转接人工服务。',
     en: 'Self-service is not available at the moment. We are connecting you to an agent.',
   },
+  ...HOSPITAL_FLOW_PROMPTS,
   voicemail: {
     zh: '请在提示音后留言，留言将被录音。留言结束请挂机，我们会尽快给您回电。',
     en: 'Please leave a message after the tone. It will be recorded. Hang up when you have finished, and we will call you back.',

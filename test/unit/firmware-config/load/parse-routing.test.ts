@@ -52,7 +52,7 @@ const REFUSALS: readonly (readonly [title: string, input: unknown, path: string]
   [
     'a duplicate number',
     changed((all) => all.numbers.push({ id: 'again', number: '120', ...target })),
-    'numbers[5].number',
+    'numbers[6].number',
   ],
   [
     'a duplicate DTMF digit in one queue',

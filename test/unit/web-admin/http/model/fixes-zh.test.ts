@@ -7,6 +7,7 @@ import { parseRouting } from '../../../../../firmware-config/load/parse-routing.
 import { parseSite } from '../../../../../firmware-config/load/parse-site.js';
 import { parseTelephony } from '../../../../../firmware-config/load/parse-telephony.js';
 import type { Problem } from '../../../../../firmware-config/validate/problems.js';
+import { FlowsConfigSchema } from '../../../../../firmware-config/schema/flows.js';
 import { RoutingConfigSchema } from '../../../../../firmware-config/schema/routing.js';
 import { SettingsSchema } from '../../../../../firmware-config/schema/settings.js';
 import { AgentSchema, SeatSchema } from '../../../../../firmware-config/schema/telephony.js';
@@ -47,7 +48,9 @@ spec('Chinese validation hints', (it) => {
 
   it('exist for every field of the editable configurations', () => {
     assert.equal(
-      untranslated(descriptionsOf([RoutingConfigSchema, SeatSchema, AgentSchema, SettingsSchema])),
+      untranslated(
+        descriptionsOf([RoutingConfigSchema, FlowsConfigSchema, SeatSchema, AgentSchema, SettingsSchema]),
+      ),
       [],
     );
   });

@@ -1,0 +1,141 @@
+/**
+ * The default hospital flow, which the editor offers as a template (docs/administrator/ivr-editor.md). Its steps have no
+ * names, because the panel translates their IDs.
+ */
+import type { Flow, FlowStep, HisOperation, SayPart } from './flow-types.js';
+
+type Exits = FlowStep['exits'];
+
+const LISTENING = { timeoutMs: 6000, attempts: 3 };
+
+const prompt = (id: string): SayPart => ({ kind: 'prompt', prompt: id });
+
+const whenAndWhere = (item: 'appointment' | 'slot'): SayPart[] => [
+  { kind: 'date', variable: `${item}.date` },
+  { kind: 'time', variable: `${item}.time` },
+  { kind: 'name', variable: `${item}.department` },
+];
+
+function play(id: string, promptId: string, next: string): FlowStep {
+  return { id, kind: 'play', say: [prompt(promptId)], exits: { next } };
+}
+
+/** A silent caller is connected to an agent, because not every phone can send DTMF. */
+function menu(id: string, say: readonly SayPart[], options: Exits): FlowStep {
+  return {
+    id,
+    kind: 'menu',
+    say,
+    keys: Object.keys(options),
+    ...LISTENING,
+    exits: { ...options, noInput: 'agent' },
+  };
+}
+
+function lookup(id: string, operation: HisOperation, found: string, none: string): FlowStep {
+  return { id, kind: 'his', operation, exits: { found, none, unavailable: 'unavailable' } };
+}
+
+/** An unanswered request may have taken effect, so the caller is told only that it is not confirmed. */
+function change(id: string, operation: HisOperation, done: string, refused = 'notConfirmed'): FlowStep {
+  return { id, kind: 'his', operation, exits: { done, refused, unavailable: 'notConfirmed' } };
+}
+
+function reportMenu(id: string, promptId: string): FlowStep {
+  const say = [prompt('ivrReportOf'), { kind: 'date', variable: 'report.date' } as const, prompt(promptId)];
+  return menu(id, [...say, prompt('ivrReportMenu')], { 2: 'nextReport', 5: 'services' });
+}
+
+const APPOINTMENTS = [
+  lookup('findAppointment', 'firstAppointment', 'appointment', 'noAppointment'),
+  menu(
+    'appointment',
+    [prompt('ivrAppointmentIs'), ...whenAndWhere('appointment'), prompt('ivrAppointmentMenu')],
+    {
+      2: 'confirm',
+      3: 'askCancel',
+      4: 'nextAppointment',
+      5: 'services',
+    },
+  ),
+  change('confirm', 'confirmAppointment', 'confirmed'),
+  play('confirmed', 'ivrConfirmed', 'services'),
+  // Pressing 3 twice by accident keeps the appointment.
+  menu('askCancel', [prompt('ivrCancelMenu')], { 2: 'cancel', 3: 'appointment' }),
+  change('cancel', 'cancelAppointment', 'cancelled'),
+  play('cancelled', 'ivrCancelled', 'services'),
+  lookup('nextAppointment', 'nextAppointment', 'appointment', 'noMore'),
+  play('noAppointment', 'ivrNoAppointment', 'services'),
+];
+
+const BOOKING = [
+  lookup('findSlot', 'firstSlot', 'slot', 'noSlot'),
+  menu('slot', [prompt('ivrSlotIs'), ...whenAndWhere('slot'), prompt('ivrSlotMenu')], {
+    2: 'book',
+    4: 'nextSlot',
+    5: 'services',
+  }),
+  change('book', 'bookSlot', 'booked', 'notBooked'),
+  {
+    id: 'booked',
+    kind: 'play',
+    say: [prompt('ivrBooked'), ...whenAndWhere('slot')],
+    exits: { next: 'services' },
+  } satisfies FlowStep,
+  play('notBooked', 'ivrNotBooked', 'services'),
+  lookup('nextSlot', 'nextSlot', 'slot', 'noSlot'),
+  play('noSlot', 'ivrNoSlot', 'services'),
+];
+
+const REPORTS = [
+  lookup('findReport', 'firstReport', 'isReportReady', 'noReport'),
+  {
+    id: 'isReportReady',
+    kind: 'condition',
+    variable: 'report.status',
+    operator: 'equals',
+    value: 'ready',
+    exits: { yes: 'reportReady', no: 'reportPending' },
+  } satisfies FlowStep,
+  reportMenu('reportReady', 'ivrReportReady'),
+  reportMenu('reportPending', 'ivrReportPending'),
+  lookup('nextReport', 'nextReport', 'isReportReady', 'noMore'),
+  play('noReport', 'ivrNoReport', 'services'),
+];
+
+export const HOSPITAL_FLOW: Flow = {
+  id: 'hospital',
+  names: { zh: '患者自助服务', en: 'Patient self-service' },
+  language: 'zh',
+  start: 'welcome',
+  steps: [
+    play('welcome', 'ivrWelcome', 'mainMenu'),
+    menu('mainMenu', [prompt('ivrMainMenu')], { 2: 'identity', 3: 'isPharmacyOpen', 4: 'openingHours' }),
+    {
+      id: 'identity',
+      kind: 'identify',
+      proof: 'birthDate',
+      timeoutMs: 10_000,
+      attempts: 3,
+      exits: { verified: 'services', failed: 'notVerified', unavailable: 'unavailable' },
+    },
+    menu('services', [prompt('ivrServicesMenu')], { 2: 'findAppointment', 3: 'findSlot', 4: 'findReport' }),
+    ...APPOINTMENTS,
+    ...BOOKING,
+    ...REPORTS,
+    play('noMore', 'ivrNoMore', 'services'),
+    {
+      id: 'isPharmacyOpen',
+      kind: 'hours',
+      departmentId: 'pharmacy',
+      exits: { open: 'pharmacist', closed: 'pharmacyClosed' },
+    },
+    { id: 'pharmacist', kind: 'queue', departmentId: 'pharmacy', priority: 0, skills: [], exits: {} },
+    play('pharmacyClosed', 'ivrPharmacyClosed', 'agent'),
+    play('openingHours', 'ivrOpeningHours', 'mainMenu'),
+    play('notVerified', 'ivrNotVerified', 'agent'),
+    play('notConfirmed', 'ivrNotConfirmed', 'agent'),
+    play('unavailable', 'ivrUnavailable', 'agent'),
+    { id: 'agent', kind: 'queue', priority: 0, skills: [], exits: {} },
+  ],
+};
