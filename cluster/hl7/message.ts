@@ -187,7 +187,9 @@ export class Message {
   /** Returns one message for each segment called `name`, holding that segment and those up to the next. */
   groups(name: string): Message[] {
     const starts = this.segments.flatMap((segment, index) => (segment.name === name ? [index] : []));
-    return starts.map((start, index) => new Message(this.header, this.segments.slice(start, starts[index + 1])));
+    return starts.map(
+      (start, index) => new Message(this.header, this.segments.slice(start, starts[index + 1])),
+    );
   }
 }
 
@@ -195,7 +197,10 @@ export class Message {
  * Parses a message. Segments may end with CR, as the standard requires, or with LF or CR LF.
  * @throws Hl7Error
  */
-export function parseMessage(text: string, decodeBytes = (bytes: Buffer): string => bytes.toString()): Message {
+export function parseMessage(
+  text: string,
+  decodeBytes = (bytes: Buffer): string => bytes.toString(),
+): Message {
   const [first = '', ...lines] = text.trim().split(/[\r\n]+/, SEGMENTS_MAX + 1);
   if (!first.startsWith('MSH')) throw new Hl7Error(100, 'MSH', 'the message must start with this segment');
   const delimiters = first.slice(3, 8);
@@ -243,7 +248,8 @@ function escapeText(text: string): string {
     .replaceAll(/\r\n?/g, '\n')
     .replaceAll(
       /[|^~\\&]|[^ -\uffff]/g,
-      (character) => `\\${ESCAPES[character] ?? `X${Buffer.from(character).toString('hex').toUpperCase()}`}\\`,
+      (character) =>
+        `\\${ESCAPES[character] ?? `X${Buffer.from(character).toString('hex').toUpperCase()}`}\\`,
     );
 }
 

@@ -9,7 +9,11 @@ export interface MllpTarget {
   readonly port: number;
   /** In PEM. Without `ca`, the server's certificate must come from a public authority. */
   readonly tls?:
-    | { readonly ca?: string | undefined; readonly cert?: string | undefined; readonly key?: string | undefined }
+    | {
+        readonly ca?: string | undefined;
+        readonly cert?: string | undefined;
+        readonly key?: string | undefined;
+      }
     | undefined;
 }
 

@@ -137,7 +137,6 @@ export async function listenMllp(options: MllpServerOptions): Promise<MllpServer
       : `${String(CONNECTIONS_MAX)} connections are already open`;
   };
   const settings = {
-    allowHalfOpen: true,
     noDelay: true,
     keepAlive: true,
     keepAliveInitialDelay: KEEP_ALIVE_MS,

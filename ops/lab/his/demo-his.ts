@@ -149,7 +149,9 @@ export class DemoHis implements Handlers<DemoHisContract> {
       const nowWallMs = this.#clock.wallMs();
       const messages = [
         registration(patient, this.#now()),
-        ...this.#schedule.appointmentsOf(patient, nowWallMs).map((one) => notification(one, patient, this.#timestamps)),
+        ...this.#schedule
+          .appointmentsOf(patient, nowWallMs)
+          .map((one) => notification(one, patient, this.#timestamps)),
         ...clinicalMessages(patient, nowWallMs, this.#timestamps),
       ];
       await Promise.all(messages.map((message) => this.#send(message)));

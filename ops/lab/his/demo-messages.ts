@@ -43,7 +43,11 @@ export function scheduleSegments(
   const identity = 'status' in entry ? { 2: id, 25: entry.status } : { 5: id };
   return [
     segment('SCH', { ...identity, 6: 'ROUTINE', 16: 'DEMO', 20: 'DEMO' }),
-    segment('TQ1', { 1: '1', 7: timestamps.format(startWallMs), 8: timestamps.format(startWallMs + SLOT_MS) }),
+    segment('TQ1', {
+      1: '1',
+      7: timestamps.format(startWallMs),
+      8: timestamps.format(startWallMs + SLOT_MS),
+    }),
     patient === undefined ? '' : patientSegment(patient),
     segment('RGS', { 1: '1' }),
     segment('AIL', { 1: '1', 3: [clinic.code, clinic.room, '', '', '', '', '', '', clinic.name] }),
@@ -52,13 +56,18 @@ export function scheduleSegments(
 }
 
 export function registration(patient: DemoPatient, timestamp: string): FeedMessage {
-  const body = segment('EVN', { 2: timestamp }) + patientSegment(patient) + segment('PV1', { 1: '1', 2: 'O' });
+  const body =
+    segment('EVN', { 2: timestamp }) + patientSegment(patient) + segment('PV1', { 1: '1', 2: 'O' });
   return { type: ['ADT', 'A04', 'ADT_A01'], body };
 }
 
 const SCHEDULE_EVENTS = { Booked: 'S12', Confirmed: 'S14', Cancelled: 'S15' };
 
-export function notification(appointment: DemoAppointment, patient: DemoPatient, timestamps: Timestamps): FeedMessage {
+export function notification(
+  appointment: DemoAppointment,
+  patient: DemoPatient,
+  timestamps: Timestamps,
+): FeedMessage {
   return {
     type: ['SIU', SCHEDULE_EVENTS[appointment.status], 'SIU_S12'],
     body: scheduleSegments(appointment, patient, timestamps),
@@ -66,20 +75,47 @@ export function notification(appointment: DemoAppointment, patient: DemoPatient,
 }
 
 /** Every patient has a final blood count and a prescription. Every second one also waits for a CT report. */
-export function clinicalMessages(patient: DemoPatient, nowWallMs: number, timestamps: Timestamps): FeedMessage[] {
+export function clinicalMessages(
+  patient: DemoPatient,
+  nowWallMs: number,
+  timestamps: Timestamps,
+): FeedMessage[] {
   const { id, index } = patient;
   const daysAgo = (days: number): string => timestamps.format(nowWallMs - days * DAY_MS);
   const [drug, instructions] = DRUGS[index % DRUGS.length] ?? DRUGS[0];
   const results = [
     segment('OBR', { 1: '1', 3: `L${id}`, 4: ['CBC', '血常规', 'L'], 22: daysAgo(3), 25: 'F' }),
-    segment('OBX', { 1: '1', 2: 'NM', 3: ['WBC', '白细胞', 'L'], 5: '6.2', 6: '10^9/L', 7: '3.5-9.5', 11: 'F' }),
-    segment('OBX', { 1: '2', 2: 'NM', 3: ['HGB', '血红蛋白', 'L'], 5: '138', 6: 'g/L', 7: '115-150', 11: 'F' }),
+    segment('OBX', {
+      1: '1',
+      2: 'NM',
+      3: ['WBC', '白细胞', 'L'],
+      5: '6.2',
+      6: '10^9/L',
+      7: '3.5-9.5',
+      11: 'F',
+    }),
+    segment('OBX', {
+      1: '2',
+      2: 'NM',
+      3: ['HGB', '血红蛋白', 'L'],
+      5: '138',
+      6: 'g/L',
+      7: '115-150',
+      11: 'F',
+    }),
     segment('OBX', { 1: '3', 2: 'TX', 3: ['NOTE', '结论', 'L'], 5: '未见明显异常。', 11: 'F' }),
-    index % 2 === 0 ? segment('OBR', { 1: '2', 3: `R${id}`, 4: ['CT', '胸部CT', 'L'], 7: daysAgo(1), 25: 'I' }) : '',
+    index % 2 === 0
+      ? segment('OBR', { 1: '2', 3: `R${id}`, 4: ['CT', '胸部CT', 'L'], 7: daysAgo(1), 25: 'I' })
+      : '',
   ];
   const prescription = [
     segment('ORC', { 1: 'NW', 3: `M${id}`, 9: daysAgo(10) }),
-    segment('RXE', { 2: [`D${String(index % DRUGS.length)}`, drug, 'L'], 3: '1', 5: '片', 7: ['', instructions] }),
+    segment('RXE', {
+      2: [`D${String(index % DRUGS.length)}`, drug, 'L'],
+      3: '1',
+      5: '片',
+      7: ['', instructions],
+    }),
     segment('TQ1', { 1: '1' }),
     segment('RXR', { 1: 'PO' }),
   ];

@@ -20,7 +20,22 @@ const PATIENTS_MAX = 1_000_000;
 /** In GB18030, 珅, 弢 and 葉 each contain the byte of an HL7 delimiter. */
 const FIRST_NAMES = ['王珅', '李弢', '葉芳'];
 const FAMILY_NAMES = '王李张刘陈杨黄赵吴周徐孙马朱胡郭何林罗';
-const GIVEN_NAMES = ['秀英', '建国', '静', '伟', '丽娟', '志强', '敏', '磊', '桂兰', '海涛', '雪', '俊杰', '婷', '勇'];
+const GIVEN_NAMES = [
+  '秀英',
+  '建国',
+  '静',
+  '伟',
+  '丽娟',
+  '志强',
+  '敏',
+  '磊',
+  '桂兰',
+  '海涛',
+  '雪',
+  '俊杰',
+  '婷',
+  '勇',
+];
 /** The number of patient 0, from which no simulated caller calls. */
 const OWN_NUMBER = '13800138000';
 
@@ -36,7 +51,9 @@ function withCheckDigit(digits: string): string {
 }
 
 export function demoPatient(index: number): DemoPatient {
-  const born = new Date(Date.UTC(1980 - ((index * 7) % 45) + (index % 3) * 10, 4 + (index % 7), 17 - (index % 16)));
+  const born = new Date(
+    Date.UTC(1980 - ((index * 7) % 45) + (index % 3) * 10, 4 + (index % 7), 17 - (index % 16)),
+  );
   const birthDate = born.toISOString().slice(0, 10).replaceAll('-', '');
   const name =
     FIRST_NAMES[index] ??

@@ -54,7 +54,11 @@ export class DemoSchedule {
       SLOT_TIMES.flatMap((hour) =>
         CLINICS.map((clinic, position) => {
           const startWallMs = this.#at(dayMs, `${hour}${String(position * 2)}0`);
-          return { id: `${clinic.code}${this.#timestamps.format(startWallMs).slice(0, 12)}`, startWallMs, clinic };
+          return {
+            id: `${clinic.code}${this.#timestamps.format(startWallMs).slice(0, 12)}`,
+            startWallMs,
+            clinic,
+          };
         }),
       ),
     );

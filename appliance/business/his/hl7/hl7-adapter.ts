@@ -14,7 +14,13 @@ import {
 } from '../his-adapter.js';
 import { findAppointmentStatus, readPatient, readPatientId, readSlot, type Dialect } from './read-records.js';
 import { receiveFrame } from './receiver.js';
-import { buildCallNote, buildChange, buildPatientQuery, buildScheduleQuery, type Change } from './requests.js';
+import {
+  buildCallNote,
+  buildChange,
+  buildPatientQuery,
+  buildScheduleQuery,
+  type Change,
+} from './requests.js';
 import { Sender } from './sender.js';
 
 type Hl7Config = InterfaceOfKind<'hl7'>;
@@ -44,7 +50,8 @@ function getRecords(response: Message, name: string): Message[] {
 
 function readAppointments(response: Message, patient: Patient, dialect: Dialect): Appointment[] {
   // The index removes the appointments that the result lacks.
-  if (response.find('DSC') !== undefined) throw new HisError('unknown', 'the list of appointments is incomplete');
+  if (response.find('DSC') !== undefined)
+    throw new HisError('unknown', 'the list of appointments is incomplete');
   return getRecords(response, 'SCH').flatMap((group) => {
     const pids = group.all('PID');
     if (pids.length > 0 && !pids.some((pid) => readPatientId(pid, 3, dialect) === patient.id))
@@ -54,7 +61,12 @@ function readAppointments(response: Message, patient: Patient, dialect: Dialect)
   });
 }
 
-function createOperations(config: Hl7Config, sender: Sender, dialect: Dialect, context: AdapterContext): HisAdapter {
+function createOperations(
+  config: Hl7Config,
+  sender: Sender,
+  dialect: Dialect,
+  context: AdapterContext,
+): HisAdapter {
   const { clock } = context;
   const change = (request: Change, exchange: WriteExchange): Promise<Appointment> =>
     sender.send(buildChange(exchange.writeId, request, dialect), exchange, (response) => {
@@ -115,14 +127,23 @@ function createOperations(config: Hl7Config, sender: Sender, dialect: Dialect, c
 }
 
 /** @throws If a certificate is missing, so that the listener never starts with less protection than configured. */
-function getListenerTls({ inbound, certificate, caCertificate, secrets }: Hl7Config): MllpServerOptions['tls'] {
+function getListenerTls({
+  inbound,
+  certificate,
+  caCertificate,
+  secrets,
+}: Hl7Config): MllpServerOptions['tls'] {
   const needsClientCertificate = inbound?.needsClientCertificate === true;
   if (inbound?.isTls !== true && !needsClientCertificate) return undefined;
   if (certificate === undefined || secrets.privateKey === undefined)
     throw new Error('a TLS listener needs a certificate and its private key');
   if (needsClientCertificate && caCertificate === undefined)
     throw new Error('client certificates cannot be checked without a CA certificate');
-  return { cert: certificate, key: secrets.privateKey, ca: needsClientCertificate ? caCertificate : undefined };
+  return {
+    cert: certificate,
+    key: secrets.privateKey,
+    ca: needsClientCertificate ? caCertificate : undefined,
+  };
 }
 
 function createListener(

@@ -24,7 +24,10 @@ function getGroups(message: Message, name: string): Message[] {
 }
 
 const readUpdate: Reader = (message, dialect) =>
-  getGroups(message, 'PID').map((group) => ({ kind: 'patient', patient: readPatient(group.get('PID'), dialect) }));
+  getGroups(message, 'PID').map((group) => ({
+    kind: 'patient',
+    patient: readPatient(group.get('PID'), dialect),
+  }));
 
 const readMerge: Reader = (message, dialect) =>
   getGroups(message, 'PID').flatMap((group) => {
@@ -58,7 +61,11 @@ function readEnd(status: 'cancelled' | 'noShow'): Reader {
 const readResults: Reader = (message, dialect, wallMs) =>
   getGroups(message, 'PID').flatMap((group) =>
     withPatient(group.get('PID'), dialect, (patientId) =>
-      getGroups(group, 'OBR').map((order) => ({ kind: 'report', patientId, report: readReport(order, dialect, wallMs) })),
+      getGroups(group, 'OBR').map((order) => ({
+        kind: 'report',
+        patientId,
+        report: readReport(order, dialect, wallMs),
+      })),
     ),
   );
 
@@ -94,10 +101,15 @@ function getReader(message: Message): Reader {
     throw new Hl7Error(203, 'MSH-12', 'expected an HL7 version 2, such as 2.5');
   const readers = READERS.filter(([type]) => type === header.get(9));
   if (readers.length === 0)
-    throw new Hl7Error(200, 'MSH-9', `${describeType(message)} is not accepted; send only ADT, SIU, ORU and RDE`);
+    throw new Hl7Error(
+      200,
+      'MSH-9',
+      `${describeType(message)} is not accepted; send only ADT, SIU, ORU and RDE`,
+    );
   const event = header.get(9, 2) || (message.find('EVN')?.get(1) ?? '');
   const [, , read] = readers.find(([, events]) => events.test(event)) ?? [];
-  if (read === undefined) throw new Hl7Error(201, 'MSH-9', `the event of ${describeType(message)} is not accepted`);
+  if (read === undefined)
+    throw new Hl7Error(201, 'MSH-9', `the event of ${describeType(message)} is not accepted`);
   return read;
 }
 
@@ -120,6 +132,10 @@ export function readEvents(
   const eventWallMs = readEventTime(message, dialect, nowWallMs);
   const events = getReader(message)(message, dialect, eventWallMs);
   if (events.length > EVENTS_MAX)
-    throw new Hl7Error(100, '', `at most ${String(EVENTS_MAX)} patients and orders are accepted in one message`);
+    throw new Hl7Error(
+      100,
+      '',
+      `at most ${String(EVENTS_MAX)} patients and orders are accepted in one message`,
+    );
   return { events, eventWallMs };
 }

@@ -63,7 +63,8 @@ export async function receiveFrame(frame: Frame, options: ReceiverOptions): Prom
   const envelope = readEnvelope(frame.bytes, charset);
   const text = decodeText(frame.bytes, envelope.charset);
   const refusal = await store(frame, text, options);
-  if (refusal !== undefined) sink.refuse({ type: describeType(envelope.head), text, problem: refusal.error.message });
+  if (refusal !== undefined)
+    sink.refuse({ type: describeType(envelope.head), text, problem: refusal.error.message });
   const reply = buildReply({
     envelope,
     refusal,

@@ -37,11 +37,13 @@ const REPLIES_MAX = 3;
  */
 function isFinalReply(reply: Message, { controlId, responseType }: Request): boolean {
   const { code, condition, controlId: answered } = readAcknowledgement(reply);
-  if (answered !== controlId) throw new HisError('unknown', 'MSA-2 of the reply is not the control ID of the request');
+  if (answered !== controlId)
+    throw new HisError('unknown', 'MSA-2 of the reply is not the control ID of the request');
   const reason = `the HIS answered ${code}${/^\d{3}$/.test(condition) ? ` with error ${condition}` : ''}`;
   if (code === 'AE') throw new HisError('refused', reason);
   if (['AR', 'CR', 'CE'].includes(code)) throw new HisError('notSent', reason);
-  if (code !== 'AA' && code !== 'CA') throw new HisError('unknown', 'MSA-1 of the reply is not an acknowledgement code');
+  if (code !== 'AA' && code !== 'CA')
+    throw new HisError('unknown', 'MSA-1 of the reply is not an acknowledgement code');
   return code === 'AA' && (responseType === undefined || reply.header.get(9) === responseType);
 }
 
@@ -60,7 +62,10 @@ export class Sender {
     try {
       return await MllpConnection.open({ host, port, tls: isTls ? tls : undefined }, signal);
     } catch (error) {
-      throw new HisError('notSent', `cannot connect to ${host}:${String(port)}: ${describeErrorChain(error)}`);
+      throw new HisError(
+        'notSent',
+        `cannot connect to ${host}:${String(port)}: ${describeErrorChain(error)}`,
+      );
     }
   }
 
@@ -68,7 +73,11 @@ export class Sender {
    * Sends a request, and returns what `read` makes of its positive response.
    * @throws HisError
    */
-  async send<Result>(request: Request, exchange: Exchange, read: (response: Message) => Result): Promise<Result> {
+  async send<Result>(
+    request: Request,
+    exchange: Exchange,
+    read: (response: Message) => Result,
+  ): Promise<Result> {
     const { charset } = this.#options.config;
     const text = this.#buildHeader(request) + request.segments.join('');
     const traceResponse = exchange.trace(request.type.slice(0, 2).join('^'), text);

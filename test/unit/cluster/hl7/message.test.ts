@@ -37,11 +37,19 @@ spec('HL7 messages', (it) => {
     const text = 'a|b^c~d\\e&f\ng\x0bh\x1c𠮷';
     const built = segment('OBX', { 5: text });
     assert.is(built, 'OBX|||||a\\F\\b\\S\\c\\R\\d\\E\\e\\T\\f\\.br\\g\\X0B\\h\\X1C\\𠮷\r');
-    assert.is(parseMessage(header('') + built).get('OBX').get(5), text);
+    assert.is(
+      parseMessage(header('') + built)
+        .get('OBX')
+        .get(5),
+      text,
+    );
   });
 
   it('keeps names whose GB18030 bytes contain delimiters, also in the header before MSH-18', () => {
-    assert.equal([...encodeText(NAME, 'gb18030').filter((_, index) => index % 2 === 1)], [...Buffer.from('||~^\\')]);
+    assert.equal(
+      [...encodeText(NAME, 'gb18030').filter((_, index) => index % 2 === 1)],
+      [...Buffer.from('||~^\\')],
+    );
     for (const [label, charset, fallback] of [
       ['GB 18030-2000', 'gb18030', 'utf-8'],
       ['GB18030', 'gb18030', 'utf-8'],
@@ -79,7 +87,8 @@ spec('HL7 messages', (it) => {
     assert.is(shanghai.format(wallMs), '20270105093000+0800');
     for (const text of ['202701050930', '20270105093000.25', '20270104230000-0230'])
       assert.is(shanghai.find(text), wallMs, text);
-    for (const text of ['20270230', '202701052500', '2027-01-05', '2027', '']) assert.is(shanghai.find(text), undefined);
+    for (const text of ['20270230', '202701052500', '2027-01-05', '2027', ''])
+      assert.is(shanghai.find(text), undefined);
     assert.is(new Timestamps('Europe/Berlin').find('202703280130'), Date.parse('2027-03-28T00:30:00Z'));
   });
 });

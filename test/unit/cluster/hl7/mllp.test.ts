@@ -33,10 +33,11 @@ async function startEcho(t: TestContext, more: Partial<MllpServerOptions> = {}) 
     ...more,
   });
   t.defer(() => server.close());
-  const dial = (localAddress = '127.0.0.1'): Socket => connect({ host: '127.0.0.1', port: server.port, localAddress });
+  const dial = (localAddress = '127.0.0.1'): Socket =>
+    connect({ host: '127.0.0.1', port: server.port, localAddress });
   const echo = async (tls?: MllpTarget['tls']): Promise<string> => {
     const connection = await MllpConnection.open({ host: 'localhost', port: server.port, tls }, t.signal);
-    connection.send(Buffer.from('hello'));
+    connection.send(Buffer.from('a complete message'));
     return String(
       await connection.receive().finally(() => {
         connection.close();
@@ -95,7 +96,7 @@ spec('MLLP', (it) => {
     ]);
     for (const socket of sockets) socket.write(frame(Buffer.from('x')), () => socket.resetAndDestroy());
     await waitFor('the connections are closed', () => server.connections() === 0);
-    assert.is(await echo(), 'hello');
+    assert.is(await echo(), 'a complete message');
   });
 
   it('requires a client certificate from the configured authority, and verifies the server', async (t) => {
@@ -110,7 +111,7 @@ spec('MLLP', (it) => {
       ['certificate was refused: none', 'certificate was refused: ', 'handshake failed'],
     );
     await assertRejects(echo({ ...client, ca: issueOther('his').ca }), /certificate/);
-    assert.is(await echo(client), 'hello');
+    assert.is(await echo(client), 'a complete message');
     await waitFor('the connections are closed', () => server.connections() === 0);
   });
 });
