@@ -26,6 +26,10 @@ export interface ControlCall {
   readonly dialled: string;
   /** The number from which the carrier diverted the call; empty if withheld. */
   readonly divertedFrom?: string;
+  /** The call application that is talking to the caller, such as `ivr`. */
+  readonly application?: string;
+  /** The step that the caller has reached in it. */
+  readonly applicationStep?: string;
   readonly queuePosition?: {
     readonly departmentId: string;
     readonly priority: number;

@@ -235,6 +235,7 @@ function callOf(node: string, call: ControlCall, queued: Queued | undefined): Sn
     state: call.name,
     direction: call.direction,
     dialled: call.dialled,
+    ...(call.application === undefined ? {} : { application: call.application }),
     ...(call.divertedFrom === undefined ? {} : { divertedFrom: call.divertedFrom }),
     ...(call.homeNodeId === undefined ? {} : { homeNodeId: call.homeNodeId }),
     departmentId: entry?.departmentId ?? queuePosition?.departmentId ?? call.departmentId ?? null,

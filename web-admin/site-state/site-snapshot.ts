@@ -151,6 +151,7 @@ const CallView = Type.Object({
   ),
   direction: Type.String(),
   dialled: Type.String(),
+  application: Type.Optional(Type.String({ description: '"ivr" while the caller is in an IVR flow.' })),
   divertedFrom: Type.Optional(
     Type.String({ description: 'The number from which the carrier diverted the call; empty if withheld.' }),
   ),

@@ -28,6 +28,7 @@ import { makePinHash } from '../../../firmware-config/secrets/telephony-secrets.
 import { applianceErrors } from '../errors.js';
 import type { AdminControl } from './admin-control.js';
 import { deviceAlarms, deviceMethods, type DeviceParts } from './device-methods.js';
+import { flowAlarms, flowMethods, type FlowParts } from './flow-methods.js';
 import type { DialogSyncMonitor } from '../replication/dialog-sync-monitor.js';
 import type { CallState, Party } from '../calls/model/call-types.js';
 import { makeCommand, type FeatureCommand } from '../routing/model/feature-codes.js';
@@ -36,16 +37,14 @@ import type { OpenedRecords } from '../cdr/open-cdr-store.js';
 import type { RejectedMediaMonitor } from '../diagnostics/rejected-media.js';
 import type { SelfTest } from '../diagnostics/self-test.js';
 import type { RtpengineMedia } from '../media/rtpengine-media.js';
-import type { PromptResolver } from '../prompts/prompt-resolver.js';
 import type { TriggerInput } from '../routing/model/decide-trigger.js';
 import type { RoutingConfig } from '../routing/model/routing-types.js';
 import type { Reconciler } from '../failover/reconciler.js';
 import type { SiteRecovery } from '../failover/site-recovery.js';
 import type { Takeover } from '../failover/takeover.js';
 
-export interface AdminParts extends DeviceParts {
+export interface AdminParts extends DeviceParts, FlowParts {
   readonly media: Pick<RtpengineMedia, 'isHung' | 'isReachable'>;
-  readonly prompts: Pick<PromptResolver, 'has'>;
   readonly store: Pick<OpenedRecords, 'status'>;
   readonly liveRecords: Pick<LiveRecordsPort, 'status'>;
   readonly reconciler: Pick<Reconciler, 'findings'>;
@@ -201,7 +200,12 @@ function statusOf(parts: AdminParts): Unserialised<ControlStatus> {
     },
     records: store.status(),
     liveState: liveRecords.status(),
-    alarms: [...control.rejectedEmergencies.alarms, ...control.recording.alarms, ...deviceAlarms(parts)],
+    alarms: [
+      ...control.rejectedEmergencies.alarms,
+      ...control.recording.alarms,
+      ...deviceAlarms(parts),
+      ...flowAlarms(parts),
+    ],
     reconciled: reconciler.findings,
     takeovers: takeover.notes,
   };
@@ -236,6 +240,8 @@ function describeCall(call: CallState, { recording }: AdminControl): Unserialise
     queuePosition,
     dialled,
     divertedFrom: call.divertedFrom,
+    application: call.application?.name,
+    applicationStep: call.application?.exitStep.detail['step'],
     openedWallMs,
     departmentId,
     isEmergency: isUrgent(call),
@@ -280,7 +286,7 @@ function snapshotMethods(parts: AdminParts): Pick<Handlers<CallControlContract>,
 
 export function adminMethods(parts: AdminParts): RpcMethods {
   const { control, runtimeConfig } = parts;
-  const { routing, staff, settings, flows, telephony } = runtimeConfig;
+  const { routing, staff, settings, telephony } = runtimeConfig;
   const callOf = ({ call: callId }: { readonly call: string }) => {
     const call = control.calls.states.find((one) => one.callId === callId);
     if (call === undefined) throw applianceErrors.CALLS_NO_SUCH_CALL({ callId });
@@ -289,6 +295,7 @@ export function adminMethods(parts: AdminParts): RpcMethods {
   const handlers: Handlers<CallControlContract> = {
     ...snapshotMethods(parts),
     ...deviceMethods(parts),
+    ...flowMethods(parts),
     commandSeat: (params) => commandSeat(control, params),
     directory: () => directoryOf(telephony, control.dialPlan.routing, control.seats.nodes),
     trigger: (params) => {
@@ -315,16 +322,6 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     proposeSettings: ({ config, by }) => settings.propose(config, by),
     activateSettings: ({ version, by, insteadOf }) => settings.activate(version, by, insteadOf),
     rollBackSettings: ({ by, insteadOf }) => settings.rollBack(by, insteadOf),
-    flows: () => flows.status(),
-    flowsVersions: () => flows.versions(),
-    flowsVersion: ({ version }) => flows.read(version),
-    proposeFlows: ({ config, by }) => flows.propose(config, by),
-    activateFlows: (params) =>
-      flows.activateChecked(params, {
-        hasPrompt: (prompt) => parts.prompts.has(prompt),
-        hasDepartment: (id) => control.dialPlan.routing.departments.some((one) => one.id === id),
-      }),
-    rollBackFlows: ({ by, insteadOf }) => flows.rollBack(by, insteadOf),
     changeStaff: async ({ change, by }) => {
       await staff.change(await withPinHash(change), by);
       return { done: true };

@@ -4,7 +4,10 @@ import type { ConfigVersion } from '../../../cluster/store/config/config-version
 import { DEFAULT_FLOWS } from '../../../firmware-config/defaults/default-flows.js';
 import { toConfigProblem } from '../../../firmware-config/flows/flow-problems.js';
 import type { Flow, Flows } from '../../../firmware-config/flows/model/flow-types.js';
-import { validateReferences, type FlowReferences } from '../../../firmware-config/flows/model/validate-flow.js';
+import {
+  validateReferences,
+  type FlowReferences,
+} from '../../../firmware-config/flows/model/validate-flow.js';
 import { invalidConfig } from '../../../firmware-config/validate/problems.js';
 import { VersionedConfig, type VersionedConfigOptions } from './versioned-config.js';
 
@@ -79,6 +82,18 @@ export class FlowConfig extends VersionedConfig<Flows> implements FlowSource {
     const problems = found.map((problem) => toConfigProblem(config, problem));
     if (problems.length > 0) throw invalidConfig('flows', problems);
     return this.activate(version, by, insteadOf);
+  }
+
+  /** Describes why callers of these flows do not get the version that is active in the store; undefined if they do. */
+  findProblem(flowIds: Iterable<string>, references: FlowReferences): string | undefined {
+    for (const flowId of flowIds) {
+      const flow = this.findActive(flowId)?.flow;
+      if (flow === undefined) return `${flowId}: the flow does not exist`;
+      const [problem] = validateReferences(flow, references);
+      if (problem !== undefined)
+        return `${flowId}, ${problem.stepId ?? ''}: "${problem.value ?? ''}" does not exist`;
+    }
+    return this.accepted.problem;
   }
 
   #remember({ flows }: Flows): void {

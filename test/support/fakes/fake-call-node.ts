@@ -2,6 +2,7 @@
  * Runs real call control with fake SIP, rtpengine and live state. SIP commands are recorded, and no leg answers until
  * the test makes it. Two instances can be connected as partners.
  */
+import { basename } from 'node:path';
 import { composeCallControl, type CallControlParts } from '../../../appliance/call-control/compose.js';
 import type { MediaPort } from '../../../appliance/call-control/ports/media-port.js';
 import type {
@@ -62,6 +63,8 @@ export class FakeCallNode {
   readonly records = new Map<string, string>();
   /** The dialled number in each CDR, by call ID. */
   readonly dialled = new Map<string, string>();
+  /** The key or the kind of each recorded trigger. */
+  readonly triggers: string[] = [];
   /** IDs of the triggers that were recorded as undone. */
   readonly undone: string[] = [];
   /** Media sessions that rtpengine demoted to replicas of the partner's. */
@@ -69,6 +72,11 @@ export class FakeCallNode {
   /** The response time that the fake rtpengine reports. */
   relayMs = 0;
   recorderClient = noopRecorder.client;
+  flows = noIvr.flows;
+  selfService = noIvr.selfService;
+  /** The names of the prompts played, and `stop` for each stopped playback. */
+  readonly played: string[] = [];
+  canPlay = true;
   isRelayUnhealthy = false;
   /** Makes a caller that sent no SDP offer hang up before rtpengine has processed its answer. */
   hangsUpBeforeAnswer = false;
@@ -102,7 +110,11 @@ export class FakeCallNode {
       send: (message: PartnerMessage) => this.#send(message),
     };
     this.control = composeCallControl({
-      ...noIvr,
+      flows: {
+        findActive: (id) => this.flows.findActive(id),
+        findRevision: (id) => this.flows.findRevision(id),
+      },
+      selfService: (name, ...params) => this.selfService(name, ...params),
       node: id,
       isDrSite: id === 'd',
       isStandby: () => this.isStandby,
@@ -117,7 +129,12 @@ export class FakeCallNode {
       media: this.#media(),
       ports: { sip: 5060, sipTls: 5061 },
       signalling: this.#signalling(),
-      prompts: new PromptResolver('/prompts', () => ['zh']),
+      prompts: new PromptResolver(
+        '/prompts',
+        () => ['zh'],
+        undefined,
+        (values) => Buffer.from(values.flatMap((value) => Object.values(value).slice(1)).join(' ')),
+      ),
       recorder: { ...noopRecorder, client: (name, ...params) => this.recorderClient(name, ...params) },
       observer: {
         onState: ({ callId, dialled }) => void this.dialled.set(callId, dialled),
@@ -125,7 +142,10 @@ export class FakeCallNode {
           void this.steps.push([callId, kind, ...Object.values(detail)].join(' ')),
         onClosed: ({ callId }, reason) => void this.records.set(callId, reason),
         onHandedOff: () => undefined,
-        onTrigger: (callId) => `trigger of ${callId}`,
+        onTrigger: (callId, input) => {
+          this.triggers.push(input.kind === 'key' ? input.key : input.kind);
+          return `trigger of ${callId}`;
+        },
         onUndone: (triggerId) => void this.undone.push(triggerId),
         onDisposition: () => undefined,
         onCallback: (record) => void this.callbackRecords.push(record),
@@ -319,10 +339,16 @@ export class FakeCallNode {
       unblock: done,
       findLost: done,
       playDtmf: done,
-      stopPlaying: done,
+      stopPlaying: () => {
+        this.played.push('stop');
+        return done();
+      },
       persistCall: done,
       takeOver: done,
-      play: () => Promise.resolve({ lengthMs: 1000 }),
+      play: (_leg, _others, { file }) => {
+        this.played.push(typeof file === 'string' ? basename(file, '.wav') : Buffer.from(file).toString());
+        return this.canPlay ? Promise.resolve({ lengthMs: 1000 }) : Promise.reject(new Error('cannot play'));
+      },
       giveBack: (mediaCallId) => {
         this.givenBack.push(mediaCallId);
         return Promise.resolve(true);

@@ -16,6 +16,7 @@ import { openLog } from '../../../cluster/base/log.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
 import { examplePin } from '../../../firmware-config/defaults/example-telephony.js';
 import { dispatchSettingsOf } from '../../../firmware-config/derive/dispatch-settings.js';
+import type { Flow } from '../../../firmware-config/flows/model/flow-types.js';
 import { parseSite } from '../../../firmware-config/load/parse-site.js';
 import { MediaTicker } from '../../../ops/softphone/media-ticker.js';
 import { parseExampleCalls } from '../example-calls.js';
@@ -35,6 +36,7 @@ import { SipParty } from './sip-party.js';
 import { TapReceiver } from './tap-receiver.js';
 
 export const MAIN_NUMBER = '+861065129000';
+export const IVR_NUMBER = '+861065129500';
 export const EMERGENCY_NUMBER = '+861065129120';
 /** The seats from this extension on are called with SRTP. */
 const FIRST_SRTP_EXTENSION = 8010;
@@ -61,6 +63,10 @@ export interface SipLabOptions {
   readonly trunkMedia?: 'rtp' | 'srtp';
   /** The port of another program that plays the carrier. */
   readonly carrierPort?: number;
+  /** The flow that answers `IVR_NUMBER`. */
+  readonly flow?: Flow;
+  /** The files of prompts such as `zh-CN/greeting`. Any other prompt is the music. */
+  readonly recordings?: ReadonlyMap<string, string>;
 }
 
 /** Runs a check for each named case at the same time, and reports all that fail. */
@@ -253,10 +259,15 @@ export class SipLab {
 
   async #start(): Promise<void> {
     const { engine, relay, dtmfPort, carrier, recorder, music } = this.daemons;
-    const { trunkMedia = 'rtp', carrierPort = carrier.port } = this.#options;
+    const { trunkMedia = 'rtp', carrierPort = carrier.port, flow, recordings } = this.#options;
     const clock = new LabClock();
     const log = openLog({ name: 'calls', level: 'silent' });
-    const { routing, telephony: example } = parseExampleCalls(parseSite(exampleSite()), true);
+    const { routing: rules, telephony: example } = parseExampleCalls(parseSite(exampleSite()), true);
+    const ivrRule = { id: 'ivr', number: IVR_NUMBER, departmentId: 'reception', priority: 0, skills: [] };
+    const routing = {
+      ...rules,
+      numbers: [...rules.numbers, { ...ivrRule, isEmergency: false, flowId: 'test' }],
+    };
     const address = { host: LOOPBACK, port: carrierPort, allowedSources: [LOOPBACK], media: trunkMedia };
     const trunks = example.trunks.map((trunk) => ({ ...trunk, ...address }));
     const seats = example.seats.map((seat) => ({
@@ -285,6 +296,7 @@ export class SipLab {
     const ignore = (): void => undefined;
     const control: CallControlParts = composeCallControl({
       ...noIvr,
+      flows: { findActive: () => flow && { flow, revision: '1' }, findRevision: () => flow },
       node: 'a',
       isDrSite: false,
       isStandby: () => false,
@@ -300,7 +312,7 @@ export class SipLab {
       prompts: new PromptResolver(
         '',
         () => ['zh'],
-        () => music,
+        (name) => recordings?.get(name) ?? music,
       ),
       recorder: { ...noopRecorder, destinationOf: () => recorder.destination },
       observer: {

@@ -43,6 +43,7 @@ export const en: Record<keyof typeof zh, string> = {
   'calls.ladder': 'Call timeline',
 
   'callState.queued': 'Queued',
+  'callState.ivr': 'In the IVR',
   'callState.waiting': 'Routing',
   'callState.connecting': 'Connecting',
   'callState.talking': 'Connected',

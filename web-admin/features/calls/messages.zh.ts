@@ -40,6 +40,7 @@ export const zh = {
   'calls.ladder': '通话轨迹',
 
   'callState.queued': '排队中',
+  'callState.ivr': 'IVR 自助中',
   'callState.waiting': '路由中',
   'callState.connecting': '接通中',
   'callState.talking': '通话中',

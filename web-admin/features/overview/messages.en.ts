@@ -136,6 +136,9 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.calls.notRecorded': 'Calls on node {node} should be recorded, but no audio is being stored',
   'alarm.calls.notRecorded.next':
     'Calls continue. Check the other recorder alarms, the free disk space and the rtpengine log on that node.',
+  'alarm.calls.ivrFlowBroken': 'An IVR flow on node {node} is missing, or lacks a prompt or department',
+  'alarm.calls.ivrFlowBroken.next':
+    'The affected callers are queued for an agent. Correct and activate the flow, or remove it from the number.',
   'alarm.calls.noticeFailed':
     'The recording notice cannot be played on node {node}; the affected calls are not recorded',
   'alarm.calls.noticeFailed.next':

@@ -14,7 +14,8 @@ import { RevealNumber } from './reveal-number.tsx';
 
 function StateTag({ call }: { readonly call: SnapshotCall }): ReactNode {
   const t = useTexts();
-  const { callback, state, waitingSinceWallMs } = call;
+  const { application, callback, state, waitingSinceWallMs } = call;
+  if (application !== undefined) return <Tag color="blue">{codeText(t, 'callState', application)}</Tag>;
   if (callback !== undefined)
     return <Tag color={callback === 'givenUp' ? 'red' : 'gold'}>{codeText(t, 'callback', callback)}</Tag>;
   return waitingSinceWallMs === null ? (

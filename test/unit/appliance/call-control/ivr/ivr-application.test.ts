@@ -1,0 +1,289 @@
+/** IVR flows in the composed call control, on virtual time. */
+import { localTimeOf } from '../../../../../appliance/call-control/routing/local-time.js';
+import type { CallState } from '../../../../../appliance/call-control/calls/model/call-types.js';
+import { FakeClock } from '../../../../../cluster/base/clock.js';
+import type { SelfServiceContract } from '../../../../../cluster/contracts/business.js';
+import { createClient } from '../../../../../cluster/contracts/contract.js';
+import { exampleRouting } from '../../../../../firmware-config/defaults/example-routing.js';
+import { examplePin } from '../../../../../firmware-config/defaults/example-telephony.js';
+import type { Flow } from '../../../../../firmware-config/flows/model/flow-types.js';
+import { parseRouting } from '../../../../../firmware-config/load/parse-routing.js';
+import { FakeCallNode } from '../../../../support/fakes/fake-call-node.js';
+import { AGENT, CANCELLATION_FLOW, flowOf, play, prompt } from '../../../../support/flow-builder.js';
+import { assert, spec } from '../../../../support/spec.js';
+
+const SOON_MS = 400;
+/** The length of each fake prompt. */
+const PROMPT_MS = 1000;
+const BIRTH_DATE = '19870615';
+const IDENTITY = `2#${BIRTH_DATE}`;
+const START_WALL_MS = Date.UTC(2027, 0, 5, 12);
+const APPOINTMENT = {
+  ref: 'r1',
+  startWallMs: START_WALL_MS,
+  status: 'booked',
+  department: { code: 'E', name: '眼科' },
+};
+
+const ROUTING = {
+  ...exampleRouting,
+  departments: [
+    ...exampleRouting.departments.map(({ id, names }) => ({ id, names })),
+    { id: 'shut', names: { zh: '停诊', en: 'Shut' }, hours: { weekly: [] } },
+  ],
+  numbers: [
+    { id: 'emergency', number: '120', departmentId: 'emergency', isEmergency: true },
+    { id: 'ivr', number: '9500', departmentId: 'reception', flowId: 'test' },
+    { id: 'night', number: '9501', departmentId: 'shut', flowId: 'test' },
+  ],
+  callers: [{ id: 'ambulance', number: '13900139000', departmentId: 'fever-clinic' }],
+};
+const routing = parseRouting(ROUTING);
+
+function openNode(flow: Flow = CANCELLATION_FLOW, id: 'a' | 'b' = 'a', clock = new FakeClock()) {
+  const node = new FakeCallNode(id, clock);
+  node.control.dialPlan.setRouting(routing);
+  node.flows = {
+    findActive: (flowId) => (flowId === flow.id ? { flow, revision: flow.start } : undefined),
+    findRevision: (revision) => (revision === flow.start ? flow : undefined),
+  };
+  const requests: string[] = [];
+  const answers: Record<string, () => Promise<object>> = {
+    verifyIdentity: () => Promise.resolve({ outcome: 'verified', patientRef: 'p1' }),
+    nextAppointments: () => Promise.resolve({ outcome: 'ok', isStale: false, appointments: [APPOINTMENT] }),
+    cancelAppointment: () => Promise.resolve({ outcome: 'done' }),
+  };
+  node.selfService = createClient<SelfServiceContract>((name, { requestKey, ref }) => {
+    requests.push([name, requestKey, ref].join(' ').trim());
+    return answers[name]!();
+  });
+  const published: string[] = [];
+  node.control.events.on('stateChanged', ({ call }) => published.push(JSON.stringify(call)));
+  const wait = (ms = SOON_MS): Promise<void> => clock.advance(ms);
+  const call = (): CallState => node.control.calls.states[0]!;
+  return {
+    node,
+    clock,
+    requests,
+    answers,
+    published,
+    wait,
+    call,
+    dial: (number = '9500', from = '13800138000') => (node.calls(from, number), wait()),
+    press: async (keys: string) => {
+      for (const key of keys) {
+        node.control.sip.onLeg({ kind: 'key', legId: call().caller.legId, key });
+        await wait(10);
+      }
+    },
+    steps: (kind: string) =>
+      node.steps
+        .filter((step) => step.split(' ')[1] === kind)
+        .map((step) => step.split(' ').slice(2).join(' ')),
+    queued: () =>
+      node.control.queue.waiting.map(({ departmentId, emergency }) =>
+        [departmentId, emergency?.trigger].join(' ').trim(),
+      ),
+  };
+}
+
+type Node = ReturnType<typeof openNode>;
+
+/** Moves the call as live state does: as JSON. */
+async function takeOver(from: Node, to = openNode(CANCELLATION_FLOW, 'b', from.clock)): Promise<Node> {
+  const state = JSON.parse(from.published.at(-1)!) as CallState;
+  from.node.control.recovery.handOff('a', Promise.resolve());
+  to.node.control.recovery.expect([state], new Map());
+  to.node.control.recovery.resumeExpected(new Set([state.caller.legId]), true);
+  await to.wait();
+  return to;
+}
+
+spec('the IVR', (it) => {
+  it('cancels an appointment, and records the path but no digit', async () => {
+    const { node, dial, press, wait, steps, requests, published } = openNode();
+    await dial();
+    await press(`${IDENTITY}3`);
+    await wait(2 * PROMPT_MS);
+    assert.equal(
+      node.played.filter((name) => name !== 'stop'),
+      ['greeting', 'ivrEnterPhone', 'ivrEnterBirthDate', `${localTimeOf(START_WALL_MS).date} 眼科`, 'closed'],
+    );
+    assert.is(node.played[1], 'stop', 'a key stops the prompt');
+    assert.equal(requests, [
+      'verifyIdentity a1:identity:1:0',
+      'nextAppointments',
+      'cancelAppointment a1:cancel:1 r1',
+    ]);
+    const path = ['welcome', 'main', 'identity', 'find', 'read', 'ask', 'cancel', 'bye'];
+    assert.equal(
+      steps('ivrStep'),
+      path.map((step) => `test ${step}`),
+    );
+    assert.equal([steps('ivrExit'), node.records.get('a1')], [['test bye hangUp'], 'selfService']);
+    assert.equal([node.recorded, node.triggers], [['200 a1-0', 'end a1-0'], []]);
+    assert.not.match(published.join(), BIRTH_DATE.slice(0, 4));
+  });
+
+  it('continues at the same step after a takeover, and repeats a write with the same key', async () => {
+    const first = openNode();
+    let finish = (): void => undefined;
+    first.answers['cancelAppointment'] = () =>
+      new Promise((resolve) => (finish = () => resolve({ outcome: 'done' })));
+    await first.dial();
+    await first.press(`${IDENTITY}3`);
+    const second = await takeOver(first);
+    finish();
+    await second.wait(2 * PROMPT_MS);
+    assert.equal(second.requests, [first.requests.at(-1)]);
+    assert.equal([first.steps('ivrExit'), second.steps('ivrExit')], [[], ['test bye hangUp']]);
+    assert.not(first.node.played.includes('closed'));
+  });
+
+  it('asks for the identity again after a takeover during the entry', async () => {
+    const first = openNode();
+    await first.dial();
+    await first.press('2#1987');
+    assert.equal((await takeOver(first)).node.played, ['ivrEnterPhone']);
+  });
+
+  it('plays the prompt again after rtpengine has restarted', async () => {
+    const { node, dial, call, wait } = openNode();
+    await dial();
+    node.control.legs.onMedia({ kind: 'returned', mediaCallIds: [call().mediaCallId] });
+    await wait(10);
+    assert.equal(node.played, ['greeting', 'greeting']);
+  });
+
+  it('raises an emergency by 1 in a menu, * during an entry, and a keyword', async () => {
+    for (const [keys, trigger] of [
+      ['1', 'key 1'],
+      ['2#19*', 'key *'],
+      ['', 'text 胸痛'],
+    ] as const) {
+      const { node, dial, press, wait, steps, queued } = openNode();
+      await dial();
+      await press(keys);
+      if (keys === '')
+        node.control.triggers.trigger('a1', { kind: 'text', text: '胸痛', source: 'test', confidence: 1 });
+      await wait(3 * PROMPT_MS);
+      assert.equal(
+        [queued(), node.triggers.length, node.played.at(-1)],
+        [[`emergency ${trigger}`], 1, 'hold'],
+      );
+      assert.match(steps('ivrExit').join(), /^test \w+ emergency$/);
+    }
+  });
+
+  it('connects a caller who presses 0 to an agent, and counts the waiting time from then', async () => {
+    const { node, clock, dial, press, wait, call } = openNode();
+    node.register('8005');
+    await node.control.phones.command('seat-8005', {
+      kind: 'login',
+      agentId: '1005',
+      pin: examplePin('1005'),
+    });
+    await dial();
+    const pressedWallMs = clock.wallMs();
+    await press('0');
+    assert.is(call().queuePosition?.arrivedWallMs, pressedWallMs);
+    node.answers(Object.keys(call().ringing)[0]!);
+    await wait();
+    assert.equal([call().name, call().application], ['talking', undefined]);
+  });
+
+  it('is skipped for an emergency number and for a caller rule that names a department', async () => {
+    const { dial, steps, queued } = openNode();
+    await dial('120');
+    await dial('9500', '13900139000');
+    assert.equal([steps('ivrStep'), queued()], [[], ['emergency number 120', 'fever-clinic']]);
+  });
+
+  it('answers while the department is closed', async () => {
+    const { node, dial, press, wait } = openNode();
+    await dial('9501');
+    await press('0');
+    await wait(2 * PROMPT_MS);
+    assert.equal([node.played, node.records.get('a1')], [['greeting', 'closed'], 'closed']);
+  });
+
+  it('offers an agent if the business process fails, has stale data or does not know the outcome', async () => {
+    const failures = {
+      verifyIdentity: () => Promise.reject(new Error('connection refused')),
+      nextAppointments: () => Promise.resolve({ outcome: 'ok', isStale: true, appointments: [APPOINTMENT] }),
+      cancelAppointment: () => Promise.resolve({ outcome: 'unknown' }),
+    };
+    for (const [name, failure] of Object.entries(failures)) {
+      const { node, answers, dial, press, queued } = openNode();
+      answers[name] = failure;
+      await dial();
+      await press(name === 'cancelAppointment' ? `${IDENTITY}3` : IDENTITY);
+      assert.equal([queued(), node.played.includes('closed')], [['reception'], false], name);
+    }
+  });
+
+  it('queues the caller if the flow, a prompt, a department or a transfer target is missing', async () => {
+    const flows = {
+      '': { ...CANCELLATION_FLOW, id: 'other' },
+      'test a fault': flowOf(play('a', 'agent', prompt('gone')), AGENT),
+      'test q fault': flowOf({
+        id: 'q',
+        kind: 'queue',
+        departmentId: 'gone',
+        priority: 0,
+        skills: [],
+        exits: {},
+      }),
+      'test t fault': flowOf({ id: 't', kind: 'transfer', number: '+4930123456', exits: {} }),
+      'test t transfer': flowOf({ id: 't', kind: 'transfer', number: '8007', exits: {} }),
+    };
+    for (const [exit, flow] of Object.entries(flows)) {
+      const { node, dial, wait, steps, queued } = openNode(flow);
+      await dial();
+      await wait(3 * PROMPT_MS);
+      assert.equal([queued(), steps('ivrExit').join(), node.played.at(-1)], [['reception'], exit, 'hold']);
+    }
+  });
+
+  it('queues the caller if rtpengine cannot play, or the partner does not have the version', async () => {
+    const mute = openNode();
+    mute.node.canPlay = false;
+    await mute.dial();
+    await mute.wait(3 * PROMPT_MS);
+    const first = openNode();
+    await first.dial();
+    const second = await takeOver(first, openNode(flowOf(AGENT), 'b', first.clock));
+    assert.equal([mute.queued(), second.queued()], [['reception'], ['reception']]);
+  });
+
+  it('creates a callback request', async () => {
+    const flow = flowOf(
+      { id: 'back', kind: 'callback', departmentId: 'fever-clinic', exits: { unavailable: 'agent' } },
+      AGENT,
+    );
+    const { node, dial, wait, queued } = openNode(flow);
+    await dial();
+    await wait(2 * PROMPT_MS);
+    assert.equal(
+      [queued(), node.played, node.records.get('a1')],
+      [['fever-clinic'], ['callback'], 'callback'],
+    );
+  });
+
+  it('records where a caller hangs up, and not as an abandoned call', async () => {
+    const { node, dial, press, wait, steps } = openNode();
+    await dial();
+    await press('2');
+    node.control.sip.onLeg({ kind: 'ended', legId: 'a1-0', cause: 'hung up' });
+    await wait(30 * PROMPT_MS);
+    assert.equal([steps('ivrExit'), node.records.get('a1')], [['test identity callerHungUp'], 'selfService']);
+    assert.is(node.played.at(-1), 'ivrEnterPhone');
+  });
+
+  it('requires the queues to agree with its reserved keys', () => {
+    const dtmf = [{ id: 'zero', key: '0', action: { kind: 'callback' } }];
+    assert.throws(() => parseRouting({ ...ROUTING, dtmf }), /dtmf\[0\]\.key[^]*Add key 1/);
+    const numbers = ROUTING.numbers.map((rule) => ({ ...rule, flowId: 'test' }));
+    assert.throws(() => parseRouting({ ...ROUTING, numbers }), /numbers\[0\]\.flowId/);
+  });
+});
