@@ -36,6 +36,7 @@ import { addCallRoutes } from './features/calls/routes.js';
 import { addDrillRoutes } from './features/drills/routes.js';
 import { addMembershipRoutes } from './features/membership/routes.js';
 import { addMachineRoutes } from './features/machines/routes.js';
+import { addUpgradeRoutes } from './features/upgrade/routes.js';
 import { addKeyRoutes } from './features/keys/routes.js';
 import { addOperationRoutes } from './features/operations/routes.js';
 import { addPromotionRoutes } from './features/promotion/routes.js';
@@ -253,6 +254,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addKeyRoutes(routes, parts);
     addMembershipRoutes(routes, parts);
     addMachineRoutes(routes, parts);
+    addUpgradeRoutes(routes, parts);
     addOperationRoutes(routes, parts);
     addPromotionRoutes(routes, parts);
     addRetentionRoutes(routes, parts);

@@ -6,6 +6,7 @@
 import { method } from './contract.js';
 import { MEMBERSHIP_CONTRACT } from './membership.js';
 import { array, number, oneOf, text } from './params.js';
+import { UPGRADE_CONTRACT } from './upgrade.js';
 
 export interface HostServiceStatus {
   /** For example `rqlited`, whose unit is wardline-rqlited.service. */
@@ -68,6 +69,7 @@ export interface UsageSample {
 
 export const HOST_CONTRACT = {
   ...MEMBERSHIP_CONTRACT,
+  ...UPGRADE_CONTRACT,
   /** Replaces the addresses and networks from which the firewall admits media. They survive a reload and a reboot. */
   setMediaNetworks: method({ networks: array(text(18)) }).returns<null>(),
   hostStatus: method({}).returns<HostStatus>(),

@@ -15,7 +15,7 @@ import { describeErrorChain, errorChain, isOperatingError } from '../../cluster/
 import * as schema from '../../cluster/contracts/params.js';
 import type { BackupKey } from '../../cluster/openpgp/backup.js';
 import { downloadDatabase } from '../../cluster/store/database-file.js';
-import { applyMigrations, MIGRATIONS } from '../../cluster/store/migrations.js';
+import { applyMigrations } from '../../cluster/store/migrations.js';
 import { readLogin } from '../../cluster/store/open-store.js';
 import type { StorePort } from '../../cluster/store/store-port.js';
 import { ID_PATTERN, type BackupFolder } from './backup-folder.js';
@@ -161,15 +161,13 @@ function parseManifest(json: string, { host, release }: BackupFileOptions): Mani
 /** Checks every page and index, upgrades the schema, and counts the calls and accounts. */
 async function checkDatabase(
   store: StorePort,
-  { release }: Manifest,
   clock: Clock,
 ): Promise<Pick<OpenedBackup, 'calls' | 'accounts'>> {
   const read = async (sql: string): Promise<unknown> =>
     Object.values((await store.query([sql], 'weak', QUERY_TIMEOUT_MS))[0] ?? {})[0];
   const verdict = await read('SELECT * FROM pragma_integrity_check');
   if (verdict !== 'ok') throw damaged(`its database is inconsistent: ${String(verdict).slice(0, 200)}`);
-  const version = Number(await read('SELECT MAX(version) FROM schema_version'));
-  if (version > (MIGRATIONS.at(-1)?.version ?? 0)) throw backupErrors.BACKUP_NEWER_RELEASE({ release });
+  // The schema may also be newer than this release's: an upgrade that was rolled back leaves its migrations.
   await applyMigrations(store, { nowWallMs: clock.wallMs(), deadlineMs: QUERY_TIMEOUT_MS });
   return {
     calls: Number(await read('SELECT COUNT(*) FROM calls')),
@@ -231,7 +229,7 @@ export async function openBackupFile(
     await folder.assertSpace(STORE_COPIES * manifest.storeBytes);
     trial = await startTrialStore(host, work, clock);
     await trial.load(member('store.sqlite', manifest.storeBytes), signal);
-    const counts = await checkDatabase(trial.store, manifest, clock);
+    const counts = await checkDatabase(trial.store, clock);
     const isOfOtherCa = manifest.ca !== (await readCa(host));
     signal.throwIfAborted();
     return { ...counts, manifest, keyId, isOfOtherCa, store: trial.store, readPrompt, close };

@@ -261,9 +261,15 @@ export class Restorer {
   async #copyTables(isWanted: (name: string) => boolean): Promise<number> {
     const stores = { outdated: this.#options.backup, current: this.#store };
     let count = 0;
-    for (const table of await readTables(stores.outdated)) {
-      const { name, columns } = table;
-      if (!isWanted(name) || NOT_COPIED.includes(name)) continue;
+    const present = await readTables(stores.current);
+    for (const saved of await readTables(stores.outdated)) {
+      const { name } = saved;
+      // A backup may have the tables and columns of a release that was rolled back.
+      const columns = saved.columns.filter((column) =>
+        present.some((one) => one.name === name && one.columns.includes(column)),
+      );
+      if (!isWanted(name) || NOT_COPIED.includes(name) || columns.length === 0) continue;
+      const table = { ...saved, columns };
       const isSettings = SETTINGS.includes(name);
       const rule = VERSIONS[name] ?? MERGE_RULES[name] ?? {};
       for await (const page of comparePages(stores, table)) {

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
 import { findFileText } from '../../cluster/audit/durable-file.js';
 import { RealClock } from '../../cluster/base/clock.js';
 import { describeErrorChain } from '../../cluster/base/errors.js';
@@ -144,8 +144,13 @@ async function replaceJoinKey(): Promise<void> {
   print(`Join key: ${joinKey}`, 'The previous key is no longer valid.');
 }
 
-async function apply(options: { readonly site?: string }): Promise<void> {
+async function apply(options: { readonly site?: string; readonly check?: true }): Promise<void> {
   const node = await readNode();
+  if (options.check === true) {
+    await (await import('../membership/apply.js')).checkSite(node, clock);
+    print("This release accepts the machine's configuration.");
+    return;
+  }
   if (options.site !== undefined) {
     const [state, site] = [await getFullState(node), await readSite(options.site)];
     const [before, after] = [state.site, site].map((one) =>
@@ -187,8 +192,15 @@ export function addMembershipCommands(program: Command): void {
     .command('apply')
     .description("render this machine's configuration again, and restart the services that it changes")
     .option('--site <file>', 'first replace the site config on all hosts')
+    .addOption(new Option('--check', 'only check the configuration, and change nothing').conflicts('site'))
     .action(apply);
   program.command('apply-locked', { hidden: true }).action(async () => {
     await (await import('../membership/apply.js')).applySite(await readNode(), clock);
+  });
+  program.command('upgrade-job', { hidden: true }).action(async () => {
+    // The node config may be in a newer release's format. The job needs only the fields that all releases have.
+    const content = await readFile(`${DEFAULTS.paths.config}/node.json`, 'utf8');
+    const node = openSealed('node', JSON.parse(content)).config as NodeConfig;
+    await (await import('../upgrade/run-job.js')).runUpgradeJob(node, clock);
   });
 }

@@ -1,15 +1,17 @@
-/** Connects the membership service (ops/membership) to this machine. */
+/** Connects the membership service (ops/membership) and the upgrade service (ops/upgrade) to this machine. */
 import { runCommand } from '../../cluster/base/run-command.js';
-import type { Handlers } from '../../cluster/contracts/contract.js';
+import { implement, type Handlers } from '../../cluster/contracts/contract.js';
 import type { MembershipContract } from '../../cluster/contracts/membership.js';
+import type { UpgradeContract } from '../../cluster/contracts/upgrade.js';
 import { followCredentials } from '../../cluster/pki/credentials.js';
 import { getHost } from '../../firmware-config/derive/site-nodes.js';
 import { pkiFiles } from '../../firmware-config/paths/recording-files.js';
 import { JOINING_SET } from '../../firmware-config/render/nftables.js';
 import type { Versions } from '../membership/contract.js';
 import { applyCommand, readVersions } from '../membership/installed.js';
-import { MembershipService } from '../membership/membership-service.js';
+import { invalidParam, MembershipService } from '../membership/membership-service.js';
 import { stateFile } from '../membership/state-files.js';
+import { UPGRADE_PEER_CONTRACT, UpgradeService } from '../upgrade/upgrade-service.js';
 import type { HostContext } from './host-context.js';
 
 const MAINTENANCE_INTERVAL_MS = 10_000;
@@ -18,9 +20,11 @@ const VERSIONS_CACHE_MS = 60_000;
 export async function openMembership({
   site,
   node,
+  services,
+  manager,
   clock,
   log,
-}: HostContext): Promise<Handlers<MembershipContract>> {
+}: HostContext): Promise<Handlers<MembershipContract & UpgradeContract>> {
   // The other methods of the host service must work even if these files are damaged.
   const credentials = await stateFile(node)
     .find()
@@ -57,9 +61,21 @@ export async function openMembership({
     clock,
     log,
   });
-  if (credentials === undefined) return service.handlers;
+  const upgrade = new UpgradeService({
+    node,
+    clientOf: (hostId) => service.connect(hostId),
+    startJob: () => manager.control('upgrade', 'start'),
+    listStoppedServices: async () =>
+      (await manager.status(services)).filter(({ state }) => state !== 'running').map(({ name }) => name),
+    refreshIssuedFiles: () => service.refreshIssuedFiles(),
+  });
+  const handlers = { ...service.handlers, ...upgrade.handlers };
+  if (credentials === undefined) return handlers;
 
-  const server = service.createServer(credentials);
+  const server = service.createServer(credentials, (hostId) => {
+    const isFullNode = site.nodes.some(({ id, role }) => id === hostId && role === 'full');
+    return implement(UPGRADE_PEER_CONTRACT, upgrade.peerHandlers(isFullNode), invalidParam);
+  });
   server.on('error', (error) => {
     log.error({ err: error }, 'cannot serve the other hosts; retrying');
   });
@@ -71,5 +87,5 @@ export async function openMembership({
     clock.schedule(MAINTENANCE_INTERVAL_MS, () => void maintain());
   };
   void maintain();
-  return service.handlers;
+  return handlers;
 }

@@ -100,6 +100,11 @@ async function listUnits(): Promise<string[]> {
   return (await readdir(UNITS)).filter((name) => /^wardline-.*\.(service|timer|path|socket)$/.test(name));
 }
 
+/** Returns the units that can be stopped without opening the firewall. */
+export async function listServiceUnits(): Promise<string[]> {
+  return (await listUnits()).filter((name) => name !== PACKET_FILTER && !name.includes('@'));
+}
+
 async function applyState(state: SiteState, node: NodeConfig, run: Run, clock: Clock): Promise<void> {
   const files = await renderAll(state, node, clock.wallMs());
   const changed: RenderedFile[] = [];
@@ -150,6 +155,15 @@ async function retire({ site }: SiteState, node: NodeConfig, run: Run): Promise<
   if (serviceAddress !== address)
     await run('ip', 'address', 'flush', 'dev', node.interface, 'to', `${serviceAddress}/32`);
   await run('systemctl', 'stop', unitName('host'));
+}
+
+/**
+ * Renders everything and writes nothing.
+ * @throws SITE_NOT_MANAGED, CONFIG_INVALID
+ */
+export async function checkSite(node: NodeConfig, clock: Clock): Promise<void> {
+  const state = await stateFile(node).get();
+  await renderAll({ ...state, site: parseSite(state.site) }, node, clock.wallMs());
 }
 
 /** @throws SITE_NOT_MANAGED, or the reason of a failure, which is also saved for the host service. */

@@ -15,6 +15,7 @@ import { createMtlsServer, mtlsClient } from '../../cluster/pki/mtls-rpc.js';
 import { getHost, hostsOf } from '../../firmware-config/derive/site-nodes.js';
 import type { NodeConfig } from '../../firmware-config/schema/node.js';
 import { hostErrors } from '../host/errors.js';
+import type { UpgradePeerContract } from '../upgrade/upgrade-service.js';
 import { JOIN_CONTRACT, PEER_CONTRACT, type PeerContract, type Versions } from './contract.js';
 import { Invitations } from './invitations.js';
 import {
@@ -41,17 +42,19 @@ export interface MembershipOptions {
 }
 
 const PEER_DEADLINE_MS = 3000;
+/** Enough for half a MiB over a slow WAN. */
+const CHUNK_DEADLINE_MS = 60_000;
 /** After a failed apply, and while a renewal is due. */
 const RETRY_MS = 60_000;
 
-function invalidParam({ field, expected }: InvalidParam): Error {
+export function invalidParam({ field, expected }: InvalidParam): Error {
   return hostErrors.HOST_BAD_COMMAND({ field, problem: `expected ${expected}` });
 }
 
 export class MembershipService {
   readonly #options: MembershipOptions;
   readonly #invitations: Invitations;
-  readonly #clients = new Map<string, Client<PeerContract>>();
+  readonly #clients = new Map<string, Client<PeerContract & UpgradePeerContract>>();
   #queue: Promise<unknown> = Promise.resolve();
   #retriedMs = -Infinity;
 
@@ -89,7 +92,10 @@ export class MembershipService {
   }
 
   /** Creates the server for other machines, which is not listening yet. */
-  createServer(credentials: Credentials): Server {
+  createServer(
+    credentials: Credentials,
+    upgradeMethods: (hostId: string) => RpcMethods = () => ({}),
+  ): Server {
     const invitations = this.#invitations;
     const anonymousMethods = implement(
       JOIN_CONTRACT,
@@ -101,8 +107,18 @@ export class MembershipService {
       invalidParam,
     );
     const methodsFor = (peer: ServiceName): RpcMethods =>
-      peer.service === 'host' ? this.#peerMethods(peer.hostId) : {};
+      peer.service === 'host' ? { ...this.#peerMethods(peer.hostId), ...upgradeMethods(peer.hostId) } : {};
     return createMtlsServer({ credentials, methodsFor, anonymousMethods, log: this.#options.log });
+  }
+
+  /** @throws SITE_NOT_MANAGED, CONFIG_INVALID if the site has no such host. */
+  async connect(hostId: string): Promise<Client<UpgradePeerContract>> {
+    return this.#clientOf(await stateFile(this.#options.node).get(), hostId);
+  }
+
+  /** On a witness or vault host, fetches its certificates and passwords again. */
+  async refreshIssuedFiles(): Promise<void> {
+    if ((await stateFile(this.#options.node).get()).secrets === undefined) await this.#fetchFromAll(0);
   }
 
   /** Call it every few seconds. */
@@ -173,17 +189,22 @@ export class MembershipService {
     return pin !== undefined && !revoked.includes(pin);
   }
 
-  #clientOf({ site }: SiteState, hostId: string): Client<PeerContract> {
+  #clientOf({ site }: SiteState, hostId: string): Client<PeerContract & UpgradePeerContract> {
     const { credentials = { ca: '', cert: '', key: '' } } = this.#options;
     const client =
       this.#clients.get(hostId) ??
-      mtlsClient<PeerContract>({
+      mtlsClient<PeerContract & UpgradePeerContract>({
         credentials,
         peer: { service: 'host', hostId },
         address: getHost(site, hostId).address,
         port: site.ports.host,
         deadlineMs: PEER_DEADLINE_MS,
-        methodDeadlinesMs: { sync: 2 * PEER_DEADLINE_MS },
+        methodDeadlinesMs: {
+          sync: 2 * PEER_DEADLINE_MS,
+          upgradeStatus: 2 * PEER_DEADLINE_MS,
+          advanceUpgrade: 3 * PEER_DEADLINE_MS,
+          readPackage: CHUNK_DEADLINE_MS,
+        },
       });
     this.#clients.set(hostId, client);
     return client;

@@ -1,4 +1,5 @@
 /** Builds the Debian package from the programs, pages and prompts in `artefacts`. */
+import { createPublicKey, type KeyObject } from 'node:crypto';
 import { chmod, cp, mkdir, mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -6,8 +7,9 @@ import type { Clock } from '../../cluster/base/clock.js';
 import { runCommand } from '../../cluster/base/run-command.js';
 import { DEBIAN_DEPENDENCIES } from './dependencies.js';
 import { addModules, renderNotices } from './modules.js';
-import { ACTIVE_RELEASE, type Release } from './release.js';
+import { ACTIVE_RELEASE, RELEASE_KEYS_FILE, type Release } from './release.js';
 import { addNode, addRqlited, decideLabOnlyReasons, type PinnedArchive } from './runtimes.js';
+import { signPackage } from './signature.js';
 
 export interface PackageOptions {
   /** The root of the repository. */
@@ -15,11 +17,15 @@ export interface PackageOptions {
   readonly outputFolder: string;
   readonly node?: PinnedArchive | undefined;
   readonly rqlited?: PinnedArchive | undefined;
+  /** An Ed25519 private key. The release then accepts upgrades that are signed with it. */
+  readonly signingKey?: KeyObject | undefined;
   readonly clock: Clock;
 }
 
 /** dpkg owns this copy and replaces it in an upgrade. postinst links its files into a folder that stays. */
 const PAYLOAD = 'usr/lib/wardline';
+const UNITS = 'usr/lib/systemd/system';
+const UPGRADE_UNIT = 'wardline-upgrade.service';
 const BUILD_DEADLINE_MS = 600_000;
 
 const COMMAND = `#!/bin/sh
@@ -65,6 +71,10 @@ async function addRelease(folder: string, scratch: string, options: PackageOptio
   await addModules(project, folder);
   await writeFile(`${folder}/licences/npm.txt`, await renderNotices(project));
   await writeFile(`${folder}/bin/wardline`, COMMAND, { mode: 0o755 });
+  if (options.signingKey !== undefined) {
+    const pem = createPublicKey(options.signingKey).export({ format: 'pem', type: 'spki' });
+    await writeFile(`${folder}/${RELEASE_KEYS_FILE}`, pem);
+  }
 
   const labOnlyReasons = decideLabOnlyReasons(node, rqlited, clock.wallMs());
   const about = JSON.parse(await readFile(`${project}/package.json`, 'utf8')) as { version: string };
@@ -88,10 +98,13 @@ export async function buildPackage(options: PackageOptions): Promise<Release & {
   try {
     const root = join(scratch, 'root');
     const release = await addRelease(join(root, PAYLOAD), scratch, options);
-    for (const folder of ['usr/bin', 'usr/share/doc/wardline'])
+    for (const folder of ['usr/bin', 'usr/share/doc/wardline', `${UNITS}/multi-user.target.wants`])
       await mkdir(join(root, folder), { recursive: true });
     await symlink(`${ACTIVE_RELEASE}/bin/wardline`, `${root}/usr/bin/wardline`);
     await writeFile(`${root}/usr/share/doc/wardline/copyright`, COPYRIGHT);
+    // dpkg owns this unit, so that it exists whichever release is active.
+    await cp(`${project}/ops/package/${UPGRADE_UNIT}`, `${root}/${UNITS}/${UPGRADE_UNIT}`);
+    await symlink(`../${UPGRADE_UNIT}`, `${root}/${UNITS}/multi-user.target.wants/${UPGRADE_UNIT}`);
     const sizeKiB = Number.parseInt(await run('du', '-sk', root));
     await cp(`${project}/ops/package/debian`, `${root}/DEBIAN`, { recursive: true });
     for (const script of ['postinst', 'prerm', 'postrm']) await chmod(`${root}/DEBIAN/${script}`, 0o755);
@@ -101,6 +114,7 @@ export async function buildPackage(options: PackageOptions): Promise<Release & {
     await mkdir(outputFolder, { recursive: true });
     const path = join(outputFolder, `wardline_${release.version}_amd64.deb`);
     await run('dpkg-deb', '--root-owner-group', '-Zzstd', '-z3', '--build', root, path);
+    if (options.signingKey !== undefined) await signPackage(path, release.version, options.signingKey);
     return { ...release, path };
   } finally {
     await rm(scratch, { recursive: true, force: true });

@@ -7,4 +7,9 @@ export const packageErrors = defineErrors({
     action: "Give the maker's release archive and its published SHA-256 checksum, or omit both options.",
     retryable: false,
   },
+  PACKAGE_BAD_KEY: {
+    message: '--sign: {path} is not an unencrypted Ed25519 private key in PEM',
+    action: 'Create one with "openssl genpkey -algorithm ed25519 -out FILE".',
+    retryable: false,
+  },
 });

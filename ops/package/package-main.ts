@@ -1,9 +1,10 @@
 /**
  * Entry point of `npm run package` (docs/developer/packaging.md).
  *
- *     npm run package -- [--node ARCHIVE --node-sha256 HEX] [--rqlited ARCHIVE --rqlited-sha256 HEX]
+ *     npm run package -- [--node ARCHIVE --node-sha256 HEX] [--rqlited ARCHIVE --rqlited-sha256 HEX] [--sign KEY]
  */
-import { stat } from 'node:fs/promises';
+import { createPrivateKey, type KeyObject } from 'node:crypto';
+import { readFile, stat } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { RealClock } from '../../cluster/base/clock.js';
@@ -27,10 +28,20 @@ function findArchive(
   return { path: resolve(process.env['INIT_CWD'] ?? '.', path), sha256 };
 }
 
+async function readSigningKey(path: string): Promise<KeyObject> {
+  const key = await readFile(resolve(process.env['INIT_CWD'] ?? '.', path))
+    .then((pem) => createPrivateKey(pem))
+    .catch((error: unknown) => {
+      throw packageErrors.PACKAGE_BAD_KEY({ path }, error);
+    });
+  if (key.asymmetricKeyType !== 'ed25519') throw packageErrors.PACKAGE_BAD_KEY({ path });
+  return key;
+}
+
 try {
   const text = { type: 'string' } as const;
   const { values } = parseArgs({
-    options: { node: text, 'node-sha256': text, rqlited: text, 'rqlited-sha256': text },
+    options: { node: text, 'node-sha256': text, rqlited: text, 'rqlited-sha256': text, sign: text },
   });
   const project = resolve(import.meta.dirname, '../../..');
   const { path, labOnlyReasons } = await buildPackage({
@@ -38,10 +49,13 @@ try {
     outputFolder: `${project}/artefacts/package`,
     node: findArchive('--node', values.node, values['node-sha256']),
     rqlited: findArchive('--rqlited', values.rqlited, values['rqlited-sha256']),
+    signingKey: values.sign === undefined ? undefined : await readSigningKey(values.sign),
     clock: new RealClock(),
   });
   const { size } = await stat(path);
   process.stdout.write(`${path} (${(size / 2 ** 20).toFixed(1)} MiB)\n`);
+  if (values.sign === undefined)
+    process.stdout.write('not signed: the panel will not accept it as an upgrade\n');
   for (const reason of labOnlyReasons) process.stdout.write(`lab only: ${reason}\n`);
 } catch (error) {
   process.stderr.write(`${describeErrorChain(error)}${isOperatingError(error) ? `\n${error.action}` : ''}\n`);

@@ -13,3 +13,11 @@ export interface Release {
 
 /** The link to the active release. */
 export const ACTIVE_RELEASE = DEFAULTS.paths.wardline;
+
+/** The public keys that may sign the next release: a file in a release's folder, or in the config folder. */
+export const RELEASE_KEYS_FILE = 'release-keys.pem';
+
+/** Orders versions by their numbers, and so by the time of the build. Positive if `one` is newer. */
+export function compareVersions(one: string, other: string): number {
+  return one.localeCompare(other, 'en', { numeric: true });
+}

@@ -135,7 +135,7 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
     assert.equal(await readdir(`${node.host.folder}/work`), []);
   });
 
-  it('refuses a correctly encrypted backup whose database is damaged or has a newer schema', async () => {
+  it('refuses a correctly encrypted backup whose database is damaged', async () => {
     const repack = async (change: string): Promise<{ uploadId: string }> => {
       await shell(`tar -xzf archive; ${change}; tar -czf changed manifest.json store.sqlite`);
       const content = Readable.from([await readFile(`${folder}/changed`)]);
@@ -143,11 +143,20 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
     };
     const damaged = await repack('dd if=/dev/zero of=store.sqlite bs=4096 seek=150 count=1 conv=notrunc');
     await assertRejects(runPlan(backupCheckPlan(node), damaged), /the file is damaged/);
+  });
+
+  it('backs up a store that a rolled-back release has migrated, and restores it without those tables', async (t) => {
     await write(node, 'INSERT INTO schema_version VALUES (9999, 0)');
-    const failure = runPlan(backupPlan(node)).finally(() =>
-      write(node, 'DELETE FROM schema_version WHERE version = 9999'),
-    );
-    await assertRejects(failure, /newer than the installed one/);
+    await write(node, 'CREATE TABLE later AS SELECT 1 AS id');
+    await write(node, 'ALTER TABLE drill_schedules ADD COLUMN later TEXT');
+    const before = (await node.folder.list()).map((one) => one.backupId);
+    await runPlan(backupPlan(node));
+    const [made] = (await node.folder.list()).filter((one) => !before.includes(one.backupId));
+    await write(node, 'DELETE FROM schema_version WHERE version = 9999');
+    await write(node, 'DROP TABLE later');
+    await write(node, 'ALTER TABLE drill_schedules DROP COLUMN later');
+    t.defer(() => node.folder.remove(made?.backupId ?? ''));
+    await runPlan(restorePlan(node), { backupId: made?.backupId ?? '' });
   });
 
   it("refuses a newer release's backup, another site's backup or kit, a wrong passphrase and a full disk", async (t) => {

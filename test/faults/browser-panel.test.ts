@@ -39,6 +39,7 @@ const ROUTES = [
   'trunks',
   'prompts',
   'backups',
+  'upgrade',
   'approvals',
   'accounts',
   'settings',

@@ -281,7 +281,14 @@ spec('phones and trunks in the panel', { deadlineMs: 60_000 }, (it, before) => {
   it('reach every node without a restart or a break in the first call', async () => {
     const samples = [];
     for (let trial = 0; trial < 3; trial += 1)
-      samples.push(Math.round(await measureConfigApply(lab.phones, panel)));
+      samples.push(
+        Math.round(
+          await measureConfigApply(lab.phones, {
+            add: async (phone) => (await panel.request<Applied & Credentials>('POST', 'phones', phone)).body,
+            remove: (id) => panel.request('DELETE', `phones/${id}`),
+          }),
+        ),
+      );
     process.stdout.write(`configApplyMs: ${samples.join(' ')}\n`);
     await lab.waitForTwoWayAudio(...lasting);
     assert.equal(await findProcesses(), processes);

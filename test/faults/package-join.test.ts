@@ -3,7 +3,7 @@ import type { UaFarm } from '../../ops/softphone/ua-farm.js';
 import { ContainerSite, type BuiltPackage } from '../support/containers/container-site.js';
 import type { ConsoleCommand, Container } from '../support/containers/container.js';
 import { DR_NODE, Operator, PARTNER, SLOW, waitForOutput } from '../support/containers/operator.js';
-import { addAgent, callReception, startCarrier } from '../support/containers/telephones.js';
+import { addAgents, callReception, startCarrier } from '../support/containers/telephones.js';
 import { assert, assertRejects, spec } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
 
@@ -53,7 +53,7 @@ spec('a site that grows from the package', (it, before) => {
       site.addMachine('d', '10.78.0.1', built),
     ]);
     operator = await Operator.initialise(site, a);
-    await addAgent(farm, operator);
+    await addAgents(farm, operator, 1);
   });
 
   it('admits a partner, after refusing a duplicate address and a wrong join key', LONG, async () => {
@@ -80,7 +80,7 @@ spec('a site that grows from the package', (it, before) => {
   });
 
   it('takes a call, with the agent who logged in before the site grew', LONG, async () => {
-    await farm.register('phone');
+    await farm.register('8001');
     await callReception(farm);
   });
 

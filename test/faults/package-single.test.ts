@@ -1,32 +1,18 @@
 /** The Debian package and the setup wizard, on one clean Debian container with systemd. */
-import { chmod, mkdir, writeFile } from 'node:fs/promises';
-import { chromium, type Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import { certifyKey } from '../../firmware-config/secrets/cluster-ca.js';
 import type { FullState } from '../../ops/membership/state-files.js';
 import type { UaFarm } from '../../ops/softphone/ua-farm.js';
 import { CARRIER_ADDRESS, clock, ContainerSite } from '../support/containers/container-site.js';
 import type { Container } from '../support/containers/container.js';
 import { ANSWERS, Operator, SLOW, waitForOutput } from '../support/containers/operator.js';
-import { addAgent, callReception, startCarrier } from '../support/containers/telephones.js';
-import { projectRoot } from '../support/project-files.js';
-import { assert, spec, type TestContext } from '../support/spec.js';
+import { addAgents, callReception, startCarrier } from '../support/containers/telephones.js';
+import { openPage, SHOTS } from '../support/containers/site-browser.js';
+import { assert, assertRejects, spec } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
 
 const LONG = { deadlineMs: 280_000 };
-const SHOTS = `${projectRoot}/artefacts/panel-shots`;
 const DAY_MS = 86_400_000;
-
-async function openPage(t: TestContext, site: ContainerSite): Promise<Page> {
-  const wrapper = `${site.folder}/browser.sh`;
-  await writeFile(wrapper, `#!/bin/sh\nexec ip netns exec ${site.router} /usr/bin/chromium "$@"\n`);
-  await chmod(wrapper, 0o755);
-  await mkdir(SHOTS, { recursive: true });
-  const browser = await chromium.launch({ executablePath: wrapper });
-  t.defer(() => browser.close());
-  const page = await browser.newPage({ ignoreHTTPSErrors: true, reducedMotion: 'reduce' });
-  page.setDefaultTimeout(SLOW.deadlineMs);
-  return page;
-}
 
 async function fillWizard(page: Page, serviceAddress: string): Promise<void> {
   const { administrator, keys } = ANSWERS;
@@ -96,7 +82,7 @@ spec('a single site from the package', (it, before) => {
   });
 
   it('takes and records a call', LONG, async () => {
-    await addAgent(farm, operator);
+    await addAgents(farm, operator, 1);
     await callReception(farm);
     const findSegments = () =>
       a.run('find /var/lib/wardline/recordings -type f -size +8k -newer /etc/wardline/site.json');
@@ -120,11 +106,23 @@ spec('a single site from the package', (it, before) => {
     assert.equal([await pidOf('recorder'), await pidOf('vault')], [recorder, vault]);
   });
 
-  it('installs another release next to the active one, and restarts nothing', LONG, async () => {
+  it('installs a release with apt, which restarts nothing, and activates it in the panel', LONG, async () => {
     const observe = async () => [await a.run('readlink /opt/wardline'), await pidOf('calls')];
     const before = await observe();
-    const { path, version } = await site.buildPackage();
-    await a.run(`apt-get install -y ${path} && /opt/wardline-releases/${version}/bin/wardline --help`);
+    const later = await site.buildPackage({ minor: 2 });
+    const { path, version } = later;
+    await a.run(`apt-get install -y ${path}`);
+    await operator.upload(later);
+    const drill = await operator.call('POST /api/drills/:kind', {}, 'healthCheck');
+    const { state, steps } = await operator.waitForOperation(drill.operationId);
+    assert.is(state, 'passed', JSON.stringify(steps));
+    await assertRejects(operator.call('POST /api/upgrade', { version }), /UPGRADE_INTERRUPTS_CALLS/);
     assert.equal(await observe(), before);
+
+    const { operationId } = await operator.call('POST /api/upgrade', { version, acceptsInterruption: true });
+    const upgrade = await operator.waitForOperation(operationId);
+    assert.is(upgrade.state, 'passed', JSON.stringify(upgrade.steps));
+    assert.is(await a.run('readlink /opt/wardline'), `/opt/wardline-releases/${version}\n`);
+    await callReception(farm);
   });
 });

@@ -13,6 +13,7 @@ import { DEVICES_API } from '../features/phones/api.js';
 import { DRILLS_API } from '../features/drills/api.js';
 import { KEYS_API } from '../features/keys/api.js';
 import { MACHINES_API } from '../features/machines/api.js';
+import { UPGRADE_API } from '../features/upgrade/api.js';
 import { OPERATIONS_API } from '../features/operations/api.js';
 import { RETENTION_API } from '../features/retention/api.js';
 import { MEMBERSHIP_API } from '../features/membership/api.js';
@@ -38,6 +39,7 @@ export const CONTRACT = {
   ...DRILLS_API,
   ...KEYS_API,
   ...MACHINES_API,
+  ...UPGRADE_API,
   ...OPERATIONS_API,
   ...RETENTION_API,
   ...RECORDINGS_API,

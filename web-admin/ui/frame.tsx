@@ -6,6 +6,7 @@ import {
   BellOutlined,
   BranchesOutlined,
   CloudSyncOutlined,
+  CloudUploadOutlined,
   ClusterOutlined,
   CustomerServiceOutlined,
   DashboardOutlined,
@@ -129,6 +130,13 @@ const PAGES: readonly Page[] = [
     icon: <SaveOutlined />,
     component: lazyPage(() => import('../features/backups/ui/backups-page.tsx')),
     roles: OPERATION_READERS,
+  },
+  {
+    route: 'upgrade',
+    title: 'nav.upgrade',
+    icon: <CloudUploadOutlined />,
+    component: lazyPage(() => import('../features/upgrade/ui/upgrade-page.tsx')),
+    roles: OPERATOR_ROLES,
   },
   {
     route: 'alerts',

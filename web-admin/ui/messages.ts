@@ -30,6 +30,8 @@ import { en as membershipEn } from '../features/membership/messages.en.js';
 import { zh as membershipZh } from '../features/membership/messages.zh.js';
 import { en as machinesEn } from '../features/machines/messages.en.js';
 import { zh as machinesZh } from '../features/machines/messages.zh.js';
+import { en as upgradeEn } from '../features/upgrade/messages.en.js';
+import { zh as upgradeZh } from '../features/upgrade/messages.zh.js';
 import { en as nodesEn } from '../features/nodes/messages.en.js';
 import { zh as nodesZh } from '../features/nodes/messages.zh.js';
 import { en as operationsEn } from '../features/operations/messages.en.js';
@@ -75,6 +77,7 @@ export const zh = {
   ...keysZh,
   ...loginZh,
   ...membershipZh,
+  ...upgradeZh,
   ...machinesZh,
   ...nodesZh,
   ...operationsZh,
@@ -108,6 +111,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...keysEn,
   ...loginEn,
   ...membershipEn,
+  ...upgradeEn,
   ...machinesEn,
   ...nodesEn,
   ...operationsEn,

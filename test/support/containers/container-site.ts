@@ -2,6 +2,7 @@
  * Clean Debian machines on the lab's two subnets, and the package to install on them. The router's namespace also holds
  * the carrier, the phones and the browser.
  */
+import { generateKeyPairSync } from 'node:crypto';
 import { mkdir, mkdtemp, rm, stat, writeFile } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { RealClock } from '../../../cluster/base/clock.js';
@@ -12,6 +13,7 @@ import { logArchive } from '../daemon-logs.js';
 import { projectRoot } from '../project-files.js';
 import { Container } from './container.js';
 import { ensureDebianImage } from './debian-image.js';
+import { writeLaterRelease, type LaterRelease } from './later-release.js';
 
 export const CARRIER_ADDRESS = '10.77.0.20';
 
@@ -33,6 +35,8 @@ export interface BuiltPackage {
   readonly version: string;
   /** As the machines see it. */
   readonly path: string;
+  /** As the test sees it. */
+  readonly file: string;
   readonly bytes: number;
 }
 
@@ -40,6 +44,7 @@ export class ContainerSite {
   readonly router = `wardline-router-${String(process.pid)}`;
   readonly folder: string;
   readonly #machines: Container[] = [];
+  readonly #signingKey = generateKeyPairSync('ed25519').privateKey;
 
   private constructor(folder: string) {
     this.folder = folder;
@@ -51,18 +56,21 @@ export class ContainerSite {
     const site = new ContainerSite(await mkdtemp('/var/tmp/wardline-containers-'));
     await mkdir(`${site.folder}/shared`);
     await run(['ip', 'netns', 'add', site.router], { clock });
-    await site.runInRouter('sh', '-c', NETWORK);
+    await site.runInRouter(['sh', '-c', NETWORK]);
     return site;
   }
 
-  /** Builds a package from the current `artefacts`. Each call gives another version. */
-  async buildPackage(): Promise<BuiltPackage> {
+  /** Builds a signed package from the current `artefacts`. */
+  async buildPackage(later?: LaterRelease): Promise<BuiltPackage> {
+    const project = later === undefined ? projectRoot : `${this.folder}/release-${String(later.minor)}`;
+    if (later !== undefined) await writeLaterRelease(project, later);
     const { version, path } = await buildPackage({
-      project: projectRoot,
+      project,
       outputFolder: `${this.folder}/shared`,
+      signingKey: this.#signingKey,
       clock,
     });
-    return { version, path: `/mnt/${basename(path)}`, bytes: (await stat(path)).size };
+    return { version, path: `/mnt/${basename(path)}`, file: path, bytes: (await stat(path)).size };
   }
 
   /** Boots a new machine and installs a package on it, which is the first of the two commands that a node needs. */
@@ -85,8 +93,8 @@ export class ContainerSite {
     return machine;
   }
 
-  runInRouter(...command: readonly string[]): Promise<string> {
-    return run(inNamespace(this.router, command), { clock, deadlineMs: 30_000 });
+  runInRouter(command: readonly string[], input = ''): Promise<string> {
+    return run(inNamespace(this.router, command), { clock, input, deadlineMs: 30_000 });
   }
 
   /** Removes everything. The journals go to WARDLINE_LOG_ARCHIVE, if that is set. */

@@ -1,9 +1,10 @@
 /** What an operator does to a site of containers: at the consoles, and in the panel through its API. */
+import { readFile } from 'node:fs/promises';
 import type { Operation } from '../../../ops/runner/plan.js';
 import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/auth/totp.js';
 import type { ApiResponse, Body, ContractKey } from '../../../web-admin/http/contract.js';
 import { notYet, waitFor } from '../wait.js';
-import { CARRIER_ADDRESS, clock, type ContainerSite } from './container-site.js';
+import { CARRIER_ADDRESS, clock, type BuiltPackage, type ContainerSite } from './container-site.js';
 import type { ConsoleCommand, Container } from './container.js';
 
 export const ANSWERS = {
@@ -11,7 +12,12 @@ export const ANSWERS = {
   timeServer: '10.77.0.254',
   areaCode: '10',
   departments: [
-    { id: 'emergency', names: { zh: '急诊', en: 'Emergency' }, numbers: ['120'], isEmergency: true },
+    {
+      id: 'emergency',
+      names: { zh: '急诊', en: 'Emergency' },
+      numbers: ['120', '+861065120120'],
+      isEmergency: true,
+    },
     { id: 'reception', names: { zh: '总机', en: 'Reception' }, numbers: ['+861065129000'], isRecorded: true },
   ],
   trunk: { host: CARRIER_ADDRESS, callerId: '+861065129000' },
@@ -36,6 +42,9 @@ export const DR_NODE: InvitationBody = {
   gateway: '10.78.0.254',
 };
 
+export const PANEL_URL = 'https://10.77.0.1:8443';
+const CHUNK_BYTES = 720 * 1024;
+
 export const SLOW = { deadlineMs: 120_000, intervalMs: 1000 };
 
 export function waitForOutput(command: ConsoleCommand, pattern: RegExp): Promise<string> {
@@ -46,9 +55,11 @@ export function waitForOutput(command: ConsoleCommand, pattern: RegExp): Promise
 export class Operator {
   readonly joinKey: string;
   readonly #site: ContainerSite;
+  readonly #cookies: string;
 
-  private constructor(site: ContainerSite, joinKey: string) {
+  private constructor(site: ContainerSite, joinKey: string, name = ANSWERS.administrator.name) {
     this.#site = site;
+    this.#cookies = `${site.folder}/cookies-${name}`;
     this.joinKey = joinKey;
   }
 
@@ -60,13 +71,31 @@ export class Operator {
   /** Logs in for the first time. @param printed The output of `wardline init`. */
   static async logIn(site: ContainerSite, printed: string): Promise<Operator> {
     const operator = new Operator(site, /Join key: (\S+)/.exec(printed)?.[1] ?? '');
-    const { name, password } = ANSWERS.administrator;
-    await operator.call('POST /api/session', { name, password });
-    const { key } = await operator.call('POST /api/session/totp/enrol', {});
-    await operator.call('POST /api/session/totp', {
+    await operator.#logIn(ANSWERS.administrator);
+    return operator;
+  }
+
+  /** Creates the account of a second operator, and logs in with it. */
+  async addColleague(): Promise<Operator> {
+    const [name, old, password] = ['chen.jie', 'an assigned password 7', 'a chosen password 8'];
+    const account = { name, displayName: '陈杰', roles: ['operations'], departments: [], password: old };
+    await this.call('POST /api/accounts', account);
+    const colleague = new Operator(this.#site, '', name);
+    await colleague.#logIn(account);
+    await colleague.call('POST /api/session/password', { old, password });
+    return colleague;
+  }
+
+  async #logIn({ name, password }: Readonly<Record<'name' | 'password', string>>): Promise<void> {
+    await this.call('POST /api/session', { name, password });
+    const { key } = await this.call('POST /api/session/totp/enrol', {});
+    await this.call('POST /api/session/totp', {
       code: totpCode(decodeBase32(key), totpStepOf(clock.wallMs())),
     });
-    return operator;
+  }
+
+  async readSessionToken(): Promise<string> {
+    return /__Host-wardline\t(\S+)/.exec(await readFile(this.#cookies, 'utf8'))?.[1] ?? '';
   }
 
   /**
@@ -76,26 +105,12 @@ export class Operator {
    */
   async call<K extends ContractKey>(key: K, body?: object, parameter = ''): Promise<ApiResponse<K>> {
     const [method = '', path = ''] = key.split(' ');
-    const cookies = `${this.#site.folder}/cookies`;
-    const data =
-      body === undefined ? [] : ['-H', 'Content-Type: application/json', '-d', JSON.stringify(body)];
+    const session = ['-b', this.#cookies, '-c', this.#cookies, '-H', 'X-Wardline: 1'];
+    const data = body === undefined ? [] : ['-H', 'Content-Type: application/json', '--data-binary', '@-'];
+    const url = `${PANEL_URL}${path.replace(/:\w+/, parameter)}`;
     const text = await this.#site.runInRouter(
-      ...[
-        'curl',
-        '-skS',
-        '-m',
-        '20',
-        '-X',
-        method,
-        '-b',
-        cookies,
-        '-c',
-        cookies,
-        '-H',
-        'X-Wardline: 1',
-        ...data,
-      ],
-      `https://10.77.0.1:8443${path.replace(/:\w+/, parameter)}`,
+      ['curl', '-skS', '-m', '20', '-X', method, ...session, ...data, url],
+      JSON.stringify(body ?? ''),
     );
     if (text.startsWith('{"error":')) throw new Error(text);
     return JSON.parse(text) as ApiResponse<K>;
@@ -116,26 +131,47 @@ export class Operator {
       { words },
       invitationId,
     );
-    const probe = async () => {
-      const found = (await this.call(
-        'GET /api/operations/:operationId',
-        undefined,
-        operationId,
-      )) as Operation;
-      return found.endedWallMs === undefined ? notYet(JSON.stringify(found.steps)) : found;
-    };
-    const {
-      state,
-      steps,
-      startedWallMs,
-      endedWallMs = 0,
-    } = await waitFor('the admission has ended', probe, {
-      deadlineMs: 300_000,
-      intervalMs: 2000,
-    });
+    return this.waitForAdmission(operationId, joining);
+  }
+
+  /** Returns the result of `admit`. */
+  async waitForAdmission(operationId: string, joining: ConsoleCommand): Promise<number> {
+    const { state, steps, startedWallMs, endedWallMs = 0 } = await this.waitForOperation(operationId);
     if (state !== 'passed' || (await joining.exitCode) !== 0)
       throw new Error(`the admission failed: ${JSON.stringify(steps)}\n${joining.output()}`);
     return endedWallMs - startedWallMs;
+  }
+
+  waitForOperation(operationId: string): Promise<Operation> {
+    const probe = async () => {
+      const found = await this.call('GET /api/operations/:operationId', undefined, operationId);
+      const unusual = found.steps.filter(({ state }) => state !== 'done' && state !== 'pending');
+      return found.endedWallMs === undefined ? notYet(JSON.stringify(unusual)) : found;
+    };
+    return waitFor('the operation has ended', probe, { deadlineMs: 420_000, intervalMs: 2000 });
+  }
+
+  /** Uploads a package, or another file, for an upgrade. */
+  async upload({ file }: Pick<BuiltPackage, 'file'>): Promise<void> {
+    const content = await readFile(file);
+    for (let offset = 0; offset < content.length; offset += CHUNK_BYTES) {
+      const base64 = content.toString('base64', offset, offset + CHUNK_BYTES);
+      await this.call('PUT /api/upgrade/package', { offset, base64 });
+    }
+    await this.call('POST /api/upgrade/package/finish');
+  }
+
+  /** Starts an upgrade without a drill, which the colleague approves, once the site is healthy. Returns its ID. */
+  async startUpgrade({ version }: BuiltPackage, colleague: Operator): Promise<string> {
+    const isHealthy = async () => {
+      const { refusals } = await this.call('GET /api/upgrade');
+      return refusals.every(({ code }) => code === 'UPGRADE_NO_DRILL') || notYet(refusals);
+    };
+    await waitFor('the site is healthy', isHealthy, SLOW);
+    const request = { kind: 'upgradeOverride', subject: version, reason: 'a test', hours: 1 };
+    const { approvalId } = await this.call('POST /api/approvals', request);
+    await colleague.call('POST /api/approvals/:approvalId/decision', { decision: 'approve' }, approvalId);
+    return (await this.call('GET /api/upgrade')).operationId ?? '';
   }
 
   /** Creates a token, runs `wardline join` and admits the machine. Returns the result of `admit`. */

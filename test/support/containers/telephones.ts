@@ -16,30 +16,55 @@ export async function startCarrier(site: ContainerSite): Promise<UaFarm> {
   return farm;
 }
 
-/** Adds a phone and an agent in the panel, registers the phone and logs the agent in. */
-export async function addAgent(farm: UaFarm, operator: Operator): Promise<void> {
+/**
+ * Adds phones and agents in the panel, registers the phones and logs the agents in.
+ * @returns The names of the phones in the farm.
+ */
+export async function addAgents(farm: UaFarm, operator: Operator, count: number): Promise<readonly string[]> {
   // The first phone must take emergencies, and such a phone would be reserved for them.
   const reserved = { extension: '8000', departments: DEPARTMENTS, takesEmergencies: true };
   await operator.call('POST /api/phones', reserved);
-  const phone = { extension: '8001', media: 'rtp', departments: DEPARTMENTS };
-  const { user, password } = await operator.call('POST /api/phones', phone);
-  const agent = { name: 'Wang Fang', pin: '4831', departments: DEPARTMENTS, skills: [], language: 'zh' };
-  await operator.call('POST /api/staff/agents/:agentId', agent, '1001');
-  const policy = { kind: 'answer', afterMs: 0 } as const;
-  await farm.open({ agent: 'phone', user, password: password ?? '', address: '10.77.0.254', server, policy });
-  await waitFor('the phone is registered', async () => (await farm.register('phone')) === 200, SLOW);
-  const login = await farm.call('phone', '*11*1001*4831#');
-  await waitFor('the login has ended', async () => (await farm.report(login)).endedBy, SLOW);
+  const phones = Array.from({ length: count }, (_, index) => String(8001 + index));
+  const agentIdOf = (extension: string): string => `1${extension.slice(1)}`;
+  for (const extension of phones) {
+    const phone = { extension, media: 'rtp', departments: DEPARTMENTS };
+    const { user, password } = await operator.call('POST /api/phones', phone);
+    const agent = {
+      name: `Agent ${extension}`,
+      pin: '4831',
+      departments: DEPARTMENTS,
+      skills: [],
+      language: 'zh',
+    };
+    await operator.call('POST /api/staff/agents/:agentId', agent, agentIdOf(extension));
+    const policy = { kind: 'answer', afterMs: 0 } as const;
+    await farm.open({
+      agent: extension,
+      user,
+      password: password ?? '',
+      address: '10.77.0.254',
+      server,
+      policy,
+    });
+  }
+  const logins: string[] = [];
+  for (const phone of phones) {
+    await waitFor('the phone is registered', async () => (await farm.register(phone, 3600)) === 200, SLOW);
+    logins.push(await farm.call(phone, `*11*${agentIdOf(phone)}*4831#`));
+  }
+  for (const login of logins)
+    await waitFor('the login has ended', async () => (await farm.report(login)).endedBy, SLOW);
+  return phones;
 }
 
 /** Calls the reception from outside, and hangs up once the agent has heard the caller. */
 export async function callReception(farm: UaFarm): Promise<void> {
-  const before = (await farm.calls('phone')).length;
+  const before = (await farm.calls('8001')).length;
   const call = await farm.call('carrier', '+861065129000', '+8613800000001');
   await waitFor(
     'the agent hears the caller',
     async () => {
-      const [answered] = (await farm.calls('phone')).slice(before);
+      const [answered] = (await farm.calls('8001')).slice(before);
       return (answered?.audio.received ?? 0) > PACKETS_MIN || notYet([answered, await farm.report(call)]);
     },
     { ...SLOW, deadlineMs: 45_000 },

@@ -2,8 +2,12 @@
 import type { UaFarm } from '../../../ops/softphone/ua-farm.js';
 import type { Applied, Credentials } from '../../../web-admin/features/phones/api.js';
 import { clock, DR_ADDRESSES, SERVICE_ADDRESSES } from '../box/test-box.js';
-import type { PanelClient } from '../panel/panel-client.js';
 import { notYet, waitFor } from '../wait.js';
+
+export interface PhonesApi {
+  readonly add: (phone: object) => Promise<Applied & Credentials>;
+  readonly remove: (id: string) => Promise<unknown>;
+}
 
 const SERVERS = Object.values({ ...SERVICE_ADDRESSES, ...DR_ADDRESSES });
 
@@ -11,19 +15,19 @@ const SERVERS = Object.values({ ...SERVICE_ADDRESSES, ...DR_ADDRESSES });
  * Adds a phone through the panel, and deletes it afterwards.
  * @returns The milliseconds from sending the request until the phone has registered at both nodes and the DR site.
  */
-export async function measureConfigApply(phones: UaFarm, panel: PanelClient): Promise<number> {
+export async function measureConfigApply(
+  phones: UaFarm,
+  panel: PhonesApi,
+  phoneAddress = '10.77.0.115',
+): Promise<number> {
   const startedMs = clock.monotonicMs();
-  const { status, body } = await panel.request<Applied & Credentials>('POST', 'phones', {
-    extension: '8999',
-    media: 'rtp',
-  });
-  const { id, user, password } = body;
-  if (password === null || status !== 200)
-    throw new Error(`the phone was not added: ${JSON.stringify(body)}`);
+  const added = await panel.add({ extension: '8999', media: 'rtp' });
+  const { id, user, password } = added;
+  if (typeof password !== 'string') throw new Error(`the phone was not added: ${JSON.stringify(added)}`);
   await Promise.all(
     SERVERS.map(async (address) => {
       const agent = `new phone at ${address}`;
-      await phones.open({ agent, user, password, address: '10.77.0.115', server: { address, port: 5060 } });
+      await phones.open({ agent, user, password, address: phoneAddress, server: { address, port: 5060 } });
       await waitFor(`the ${agent} registers`, async () => {
         const answer = await phones.register(agent);
         return answer === 200 || notYet(answer);
@@ -32,6 +36,6 @@ export async function measureConfigApply(phones: UaFarm, panel: PanelClient): Pr
     }),
   );
   const elapsedMs = clock.monotonicMs() - startedMs;
-  await panel.request('DELETE', `phones/${id}`);
+  await panel.remove(id);
   return elapsedMs;
 }

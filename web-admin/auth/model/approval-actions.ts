@@ -19,6 +19,8 @@ export interface ApprovalContext {
     has(backupId: string): Promise<boolean>;
     restore(backupId: string, requesterId: string, approverId: string): Promise<unknown>;
   };
+  /** Starts an upgrade despite the refusals that two people may override. */
+  readonly startUpgrade: (version: string, requesterId: string, approverId: string) => Promise<unknown>;
   readonly holds: {
     isActive(holdId: string): Promise<boolean>;
     release(holdId: string, approverId: string): Promise<void>;
@@ -30,7 +32,7 @@ export interface ApprovalAction {
   /** Roles that may approve. The requester never may, regardless of role. */
   readonly approvers: readonly Role[];
   /** The kind of object that `subject` identifies. If absent, `subject` is free text. */
-  readonly about?: 'node' | 'hold' | 'backup';
+  readonly about?: 'node' | 'hold' | 'backup' | 'release';
   /** The description stored in the record. The pages show a translated text instead. */
   readonly summary: (subject: string) => string;
   /** Validates the subject before the request is accepted. */
@@ -98,6 +100,14 @@ export const APPROVAL_ACTIONS = {
     isKnown: (backupId, { backups }) => backups.has(backupId),
     execute: (backupId, { backups }, approverId, requesterId) =>
       backups.restore(backupId, requesterId, approverId),
+  },
+  upgradeOverride: {
+    requesters: OPERATOR_ROLES,
+    approvers: OPERATOR_ROLES,
+    about: 'release',
+    summary: (version) => `upgrade to ${version} although its checks have failed`,
+    execute: (version, { startUpgrade }, approverId, requesterId) =>
+      startUpgrade(version, requesterId, approverId),
   },
   releaseHold: {
     requesters: ['complianceOfficer'],

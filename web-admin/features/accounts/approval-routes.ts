@@ -23,6 +23,7 @@ import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
 import { hasBackup, startRestore } from '../backups/routes.js';
 import { startDrOperation } from '../promotion/routes.js';
 import { Holds } from '../retention/holds.js';
+import { startApprovedUpgrade } from '../upgrade/routes.js';
 
 const HOUR_MS = 3_600_000;
 
@@ -85,6 +86,7 @@ function contextOf(parts: RouteParts): ApprovalContext {
     isDrNode: (id) =>
       live.siteSnapshot().nodes.some(({ nodeId, location }) => nodeId === id && location === 'dr'),
     startDrOperation: (...args) => startDrOperation(parts, ...args),
+    startUpgrade: (...args) => startApprovedUpgrade(parts, ...args),
     commandNode: (id, method) =>
       id === settings.node ? commands.ask('node', method) : peers.command(id, 'node', method, {}),
   };

@@ -84,7 +84,7 @@ export async function checkVaults({ vaults }: DrillSite, location?: string): Pro
   return { vaultsUnsealed: all.length };
 }
 
-async function checkCalls(site: DrillSite, node: string, { signal }: StepContext): Promise<Findings> {
+export async function checkCalls(site: DrillSite, node: string, { signal }: StepContext): Promise<Findings> {
   const { command, clock } = site;
   await retryFor(clock, PATIENCE_MS, signal, () => placeSelfTest(site, node));
   const { nodes, addresses } = site.snapshot();

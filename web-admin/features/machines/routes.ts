@@ -8,13 +8,8 @@ import type { MachineView } from './api.js';
 import { machineErrors } from './errors.js';
 import { addFailback } from './failback.js';
 import { forecastUsage, type Forecast } from './model/forecast.js';
-import {
-  assertRestartIsSafe,
-  findRestartRisks,
-  getFullNode,
-  isServing,
-  restartPlan,
-} from './restart-plan.js';
+import { assertRestartIsSafe, findRestartRisks, getFullNode, isServing } from './node-drain.js';
+import { restartPlan } from './restart-plan.js';
 import { makeSupportBundle } from './support-bundle.js';
 
 const KINDS = { services: 'nodeRestart', reboot: 'nodeReboot' } as const;

@@ -67,6 +67,7 @@ const FIXES: Readonly<Record<string, string>> = {
   'Use an ID from the list of backups.': '请使用备份列表中的 ID。',
   'Use a random UUID in lower case.': '请使用小写的随机 UUID。',
   'Give the position of the chunk in the file.': '请给出该分块在文件中的位置。',
+  'Enter the version of the uploaded package.': '请填写已上传升级包的版本。',
   'Give the chunk in base64.': '请以 base64 编码给出该分块。',
   'Enter the passphrase.': '请输入口令。',
   'Choose the file of the recovery kit.': '请选择恢复包文件。',

@@ -9,6 +9,7 @@ import { FormFrame } from '../../../ui/form-frame.tsx';
 import { useTexts } from '../../../ui/i18n.tsx';
 import { ErrorNotice } from '../../../ui/notice.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
+import { uploadInChunks } from '../../../ui/upload.ts';
 import { OperationPreview } from '../../operations/ui/operation-progress.tsx';
 import { bytesText } from '../../recording-storage/model/bytes-text.ts';
 import type { BackupsView } from '../api.ts';
@@ -19,17 +20,15 @@ interface Started {
   readonly operationId: string;
 }
 
-const CHUNK_BYTES = 512 * 1024;
 const VALID_HOURS = 4;
 
 async function upload(file: File, onProgress: (percent: number) => void): Promise<Started> {
   const params = { uploadId: crypto.randomUUID() };
-  for (let offset = 0; offset === 0 || offset < file.size; offset += CHUNK_BYTES) {
-    onProgress(Math.floor((100 * offset) / (file.size || 1)));
-    const bytes = new Uint8Array(await file.slice(offset, offset + CHUNK_BYTES).arrayBuffer());
-    const base64 = btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
-    await callApi('PUT /api/backup-uploads/:uploadId', { params, body: { offset, base64 } });
-  }
+  await uploadInChunks(
+    file,
+    (body) => callApi('PUT /api/backup-uploads/:uploadId', { params, body }),
+    onProgress,
+  );
   return callApi('POST /api/backup-uploads/:uploadId/finish', { params });
 }
 

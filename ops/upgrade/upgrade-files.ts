@@ -1,0 +1,45 @@
+/** The files of an upgrade on one machine. Both releases read them, so their formats must stay compatible. */
+import { readlink } from 'node:fs/promises';
+import { basename } from 'node:path';
+import { findFileText } from '../../cluster/audit/durable-file.js';
+import type { UpgradeAttempt, UpgradeRequest } from '../../cluster/contracts/upgrade.js';
+import { hostFiles } from '../../firmware-config/paths/host-files.js';
+import type { NodeConfig } from '../../firmware-config/schema/node.js';
+import { StateFile } from '../membership/state-files.js';
+import { compareVersions, RELEASE_KEYS_FILE } from '../package/release.js';
+import { findSignedVersion, parseReleaseKeys } from '../package/signature.js';
+import { upgradeErrors } from './errors.js';
+
+/** Written only by the host service. */
+export const requestFile = (node: NodeConfig): StateFile<UpgradeRequest> =>
+  new StateFile(node, 'upgrade-request');
+/** Written only by the job. */
+export const attemptFile = (node: NodeConfig): StateFile<UpgradeAttempt> => new StateFile(node, 'upgrade');
+
+/** Only a verified package is moved here. */
+export const packagePath = (node: NodeConfig): string => `${hostFiles(node).folder}/package.deb`;
+
+export async function readActiveVersion(node: NodeConfig): Promise<string> {
+  return basename(await readlink(node.paths.wardline));
+}
+
+/**
+ * Verifies a package against this machine's release keys, which only root can change.
+ * @returns Its version, which is that of the active release or newer.
+ * @throws UPGRADE_NO_KEY, UPGRADE_BAD_SIGNATURE, UPGRADE_NOT_NEWER, UPGRADE_LAB_ONLY
+ */
+export async function verifyPackage(node: NodeConfig, path: string): Promise<string> {
+  const keys = parseReleaseKeys(
+    (await findFileText(`${node.paths.config}/${RELEASE_KEYS_FILE}`)) ??
+      (await findFileText(`${node.paths.wardline}/${RELEASE_KEYS_FILE}`)) ??
+      '',
+  );
+  if (keys.length === 0) throw upgradeErrors.UPGRADE_NO_KEY();
+  const version = await findSignedVersion(path, keys);
+  if (version === undefined) throw upgradeErrors.UPGRADE_BAD_SIGNATURE();
+  const active = await readActiveVersion(node);
+  // An older release is signed too, and may have known vulnerabilities.
+  if (compareVersions(version, active) < 0) throw upgradeErrors.UPGRADE_NOT_NEWER({ version, active });
+  if (version.endsWith('.lab') && !active.endsWith('.lab')) throw upgradeErrors.UPGRADE_LAB_ONLY({ version });
+  return version;
+}

@@ -1,0 +1,176 @@
+/**
+ * The host service's part of an upgrade: it receives and verifies packages, passes requests on to the other hosts, and
+ * starts the job. It trusts neither the panel nor another host with the choice of the code.
+ */
+import { createReadStream } from 'node:fs';
+import { appendFile, rename, rm, stat } from 'node:fs/promises';
+import { buffer } from 'node:stream/consumers';
+import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
+import { method, type Client, type Handlers } from '../../cluster/contracts/contract.js';
+import { integer } from '../../cluster/contracts/params.js';
+import {
+  UPGRADE_CONTRACT,
+  type UpgradeContract,
+  type UpgradeRequest,
+  type UpgradeStatus,
+} from '../../cluster/contracts/upgrade.js';
+import type { NodeConfig } from '../../firmware-config/schema/node.js';
+import { findSignature } from '../package/signature.js';
+import { decideAction } from './decide-action.js';
+import { upgradeErrors } from './errors.js';
+import { attemptFile, packagePath, readActiveVersion, requestFile, verifyPackage } from './upgrade-files.js';
+
+/** For the host services of the site. The requests are for the host that receives them. */
+export const UPGRADE_PEER_CONTRACT = {
+  upgradeStatus: UPGRADE_CONTRACT.upgradeStatus,
+  advanceUpgrade: UPGRADE_CONTRACT.advanceUpgrade,
+  /** Returns an empty chunk at the end. */
+  readPackage: method({ offset: integer(0) }).returns<{ readonly base64: string }>(),
+};
+export type UpgradePeerContract = typeof UPGRADE_PEER_CONTRACT;
+
+export interface UpgradeServiceOptions {
+  readonly node: NodeConfig;
+  /** @throws SITE_NOT_MANAGED, CONFIG_INVALID */
+  readonly clientOf: (hostId: string) => Promise<Client<UpgradePeerContract>>;
+  /** Starts wardline-upgrade.service unless it is running. */
+  readonly startJob: () => Promise<void>;
+  readonly listStoppedServices: () => Promise<readonly string[]>;
+  /** Fetches the passwords that a new release may need, on a host that cannot issue its own. */
+  readonly refreshIssuedFiles: () => Promise<void>;
+}
+
+const PACKAGE_BYTES_MAX = 400 * 2 ** 20;
+const CHUNK_BYTES = 512 * 1024;
+
+export class UpgradeService {
+  readonly #options: UpgradeServiceOptions;
+  readonly #partPath: string;
+  #queue: Promise<unknown> = Promise.resolve();
+  #download: { error?: Error } | undefined;
+
+  constructor(options: UpgradeServiceOptions) {
+    this.#options = options;
+    this.#partPath = `${packagePath(options.node)}.part`;
+  }
+
+  /** The methods for the panel. */
+  get handlers(): Handlers<UpgradeContract> {
+    const { node, clientOf } = this.#options;
+    return {
+      uploadPackage: ({ offset, base64 }) => this.#append(offset, base64).then(() => null),
+      finishPackage: async () => ({ version: await this.#accept() }),
+      upgradeStatus: async ({ hostId }) =>
+        hostId === node.nodeId ? this.#status() : (await clientOf(hostId))('upgradeStatus', { hostId }),
+      advanceUpgrade: async (request) =>
+        request.hostId === node.nodeId
+          ? this.#advance(request)
+          : (await clientOf(request.hostId))('advanceUpgrade', request),
+    };
+  }
+
+  /** @param isFullNode A witness or vault host must not be able to restart another host. */
+  peerHandlers(isFullNode: boolean): Handlers<UpgradePeerContract> {
+    const { node } = this.#options;
+    return {
+      upgradeStatus: () => this.#status(),
+      advanceUpgrade: (request) => (isFullNode ? this.#advance(request) : this.#status()),
+      readPackage: async ({ offset }) => {
+        const stream = createReadStream(packagePath(node), { start: offset, end: offset + CHUNK_BYTES - 1 });
+        const chunk = await buffer(stream).catch((error: unknown) => {
+          throw upgradeErrors.UPGRADE_UPLOAD_FAILED({ problem: describeErrorChain(error) }, error);
+        });
+        return { base64: chunk.toString('base64') };
+      },
+    };
+  }
+
+  /** No chunk may be written between the verification of a file and its move. */
+  #inTurn<T>(work: () => Promise<T>): Promise<T> {
+    const result = this.#queue.then(work);
+    this.#queue = result.catch(() => undefined);
+    return result;
+  }
+
+  /** Runs `work` on the incomplete file, and deletes that if it fails. */
+  #withPart<T>(work: () => Promise<T>): Promise<T> {
+    return this.#inTurn(() =>
+      work().catch(async (error: unknown) => {
+        await rm(this.#partPath, { force: true });
+        if (isOperatingError(error)) throw error;
+        throw upgradeErrors.UPGRADE_UPLOAD_FAILED({ problem: describeErrorChain(error) }, error);
+      }),
+    );
+  }
+
+  #append(offset: number, base64: string): Promise<void> {
+    return this.#withPart(async () => {
+      if (offset === 0) await rm(this.#partPath, { force: true });
+      const size = (await stat(this.#partPath).catch(() => undefined))?.size ?? 0;
+      if (offset !== size) throw new Error(`"offset" must be ${String(size)}`);
+      if (size > PACKAGE_BYTES_MAX) throw new Error('it is too large');
+      await appendFile(this.#partPath, Buffer.from(base64, 'base64'), { mode: 0o600 });
+    });
+  }
+
+  #accept(): Promise<string> {
+    const { node } = this.#options;
+    return this.#withPart(async () => {
+      const version = await verifyPackage(node, this.#partPath);
+      await rename(this.#partPath, packagePath(node));
+      return version;
+    });
+  }
+
+  async #status(): Promise<UpgradeStatus> {
+    const { node, listStoppedServices } = this.#options;
+    return {
+      attempt: (await attemptFile(node).find()) ?? null,
+      release: await readActiveVersion(node),
+      uploaded: (await findSignature(packagePath(node)))?.version ?? null,
+      stoppedServices: await listStoppedServices(),
+    };
+  }
+
+  async #advance(request: UpgradeRequest): Promise<UpgradeStatus> {
+    const { node, startJob, refreshIssuedFiles } = this.#options;
+    const status = await this.#status();
+    const action = decideAction(request, status.attempt ?? undefined);
+    if (action === 'install' && status.uploaded !== request.version) {
+      this.#ensureDownload(request);
+      return status;
+    }
+    if (action === 'activate') await refreshIssuedFiles();
+    // A rollback that is requested while the machine switches is carried out after the switch.
+    if (action !== undefined || status.attempt?.attemptId === request.attemptId)
+      await this.#inTurn(() => requestFile(node).write(request));
+    if (action !== undefined) await startJob();
+    return status;
+  }
+
+  /** @throws The error of the last download, once. The next call starts it again. */
+  #ensureDownload(request: UpgradeRequest): void {
+    const error = this.#download?.error;
+    if (error !== undefined) {
+      this.#download = undefined;
+      throw error;
+    }
+    if (this.#download !== undefined) return;
+    this.#download = {};
+    this.#fetch(request).then(
+      () => (this.#download = undefined),
+      (failure: unknown) => (this.#download = { error: failure as Error }),
+    );
+  }
+
+  async #fetch({ source, version }: UpgradeRequest): Promise<void> {
+    const client = await this.#options.clientOf(source);
+    for (let offset = 0; ;) {
+      const { base64 } = await client('readPackage', { offset });
+      if (base64 === '') break;
+      await this.#append(offset, base64);
+      offset += Buffer.byteLength(base64, 'base64');
+    }
+    if ((await this.#accept()) !== version) throw upgradeErrors.UPGRADE_NO_PACKAGE({ version });
+  }
+}

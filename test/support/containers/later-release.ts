@@ -1,0 +1,64 @@
+/** Makes the source of a package that differs from this checkout as a later release would. */
+import { mkdir, readdir, readFile, symlink, writeFile } from 'node:fs/promises';
+import { run } from '../../../ops/lab/shell.js';
+import { RealClock } from '../../../cluster/base/clock.js';
+import { MIGRATIONS } from '../../../cluster/store/migrations.js';
+import { projectRoot } from '../project-files.js';
+
+export interface LaterRelease {
+  /** The version is 0.<minor>.0, and each minor version after 1 adds a migration and a node setting. */
+  readonly minor: number;
+  /** The self-test call fails on this node. */
+  readonly brokenNode?: string;
+}
+
+export const LATEST_SCHEMA = MIGRATIONS.at(-1)?.version ?? 0;
+
+type Edit = readonly [pattern: RegExp, replacement: string];
+
+function planEdits({ minor, brokenNode }: LaterRelease): readonly Edit[] {
+  const minors = Array.from({ length: minor - 1 }, (_, index) => index + 2);
+  const migrations = minors.map((one) => ({
+    version: LATEST_SCHEMA + one - 1,
+    statements: [
+      `ALTER TABLE calls ADD COLUMN added_in_${String(one)} INTEGER NOT NULL DEFAULT 0`,
+      `CREATE TABLE added_in_${String(one)} (id INTEGER NOT NULL PRIMARY KEY)`,
+    ],
+  }));
+  const settings = minors.map((one) => `addedIn${String(one)}: $1(1),`).join(' ');
+  const fault = `if (this.#options.node === ${JSON.stringify(brokenNode)}) return "this build is broken";`;
+  return [
+    [/^const SCHEMA_VERSION\b/m, `MIGRATIONS.push(...${JSON.stringify(migrations)});\n$&`],
+    // An older release rejects a node config with these fields, because the seal has changed too.
+    [/sshPort: (port(?:\$\d+)?)\(/, `${settings} $&`],
+    [/`\$\{kind\} \$\{String\(/, `$&${String(1000 * minor)} + `],
+    [/description: "call recorder"/, `description: "call recorder 0.${String(minor)}"`],
+    ...(brokenNode === undefined ? [] : [[/async findFault\(\) \{/, `$& ${fault}`] as const]),
+  ];
+}
+
+/** Fills a new folder with what `buildPackage` reads from a project. */
+export async function writeLaterRelease(folder: string, release: LaterRelease): Promise<void> {
+  await mkdir(`${folder}/artefacts/programs`, { recursive: true });
+  for (const name of ['node_modules', 'ops', 'package-lock.json'])
+    await symlink(`${projectRoot}/${name}`, `${folder}/${name}`);
+  const unchanged = ['panel', 'prompts'].map((name) => `${projectRoot}/artefacts/${name}`);
+  await run(['cp', '-rL', ...unchanged, `${folder}/artefacts`], {
+    clock: new RealClock(),
+    deadlineMs: 60_000,
+  });
+  await writeFile(`${folder}/package.json`, JSON.stringify({ version: `0.${String(release.minor)}.0` }));
+
+  const edits = planEdits(release);
+  const unused = new Set(edits);
+  for (const name of await readdir(`${projectRoot}/artefacts/programs`)) {
+    let code = await readFile(`${projectRoot}/artefacts/programs/${name}`, 'utf8');
+    for (const edit of edits) {
+      if (edit[0].test(code)) unused.delete(edit);
+      code = code.replace(...edit);
+    }
+    await writeFile(`${folder}/artefacts/programs/${name}`, code);
+  }
+  if (unused.size > 0)
+    throw new Error(`no program matches ${[...unused].map(([one]) => String(one)).join(', ')}`);
+}
