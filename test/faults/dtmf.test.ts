@@ -134,6 +134,29 @@ spec('DTMF', { deadlineMs: 90_000 }, (it) => {
     });
   });
 
+  it('by INFO is relayed after many digits in RTP, and on a recorded call', async (t) => {
+    const lab = await SipLab.open(t);
+    await forAll(await connectAll(lab), async (call) => {
+      const { caller, agent } = call;
+      const session = lab.control.calls.sessions.get(lab.callOf(caller)?.callId ?? '');
+      const { destination } = lab.daemons.recorder;
+      session?.taps.add('test', { destination, announce: () => Promise.resolve() });
+      await waitFor('the tap is attached', () => session?.state.tapStreams?.length === 2);
+      for (const party of [caller, agent]) {
+        await lab.untilTalking(caller, agent);
+        for (const key of '234567') {
+          await check(call, party, key, () => party.rtp.press(key));
+          await check(call, party, '*', () => party.info('dtmf', '*'));
+        }
+        await check(call, party, '67890', async () => {
+          for (const key of '67890') await party.info('dtmf', key);
+        });
+        await check(call, party, '#', () => party.rtp.press('#'));
+      }
+      await lab.untilTalking(caller, agent);
+    });
+  });
+
   it('raises an emergency after a transfer to a queue', async (t) => {
     const lab = await SipLab.open(t);
     await forAll(await connectAll(lab), async (call) => {

@@ -43,6 +43,10 @@ export class DtmfRelay {
   #pending = 0;
   /** The bridge in which rtpengine can play digits; empty after a digit in RTP (trap Y). */
   #playsFor = '';
+  /** The legs that have sent digits in RTP. */
+  readonly #rtpSenders = new Set<string>();
+  /** The leg whose telephone events are hidden from rtpengine while its INFO digits are played (trap Y). */
+  #eventlessLegId: string | undefined;
   /** The session in which the waiting caller's digits are detected. */
   #detectsIn: string | undefined;
 
@@ -60,7 +64,10 @@ export class DtmfRelay {
     const { legId, key, transport } = digit;
     const atMs = this.#options.clock.monotonicMs();
     if (transport === 'rtp' && atMs < (this.#echoes.get(`${legId} ${key}`) ?? -Infinity)) return false;
-    if (transport === 'rtp') this.#playsFor = '';
+    if (transport === 'rtp') {
+      this.#playsFor = '';
+      this.#rtpSenders.add(legId);
+    }
     const last = this.#last;
     const isSame = last?.digit.legId === legId && last.digit.key === key && !last.isInBoth;
     if (isSame && last.digit.transport !== transport && atMs - last.atMs < SAME_PRESS_MS) {
@@ -79,15 +86,19 @@ export class DtmfRelay {
     this.#forwarding = Promise.all([waited, this.#forwarding]).then(async () => {
       if (!press.isInBoth) await this.#call.logOnError(() => this.#forward(digit));
       this.#pending -= 1;
+      if (this.#pending === 0) await this.#restoreEvents();
     });
     return true;
   }
 
-  /** Call this after each transition. Starts detection for a caller who is now queued without a peer. */
+  /** Call this after each transition. Starts detection for a caller who is now in a queue or an IVR flow. */
   update(): void {
-    const { name, caller, other, queuePosition, mediaCallId } = this.#call.state();
+    const { name, caller, other, queuePosition, application, mediaCallId } = this.#call.state();
     const isAlone =
-      name === 'waiting' && caller.isAnswered && other === undefined && queuePosition !== undefined;
+      name === 'waiting' &&
+      caller.isAnswered &&
+      other === undefined &&
+      (queuePosition ?? application) !== undefined;
     const before = this.#detectsIn;
     this.#detectsIn = isAlone ? mediaCallId : undefined;
     if (isAlone && before !== mediaCallId) void this.#call.logOnError(() => this.detectCallerDigits());
@@ -155,15 +166,25 @@ export class DtmfRelay {
    * send it (trap Y).
    * @returns Whether a digit can be played now.
    */
-  async #prepareBridge(): Promise<boolean> {
+  async #prepareBridge(legId: string): Promise<boolean> {
+    const eventlessLegId = this.#rtpSenders.has(legId) ? legId : undefined;
+    if (eventlessLegId !== this.#eventlessLegId) this.#playsFor = '';
+    this.#eventlessLegId = eventlessLegId;
     for (let tries = 0; tries < PREPARE_TRIES && this.#playsFor !== this.#describeBridge(); tries += 1) {
       // Set first, so that a digit in RTP or a restore during the renewal causes another one.
       this.#playsFor = this.#describeBridge();
-      if (!(await this.#recovery.renewBridge())) this.#playsFor = '';
+      if (!(await this.#recovery.renewBridge(eventlessLegId))) this.#playsFor = '';
       // Let the new transcoder receive audio, into which the digit is inserted.
       await this.#options.clock.sleep(PAUSE_MS);
     }
     return this.#playsFor === this.#describeBridge();
+  }
+
+  async #restoreEvents(): Promise<void> {
+    if (this.#eventlessLegId === undefined) return;
+    this.#eventlessLegId = undefined;
+    this.#playsFor = '';
+    await this.#restoreConversion();
   }
 
   /** @returns false if the digit was not played. */
@@ -188,7 +209,7 @@ export class DtmfRelay {
     const { signalling, clock } = this.#options;
     if (this.#findListener(legId) === undefined) return;
     const durationMs = Math.min(Math.max(wanted, DURATION_MS.min), DURATION_MS.max);
-    const isPrepared = await this.#prepareBridge();
+    const isPrepared = await this.#prepareBridge(legId);
     const listener = this.#findListener(legId);
     if (listener === undefined) return;
     if (!isPrepared || !(await this.#play(legId, key, durationMs))) {

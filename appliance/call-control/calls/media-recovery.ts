@@ -15,6 +15,7 @@ import {
   needsConversion,
   profileOf,
   withOfferedEvents,
+  withoutEvents,
 } from '../media/sdp.js';
 import type { JoinedLeg, MediaLeg } from '../ports/media-port.js';
 import type { CallContext } from './call-context.js';
@@ -163,13 +164,14 @@ export class MediaRecovery {
 
   /**
    * Negotiates the bridge of two connected parties again inside rtpengine, with DTMF conversion. Never rejects.
+   * @param eventlessLegId A party that rtpengine is told has no telephone events, until the next renewal.
    * @returns false if the parties are not connected or rtpengine failed.
    */
-  async renewBridge(): Promise<boolean> {
+  async renewBridge(eventlessLegId?: string): Promise<boolean> {
     let isRenewed = false;
     await this.#renew(async () => {
       if (connectedLegs(this.#call.state()).length === 0) return;
-      await this.#restoreBridge(true);
+      await this.#restoreBridge(true, eventlessLegId);
       isRenewed = true;
     });
     return isRenewed;
@@ -214,22 +216,26 @@ export class MediaRecovery {
    * Restores the bridge, because an offer to another party has disconnected the caller's media from its peer
    * (measured).
    */
-  async #restoreBridge(isConverted = false): Promise<void> {
+  async #restoreBridge(isConverted = false, eventlessLegId?: string): Promise<void> {
     const { caller, other, wasSilenced } = this.#call.state();
     if (other === undefined) return;
     const { media, signalling } = this.#options;
-    const [own, sdp] = [this.#call.mediaLeg(caller.legId), this.#call.agreed(caller)];
+    // Only an offer removes a party's telephone events; an answer without them does not (measured).
+    const [offerer, answerer] = other.legId === eventlessLegId ? [other, caller] : [caller, other];
+    const agreed = this.#call.agreed(offerer);
+    const sdp = offerer.legId === eventlessLegId ? withoutEvents(agreed) : agreed;
+    const own = this.#call.mediaLeg(offerer.legId);
     const answer = await this.#call.inOrder(() =>
-      media.renew(own, sdp, { ...this.#asJoined(other), isConverted }),
+      media.renew(own, sdp, { ...this.#asJoined(answerer), isConverted }),
     );
     if (wasSilenced && isTwoWayAudio(this.#call.state())) await this.#player.unblock();
     // A caller on hold was unblocked so that its tones are detected. Playing the music blocks it again.
-    else if (!hasOneEventType(sdp)) await this.#player.playMusic(caller.legId);
-    const lastSdp = signalling.lastSentSdp(caller.legId);
-    if (lastSdp === undefined || isSameKey(caller.sdp, lastSdp, answer)) return;
-    const answered = await this.reinvite(caller.legId, answer);
+    else if (!hasOneEventType(this.#call.agreed(caller))) await this.#player.playMusic(caller.legId);
+    const lastSdp = signalling.lastSentSdp(offerer.legId);
+    if (lastSdp === undefined || isSameKey(offerer.sdp, lastSdp, answer)) return;
+    const answered = await this.reinvite(offerer.legId, answer);
     // A phone may answer with a new key that the other party does not know.
-    if (!isSameKey(answered, caller.sdp, answered)) this.#requestMediaRebuild(caller.legId);
+    if (!isSameKey(answered, offerer.sdp, answered)) this.#requestMediaRebuild(offerer.legId);
   }
 
   /** Recreates a session that rtpengine has lost; all parties get new ports. */
