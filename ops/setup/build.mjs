@@ -8,6 +8,8 @@ import { join } from 'node:path';
 import process from 'node:process';
 import { SetupProblem } from './problem.mjs';
 
+/** TypeScript 7. The package `typescript` stays at version 5, whose API the lint tools need. */
+const COMPILER = 'node_modules/typescript-native/bin/tsc';
 const OUTPUT = 'dist';
 const STAMP = 'dist/.wardline-build';
 /** With this file tsc writes only changed outputs, and would not restore a deleted one. */
@@ -131,7 +133,7 @@ export function tidyOutput(folder, sources) {
  */
 export async function runBuild({ run, folder, plan, logPath, show }) {
   tidyOutput(folder, plan.sources);
-  const { code, output } = await run(process.execPath, ['node_modules/typescript/bin/tsc', '-p', '.'], {
+  const { code, output } = await run(process.execPath, [COMPILER, '-p', '.'], {
     logPath,
   });
   if (code !== 0) {
