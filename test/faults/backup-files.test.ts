@@ -132,7 +132,7 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
     for (const content of [...bad, Buffer.alloc(0), Buffer.from('text'), Buffer.from(kit)])
       await assertRejects(runPlan(restorePlan(node), await upload(node, content)), /the file is damaged/);
     assert.is((await node.folder.list()).length, 1);
-    assert.equal(await readdir(`${node.host.folder}/work`), []);
+    assert.equal(await readdir(`${node.host.folder}/staging`), []);
   });
 
   it('refuses a correctly encrypted backup whose database is damaged', async () => {

@@ -33,7 +33,7 @@ export const RUN_USAGE = `Usage: npm test -- [WORD...] [options]
   WORD             run only the files whose path contains WORD; default: all
   --junit FILE     also write the result as JUnit XML
   --timeout S      seconds per file; default: 120, or 300 for files that run alone
-  --jobs N         files to run in parallel; default: the number of cores
+  --jobs N         files to run in parallel; default: the number of cores plus one
   --seed TEXT      seed of all random numbers; default: fixed in npm test, random in test:faults
   --root FOLDER    project folder; default: the one that contains this runner`;
 
@@ -83,7 +83,8 @@ export function parseRunArguments(
     slowness: parseSlowness(
       environment['WARDLINE_TEST_SLOWNESS'] ?? (values.faults ? '1' : RELAXED_SLOWNESS),
     ),
-    jobs: wholeNumber('--jobs', values.jobs) ?? cores,
+    // Contract tests mostly wait for their daemons, so one more file keeps the cores busy.
+    jobs: wholeNumber('--jobs', values.jobs) ?? cores + 1,
     seed: values.seed ?? environment['WARDLINE_SEED'] ?? (values.faults ? undefined : FIXED_SEED),
     root: values.root,
   };
