@@ -52,7 +52,7 @@ export class BackupFolder {
   }
 
   uploadPathOf(uploadId: string): string {
-    return `${this.#path}/work/${UPLOAD_PREFIX}${checked(uploadId)}`;
+    return `${this.#path}/staging/${UPLOAD_PREFIX}${checked(uploadId)}`;
   }
 
   /** Omits a backup whose file or description is missing or incomplete, so that it is copied again. */
@@ -127,8 +127,8 @@ export class BackupFolder {
   async createWork(): Promise<string> {
     const name = randomUUID();
     this.#workInUse.add(name);
-    await mkdir(`${this.#path}/work/${name}`, { recursive: true, mode: 0o700 });
-    return `${this.#path}/work/${name}`;
+    await mkdir(`${this.#path}/staging/${name}`, { recursive: true, mode: 0o700 });
+    return `${this.#path}/staging/${name}`;
   }
 
   async removeWork(path: string): Promise<void> {
@@ -138,8 +138,8 @@ export class BackupFolder {
 
   /** Removes what a killed process has left behind, and abandoned uploads. */
   async removeLeftovers(nowWallMs: number): Promise<void> {
-    for (const name of await readdir(`${this.#path}/work`).catch(() => [])) {
-      const path = `${this.#path}/work/${name}`;
+    for (const name of await readdir(`${this.#path}/staging`).catch(() => [])) {
+      const path = `${this.#path}/staging/${name}`;
       const changedWallMs = (await stat(path).catch(() => undefined))?.mtimeMs ?? 0;
       const isUpload = name.startsWith(UPLOAD_PREFIX) && nowWallMs - changedWallMs < UPLOAD_KEPT_MS;
       if (!isUpload && !this.#workInUse.has(name)) await this.removeWork(path);
