@@ -1,6 +1,6 @@
 /**
  * The backups on this node's disk. Each is `<ID>.tar.gz.gpg` with its description in `<ID>.json`, so the list needs no
- * store. Only verified files are added. Uploads and decrypted files are in the subfolder `work`.
+ * store. Only verified files are added. Uploads and decrypted files are in the subfolder `staging`.
  */
 import { createHash, randomUUID } from 'node:crypto';
 import { createReadStream } from 'node:fs';
@@ -66,7 +66,7 @@ export class BackupFolder {
     return (await Promise.all(found)).flat();
   }
 
-  /** Moves a file from the work folder into the list. */
+  /** Moves a file from the staging folder into the list. */
   async add(file: string, info: BackupInfo): Promise<void> {
     await rename(file, this.pathOf(info.backupId));
     await replaceFile(`${this.#path}/${info.backupId}.json`, JSON.stringify(info));
