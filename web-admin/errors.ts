@@ -150,6 +150,16 @@ export const panelErrors = defineErrors({
     action: 'Reload it and make your change again.',
     retryable: false,
   },
+  PANEL_PROMPT_IN_USE: {
+    message: 'the prompt "{prompt}" is used by step "{step}" of the flow "{flow}"',
+    action: 'Remove the prompt from the flow, activate the flow, and delete the prompt again.',
+    retryable: false,
+  },
+  PANEL_TOO_MANY_PROMPTS: {
+    message: 'the site already has {count} custom prompts and recordings',
+    action: 'Delete a prompt that is no longer used.',
+    retryable: false,
+  },
   PANEL_NOT_FOUND: {
     message: '{what} "{id}" does not exist or is not visible to this account',
     action: 'Choose another one from the list.',
@@ -243,6 +253,8 @@ export const HTTP_STATUS: Readonly<Record<string, number>> = {
   PANEL_NAME_TAKEN: 409,
   PANEL_NUMBER_TAKEN: 409,
   PANEL_CONFLICT: 409,
+  PANEL_PROMPT_IN_USE: 409,
+  PANEL_TOO_MANY_PROMPTS: 409,
   RECORDING_S3_IN_USE: 409,
   CONFIG_CONFLICT: 409,
   DEVICE_NOT_FOUND: 404,

@@ -84,6 +84,7 @@ import { openPanelKeys, PublicKeys, retryUntilDone } from './auth/panel-keys.js'
 import { Operations } from './features/operations/operations.js';
 import { PromptStore } from './features/prompts/prompt-store.js';
 import { PromptFolder } from './features/prompts/prompt-folder.js';
+import { speakText } from './features/prompts/speak-text.js';
 import { RecordingFolder } from './features/prompts/recording-folder.js';
 import { buildServer, type PanelOptions } from './server.js';
 import { DataKey } from '../cluster/store/data-key.js';
@@ -220,8 +221,10 @@ function openPrompts(
     }
     return undefined;
   };
+  const builtIn = `${node.paths.wardline}/artefacts/prompts`;
   return new PromptStore({
-    builtIn: new PromptFolder(`${node.paths.wardline}/artefacts/prompts`),
+    builtIn: new PromptFolder(builtIn),
+    speak: (language, text) => speakText(builtIn, language, text, clock),
     folder: new RecordingFolder(panelFiles(node)),
     configVersions: new RqliteConfigVersions({ store, clock, deadlineMs: STORE_TIMEOUT_MS }),
     fetch,

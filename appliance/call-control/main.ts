@@ -66,7 +66,8 @@ import { EnginePeers } from './config/engine-peers.js';
 import { StoredCallbacks } from './callbacks/callback-recovery.js';
 import { openEnginePort, Takeover } from './failover/takeover.js';
 import { closeLeftOver, recoverAfterRestart } from './failover/restart-recovery.js';
-import { PromptResolver, type PromptLanguage } from './prompts/prompt-resolver.js';
+import { PromptResolver, type PromptLanguage, type SpeakValues } from './prompts/prompt-resolver.js';
+import { Voice } from '../../firmware-config/speech/voice.js';
 import { CustomPrompts } from './prompts/custom-prompts.js';
 import { readTrunkPasswords, TrunkSecrets } from './trunks/trunk-secrets.js';
 import { RejectedMediaMonitor } from './diagnostics/rejected-media.js';
@@ -127,10 +128,17 @@ function mediaOf(
 }
 
 /** Creates the prompt resolver. The hospital's custom recordings override the built-in prompts. */
-function promptsOf({ node, telephony }: ApplianceConfigs, recordings: CustomPrompts): PromptResolver {
+async function promptsOf({ node, telephony }: ApplianceConfigs, recordings: CustomPrompts, log: Log): Promise<PromptResolver> {
   const folder = `${node.paths.wardline}/artefacts/prompts`;
   const languages = (): readonly PromptLanguage[] => telephony.prompts.languageOrder;
-  return new PromptResolver(folder, languages, (prompt) => recordings.find(prompt));
+  const voice = await Voice.load(folder).catch((error: unknown) => {
+    log.error({ err: error }, 'failed to load the voice; IVR steps that speak a value send the caller to an agent');
+  });
+  const speakValues: SpeakValues = (values, language) => {
+    if (voice === undefined) throw new Error('the voice is not loaded');
+    return voice.speakValues(values, language);
+  };
+  return new PromptResolver(folder, languages, (prompt) => recordings.find(prompt), speakValues);
 }
 
 function openSelfTest({
@@ -379,7 +387,7 @@ async function main(): Promise<void> {
   const signalling = new DrachtioSignalling({ host: LOOPBACK, port: site.ports.control, secret, clock, log });
   const partner = openPartner({ site, own, telephony, generation, clock, log }, () => control.partner);
   const recordings = await CustomPrompts.start({ files: panelFiles(node), clock, log });
-  const prompts = promptsOf({ ...configs, telephony }, recordings);
+  const prompts = await promptsOf({ ...configs, telephony }, recordings, log);
   const control: CallControlParts = composeCallControl({
     ...(partner === undefined ? {} : { partner }),
     node: own.id,

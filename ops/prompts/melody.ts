@@ -36,3 +36,12 @@ export function holdMusic(): Int16Array {
   });
   return Int16Array.from(samples, (value) => Math.max(-32_000, Math.min(32_000, Math.round(value))));
 }
+
+/** The tone after which a caller leaves a message: 1 kHz for 400 ms. */
+export function beep(): Int16Array {
+  const length = RATE * 0.4;
+  return Int16Array.from({ length }, (_, n) => {
+    const fade = Math.min(1, n / 80, (length - n) / 80);
+    return Math.round(6000 * fade * Math.sin((2 * Math.PI * 1000 * n) / RATE));
+  });
+}

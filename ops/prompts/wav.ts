@@ -6,33 +6,15 @@
  * only A-law quality anyway.
  */
 import { decodeALaw, encodeALaw } from '../../cluster/base/tone.js';
+import { A_LAW_FORMAT, aLawWav, HEAD_BYTES, WAV_RATE } from '../../firmware-config/speech/a-law-wav.js';
 import { opsErrors } from '../errors.js';
 
-export const WAV_RATE = 8000;
+export { WAV_RATE };
 const SECONDS_MAX = 120;
-const [PCM, A_LAW] = [1, 6];
-/** Header size of the files that `writeWav` produces. */
-const HEAD_BYTES = 58;
+const PCM = 1;
 
 export function writeWav(samples: Int16Array): Buffer {
-  const file = Buffer.alloc(HEAD_BYTES + samples.length);
-  file.write('RIFF', 0);
-  file.writeUInt32LE(file.length - 8, 4);
-  file.write('WAVEfmt ', 8);
-  file.writeUInt32LE(18, 16);
-  file.writeUInt16LE(A_LAW, 20);
-  file.writeUInt16LE(1, 22);
-  file.writeUInt32LE(WAV_RATE, 24);
-  file.writeUInt32LE(WAV_RATE, 28);
-  file.writeUInt16LE(1, 32);
-  file.writeUInt16LE(8, 34);
-  file.write('fact', 38);
-  file.writeUInt32LE(4, 42);
-  file.writeUInt32LE(samples.length, 46);
-  file.write('data', 50);
-  file.writeUInt32LE(samples.length, 54);
-  samples.forEach((value, index) => file.writeUInt8(encodeALaw(value), HEAD_BYTES + index));
-  return file;
+  return aLawWav(new Uint8Array(samples.map(encodeALaw)));
 }
 
 /**
@@ -55,7 +37,7 @@ function isSilent(samples: Int16Array): boolean {
 }
 
 function samplesOf(data: Buffer, coding: number): Int16Array {
-  if (coding === A_LAW) return Int16Array.from(data, decodeALaw);
+  if (coding === A_LAW_FORMAT) return Int16Array.from(data, decodeALaw);
   return Int16Array.from({ length: data.length >> 1 }, (_, index) => data.readInt16LE(index * 2));
 }
 
@@ -84,7 +66,7 @@ function isWav(file: Buffer): boolean {
 function codingOf(format: Buffer): number {
   const [coding, channels, bits] = [format.readUInt16LE(0), format.readUInt16LE(2), format.readUInt16LE(14)];
   const rate = format.readUInt32LE(4);
-  if (!(coding === PCM && bits === 16) && !(coding === A_LAW && bits === 8))
+  if (!(coding === PCM && bits === 16) && !(coding === A_LAW_FORMAT && bits === 8))
     throw refuse(`it has ${String(bits)}-bit samples in format ${String(coding)}`, CONVERT);
   if (channels !== 1) throw refuse(`it has ${String(channels)} channels`, CONVERT);
   if (rate !== WAV_RATE) throw refuse(`its sample rate is ${String(rate)} Hz`, CONVERT);

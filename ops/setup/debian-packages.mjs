@@ -30,6 +30,8 @@ const ALWAYS = [
   'util-linux',
   'build-essential',
   'python3',
+  // For the prompts.
+  'gcin-voice',
   'espeak-ng',
   'sox',
 ];

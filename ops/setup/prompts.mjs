@@ -1,4 +1,4 @@
-/** Generates the prompts with espeak-ng if they are missing or their texts have changed. */
+/** Generates the prompts if they are missing or their sources have changed. */
 import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
 import { join } from 'node:path';
@@ -8,14 +8,8 @@ import { SetupProblem } from './problem.mjs';
 const OUTPUT = 'artefacts/prompts';
 const PROGRAM = 'dist/ops/prompts/make-prompts-main.js';
 const STAMP = `${OUTPUT}/.made`;
-/** The files that affect the generated prompts. */
-const SOURCES = [
-  'firmware-config/speech/model/prompt-catalogue.ts',
-  'ops/prompts/melody.ts',
-  'ops/prompts/make-prompts-main.ts',
-  'ops/prompts/wav.ts',
-  'cluster/base/tone.ts',
-];
+/** The folders whose files affect the generated prompts. */
+const SOURCES = ['ops/prompts', 'firmware-config/speech', 'firmware-config/speech/model'];
 
 /** @typedef {import('./runner.mjs').Run} Run */
 
@@ -28,7 +22,9 @@ const SOURCES = [
  */
 export async function makePrompts({ run, folder, logPath }) {
   const hash = createHash('sha256');
-  for (const path of SOURCES) hash.update(fs.readFileSync(join(folder, path)));
+  for (const source of SOURCES)
+    for (const name of fs.readdirSync(join(folder, source)).sort())
+      if (name.endsWith('.ts')) hash.update(fs.readFileSync(join(folder, source, name)));
   const stamp = hash.digest('hex');
   const stampPath = join(folder, STAMP);
   if (fs.existsSync(stampPath) && fs.readFileSync(stampPath, 'utf8') === stamp) return false;

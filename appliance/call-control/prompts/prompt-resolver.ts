@@ -102,6 +102,11 @@ export class PromptResolver {
     return this.#file('music/hold');
   }
 
+  /** The tone after which a caller leaves a message. */
+  get beep(): string {
+    return this.#file('music/beep');
+  }
+
   #file(prompt: string): string {
     return this.#findRecording(prompt) ?? `${this.#folder}/${prompt}.wav`;
   }

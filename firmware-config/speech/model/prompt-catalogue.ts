@@ -11,12 +11,6 @@ export interface PromptText {
   readonly en: string;
 }
 
-/**
- * The espeak-ng voice for each language. Do not use `cmn`: espeak-ng 1.51 converts the characters to pinyin and that voice then
- * reads the pinyin as English words followed by spoken tone numbers (`espeak-ng -v cmn -x -q 您好` shows it).
- */
-export const VOICES = { zh: 'cmn-latn-pinyin', en: 'en-gb' } as const;
-
 export const PROMPTS: Readonly<Record<string, PromptText>> = {
   greeting: {
     zh: '您好，这里是医院服务中心，请稍候，正在为您转接。',
@@ -73,8 +67,8 @@ export const PROMPTS: Readonly<Record<string, PromptText>> = {
   },
   ...HOSPITAL_FLOW_PROMPTS,
   voicemail: {
-    zh: '请在提示音后留言，留言将被录音。留言结束请挂机，我们会尽快给您回电。',
-    en: 'Please leave a message after the tone. It will be recorded. Hang up when you have finished, and we will call you back.',
+    zh: '如果是急症，请按一。请在提示音后留言，留言结束，请按井号键或挂机，我们会给您回电。',
+    en: 'In an emergency, press one. Please record your message after the tone, then press hash or hang up. We will call you back.',
   },
   loginOk: { zh: '签入成功，已示闲。', en: 'You are logged in and ready.' },
   loginWrong: { zh: '工号或密码错误。', en: 'Incorrect agent number or PIN.' },

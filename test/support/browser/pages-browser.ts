@@ -5,6 +5,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { chromium, type Browser, type Page, type Route } from 'playwright-core';
+import type { PromptsPort } from '../../../web-admin/features/prompts/prompt-port.js';
 import type { SiteSnapshot } from '../../../web-admin/site-state/site-snapshot.js';
 import { openPanel, type OpenedPanel } from '../panel/open-panel.js';
 import { projectRoot } from '../project-files.js';
@@ -48,6 +49,7 @@ export interface PagesOptions {
   readonly height?: number;
   /** The browser's IANA time zone. */
   readonly zone?: string;
+  readonly prompts?: PromptsPort;
 }
 
 export class PagesBrowser {
@@ -71,9 +73,15 @@ export class PagesBrowser {
   }
 
   /** Opens a browser that is logged in with the given roles, against the example site. */
-  static async open({ roles, width = 1280, height = 720, zone }: PagesOptions): Promise<PagesBrowser> {
+  static async open({
+    roles,
+    width = 1280,
+    height = 720,
+    zone,
+    ...setup
+  }: PagesOptions): Promise<PagesBrowser> {
     const template = await readFile(join(PAGES, 'index.html'), 'utf8');
-    const panel = await openPanel({ pages: { folder: PAGES, template } });
+    const panel = await openPanel({ ...setup, pages: { folder: PAGES, template } });
     panel.answers.set('directory', EXAMPLE_DIRECTORY);
     await panel.live.refreshDirectory();
     const cookie = await panel.logIn(roles);

@@ -138,6 +138,7 @@ export interface PanelSetup {
 const NO_PROMPTS: PromptsPort = {
   list: async () => [],
   find: async () => undefined,
+  speak: async () => ({ wav: undefined, readings: [] }),
   replace: async () => undefined,
   reset: async () => undefined,
   findRecording: async () => undefined,

@@ -1,23 +1,37 @@
-/** API contract for audio prompts and the custom recordings that replace them. */
+/** API contract for audio prompts: the built-in ones, and those that the hospital types or uploads. */
 import Type, { type Static } from 'typebox';
 import { OPERATOR_ROLES } from '../../auth/model/roles.js';
-import { Done, nullable, strict, VIEWERS, type Endpoint } from '../../http/endpoint.js';
+import { Done, nullable, strict, text, VIEWERS, type Endpoint } from '../../http/endpoint.js';
+import { SPOKEN_LANGUAGES, TEXT_LENGTH_MAX } from './model/custom-prompt.js';
 
 export const PromptView = Type.Object({
   language: Type.String(),
   name: Type.String(),
-  /** The wording of the built-in prompt; empty for music on hold. */
+  /** The typed text, or else the wording of the built-in prompt; empty if there is neither. */
   text: Type.String(),
   bytes: Type.Integer(),
   ms: Type.Integer(),
   /** The custom recording, or null if the built-in prompt is played. */
-  recording: nullable(Type.Object({ by: Type.String(), wallMs: Type.Number() })),
+  recording: nullable(Type.Object({ by: Type.String(), wallMs: Type.Number(), isTyped: Type.Boolean() })),
 });
 export type PromptView = Static<typeof PromptView>;
 
+/** How one character, number or punctuation mark of a text is read. */
+const ReadingView = Type.Object({
+  source: Type.String(),
+  /** Pinyin with tone numbers. */
+  reading: Type.String(),
+  /** All readings of a character. */
+  choices: Type.Array(Type.String()),
+  isUnreadable: Type.Boolean(),
+});
+export type ReadingView = Static<typeof ReadingView>;
+
+const PromptText = text(TEXT_LENGTH_MAX, 'Enter a text of at most 300 characters.');
+
 const params = Type.Object(
   {
-    language: Type.String({ pattern: '^[A-Za-z-]{2,10}$', description: 'Enter a language or "music".' }),
+    language: Type.String({ pattern: '^[A-Za-z0-9-]{1,10}$', description: 'Enter a language or "music".' }),
     name: Type.String({ pattern: '^[A-Za-z0-9-]{1,64}$', description: 'Enter a prompt name.' }),
   },
   strict,
@@ -35,7 +49,8 @@ export const PROMPTS_API = {
     produces: 'audio/wav',
   },
   'POST /api/prompts/:language/:name': {
-    summary: 'Replace a prompt with a custom recording: WAV, 8 kHz, mono, 16-bit, at most 120 s',
+    summary:
+      'Replace a prompt, or create one named custom-…, from a recording: WAV, 8 kHz, mono, 16-bit, at most 120 s',
     access: OPERATOR_ROLES,
     params,
     consumes: 'audio/wav',
@@ -43,8 +58,24 @@ export const PROMPTS_API = {
     body: Type.Unsafe<Uint8Array>({ description: 'Send the file as audio/wav.' }),
     response: Done,
   },
+  'PUT /api/prompts/:language/:name': {
+    summary: 'Replace a prompt, or create one named custom-…, from a text',
+    access: OPERATOR_ROLES,
+    params,
+    body: Type.Object({ text: PromptText }, strict),
+    response: Done,
+  },
+  'POST /api/prompt-previews': {
+    summary: 'Speak a text without saving it, and list its readings',
+    access: OPERATOR_ROLES,
+    body: Type.Object(
+      { language: Type.Enum(SPOKEN_LANGUAGES, { description: 'Use zh-CN or en.' }), text: PromptText },
+      strict,
+    ),
+    response: Type.Object({ base64: Type.String(), readings: Type.Array(ReadingView) }),
+  },
   'DELETE /api/prompts/:language/:name': {
-    summary: 'Restore the built-in prompt',
+    summary: 'Restore the built-in prompt, or delete a custom prompt that no active flow uses',
     access: OPERATOR_ROLES,
     params,
     response: Done,

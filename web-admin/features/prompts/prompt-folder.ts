@@ -2,7 +2,8 @@
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { allPrompts } from '../../../firmware-config/speech/model/prompt-catalogue.js';
 import { wavLengthMs } from '../../../ops/prompts/wav.js';
-import type { PromptInfo, PromptName } from './prompt-port.js';
+import type { PromptView } from './api.js';
+import type { PromptName } from './prompt-port.js';
 
 const TEXTS = allPrompts();
 /** Display order: sentences before numbers. */
@@ -15,7 +16,7 @@ export class PromptFolder {
     this.#folder = folder;
   }
 
-  async list(): Promise<readonly PromptInfo[]> {
+  async list(): Promise<readonly PromptView[]> {
     const entries = await readdir(this.#folder, { withFileTypes: true }).catch(() => []);
     const languages = entries.filter((entry) => entry.isDirectory()).map(({ name }) => name);
     const lists = await Promise.all(languages.map((language) => this.#listOf(language)));
@@ -26,7 +27,7 @@ export class PromptFolder {
     return readFile(`${this.#folder}/${language}/${name}.wav`).catch(() => undefined);
   }
 
-  async #listOf(language: string): Promise<readonly PromptInfo[]> {
+  async #listOf(language: string): Promise<readonly PromptView[]> {
     const names = (await readdir(`${this.#folder}/${language}`))
       .filter((file) => file.endsWith('.wav'))
       .map((file) => file.replace(/\.wav$/, ''))

@@ -1,4 +1,6 @@
-/** Interface to the audio prompts: the built-in ones and the custom recordings that replace them. */
+/** Interface to the audio prompts: the built-in ones and the custom recordings that replace or add to them. */
+import type { PromptView, ReadingView } from './api.js';
+import type { SpokenLanguage } from './model/custom-prompt.js';
 
 export interface PromptName {
   /** The prompt's folder: `zh-CN`, `en` or `music`. */
@@ -6,27 +8,26 @@ export interface PromptName {
   readonly name: string;
 }
 
-export interface PromptInfo extends PromptName {
-  /** The wording of the built-in prompt; empty for music on hold. */
-  readonly text: string;
-  readonly bytes: number;
-  readonly ms: number;
-  /** The custom recording, or null if the built-in prompt is played. */
-  readonly recording: { readonly by: string; readonly wallMs: number } | null;
+export interface SpokenText {
+  /** Undefined if nothing in the text can be spoken. */
+  readonly wav: Buffer | undefined;
+  readonly readings: ReadingView[];
 }
 
 export interface PromptsPort {
-  list(): Promise<readonly PromptInfo[]>;
+  list(): Promise<readonly PromptView[]>;
   /** Returns the audio that this node plays, or undefined if there is no such prompt. */
   find(prompt: PromptName): Promise<Buffer | undefined>;
   /**
-   * Replaces a prompt with a recording. On failure the previous prompt stays in use.
-   * @throws PROMPT_BAD_WAV, PANEL_NOT_FOUND or a store error.
+   * Replaces a prompt with a recording, or creates a custom prompt. On failure the previous prompt stays in use.
+   * @param text The text from which the audio was made, if it was typed.
+   * @throws PROMPT_BAD_WAV, PANEL_NOT_FOUND, PANEL_TOO_MANY_PROMPTS or a store error.
    */
-  replace(prompt: PromptName, wav: Buffer, by: string): Promise<void>;
+  replace(prompt: PromptName, wav: Buffer, by: string, text?: string): Promise<void>;
+  speak(language: SpokenLanguage, text: string): Promise<SpokenText>;
   /**
-   * Restores the built-in prompt.
-   * @throws A store error.
+   * Restores the built-in prompt, or deletes a custom one.
+   * @throws PANEL_PROMPT_IN_USE or a store error.
    */
   reset(prompt: PromptName, by: string): Promise<void>;
   /** Returns a recording by its hash, for the panel of another node. */

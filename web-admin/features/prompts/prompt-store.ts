@@ -1,5 +1,5 @@
 /**
- * Manages custom recordings that replace built-in prompts (docs/adr/0020). A small configuration in the store says
+ * Manages the recordings that replace built-in prompts or add to them (docs/adr/0024). A small configuration in the store says
  * which recording is active, and the audio is transferred between panels. A node keeps playing the previous prompt
  * until it has the complete recording. Playback needs neither the store nor the panel.
  */
@@ -8,10 +8,14 @@ import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import { PersistentErrorLog } from '../../../cluster/base/persistent-error-log.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { ConfigVersionsPort } from '../../../cluster/store/config/config-versions-port.js';
+import { sayOf } from '../../../firmware-config/flows/model/flow-steps.js';
+import type { Flow } from '../../../firmware-config/flows/model/flow-types.js';
 import { readWav, wavLengthMs, writeWav } from '../../../ops/prompts/wav.js';
 import { panelErrors } from '../../errors.js';
+import type { PromptView } from './api.js';
+import { findSpokenLanguage, isCustomPrompt, SPOKEN_LANGUAGES, type SpokenLanguage } from './model/custom-prompt.js';
 import type { PromptFolder } from './prompt-folder.js';
-import type { PromptInfo, PromptName, PromptsPort } from './prompt-port.js';
+import type { PromptName, PromptsPort, SpokenText } from './prompt-port.js';
 import type { RecordingFolderPort } from './recording-folder.js';
 
 interface Recording {
@@ -19,6 +23,8 @@ interface Recording {
   readonly bytes: number;
   readonly by: string;
   readonly wallMs: number;
+  /** The text of a typed prompt. */
+  readonly text?: string | undefined;
 }
 
 /** Keyed by prompt, such as `zh-CN/greeting`. */
@@ -26,6 +32,7 @@ type Recordings = Readonly<Record<string, Recording>>;
 
 export interface PromptStoreOptions {
   readonly builtIn: Pick<PromptFolder, 'list' | 'find'>;
+  readonly speak: PromptsPort['speak'];
   readonly folder: RecordingFolderPort;
   readonly configVersions: Pick<ConfigVersionsPort, 'findActive' | 'change'>;
   /** Fetches a recording from any other panel of the site. Resolves to undefined if none has it. */
@@ -35,6 +42,8 @@ export interface PromptStoreOptions {
 }
 
 const KIND = 'prompts';
+/** Limits the disk space to 300 MB, and the size of each version in the store. */
+const RECORDINGS_MAX = 300;
 const POLL_INTERVAL_MS = 1000;
 const REPLICA_TIMEOUT_MS = 1500;
 const REPLICA_RETRY_MS = 50;
@@ -77,14 +86,21 @@ export class PromptStore implements PromptsPort {
     return this.#awaited;
   }
 
-  async list(): Promise<readonly PromptInfo[]> {
-    const prompts = await this.#options.builtIn.list();
-    return prompts.map((prompt) => {
+  async list(): Promise<readonly PromptView[]> {
+    const custom = Object.keys(this.#recordings).toSorted().flatMap((key) => {
+      const [language = '', name = ''] = key.split('/');
+      return isCustomPrompt(name) ? { language, name, text: '', bytes: 0, ms: 0, recording: null } : [];
+    });
+    return [...custom, ...(await this.#options.builtIn.list())].map((prompt) => {
       const recording = this.#recordings[keyOf(prompt)];
       if (recording === undefined) return prompt;
-      const { bytes, by, wallMs } = recording;
-      return { ...prompt, bytes, ms: wavLengthMs(bytes), recording: { by, wallMs } };
+      const { bytes, by, wallMs, text } = recording;
+      return { ...prompt, text: text ?? prompt.text, bytes, ms: wavLengthMs(bytes), recording: { by, wallMs, isTyped: text !== undefined } };
     });
+  }
+
+  speak(language: SpokenLanguage, text: string): Promise<SpokenText> {
+    return this.#options.speak(language, text);
   }
 
   async find(prompt: PromptName): Promise<Buffer | undefined> {
@@ -94,19 +110,26 @@ export class PromptStore implements PromptsPort {
     return recorded ?? builtIn.find(prompt);
   }
 
-  async replace(prompt: PromptName, given: Buffer, by: string): Promise<void> {
+  async replace(prompt: PromptName, given: Buffer, by: string, text?: string): Promise<void> {
     const { builtIn, folder, clock } = this.#options;
-    if ((await builtIn.find(prompt)) === undefined)
+    const isCustom = isCustomPrompt(prompt.name) && findSpokenLanguage(prompt.language) !== undefined;
+    if (!isCustom && (await builtIn.find(prompt)) === undefined)
       throw panelErrors.PANEL_NOT_FOUND({ what: 'prompt', id: keyOf(prompt) });
+    if (!(keyOf(prompt) in this.#recordings) && Object.keys(this.#recordings).length >= RECORDINGS_MAX)
+      throw panelErrors.PANEL_TOO_MANY_PROMPTS({ count: RECORDINGS_MAX });
     const wav = writeWav(readWav(given));
     const sha256 = sha256Of(wav);
     await folder.put(sha256, wav);
-    const recording = { sha256, bytes: wav.length, by, wallMs: Math.floor(clock.wallMs()) };
+    const recording = { sha256, bytes: wav.length, by, wallMs: Math.floor(clock.wallMs()), text };
     await this.#change((before) => ({ ...before, [keyOf(prompt)]: recording }), by);
   }
 
   async reset(prompt: PromptName, by: string): Promise<void> {
     const key = keyOf(prompt);
+    const isInOtherLanguage = SPOKEN_LANGUAGES.some(
+      (language) => language !== prompt.language && keyOf({ ...prompt, language }) in this.#recordings,
+    );
+    if (isCustomPrompt(prompt.name) && !isInOtherLanguage) await this.#refuseIfUsed(prompt.name);
     await this.#change(
       (before) => Object.fromEntries(Object.entries(before).filter(([one]) => one !== key)),
       by,
@@ -131,6 +154,16 @@ export class PromptStore implements PromptsPort {
       }
     });
     return this.#syncing;
+  }
+
+  async #refuseIfUsed(name: string): Promise<void> {
+    const active = await this.#options.configVersions.findActive('flows');
+    if (active === undefined) return;
+    const { flows } = JSON.parse(active.json) as { readonly flows: readonly Flow[] };
+    for (const flow of flows)
+      for (const step of flow.steps)
+        if (sayOf(step).some((part) => part.kind === 'prompt' && part.prompt === name))
+          throw panelErrors.PANEL_PROMPT_IN_USE({ prompt: name, flow: flow.id, step: step.id });
   }
 
   async #pollLoop(): Promise<void> {

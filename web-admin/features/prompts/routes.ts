@@ -1,6 +1,13 @@
 /** Routes for prompts and custom recordings. */
 import { panelErrors } from '../../errors.js';
 import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
+import { findSpokenLanguage, isCustomPrompt } from './model/custom-prompt.js';
+
+function badText(problem: string, fix: string): Error {
+  return panelErrors.PANEL_BAD_REQUEST({ problem, problems: [{ path: 'text', problem, fix }] });
+}
+
+const nothingToSay = (): Error => badText('the text has no words', 'Enter words in the language of the prompt.');
 
 export function addPromptRoutes(routes: RouteRegistry, { prompts, identity }: RouteParts): void {
   routes.add('GET /api/prompts', async () => [...(await prompts.list())]);
@@ -17,10 +24,29 @@ export function addPromptRoutes(routes: RouteRegistry, { prompts, identity }: Ro
     identity.audit(accountId, 'promptReplaced', `${params.language}/${params.name}`, 'done', {});
     return { done: true };
   });
+  routes.add('POST /api/prompt-previews', async ({ body: { language, text } }) => {
+    const { wav, readings } = await prompts.speak(language, text);
+    if (wav === undefined) throw nothingToSay();
+    return { base64: wav.toString('base64'), readings };
+  });
+  routes.add('PUT /api/prompts/:language/:name', async ({ params, body: { text }, session }) => {
+    const subject = `${params.language}/${params.name}`;
+    const language = findSpokenLanguage(params.language);
+    if (language === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'spoken prompt', id: subject });
+    const { wav, readings } = await prompts.speak(language, text);
+    if (wav === undefined) throw nothingToSay();
+    const unreadable = readings.flatMap(({ source, isUnreadable }) => (isUnreadable ? source : []));
+    if (unreadable.length > 0)
+      throw badText('part of the text cannot be spoken', `Replace these characters: ${unreadable.join(' ')}`);
+    const { accountId, name } = session.account;
+    await prompts.replace(params, wav, name, text);
+    identity.audit(accountId, 'promptTyped', subject, 'done', {});
+    return { done: true };
+  });
   routes.add('DELETE /api/prompts/:language/:name', async ({ params, session }) => {
     const { accountId, name } = session.account;
     await prompts.reset(params, name);
-    identity.audit(accountId, 'promptReset', `${params.language}/${params.name}`, 'done', {});
+    identity.audit(accountId, isCustomPrompt(params.name) ? 'promptDeleted' : 'promptReset', `${params.language}/${params.name}`, 'done', {});
     return { done: true };
   });
   routes.add('GET /api/peer/recordings/:sha256', async ({ params: { sha256 } }) => {

@@ -1,4 +1,4 @@
-/** Page for listening to prompts and replacing them with custom recordings. */
+/** Page for listening to prompts and for adding, editing and replacing them. */
 import { CaretRightOutlined, PauseOutlined } from '@ant-design/icons';
 import { useQuery } from '@tanstack/react-query';
 import { App, Button, Popconfirm, Segmented, Table, Tag, Upload } from 'antd';
@@ -8,9 +8,11 @@ import { OPERATOR_ROLES } from '../../../auth/model/roles.ts';
 import { callApi, toApiError, urlOf, type ApiError } from '../../../ui/api.ts';
 import { durationText, timeText } from '../../../ui/clock.ts';
 import { useTexts, codeText } from '../../../ui/i18n.tsx';
-import { useLive } from '../../../ui/live.ts';
+import { useLivePart } from '../../../ui/live.ts';
 import { ErrorNotice, QueryResult } from '../../../ui/notice.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
+import { findSpokenLanguage, isCustomPrompt } from '../model/custom-prompt.ts';
+import { PromptDialog } from './prompt-dialog.tsx';
 import { SoundError, toTelephoneSound } from './telephone-sound.ts';
 
 const keyOf = ({ language, name }: PromptView): string => `${language}/${name}`;
@@ -39,17 +41,19 @@ function usePlayer(): readonly [playing: string, play: (prompt: PromptView) => v
 
 interface ChangeProps {
   readonly prompt: PromptView;
+  readonly edit: () => void;
   readonly again: () => void;
   readonly fail: (error: ApiError | undefined) => void;
 }
 
-/** Buttons to replace or reset a prompt. An unusable file leaves the current prompt in place. */
-function Change({ prompt, again, fail }: ChangeProps): ReactNode {
+/** Buttons to edit, replace, reset or delete a prompt. An unusable file leaves the current prompt in place. */
+function Change({ prompt, edit, again, fail }: ChangeProps): ReactNode {
   const t = useTexts();
   const { message } = App.useApp();
   const [isBusy, setBusy] = useState(false);
   const { language, name } = prompt;
   const params = { language, name };
+  const isCustom = isCustomPrompt(name);
   const run = (work: () => Promise<unknown>, done: string): void => {
     setBusy(true);
     fail(undefined);
@@ -72,6 +76,11 @@ function Change({ prompt, again, fail }: ChangeProps): ReactNode {
     callApi('POST /api/prompts/:language/:name', { params, body: await toTelephoneSound(file) });
   return (
     <span className="row-acts">
+      {findSpokenLanguage(language) === undefined ? null : (
+        <Button size="small" disabled={isBusy} aria-label={`${t('prompt.edit')} ${name}`} onClick={edit}>
+          {t('prompt.edit')}
+        </Button>
+      )}
       <Upload
         accept="audio/*"
         showUploadList={false}
@@ -86,13 +95,13 @@ function Change({ prompt, again, fail }: ChangeProps): ReactNode {
       </Upload>
       {prompt.recording === null ? null : (
         <Popconfirm
-          title={t('prompt.resetSure')}
+          title={t(isCustom ? 'prompt.deleteSure' : 'prompt.resetSure')}
           onConfirm={() => {
-            run(() => callApi('DELETE /api/prompts/:language/:name', { params }), t('prompt.resetDone'));
+            run(() => callApi('DELETE /api/prompts/:language/:name', { params }), t(isCustom ? 'prompt.deleted' : 'prompt.resetDone'));
           }}
         >
           <Button size="small" disabled={isBusy}>
-            {t('prompt.reset')}
+            {t(isCustom ? 'prompt.delete' : 'prompt.reset')}
           </Button>
         </Popconfirm>
       )}
@@ -103,19 +112,18 @@ function Change({ prompt, again, fail }: ChangeProps): ReactNode {
 function PromptSource({ prompt }: { readonly prompt: PromptView }): ReactNode {
   const t = useTexts();
   const { settings } = useSite();
-  const { snapshot } = useLive();
   const { recording } = prompt;
-  const missing = (snapshot?.nodes ?? []).filter(({ promptsAwaited }) =>
-    promptsAwaited.includes(keyOf(prompt)),
+  const missing = useLivePart(({ snapshot }) =>
+    (snapshot?.nodes ?? []).flatMap(({ nodeId, promptsAwaited }) => (promptsAwaited.includes(keyOf(prompt)) ? nodeId : [])).join(' '),
   );
   if (recording === null) return <span className="hint">{t('prompt.builtIn')}</span>;
   return (
     <>
-      <Tag color="cyan">{t('prompt.recording')}</Tag>
+      <Tag color="cyan">{t(recording.isTyped ? 'prompt.typed' : 'prompt.recording')}</Tag>
       <span className="hint">
         {recording.by} · {timeText(recording.wallMs, settings.zone, true)}
       </span>
-      {missing.map(({ nodeId }) => (
+      {missing.split(' ').filter(Boolean).map((nodeId) => (
         <Tag key={nodeId} color="gold">
           {t('prompt.awaited', { node: nodeId.toUpperCase() })}
         </Tag>
@@ -133,9 +141,33 @@ export default function PromptsPage(): ReactNode {
   const [error, setError] = useState<ApiError>();
   const [playing, play] = usePlayer();
   const mayChange = hasRole(account, ...OPERATOR_ROLES);
+  const { message } = App.useApp();
+  const [dialog, setDialog] = useState<{ readonly prompt?: PromptView }>();
+  const closeDialog = (): void => {
+    setDialog(undefined);
+  };
+  const textOf = ({ language: folder, name, text }: PromptView): string =>
+    folder === 'music' ? t(name === 'beep' ? 'prompt.beep' : 'prompt.music') : text;
   return (
     <>
-      <h1>{t('nav.prompts')}</h1>
+      <div className="page-head">
+        <h1>{t('nav.prompts')}</h1>
+        {mayChange ? (
+          <Button type="primary" onClick={() => { setDialog({}); }}>
+            {t('prompt.add')}
+          </Button>
+        ) : null}
+      </div>
+      {dialog === undefined ? null : (
+        <PromptDialog
+          {...dialog}
+          onClose={closeDialog}
+          onSaved={() => {
+            void message.success(t('prompt.saved'));
+            closeDialog();
+          }}
+        />
+      )}
       <p className="hint">{t('prompt.help')}</p>
       {error === undefined ? null : <ErrorNotice error={error} />}
       <QueryResult query={query} isEmpty={(prompts) => prompts.length === 0} emptyText={t('prompt.none')}>
@@ -174,9 +206,9 @@ export default function PromptsPage(): ReactNode {
                 {
                   title: t('prompt.text'),
                   key: 'text',
-                  render: (_, { name, text }) => (
+                  render: (_, prompt) => (
                     <>
-                      {text === '' ? t('prompt.music') : text} <span className="hint">{name}</span>
+                      {textOf(prompt)} <span className="hint">{prompt.name}</span>
                     </>
                   ),
                 },
@@ -192,7 +224,7 @@ export default function PromptsPage(): ReactNode {
                         title: '',
                         key: 'change',
                         render: (_: unknown, prompt: PromptView) => (
-                          <Change prompt={prompt} again={again} fail={setError} />
+                          <Change prompt={prompt} edit={() => { setDialog({ prompt }); }} again={again} fail={setError} />
                         ),
                       },
                     ]

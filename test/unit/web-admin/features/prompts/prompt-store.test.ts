@@ -45,6 +45,7 @@ class Node {
         list: async () => [built],
         find: async ({ name }) => (name === 'greeting' ? BUILT_IN : undefined),
       },
+      speak: async () => ({ wav: undefined, readings: [] }),
       folder: this.folder,
       configVersions,
       fetch,
