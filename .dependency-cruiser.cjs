@@ -58,6 +58,7 @@ const PANEL_IMPORTS = [
   CONTRACTS,
   `^cluster/.*${PORT}`,
   '^cluster/pki/(credentials|signature)[.]ts$',
+  '^cluster/store/cdr/call-numbers[.]ts$',
   '^cluster/dr/(errors|preconditions)[.]ts$',
 ];
 const NPM = ['npm', 'npm-dev', 'npm-optional', 'npm-peer', 'npm-bundled', 'npm-no-pkg', 'npm-unknown'];
@@ -85,6 +86,7 @@ const PACKAGE_ROOMS = [
     room: '^(appliance/sip-engine/observability|web-admin/features/metrics)/',
   },
   { package: 'csv-parse', names: 'csv-parse', room: '^web-admin/features/phones/read-csv[.]ts$' },
+  { package: 'pinyin-pro', names: 'pinyin-pro', room: '^ops/prompts/dictionary[.]ts$' },
   { package: 'nodemailer', names: 'nodemailer', room: '^web-admin/features/alerts/send-message[.]ts$' },
   { package: 'fastify', names: 'fastify|fastify-plugin|@fastify/[^/]+', room: '^web-admin/' },
   { package: 'argon2', names: '@node-rs/argon2', room: '^web-admin/auth/passwords[.]ts$' },
@@ -268,10 +270,7 @@ module.exports = {
       'recordings-imports',
       'Playback is the only part of the panel that also reads the recording formats.',
       { path: RECORDINGS },
-      [
-        ...PANEL_IMPORTS,
-        '^cluster/(recording/|openpgp/(open-segment|export)[.]ts$|store/cdr/call-numbers[.]ts$)',
-      ],
+      [...PANEL_IMPORTS, '^cluster/(recording/|openpgp/(open-segment|export)[.]ts$)'],
     ),
     {
       name: 'browser-imports',

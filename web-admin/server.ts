@@ -47,6 +47,7 @@ import { addConfigFileRoutes } from './features/config-file/routes.js';
 import { addDeviceRoutes } from './features/phones/routes.js';
 import { addAgentRoutes } from './features/agents/routes.js';
 import { addRecordingStorageRoutes } from './features/recording-storage/routes.js';
+import { addVoicemailRoutes } from './features/voicemail/routes.js';
 import { addPromptRoutes } from './features/prompts/routes.js';
 import { RouteRegistry, type PanelDependencies } from './http/route-registry.js';
 import { addSessionRoutes } from './features/login/routes.js';
@@ -80,7 +81,7 @@ const POLICY = {
   'style-src': ["'self'"],
   'connect-src': ["'self'"],
   'img-src': ["'self'", 'data:'],
-  'media-src': ["'self'"],
+  'media-src': ["'self'", 'blob:'],
   'font-src': ["'self'"],
   'base-uri': ["'none'"],
   'form-action': ["'none'"],
@@ -265,6 +266,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addConfigFileRoutes(routes, parts);
     addRecordingStorageRoutes(routes, parts);
     addPromptRoutes(routes, parts);
+    addVoicemailRoutes(routes, parts);
     addAgentRoutes(routes, parts);
     routes.close();
     await scope.register(addApiReference);

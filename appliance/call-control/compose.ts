@@ -41,8 +41,8 @@ function createParts(options: CallControlOptions): Parts {
     .add(subscribeToCallEvents)
     .add(wireConnectedIdentity)
     .add(wireApplications)
-    .add(wireIvr)
-    .add(wireRecording).parts;
+    .add(wireRecording)
+    .add(wireIvr).parts;
   return parts;
 }
 

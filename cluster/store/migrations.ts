@@ -420,6 +420,13 @@ export const MIGRATIONS: readonly Migration[] = [
     version: 15,
     statements: ['CREATE TABLE failback_setting (id INTEGER NOT NULL PRIMARY KEY, after_minutes INTEGER)'],
   },
+  {
+    version: 16,
+    statements: [
+      "CREATE INDEX call_steps_voicemail ON call_steps (wall_ms) WHERE kind = 'voicemailStarted'",
+      'CREATE INDEX queue_entries_call ON queue_entries (call_id)',
+    ],
+  },
 ];
 
 const SCHEMA_VERSION =

@@ -38,6 +38,7 @@ const ROUTES = [
   'phones',
   'trunks',
   'prompts',
+  'voicemail',
   'backups',
   'upgrade',
   'approvals',

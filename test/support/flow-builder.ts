@@ -34,6 +34,16 @@ export function his(id: string, operation: HisOperation, exits: Exits): FlowStep
   return { id, kind: 'his', operation, exits: { unavailable: 'agent', ...exits } };
 }
 
+export function voicemail(id: string, saved: string): FlowStep {
+  return {
+    id,
+    kind: 'voicemail',
+    say: [prompt('voicemail')],
+    lengthMsMax: 60_000,
+    exits: { saved, unavailable: 'agent' },
+  };
+}
+
 export const AGENT: FlowStep = { id: 'agent', kind: 'queue', priority: 0, skills: [], exits: {} };
 export const HANG_UP: FlowStep = { id: 'bye', kind: 'hangUp', say: [prompt('closed')], exits: {} };
 

@@ -19,6 +19,7 @@ import { RETENTION_API } from '../features/retention/api.js';
 import { MEMBERSHIP_API } from '../features/membership/api.js';
 import { PROMOTION_API } from '../features/promotion/api.js';
 import { PROMPTS_API } from '../features/prompts/api.js';
+import { VOICEMAIL_API } from '../features/voicemail/api.js';
 import { RECORDING_STORAGE_API } from '../features/recording-storage/api.js';
 import { RECORDINGS_API } from '../features/recordings/api.js';
 import { ROUTING_API } from '../features/routing/api.js';
@@ -51,6 +52,7 @@ export const CONTRACT = {
   ...MEMBERSHIP_API,
   ...PROMOTION_API,
   ...PROMPTS_API,
+  ...VOICEMAIL_API,
   ...STAFF_API,
 } as const;
 

@@ -15,6 +15,7 @@ import {
   KeyOutlined,
   DatabaseOutlined,
   FileProtectOutlined,
+  InboxOutlined,
   LogoutOutlined,
   MobileOutlined,
   MoonOutlined,
@@ -53,6 +54,7 @@ import { OPERATION_READERS } from '../features/operations/model/roles.ts';
 import { DEVICE_READERS } from '../features/phones/model/roles.ts';
 import { KEY_READER_ROLES } from '../features/keys/model/key-roles.ts';
 import { RETENTION_READER_ROLES } from '../features/retention/model/retention-rules.ts';
+import { VOICEMAIL_VIEWERS } from '../features/voicemail/model/roles.ts';
 import { useLogOut } from '../features/login/ui/use-log-out.ts';
 import { OverviewPage } from '../features/overview/ui/overview-page.tsx';
 import { WallPage } from '../features/overview/ui/wall-page.tsx';
@@ -102,6 +104,13 @@ const PAGES: readonly Page[] = [
     component: lazyPage(() => import('../features/agents/ui/seat-page.tsx')),
     roles: AGENT_ROLES,
     isLive: true,
+  },
+  {
+    route: 'voicemail',
+    title: 'nav.voicemail',
+    icon: <InboxOutlined />,
+    component: lazyPage(() => import('../features/voicemail/ui/voicemail-page.tsx')),
+    roles: VOICEMAIL_VIEWERS,
   },
   {
     route: 'agents',

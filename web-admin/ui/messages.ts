@@ -44,6 +44,8 @@ import { en as configFileEn } from '../features/config-file/messages.en.js';
 import { zh as configFileZh } from '../features/config-file/messages.zh.js';
 import { en as promotionEn } from '../features/promotion/messages.en.js';
 import { zh as promotionZh } from '../features/promotion/messages.zh.js';
+import { en as voicemailEn } from '../features/voicemail/messages.en.js';
+import { zh as voicemailZh } from '../features/voicemail/messages.zh.js';
 import { en as promptsEn } from '../features/prompts/messages.en.js';
 import { zh as promptsZh } from '../features/prompts/messages.zh.js';
 import { en as retentionEn } from '../features/retention/messages.en.js';
@@ -86,6 +88,7 @@ export const zh = {
   ...configFileZh,
   ...promotionZh,
   ...promptsZh,
+  ...voicemailZh,
   ...retentionZh,
   ...recordingsZh,
   ...routingZh,
@@ -120,6 +123,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...configFileEn,
   ...promotionEn,
   ...promptsEn,
+  ...voicemailEn,
   ...retentionEn,
   ...recordingsEn,
   ...routingEn,

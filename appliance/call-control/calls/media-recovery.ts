@@ -20,7 +20,7 @@ import {
 import type { JoinedLeg, MediaLeg } from '../ports/media-port.js';
 import type { CallContext } from './call-context.js';
 import type { CallSessionOptions } from './call-session.js';
-import { connectedLegs, isSrtp, isTwoWayAudio, srtpLegTags } from './model/call-media.js';
+import { connectedLegs, isSrtp, isTakingMessage, isTwoWayAudio, srtpLegTags } from './model/call-media.js';
 import type { CallState, Leg } from './model/call-types.js';
 import type { PromptPlayer } from './prompt-player.js';
 
@@ -218,7 +218,7 @@ export class MediaRecovery {
    */
   async #restoreBridge(isConverted = false, eventlessLegId?: string): Promise<void> {
     const { caller, other, wasSilenced } = this.#call.state();
-    if (other === undefined) return;
+    if (other === undefined) return this.#renewForMessage();
     const { media, signalling } = this.#options;
     // Only an offer removes a party's telephone events; an answer without them does not (measured).
     const [offerer, answerer] = other.legId === eventlessLegId ? [other, caller] : [caller, other];
@@ -236,6 +236,17 @@ export class MediaRecovery {
     const answered = await this.reinvite(offerer.legId, answer);
     // A phone may answer with a new key that the other party does not know.
     if (!isSameKey(answered, offerer.sdp, answered)) this.#requestMediaRebuild(offerer.legId);
+  }
+
+  /** A caller who is leaving a message has no bridge, but a restored call needs an offer and answer for its tap. */
+  async #renewForMessage(): Promise<void> {
+    const call = this.#call.state();
+    if (!isTakingMessage(call)) return;
+    const { media, signalling } = this.#options;
+    const { legId, sdp } = call.caller;
+    const answer = await this.#call.inOrder(() => media.renew(this.#call.mediaLeg(legId), this.#call.agreed(call.caller), undefined));
+    const lastSdp = signalling.lastSentSdp(legId);
+    if (lastSdp !== undefined && !isSameKey(sdp, lastSdp, answer)) this.#call.apply({ kind: 'mediaLost' });
   }
 
   /** Recreates a session that rtpengine has lost; all parties get new ports. */

@@ -11,7 +11,7 @@ import type { PreparedTap, RtpEndpoint } from '../ports/tap-port.js';
 import type { CallContext } from './call-context.js';
 import type { CallSessionOptions } from './call-session.js';
 import type { MediaRecovery } from './media-recovery.js';
-import { connectedLegs } from './model/call-media.js';
+import { tappedLegs } from './model/call-media.js';
 import type { TapStream } from './model/call-types.js';
 
 export interface MediaTap {
@@ -23,7 +23,7 @@ export interface MediaTap {
 
 /** What a feature uses. Taps are not replicated, so add them again on the first state change of an adopted call. */
 export interface CallTaps {
-  /** Copies the call whenever two parties are connected. Does nothing if the name is in use. */
+  /** Copies the call whenever two parties are connected or the caller leaves a message. Does nothing if the name is in use. */
   add(name: string, tap: MediaTap): void;
   remove(name: string): void;
 }
@@ -69,7 +69,7 @@ export class MediaTaps implements CallTaps {
 
   /** Checks the copies after a takeover or an rtpengine restart. They normally continue from the saved call. */
   onRestored(): void {
-    this.#mayHaveCopies ||= this.#call.state().answeredWallMs !== undefined;
+    this.#mayHaveCopies ||= (this.#call.state().answeredWallMs ?? this.#call.state().voicemail) !== undefined;
     if (this.#streams.length === 0) return;
     this.#options.clock.schedule(VERIFY_AFTER_MS, () => {
       this.#isVerifyDue = true;
@@ -86,7 +86,7 @@ export class MediaTaps implements CallTaps {
     const call = this.#call.state();
     if (call.name === 'ended') return;
     this.#drop(this.#streams.filter((stream) => !this.#isWanted(stream)));
-    if (this.#isRemovalDue || (this.#mayHaveCopies && connectedLegs(call).length === 0)) this.#queueRemoval();
+    if (this.#isRemovalDue || (this.#mayHaveCopies && tappedLegs(call).length === 0)) this.#queueRemoval();
     if (!this.#isAttaching && (this.#isVerifyDue || this.#findMissing().length > 0)) void this.#attachAll();
   }
 
@@ -96,14 +96,14 @@ export class MediaTaps implements CallTaps {
 
   #isWanted({ name, legId, mediaCallId }: MissingStream): boolean {
     const call = this.#call.state();
-    const isConnected = connectedLegs(call).some((leg) => leg.legId === legId);
+    const isConnected = tappedLegs(call).some((leg) => leg.legId === legId);
     return this.#wanted.has(name) && mediaCallId === call.mediaCallId && isConnected;
   }
 
   /** Nothing is attached during hold, when no audio flows. */
   #findMissing(): readonly MissingStream[] {
     const call = this.#call.state();
-    const legs = connectedLegs(call);
+    const legs = tappedLegs(call);
     if (legs.some(({ isHolding }) => isHolding)) return [];
     return [...this.#wanted.keys()]
       .flatMap((name) => legs.map(({ legId }) => ({ name, legId, mediaCallId: call.mediaCallId })))

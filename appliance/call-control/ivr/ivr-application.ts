@@ -19,7 +19,7 @@ import type {
   StartApplication,
 } from '../calls/call-applications.js';
 import type { CallSession } from '../calls/call-session.js';
-import type { CallState, CallStep } from '../calls/model/call-types.js';
+import type { CallState, CallStep, QueuePosition } from '../calls/model/call-types.js';
 import type { FlowSource } from '../config/flow-config.js';
 import type { Audio } from '../ports/media-port.js';
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
@@ -29,16 +29,19 @@ import type { FlowDestinations } from './flow-destinations.js';
 import { UNAVAILABLE } from './model/self-service-answers.js';
 import type { SelfService } from './self-service.js';
 
+export interface VoicemailRequest {
+  readonly greeting: readonly Audio[];
+  /** The department of the message, and the position of its callback. */
+  readonly queuePosition: QueuePosition;
+  readonly lengthMsMax: number;
+}
+
 export interface Voicemail {
   /**
    * Plays the greeting and records the caller until the key #, the maximum length or `stopped`. A takeover calls it again.
    * @returns false if no message was saved.
    */
-  record(
-    call: CallSession,
-    message: { readonly greeting: readonly Audio[]; readonly departmentId: string; readonly lengthMsMax: number },
-    stopped: AbortSignal,
-  ): Promise<boolean>;
+  record(call: CallSession, request: VoicemailRequest, stopped: AbortSignal): Promise<boolean>;
 }
 
 export interface IvrOptions {
@@ -46,7 +49,7 @@ export interface IvrOptions {
   readonly flows: FlowSource;
   readonly selfService: Pick<SelfService, 'ask'>;
   readonly destinations: FlowDestinations;
-  readonly voicemail?: Voicemail;
+  readonly voicemail: Voicemail;
   readonly dialPlan: Pick<DialPlan, 'closedUntil' | 'normalise'>;
   readonly callbacks: { canCallBack(state: CallState): boolean };
   readonly prompts: Pick<PromptResolver, 'has' | 'say'>;
@@ -83,7 +86,10 @@ export class IvrApplication implements CallApplication<IvrState, IvrAction, Flow
     const { flows, log } = this.#options;
     const active = flows.findActive(flowId);
     if (active === undefined) {
-      log.error({ call: call.state.callId, flow: flowId }, 'the IVR flow does not exist; routing to the department');
+      log.error(
+        { call: call.state.callId, flow: flowId },
+        'the IVR flow does not exist; routing to the department',
+      );
       return false;
     }
     const { flow, revision } = active;
@@ -98,13 +104,18 @@ export class IvrApplication implements CallApplication<IvrState, IvrAction, Flow
   ): ApplicationTransition<IvrState, IvrAction> {
     const { flowId, revision } = state;
     const flow = this.#options.flows.findRevision(revision);
-    if (flow === undefined) throw new Error(`this process does not have the call's version of flow "${flowId}"`);
+    if (flow === undefined)
+      throw new Error(`this process does not have the call's version of flow "${flowId}"`);
     const { state: position, entered, action, fault } = this.#interpret(flow, state.position, event, call);
     const exit = action?.kind === 'leave' ? { exit: action.to.kind } : undefined;
     return {
       state: { ...state, position },
       steps: entered.map((step) => ({ kind: 'ivrStep', detail: { flow: flowId, step } })),
-      exitStep: exitStepOf(flowId, position.stepId, fault === undefined ? exit : { exit: 'fault', cause: fault }),
+      exitStep: exitStepOf(
+        flowId,
+        position.stepId,
+        fault === undefined ? exit : { exit: 'fault', cause: fault },
+      ),
       action: action === undefined ? undefined : { ...action, language: flow.language },
     };
   }
@@ -124,10 +135,14 @@ export class IvrApplication implements CallApplication<IvrState, IvrAction, Flow
         return selfService.ask(call.state.callId, action.request);
       case 'record': {
         const { step, speech, language } = action;
-        const { departmentId } = destinations.positionOf(call.state, step);
-        const message = { greeting: this.#audioOf(speech, language), departmentId, lengthMsMax: step.lengthMsMax };
-        const isSaved = await voicemail?.record(call, message, stopped);
-        return isSaved === true ? { kind: 'answered', exit: 'saved' } : UNAVAILABLE;
+        const queuePosition = destinations.positionOf(call.state, step);
+        const message = {
+          greeting: this.#audioOf(speech, language),
+          queuePosition,
+          lengthMsMax: step.lengthMsMax,
+        };
+        const isSaved = await voicemail.record(call, message, stopped);
+        return isSaved ? { kind: 'answered', exit: 'saved' } : UNAVAILABLE;
       }
       case 'leave':
         destinations.send(call, action.to);
@@ -149,7 +164,11 @@ export class IvrApplication implements CallApplication<IvrState, IvrAction, Flow
     };
     if (position === undefined) {
       const number = caller.party.kind === 'trunk' ? caller.party.number : '';
-      return startFlow(flow, { caller: dialPlan.normalise(number), dialled: dialPlan.normalise(dialled) }, context);
+      return startFlow(
+        flow,
+        { caller: dialPlan.normalise(number), dialled: dialPlan.normalise(dialled) },
+        context,
+      );
     }
     if (event.kind === 'ready') return nextFlowState(flow, position, { kind: 'resumed' }, context);
     return nextFlowState(flow, position, event.kind === 'key' ? event : event.result, context);

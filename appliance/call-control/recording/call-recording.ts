@@ -17,7 +17,7 @@ import type { RtpEndpoint } from '../ports/tap-port.js';
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
 import type { RecordingPolicy, RoutingConfig } from '../routing/model/routing-types.js';
 import { ConsentNotices } from './consent-notices.js';
-import { decidePolicy } from './model/recording-policy.js';
+import { decidePolicy, departmentPolicy } from './model/recording-policy.js';
 import {
   decideStatus,
   describeForRecorder,
@@ -129,6 +129,15 @@ export class CallRecording {
     if (this.#link.missing.has(call.callId) || this.#notices.hasFailed(call.callId)) return 'failed';
     const status = decideStatus(call, this.#policyOf(call));
     return status === 'recording' && call.recording?.state !== 'recording' ? 'off' : status;
+  }
+
+  /**
+   * Whether the department allows recording and the recorder was reachable when last asked. It also asks again, without
+   * waiting, so that a later call of this method is up to date.
+   */
+  canTakeMessage(departmentId: string): boolean {
+    void this.#link.sync();
+    return this.#link.isReachable && departmentPolicy(this.#options.routing(), departmentId).mode !== 'never';
   }
 
   stop(): void {

@@ -4,7 +4,7 @@ import { describeErrorChain } from '../../../cluster/base/errors.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { Client } from '../../../cluster/contracts/contract.js';
 import type { RecorderContract } from '../../../cluster/contracts/recorder.js';
-import { connectedLegs } from '../calls/model/call-media.js';
+import { tappedLegs } from '../calls/model/call-media.js';
 import type { CallState } from '../calls/model/call-types.js';
 import { describeForRecorder } from './model/recording-state.js';
 
@@ -26,7 +26,7 @@ const MISSING_AFTER_MS = 12_000;
 const ENDED_MAX = 1000;
 
 function isAudible(call: CallState): boolean {
-  const legs = connectedLegs(call);
+  const legs = tappedLegs(call);
   return call.recording?.state === 'recording' && legs.length > 0 && !legs.some(({ isHolding }) => isHolding);
 }
 
@@ -51,6 +51,11 @@ export class RecorderLink {
   get problem(): string | undefined {
     const failingMs = this.#options.clock.monotonicMs() - (this.#failure?.sinceMs ?? Infinity);
     return failingMs >= UNREACHABLE_AFTER_MS ? this.#failure?.problem : undefined;
+  }
+
+  /** Whether the last message reached the recorder. */
+  get isReachable(): boolean {
+    return this.#failure === undefined;
   }
 
   /** The IDs of the calls that should be producing segments and are not. */

@@ -9,6 +9,7 @@ import { FlowDestinations } from '../ivr/flow-destinations.js';
 import { IvrApplication } from '../ivr/ivr-application.js';
 import { SelfService } from '../ivr/self-service.js';
 import { CallRecording } from '../recording/call-recording.js';
+import { VoicemailRecorder } from '../recording/voicemail-recorder.js';
 import { localTimeOf } from '../routing/local-time.js';
 import { Triggers } from '../routing/triggers.js';
 import type { CallControlOptions, Parts, Later } from './parts.js';
@@ -178,9 +179,19 @@ export function wireConnectedIdentity(
 /** Creates the IVR. */
 export function wireIvr(
   options: CallControlOptions,
-  parts: Pick<Parts, 'applications' | 'callbackCalls' | 'callbacks' | 'dialPlan' | 'inbound' | 'triggers'>,
+  parts: Pick<
+    Parts,
+    | 'applications'
+    | 'callbackCalls'
+    | 'callbacks'
+    | 'dialPlan'
+    | 'events'
+    | 'inbound'
+    | 'recording'
+    | 'triggers'
+  >,
 ): Pick<Parts, 'ivr'> {
-  const { applications, callbackCalls, callbacks, dialPlan, inbound, triggers } = parts;
+  const { applications, callbackCalls, callbacks, dialPlan, events, inbound, recording, triggers } = parts;
   const { flows, prompts, clock, log } = options;
   const applyPlan = inbound.applyPlan.bind(inbound);
   const ivr = new IvrApplication({
@@ -188,6 +199,7 @@ export function wireIvr(
     flows,
     selfService: new SelfService(options.selfService, log),
     destinations: new FlowDestinations({ dialPlan, triggers, callbackCalls, applyPlan, clock }),
+    voicemail: new VoicemailRecorder({ events, recording, prompts, clock }),
     dialPlan,
     callbacks,
     prompts,

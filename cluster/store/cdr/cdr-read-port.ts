@@ -12,7 +12,7 @@ export interface CallHandlers {
 }
 
 /** Step kinds that put a call into a queue. Their detail names the `department`. */
-export const QUEUEING_STEPS: readonly string[] = ['queued', 'overflowed', 'moved'];
+export const QUEUEING_STEPS: readonly string[] = ['queued', 'overflowed', 'moved', 'voicemailStarted'];
 
 export interface CallFilter {
   /** Range for the time of the first INVITE, inclusive at both ends. */

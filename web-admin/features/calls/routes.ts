@@ -135,7 +135,7 @@ async function getFullNumber(parts: RouteParts, session: Session, callId: string
   return findRecordedNumber((await getHistory(parts, session, callId)).call) ?? '';
 }
 
-function sendCallCommand<Name extends MethodName<CallControlContract>>(
+export function sendCallCommand<Name extends MethodName<CallControlContract>>(
   { commands, peers, identity }: RouteParts,
   node: string,
   method: Name,

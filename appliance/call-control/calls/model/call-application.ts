@@ -34,3 +34,16 @@ export function applyToApplication(draft: CallDraft, event: ApplicationEvent): v
     }
   }
 }
+
+export function applyToVoicemail(
+  draft: CallDraft,
+  event: Extract<CallEvent, { readonly kind: `voicemail${string}` }>,
+): void {
+  const { application, voicemail } = draft.state;
+  if (application === undefined) draft.ignore(event, 'the call has no application');
+  else if (event.kind === 'voicemailStarted') {
+    const { queuePosition } = event;
+    draft.change({ voicemail: { queuePosition, isRecording: true } });
+    draft.note('voicemailStarted', { department: queuePosition.departmentId });
+  } else if (voicemail !== undefined) draft.change({ voicemail: { ...voicemail, isRecording: false } });
+}

@@ -150,6 +150,10 @@ export class CallDraft {
     // If the call ends because the caller requested the callback again, it already exists.
     if (queuePosition?.isPromised === true && queuePosition.trigger === undefined && reason !== 'callback')
       this.do({ kind: 'requestCallback', queuePosition });
+    const { voicemail, answeredWallMs } = this.state;
+    const isServed = answeredWallMs !== undefined || reason === 'callback';
+    if (voicemail !== undefined && !isServed && queuePosition?.trigger === undefined)
+      this.do({ kind: 'requestCallback', queuePosition: voicemail.queuePosition });
     if (transfer?.isReferred === true && transfer.byLegId !== gone)
       this.do({ kind: 'notifyTransfer', legId: transfer.byLegId, status: 487 });
     for (const leg of [caller, other, joining?.leg])

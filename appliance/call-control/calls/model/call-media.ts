@@ -14,6 +14,16 @@ export function connectedLegs(call: CallState): readonly Leg[] {
   return isConnected && other !== undefined ? [caller, other] : [];
 }
 
+/** Whether the caller is leaving a message. Anything that ends the call's application ends the message too. */
+export function isTakingMessage({ voicemail, application }: CallState): boolean {
+  return voicemail?.isRecording === true && application !== undefined;
+}
+
+/** Returns the legs that media taps copy: the connected parties, or a caller who is leaving a message. */
+export function tappedLegs(call: CallState): readonly Leg[] {
+  return isTakingMessage(call) ? [call.caller] : connectedLegs(call);
+}
+
 export function isSrtp({ sdp }: Leg): boolean {
   return sdp.includes('RTP/SAVP');
 }

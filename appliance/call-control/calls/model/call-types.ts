@@ -222,6 +222,11 @@ export interface CallState {
   readonly triggerId?: string;
   readonly tapStreams?: readonly TapStream[];
   readonly recording?: CallRecordingState;
+  /**
+   * Set once the caller has started to leave a message.
+   * @property queuePosition Where the callback is requested if the call ends without reaching an agent.
+   */
+  readonly voicemail?: { readonly queuePosition: QueuePosition; readonly isRecording: boolean };
   /** Set only while the call is `waiting` and neither queued nor ringing anywhere. */
   readonly application?: CallApplicationState | undefined;
   /** The queue that gets the caller if the application fails, or if a target that it has dialled does not answer. */
@@ -337,7 +342,10 @@ export type CallEvent =
       readonly application: CallApplicationState;
       readonly fallback: QueuePosition | undefined;
     }
-  | ({ readonly kind: 'applicationChanged'; readonly steps: readonly CallStep[] } & Omit<CallApplicationState, 'name'>)
+  | ({ readonly kind: 'applicationChanged'; readonly steps: readonly CallStep[] } & Omit<
+      CallApplicationState,
+      'name'
+    >)
   | { readonly kind: 'applicationFailed' }
   /** The call has a new rtpengine session, and this leg has answered a re-INVITE for it. */
   | {
@@ -355,6 +363,8 @@ export type CallEvent =
   | { readonly kind: 'tapAdded'; readonly stream: TapStream }
   | { readonly kind: 'tapsRemoved'; readonly tapIds: readonly string[] }
   | { readonly kind: 'recordingChanged'; readonly recording: CallRecordingState; readonly step?: CallStep }
+  | { readonly kind: 'voicemailStarted'; readonly queuePosition: QueuePosition }
+  | { readonly kind: 'voicemailEnded' }
   | { readonly kind: 'closeAsked'; readonly reason: EndReason };
 
 export type CallEffect =
@@ -461,6 +471,7 @@ export interface CallStep {
     | 'recordingResumed'
     | 'recordingStopped'
     | 'recordingFailed'
+    | 'voicemailStarted'
     | 'ended';
   readonly detail: Readonly<Record<string, string>>;
 }

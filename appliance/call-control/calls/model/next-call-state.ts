@@ -19,7 +19,7 @@
  * Invariants: every leg that rang or answered is ended or moves to another call; `close` is emitted once and last; a
  * queued call keeps its waiting time wherever it moves; every event is handled in every state.
  */
-import { applyToApplication } from './call-application.js';
+import { applyToApplication, applyToVoicemail } from './call-application.js';
 import { CallDraft, callerLegId, staysConnected } from './call-draft.js';
 import {
   applyToJoin,
@@ -121,7 +121,8 @@ const HANDLERS: Handlers = {
       const { application, caller } = draft.state;
       draft.endApplication(event.queuePosition.trigger === undefined ? 'interrupted' : 'emergency');
       queue(draft, event.queuePosition, event.rule);
-      if (application !== undefined && caller.isAnswered) draft.do({ kind: 'startMusic', legId: caller.legId });
+      if (application !== undefined && caller.isAnswered)
+        draft.do({ kind: 'startMusic', legId: caller.legId });
     } else draft.ignore(event, 'the call is no longer waiting');
   },
   dialled: dial,
@@ -239,6 +240,8 @@ const HANDLERS: Handlers = {
     draft.change({ recording });
     if (step !== undefined) draft.note(step.kind, step.detail);
   },
+  voicemailStarted: applyToVoicemail,
+  voicemailEnded: applyToVoicemail,
   closeAsked: (draft, { reason }) => {
     draft.end(reason);
   },

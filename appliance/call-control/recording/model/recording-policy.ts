@@ -1,14 +1,17 @@
 /** Decides which recording policy applies to a call (docs/administrator/call-handling.md). Pure. */
 import { DEFAULT_RECORDING_POLICY } from '../../../../cluster/base/recording-policy.js';
+import { isTakingMessage } from '../../calls/model/call-media.js';
 import type { CallState } from '../../calls/model/call-types.js';
 import { isUrgent } from '../../calls/model/shown-number.js';
 import type { RecordingPolicy, RoutingConfig } from '../../routing/model/routing-types.js';
 
-function departmentPolicy({ departments }: RoutingConfig, departmentId: string): RecordingPolicy {
+export function departmentPolicy({ departments }: RoutingConfig, departmentId: string): RecordingPolicy {
   return departments.find(({ id }) => id === departmentId)?.recording ?? DEFAULT_RECORDING_POLICY;
 }
 
-function configuredPolicy({ departmentId, direction }: CallState, routing: RoutingConfig): RecordingPolicy {
+function configuredPolicy(call: CallState, routing: RoutingConfig): RecordingPolicy {
+  const { direction, voicemail } = call;
+  const departmentId = isTakingMessage(call) ? voicemail?.queuePosition.departmentId : call.departmentId;
   if (departmentId !== undefined) return departmentPolicy(routing, departmentId);
   return routing.recording?.[direction === 'internal' ? 'internal' : 'outgoing'] ?? DEFAULT_RECORDING_POLICY;
 }

@@ -7,12 +7,12 @@
  *                             decline key   ▼  │ the agent starts again
  *                                         declined
  *
- * An emergency is `recording` from any of these. The policy `never` overrides everything.
+ * An emergency or a voicemail is `recording` from any of these. The policy `never` overrides everything.
  */
 import { RETENTION_ORDER } from '../../../../cluster/base/recording-policy.js';
 import type { RecordingStatus } from '../../../../cluster/contracts/call-control-status.js';
 import type { RecordedCall, RetentionClass } from '../../../../cluster/contracts/recorder.js';
-import { connectedLegs, isTwoWayAudio } from '../../calls/model/call-media.js';
+import { isTakingMessage, isTwoWayAudio, tappedLegs } from '../../calls/model/call-media.js';
 import type { CallRecordingState, CallState, CallStep, Leg } from '../../calls/model/call-types.js';
 import { isUrgent } from '../../calls/model/shown-number.js';
 import type { RecordingPolicy } from '../../routing/model/routing-types.js';
@@ -37,7 +37,7 @@ function findConsent(call: CallState): 'accepted' | 'declined' | undefined {
 
 export function decideStatus(call: CallState, { mode }: RecordingPolicy): Exclude<RecordingStatus, 'failed'> {
   if (mode === 'never') return 'never';
-  if (isUrgent(call)) return 'recording';
+  if (isUrgent(call) || isTakingMessage(call)) return 'recording';
   const consent = findConsent(call);
   if (consent === 'declined') return 'declined';
   if (consent === 'accepted') return call.recording?.state === 'paused' ? 'paused' : 'recording';
@@ -66,16 +66,19 @@ export function planRecording(call: CallState, policy: RecordingPolicy): Recordi
   const isOn = recording.state === 'recording' || recording.state === 'paused';
   if (status !== 'recording' && status !== 'paused') {
     if (!isOn) return undefined;
-    const detail = { cause: status === 'never' ? 'policy' : 'noConsent' };
+    const isMessage = call.voicemail !== undefined && call.answeredWallMs === undefined;
+    const cause = status === 'never' ? 'policy' : 'noConsent';
+    const detail = { cause: isMessage ? 'voicemailEnded' : cause };
     return { recording: { ...recording, state: 'stopped' }, step: { kind: 'recordingStopped', detail } };
   }
-  if (connectedLegs(call).length === 0) return undefined;
+  if (tappedLegs(call).length === 0) return undefined;
   const retentionClass = higherClass(policy.retentionClass, recording.retentionClass);
   const next = { ...recording, state: status, retentionClass };
   if (recording.state === status)
     return retentionClass === recording.retentionClass ? undefined : { recording: next };
   const emergency = findConsent(call) === 'declined' ? 'emergencyAfterDecline' : 'emergency';
-  const detail = { cause: isUrgent(call) ? emergency : 'consent' };
+  const ordinary = isTakingMessage(call) ? 'voicemail' : 'consent';
+  const detail = { cause: isUrgent(call) ? emergency : ordinary };
   return { recording: next, step: { kind: 'recordingStarted', detail } };
 }
 

@@ -9,7 +9,15 @@ import { examplePin } from '../../../../../firmware-config/defaults/example-tele
 import type { Flow } from '../../../../../firmware-config/flows/model/flow-types.js';
 import { parseRouting } from '../../../../../firmware-config/load/parse-routing.js';
 import { FakeCallNode } from '../../../../support/fakes/fake-call-node.js';
-import { AGENT, CANCELLATION_FLOW, flowOf, play, prompt } from '../../../../support/flow-builder.js';
+import {
+  AGENT,
+  CANCELLATION_FLOW,
+  flowOf,
+  HANG_UP,
+  play,
+  prompt,
+  voicemail,
+} from '../../../../support/flow-builder.js';
 import { assert, spec } from '../../../../support/spec.js';
 
 const SOON_MS = 400;
@@ -285,5 +293,65 @@ spec('the IVR', (it) => {
     assert.throws(() => parseRouting({ ...ROUTING, dtmf }), /dtmf\[0\]\.key[^]*Add key 1/);
     const numbers = ROUTING.numbers.map((rule) => ({ ...rule, flowId: 'test' }));
     assert.throws(() => parseRouting({ ...ROUTING, numbers }), /numbers\[0\]\.flowId/);
+  });
+});
+
+spec('voicemail', (it) => {
+  const flow = flowOf(voicemail('message', 'bye'), HANG_UP, AGENT);
+
+  async function leaveMessage(): Promise<Node> {
+    const site = openNode(flow);
+    await site.dial();
+    await site.wait(3 * PROMPT_MS);
+    return site;
+  }
+
+  it('records the caller after the tone, and requests a callback when the caller hangs up', async () => {
+    const { node, call, wait, steps, queued } = await leaveMessage();
+    assert.equal([node.played, steps('voicemailStarted')], [['voicemail', 'beep'], ['reception']]);
+    assert.equal([call().recording?.state, call().tapStreams?.length, queued()], ['recording', 1, []]);
+    node.control.sip.onLeg({ kind: 'ended', legId: 'a1-0', cause: 'hung up' });
+    await wait();
+    assert.equal(queued(), ['reception']);
+  });
+
+  it('ends at # and at the time limit', async () => {
+    for (const end of [(site: Node) => site.press('#'), (site: Node) => site.wait(60_000)]) {
+      const site = await leaveMessage();
+      await end(site);
+      await site.wait(2 * PROMPT_MS);
+      assert.equal(
+        [site.steps('recordingStopped'), site.steps('ivrExit')],
+        [['voicemailEnded'], ['test bye hangUp']],
+      );
+    }
+  });
+
+  it('continues after a takeover without repeating the greeting', async () => {
+    const first = await leaveMessage();
+    const { node, call } = await takeOver(first, openNode(flow, 'b', first.clock));
+    assert.equal([node.played, call().recording?.state], [[], 'recording']);
+  });
+
+  it('gives way to the emergency key', async () => {
+    const { press, call, queued } = await leaveMessage();
+    await press('1');
+    assert.match(queued().join(), /^emergency /);
+    assert.equal(call().tapStreams, []);
+  });
+
+  it('offers an agent if the recorder is down or the department forbids recording', async () => {
+    const [down, forbidden] = [openNode(flow), openNode(flow)];
+    down.node.recorderClient = () => Promise.reject(new Error('connection refused'));
+    const departments = ROUTING.departments.map((one) => ({
+      ...one,
+      recording: { mode: one.id === 'reception' ? 'never' : 'always' },
+    }));
+    forbidden.node.control.dialPlan.setRouting(parseRouting({ ...ROUTING, departments }));
+    for (const { dial, wait, steps, queued } of [down, forbidden]) {
+      await dial();
+      await wait(3 * PROMPT_MS);
+      assert.equal([steps('voicemailStarted'), queued()], [[], ['reception']]);
+    }
   });
 });

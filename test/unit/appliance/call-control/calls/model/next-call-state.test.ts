@@ -573,6 +573,8 @@ const EVENTS: { readonly [K in CallEvent['kind']]: Extract<CallEvent, { kind: K 
     exitStep: { kind: 'ivrExit', detail: {} },
   },
   applicationFailed: { kind: 'applicationFailed' },
+  voicemailStarted: { kind: 'voicemailStarted', queuePosition: queuePosition() },
+  voicemailEnded: { kind: 'voicemailEnded' },
   closeAsked: { kind: 'closeAsked', reason: 'closedByOperator' },
 };
 
@@ -594,6 +596,8 @@ const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> =
     applicationStarted: 'ignored',
     applicationChanged: 'ignored',
     applicationFailed: 'ignored',
+    voicemailStarted: 'ignored',
+    voicemailEnded: 'ignored',
     legRedirected: 'ignored',
     identityReceived: 'ignored',
     pickedUp: 'connecting',
@@ -617,6 +621,8 @@ const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> =
     applicationStarted: 'ignored',
     applicationChanged: 'ignored',
     applicationFailed: 'ignored',
+    voicemailStarted: 'ignored',
+    voicemailEnded: 'ignored',
     legRedirected: 'ignored',
     identityReceived: 'ignored',
     pickedUp: 'ignored',

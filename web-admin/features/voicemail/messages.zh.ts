@@ -1,0 +1,28 @@
+/** Chinese UI text for voicemail. */
+export const zh = {
+  'nav.voicemail': '语音留言',
+  'voicemail.help':
+    '每条留言都会在所属科室的队列中生成回呼任务。与其他录音一样，播放留言须经审批，并记入审计日志。',
+  'voicemail.open': '待处理（{count}）',
+  'voicemail.handled': '已处理',
+  'voicemail.none': '暂无留言。来电者可在 IVR 流程的留言节点留言。',
+  'voicemail.time': '留言时间',
+  'voicemail.callback': '回呼',
+  'voicemail.handledBy': '处理人',
+  'voicemail.noAudio': '暂无录音',
+  'voicemail.listen': '收听',
+  'voicemail.mark': '标记为已处理',
+  'voicemail.markSure': '确定将该留言标记为已处理？',
+  'voicemail.markAndCancel': '确定将该留言标记为已处理，并取消回呼？',
+  'voicemail.marked': '已标记为已处理',
+  'voicemailCallback.none': '未生成',
+  'voicemailCallback.waiting': '等待回呼',
+  'voicemailCallback.calling': '正在回呼',
+  'voicemailCallback.done': '已完成',
+  'voicemailCallback.givenUp': '未接通或已取消',
+  'step.voicemailStarted': '语音留言',
+  'step.voicemailHandled': '留言已处理',
+  'recordingCause.voicemail': '语音留言',
+  'recordingCause.voicemailEnded': '留言结束',
+  'audit.voicemailHandled': '标记留言为已处理',
+};

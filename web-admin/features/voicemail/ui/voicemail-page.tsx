@@ -1,0 +1,129 @@
+/** Page that lists the messages of the user's departments. */
+import { useQuery } from '@tanstack/react-query';
+import { App, Button, Empty, Popconfirm, Segmented, Table, Tag } from 'antd';
+import { useState, type ReactNode } from 'react';
+import { AGENT_ROLES } from '../../../auth/model/roles.ts';
+import { callApi } from '../../../ui/api.ts';
+import { durationText, timeText } from '../../../ui/clock.ts';
+import { errorText } from '../../../ui/error-text.ts';
+import { useI18n, useTexts } from '../../../ui/i18n.tsx';
+import { QueryResult } from '../../../ui/notice.tsx';
+import { departmentName, hasRole, useSite } from '../../../ui/site-context.ts';
+import { RevealNumber } from '../../calls/ui/reveal-number.tsx';
+import { REQUESTER_ROLES } from '../../recordings/model/access-request.ts';
+import type { VoicemailView } from '../api.ts';
+
+const REFRESH_MS = 5000;
+const CALLBACK_COLOURS = {
+  none: 'default',
+  waiting: 'blue',
+  calling: 'cyan',
+  done: 'green',
+  givenUp: 'gold',
+} as const;
+
+function Actions({
+  voicemail,
+  again,
+}: {
+  readonly voicemail: VoicemailView;
+  readonly again: () => void;
+}): ReactNode {
+  const t = useTexts();
+  const { account } = useSite();
+  const { message } = App.useApp();
+  const { callId, durationMs, callback, handled } = voicemail;
+  const markHandled = async (): Promise<void> => {
+    try {
+      await callApi('POST /api/voicemails/:callId/handled', { params: { callId } });
+      void message.success(t('voicemail.marked'));
+    } catch (error) {
+      void message.error(errorText(t, error));
+    }
+    again();
+  };
+  return (
+    <span className="row-acts">
+      {durationMs !== null && hasRole(account, ...REQUESTER_ROLES) ? (
+        <Button size="small" href={`#/recordings/${callId}`}>
+          {t('voicemail.listen')}
+        </Button>
+      ) : null}
+      {handled === null && hasRole(account, ...AGENT_ROLES) ? (
+        <Popconfirm
+          title={t(callback === 'waiting' ? 'voicemail.markAndCancel' : 'voicemail.markSure')}
+          onConfirm={markHandled}
+        >
+          <Button size="small">{t('voicemail.mark')}</Button>
+        </Popconfirm>
+      ) : null}
+    </span>
+  );
+}
+
+export default function VoicemailPage(): ReactNode {
+  const { t, language } = useI18n();
+  const { settings, directory } = useSite();
+  const [list, setList] = useState<'open' | 'handled'>('open');
+  const query = useQuery({
+    queryKey: ['voicemails'],
+    queryFn: () => callApi('GET /api/voicemails'),
+    refetchInterval: REFRESH_MS,
+  });
+  const column = (title: string, render: (voicemail: VoicemailView) => ReactNode) => ({
+    title,
+    key: title,
+    render: (_: unknown, voicemail: VoicemailView) => render(voicemail),
+  });
+  const handledBy = column(t('voicemail.handledBy'), ({ handled }) =>
+    handled === null ? null : `${handled.by} · ${timeText(handled.wallMs, settings.zone, true)}`,
+  );
+  const columns = [
+    column(t('voicemail.time'), ({ wallMs }) => timeText(wallMs, settings.zone, true)),
+    column(t('calls.caller'), ({ callId, caller }) => (
+      <>
+        {caller === '' ? t('calls.withheld') : caller}{' '}
+        <RevealNumber callId={callId} number={caller} isLive={false} />
+      </>
+    )),
+    column(t('calls.department'), ({ department }) => departmentName(directory, department, language)),
+    column(t('callAudio.duration'), ({ durationMs }) =>
+      durationMs === null ? <span className="hint">{t('voicemail.noAudio')}</span> : durationText(durationMs),
+    ),
+    column(t('voicemail.callback'), ({ callback }) => (
+      <Tag color={CALLBACK_COLOURS[callback]}>{t(`voicemailCallback.${callback}`)}</Tag>
+    )),
+    ...(list === 'handled' ? [handledBy] : []),
+    column('', (voicemail) => <Actions voicemail={voicemail} again={() => void query.refetch()} />),
+  ];
+  return (
+    <>
+      <h1>{t('nav.voicemail')}</h1>
+      <p className="hint">{t('voicemail.help')}</p>
+      <QueryResult query={query}>
+        {(lists) => (
+          <>
+            <Segmented
+              className="gap-below"
+              value={list}
+              onChange={setList}
+              options={[
+                { value: 'open', label: t('voicemail.open', { count: lists.open.length }) },
+                { value: 'handled', label: t('voicemail.handled') },
+              ]}
+            />
+            <Table<VoicemailView>
+              size="small"
+              rowKey={({ callId, wallMs }) => `${callId} ${String(wallMs)}`}
+              columns={columns}
+              dataSource={lists[list]}
+              pagination={{ pageSize: 50, showSizeChanger: false, hideOnSinglePage: true }}
+              scroll={{ x: 'max-content' }}
+              locale={{ emptyText: <Empty description={t('voicemail.none')} /> }}
+            />
+          </>
+        )}
+      </QueryResult>
+    </>
+  );
+}
