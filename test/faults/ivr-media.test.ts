@@ -44,6 +44,7 @@ spec('IVR media', { deadlineMs: 90_000 }, (it) => {
     for (const [name, kind] of Object.entries(CALLERS))
       callers.set(name, lab.callIn(await lab.openRtp({ ...kind, hz: 450 }), IVR_NUMBER));
     await forAll(callers, async (caller) => {
+      lab.digitsOf(caller).length = 0;
       await caller.until(200);
       await caller.hears(HZ.first);
       await press(caller, '2');

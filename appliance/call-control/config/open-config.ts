@@ -249,8 +249,12 @@ class StoredRuntimeConfig implements RuntimeConfig {
   }
 
   async open(): Promise<void> {
+    // After an upgrade, each of the two takes a second to validate.
+    await Promise.all([this.flows.open(), this.#openSet()]);
+  }
+
+  async #openSet(): Promise<void> {
     const configs = this.#configs;
-    await this.flows.open();
     for (const config of configs) await config.open();
     const isConsistent =
       configs.every(({ accepted }) => accepted.status().refused === null) || (await this.#set.accept());
