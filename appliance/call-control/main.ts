@@ -128,11 +128,18 @@ function mediaOf(
 }
 
 /** Creates the prompt resolver. The hospital's custom recordings override the built-in prompts. */
-async function promptsOf({ node, telephony }: ApplianceConfigs, recordings: CustomPrompts, log: Log): Promise<PromptResolver> {
+async function promptsOf(
+  { node, telephony }: ApplianceConfigs,
+  recordings: CustomPrompts,
+  log: Log,
+): Promise<PromptResolver> {
   const folder = `${node.paths.wardline}/artefacts/prompts`;
   const languages = (): readonly PromptLanguage[] => telephony.prompts.languageOrder;
   const voice = await Voice.load(folder).catch((error: unknown) => {
-    log.error({ err: error }, 'failed to load the voice; IVR steps that speak a value send the caller to an agent');
+    log.error(
+      { err: error },
+      'failed to load the voice; IVR steps that speak a value send the caller to an agent',
+    );
   });
   const speakValues: SpeakValues = (values, language) => {
     if (voice === undefined) throw new Error('the voice is not loaded');

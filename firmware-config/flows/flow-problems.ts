@@ -23,7 +23,10 @@ const TEXTS: Readonly<Record<FlowProblemCode, readonly [problem: string, fix: st
 };
 
 /** The path has the form `flows[0].steps[3].exits.none`. */
-export function toConfigProblem({ flows }: Flows, { code, flowId, stepId, exit, value }: FlowProblem): Problem {
+export function toConfigProblem(
+  { flows }: Flows,
+  { code, flowId, stepId, exit, value }: FlowProblem,
+): Problem {
   const index = flows.findIndex(({ id }) => id === flowId);
   const stepIndex = flows[index]?.steps.findIndex(({ id }) => id === stepId) ?? -1;
   const path = [

@@ -20,7 +20,8 @@ const variable = Type.String({
   description: 'Enter a variable name such as caller or appointment.date.',
 });
 
-const reading = <Kind extends string>(kind: Kind) => Type.Object({ kind: Type.Literal(kind), variable }, strict);
+const reading = <Kind extends string>(kind: Kind) =>
+  Type.Object({ kind: Type.Literal(kind), variable }, strict);
 
 const say = Type.Array(
   Type.Union(
@@ -121,7 +122,11 @@ const FlowStepSchema = Type.Union(
     step('queue', {
       departmentId,
       priority: count(0, 9, 0),
-      skills: Type.Array(id('the skill'), { default: [], maxItems: 10, description: 'List at most 10 skills.' }),
+      skills: Type.Array(id('the skill'), {
+        default: [],
+        maxItems: 10,
+        description: 'List at most 10 skills.',
+      }),
     }),
     step('transfer', {
       number: Type.String({
@@ -146,7 +151,10 @@ export const FlowsConfigSchema = Type.Object(
           names,
           language: Type.Enum(['zh', 'en'], { default: 'zh', description: 'Use "zh" or "en".' }),
           start: stepId,
-          steps: Type.Array(FlowStepSchema, { maxItems: 200, description: 'Use at most 200 steps in a flow.' }),
+          steps: Type.Array(FlowStepSchema, {
+            maxItems: 200,
+            description: 'Use at most 200 steps in a flow.',
+          }),
         },
         strict,
       ),

@@ -16,7 +16,8 @@ export function describeProblem({ path, problem, fix }: Problem): string {
 }
 
 /** The kinds of config that a node uses. */
-export type ConfigKind = 'site' | 'node' | 'routing' | 'telephony' | 'staff' | 'settings' | 'devices' | 'flows';
+export type ConfigKind =
+  'site' | 'node' | 'routing' | 'telephony' | 'staff' | 'settings' | 'devices' | 'flows';
 
 export function invalidConfig(config: ConfigKind, problems: readonly Problem[]): OperatingError {
   const list = problems.map((problem) => `  ${describeProblem(problem)}`).join('\n');

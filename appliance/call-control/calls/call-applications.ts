@@ -75,7 +75,12 @@ class ApplicationRun<State extends object, Action, Result> implements Run {
   #state: State;
   #action: AbortController | undefined;
 
-  constructor(application: CallApplication<State, Action, Result>, call: CallSession, state: State, log: Log) {
+  constructor(
+    application: CallApplication<State, Action, Result>,
+    call: CallSession,
+    state: State,
+    log: Log,
+  ) {
     this.#application = application;
     this.#call = call;
     this.#state = state;

@@ -119,7 +119,7 @@ export class PromptPlayer {
     }
     stopped.addEventListener('abort', stop);
     try {
-      for (let failures = 0; ; ) {
+      for (let failures = 0; ;) {
         const cutOff = (this.#promptsCutOff = new AbortController()).signal;
         try {
           await this.#playPromptsOnce(legId, audio, AbortSignal.any([stopped, cutOff]));

@@ -205,7 +205,8 @@ class StoredRuntimeConfig implements RuntimeConfig {
     this.flows = new FlowConfig({
       configVersions,
       file: files.flows,
-      check: (config) => options.check({ kind: 'flows', config, telephony: given.telephony, site: options.site }),
+      check: (config) =>
+        options.check({ kind: 'flows', config, telephony: given.telephony, site: options.site }),
       clock,
       log: log.child({ part: 'flows' }),
     });

@@ -51,7 +51,9 @@ export class SelfService {
         return answerIdentity(await this.#client('verifyIdentity', { ...params, number, proof, digits }));
       }
       const { step, variables } = request;
-      return await (step.kind === 'http' ? this.#http(step, variables, params) : this.#his(step, variables, params));
+      return await (step.kind === 'http'
+        ? this.#http(step, variables, params)
+        : this.#his(step, variables, params));
     } catch (error) {
       this.#log.warn({ err: error, call: callId, visit: request.visit }, 'self-service request failed');
       return UNAVAILABLE;
@@ -87,16 +89,23 @@ export class SelfService {
     const params = { callId, deadlineMs };
     if (operation === 'firstSlot' || operation === 'nextSlot') {
       const code = (operation === 'firstSlot' ? hisDepartment : variables['slot.search']) ?? '';
-      const result = await this.#client('freeSlots', code === '' ? params : { ...params, departmentCode: code });
+      const result = await this.#client(
+        'freeSlots',
+        code === '' ? params : { ...params, departmentCode: code },
+      );
       if (result.outcome !== 'ok') return undefined;
-      const items = result.slots.map(toItem).map((item) => ({ ...item, fields: { ...item.fields, search: code } }));
+      const items = result.slots
+        .map(toItem)
+        .map((item) => ({ ...item, fields: { ...item.fields, search: code } }));
       return { name: 'slot', items };
     }
     if (operation === 'firstReport' || operation === 'nextReport') {
       const result = await this.#client('reportStatus', params);
       if (result.outcome !== 'ok' || result.isStale) return undefined;
       const items = result.reports.flatMap(({ status, wallMs }) =>
-        status === 'cancelled' ? [] : { wallMs, fields: { status: status === 'final' ? 'ready' : 'pending' } },
+        status === 'cancelled'
+          ? []
+          : { wallMs, fields: { status: status === 'final' ? 'ready' : 'pending' } },
       );
       return { name: 'report', items };
     }

@@ -176,7 +176,8 @@ export class Triggers {
     if (department === undefined || this.#options.isExpected(state.callId)) return 'tooLate';
     const { departmentId, priority, skills } = department;
     const queuePosition = { departmentId, priority, skills, arrivedWallMs: state.openedWallMs, trigger };
-    if (isBeingTransferred(state) || state.application !== undefined) call.apply({ kind: 'queued', queuePosition });
+    if (isBeingTransferred(state) || state.application !== undefined)
+      call.apply({ kind: 'queued', queuePosition });
     else if (state.name !== 'talking' || by === undefined) return 'tooLate';
     else
       call.apply({

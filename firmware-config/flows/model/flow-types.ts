@@ -83,7 +83,11 @@ export type FlowStep = StepBase &
         /** Whether the request is about the patient, and therefore allowed only after the identity check. */
         readonly needsIdentity: boolean;
       }
-    | ({ readonly kind: 'queue'; readonly priority: number; readonly skills: readonly string[] } & OfDepartment)
+    | ({
+        readonly kind: 'queue';
+        readonly priority: number;
+        readonly skills: readonly string[];
+      } & OfDepartment)
     /** Rings an extension or an external number. If it does not answer, the caller is queued for an agent. */
     | { readonly kind: 'transfer'; readonly number: string }
     | ({ readonly kind: 'callback' } & OfDepartment)

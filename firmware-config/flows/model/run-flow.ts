@@ -6,7 +6,14 @@
  * uses personal data before the identity check; and a fault sends the caller to an agent.
  */
 import type { SpeechSegment } from '../../speech/model/speech-segment.js';
-import { exitsOf, isPatientVariable, needsIdentity, RESERVED_KEYS, sayOf, variablesSet } from './flow-steps.js';
+import {
+  exitsOf,
+  isPatientVariable,
+  needsIdentity,
+  RESERVED_KEYS,
+  sayOf,
+  variablesSet,
+} from './flow-steps.js';
 import type { Flow, FlowStep, SayPart, StepOf } from './flow-types.js';
 import type {
   FlowAction,
@@ -129,7 +136,8 @@ class Run {
   #enter(stepId: string | undefined): FlowAction {
     const step = this.#getStep(stepId);
     const { visits, variables } = this.#state;
-    if (Object.values(visits).reduce((sum, one) => sum + one, 0) >= STEPS_MAX) throw new FlowFault('tooManySteps');
+    if (Object.values(visits).reduce((sum, one) => sum + one, 0) >= STEPS_MAX)
+      throw new FlowFault('tooManySteps');
     this.#entered.push(step.id);
     const visit = (Object.hasOwn(visits, step.id) ? (visits[step.id] ?? 0) : 0) + 1;
     this.#change({ stepId: step.id, visits: { ...visits, [step.id]: visit }, failures: 0, entry: undefined });
@@ -245,7 +253,8 @@ class Run {
     const { number } = entry;
     // The end key alone selects the number that the caller is calling from.
     const digits = entry.digits === '' ? this.#getVariable('caller') : entry.digits;
-    if (digits.length < this.#lengthOf(step).min) return this.#retry(step, 'ivrInvalid', { ...entry, digits: '' });
+    if (digits.length < this.#lengthOf(step).min)
+      return this.#retry(step, 'ivrInvalid', { ...entry, digits: '' });
     if (step.kind === 'collect') {
       this.#change({ variables: { ...variables, [step.variable]: digits } });
       return this.#take(step, 'entered');
@@ -273,7 +282,8 @@ class Run {
   #onAnswer(step: FlowStep, exit: string, received: Variables): FlowAction {
     if (step.kind === 'identify' && exit === 'wrong') return this.#retry(step, 'ivrIdentityWrong');
     if (exit !== exitsOf(step)[0]) return this.#take(step, exit);
-    if (variablesSet(step).some((name) => !Object.hasOwn(received, name))) return this.#take(step, 'unavailable');
+    if (variablesSet(step).some((name) => !Object.hasOwn(received, name)))
+      return this.#take(step, 'unavailable');
     this.#change({ variables: { ...this.#state.variables, ...received } });
     if (step.kind === 'identify') this.#change({ isIdentified: true });
     return this.#take(step, exit);
@@ -286,6 +296,11 @@ export function startFlow(flow: Flow, variables: Variables, context: FlowContext
   return new Run(flow, state, context).transition(undefined);
 }
 
-export function nextFlowState(flow: Flow, state: FlowState, event: FlowEvent, context: FlowContext): FlowTransition {
+export function nextFlowState(
+  flow: Flow,
+  state: FlowState,
+  event: FlowEvent,
+  context: FlowContext,
+): FlowTransition {
   return new Run(flow, state, context).transition(event);
 }

@@ -64,7 +64,11 @@ function edgesOf(step: FlowStep, steps: Steps): readonly (readonly [exit: string
 }
 
 /** Returns the steps that can be reached from `from`, including itself, over the exits that `follows` accepts. */
-function reach(from: FlowStep, steps: Steps, follows: (step: FlowStep, exit: string) => boolean): Set<FlowStep> {
+function reach(
+  from: FlowStep,
+  steps: Steps,
+  follows: (step: FlowStep, exit: string) => boolean,
+): Set<FlowStep> {
   const reached = new Set([from]);
   for (const step of reached)
     for (const [exit, to] of edgesOf(step, steps)) if (follows(step, exit)) reached.add(to);
@@ -99,7 +103,8 @@ function* checkExits(step: FlowStep, steps: Steps): Generator<Finding> {
 
 function* checkFields(step: FlowStep, references: FlowReferences): Generator<Finding> {
   const stepId = step.id;
-  if ('say' in step && step.kind !== 'hangUp' && step.say.length === 0) yield { code: 'missingPrompt', stepId };
+  if ('say' in step && step.kind !== 'hangUp' && step.say.length === 0)
+    yield { code: 'missingPrompt', stepId };
   for (const part of sayOf(step))
     if (part.kind === 'prompt' && !references.hasPrompt(part.prompt))
       yield { code: 'missingPrompt', stepId, value: part.prompt };

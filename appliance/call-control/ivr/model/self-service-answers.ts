@@ -50,7 +50,9 @@ export function answerLookup(
   const item = ranked.find((one) => one.order > order || (one.order === order && one.rank > rank));
   if (item === undefined) return { kind: 'answered', exit: 'none' };
   const { date, minutes } = localTimeOf(item.wallMs);
-  const time = [Math.floor(minutes / 60), minutes % 60].map((part) => String(part).padStart(2, '0')).join(':');
+  const time = [Math.floor(minutes / 60), minutes % 60]
+    .map((part) => String(part).padStart(2, '0'))
+    .join(':');
   const fields = { ...item.fields, date, time, position: `${String(item.order)} ${String(item.rank)}` };
   const variables = Object.entries(fields).map(([field, value]) => [`${name}.${field}`, value] as const);
   return { kind: 'answered', exit: 'found', variables: Object.fromEntries(variables) };

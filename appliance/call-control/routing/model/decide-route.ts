@@ -30,7 +30,12 @@ export type Route =
       readonly flow?: FlowRoute;
     }
   /** The caller hears that the department is closed. */
-  | { readonly kind: 'closed'; readonly departmentId: string; readonly reason: Reason; readonly flow?: FlowRoute }
+  | {
+      readonly kind: 'closed';
+      readonly departmentId: string;
+      readonly reason: Reason;
+      readonly flow?: FlowRoute;
+    }
   /** No rule matches the number. */
   | { readonly kind: 'unknown'; readonly reason: Reason };
 
@@ -118,7 +123,12 @@ function decide(config: RoutingConfig, { dialled, caller, at }: CallAttributes, 
   const open = findOpen(config, departmentId, at);
   if (open === undefined) {
     const { ruleId } = reason;
-    return { kind: 'closed', departmentId, reason: { key: 'route.closed', ruleId, values: reason.values }, ...flow };
+    return {
+      kind: 'closed',
+      departmentId,
+      reason: { key: 'route.closed', ruleId, values: reason.values },
+      ...flow,
+    };
   }
   const isElsewhere = open.id !== departmentId;
   const values = { ...reason.values, closed: departmentId };

@@ -30,10 +30,20 @@ export interface FlowPlan {
 }
 
 export type RoutePlan =
-  | { readonly kind: 'queue'; readonly queuePosition: QueuePosition; readonly reason: Reason; readonly flow?: FlowPlan }
+  | {
+      readonly kind: 'queue';
+      readonly queuePosition: QueuePosition;
+      readonly reason: Reason;
+      readonly flow?: FlowPlan;
+    }
   | { readonly kind: 'dial'; readonly target: Target; readonly isOutbound: boolean }
   | { readonly kind: 'command'; readonly command: FeatureCommand }
-  | { readonly kind: 'closed'; readonly departmentId: string; readonly reason: Reason; readonly flow?: FlowPlan }
+  | {
+      readonly kind: 'closed';
+      readonly departmentId: string;
+      readonly reason: Reason;
+      readonly flow?: FlowPlan;
+    }
   | { readonly kind: 'refuse'; readonly status: number; readonly reason: Reason };
 
 const EMERGENCY_NUMBER_DIGITS_MAX = 3;
