@@ -77,6 +77,11 @@ const PACKAGE_ROOMS = [
     room: '^(cluster/hl7/charset|appliance/business/his/soap/soap-client)[.]ts$',
   },
   { package: 'aws4fetch', names: 'aws4fetch', room: '^appliance/recorder/archive/s3-bucket[.]ts$' },
+  {
+    package: 'cockatiel',
+    names: 'cockatiel',
+    room: '^appliance/business/his/interfaces/interface-link[.]ts$',
+  },
   { package: 'pkcs11js', names: 'pkcs11js', room: '^appliance/key-vault/token/token[.]ts$' },
   { package: 'node-cron', names: 'node-cron', room: '^ops/schedule(/|[.]ts$)' },
   { package: 'systemd-notify', names: 'systemd-notify', room: '^cluster/base/service-notify[.]ts$' },

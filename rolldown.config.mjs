@@ -14,6 +14,7 @@ const PROGRAMS = {
   'sip-engine': 'appliance/sip-engine/main',
   recorder: 'appliance/recorder/main',
   'rtp-worker-main': 'appliance/recorder/capture/rtp-worker-main',
+  business: 'appliance/business/main',
   vault: 'appliance/key-vault/main',
   node: 'cluster/main',
   'raft-guard': 'cluster/store/raft-guard-main',

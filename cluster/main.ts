@@ -25,6 +25,7 @@ import { raftLoopback } from '../firmware-config/render/rqlited-arguments.js';
 import { liveStateFiles } from '../firmware-config/paths/live-state-files.js';
 import { restartFolder } from '../firmware-config/paths/restart-commands.js';
 import { siteRoleFile } from '../firmware-config/paths/site-role-file.js';
+import { businessFiles } from '../firmware-config/paths/business-files.js';
 import { RESTARTABLE } from '../firmware-config/schema/restartable.js';
 import { planServices } from '../firmware-config/services/plan-services.js';
 import { storeLogin } from '../firmware-config/paths/store-files.js';
@@ -330,6 +331,7 @@ function openHealthMonitor(context: NodeContext, live: RedisConnection): HealthM
     rtpengineProbe(site.ports.rtpengineHttp),
     listenerProbe('sip-engine', { host: LOOPBACK, port: site.ports.control }),
     listenerProbe('calls', { path: `${node.paths.run}/calls/admin.sock` }),
+    listenerProbe('business', { path: businessFiles(node).adminSocket }),
     ...(hasPartner ? [redisPartnerProbe(openRedis(context, site.ports.redisPartner), clock)] : []),
     ...(hasPartner ? [keepalivedProbe(vrrpFiles(node))] : []),
   ];

@@ -35,6 +35,9 @@ export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
   audit_heads: { since: ALWAYS, key: ['log_id', 'size', 'root_hash'] },
   audit_entries: { since: 'wall_ms >= ?' },
   audit_inbox: { since: ALWAYS },
+  his_patients: { since: 'changed_wall_ms >= ?', version: ['event_wall_ms', 'merged_wall_ms'] },
+  his_items: { since: 'changed_wall_ms >= ?', version: ['event_wall_ms'] },
+  his_outbox: { since: 'created_wall_ms >= ?' },
   session_revocations: { since: ALWAYS, version: ['before_wall_ms'] },
 };
 
@@ -46,6 +49,9 @@ const IGNORED = [
   'seat_logins',
   'replica_samples',
   'replica_checks',
+  'his_identity_checks',
+  'his_lookup',
+  'his_messages',
 ];
 
 /** How far before the last replicated call the history tables are compared. Older rows had reached the DR site. */

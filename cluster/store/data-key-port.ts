@@ -9,6 +9,10 @@ export const ENCRYPTED_FIELDS = [
   'calls.caller',
   'calls.dialled',
   'config_versions.json',
+  'his_items.fields',
+  'his_messages.sealed',
+  'his_outbox.sealed',
+  'his_patients.fields',
   'queue_entries.number',
 ] as const;
 

@@ -7,6 +7,7 @@
  * upgraded one at a time.
  */
 import { isOperatingError } from '../base/errors.js';
+import { HIS_TABLES } from './his-tables.js';
 import type { Statement, StorePort } from './store-port.js';
 
 export interface Migration {
@@ -427,6 +428,7 @@ export const MIGRATIONS: readonly Migration[] = [
       'CREATE INDEX queue_entries_call ON queue_entries (call_id)',
     ],
   },
+  { version: 17, statements: HIS_TABLES },
 ];
 
 const SCHEMA_VERSION =

@@ -1,20 +1,30 @@
-/** Paths of the business process on a node. Pure. */
+/** Paths of the business process on a node. All of its own files are on tmpfs. Pure. */
 import type { NodeConfig } from '../schema/node.js';
+import { storeLogin } from './store-files.js';
 
 export interface BusinessFiles {
-  /** On tmpfs. Each socket is in a subfolder that belongs to the group of its client. */
-  readonly runFolder: string;
   /** Serves `SELF_SERVICE_CONTRACT` to call control. */
   readonly callsSocket: string;
   /** Serves `BUSINESS_CONTRACT` to the panel. */
   readonly adminSocket: string;
+  /** Holds private copies of call control's store login and data key, which grant exactly what this process needs. */
+  readonly secretsFolder: string;
+  readonly storeLogin: ReturnType<typeof storeLogin>;
+  readonly dataKey: string;
 }
 
 export function businessFiles(node: NodeConfig): BusinessFiles {
-  const runFolder = `${node.paths.run}/business`;
+  const { run } = node.paths;
+  const secretsFolder = `${run}/business-secrets`;
   return {
-    runFolder,
-    callsSocket: `${runFolder}/calls/admin.sock`,
-    adminSocket: `${runFolder}/panel/admin.sock`,
+    callsSocket: `${run}/business-calls/admin.sock`,
+    adminSocket: `${run}/business/admin.sock`,
+    secretsFolder,
+    storeLogin: {
+      ...storeLogin(node, 'calls'),
+      key: `${secretsFolder}/calls-key.pem`,
+      password: `${secretsFolder}/calls-store-password`,
+    },
+    dataKey: `${secretsFolder}/calls-data-key`,
   };
 }

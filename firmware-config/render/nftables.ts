@@ -7,6 +7,7 @@
  * minutes before it reconnects. Pure.
  */
 import { lastEpochRaftPort } from '../../cluster/base/epoch-ports.js';
+import { HL7_PORTS } from '../defaults/hl7-ports.js';
 import { hostFiles } from '../paths/host-files.js';
 import type { NodeConfig } from '../schema/node.js';
 import type { Telephony } from '../schema/telephony.js';
@@ -94,12 +95,16 @@ function pairRules(site: Site, node: NodeConfig): string[] {
   ];
 }
 
-/** SIP is accepted from anywhere, because it is authenticated and phones at the other location register here too. */
+/**
+ * SIP is accepted from anywhere, because it is authenticated and phones at the other location register here too. An HL7
+ * listener checks the source address itself, because its sources change at run time.
+ */
 function callPorts(site: Site): { readonly udp: string; readonly tcp: string } {
   const { sip, sipTls, panel } = site.ports;
+  const hl7 = `${String(HL7_PORTS.min)}-${String(HL7_PORTS.max)}`;
   return {
     udp: `udp dport ${String(sip)}`,
-    tcp: `tcp dport { ${String(sip)}, ${String(sipTls)}, ${String(panel)} }`,
+    tcp: `tcp dport { ${String(sip)}, ${String(sipTls)}, ${String(panel)}, ${hl7} }`,
   };
 }
 

@@ -1,7 +1,7 @@
 /**
  * Plans the processes that a node runs, in start order. Pure.
  *
- * - Full node: redis-own, raft-guard, rqlited, rtpengine, sip-engine, calls, recorder, node, admin. With a partner it also runs
+ * - Full node: redis-own, raft-guard, rqlited, rtpengine, sip-engine, calls, recorder, node, business, admin. With a partner it also runs
  *   redis-partner and keepalived. One node of a location runs the vault, unless that has a separate host.
  *   A DR node also runs shadow.
  * - Witness: raft-guard, rqlited.
@@ -19,6 +19,7 @@ import { vrrpFiles, vrrpInstance } from '../paths/vrrp-files.js';
 import { panelFiles } from '../paths/panel-files.js';
 import { restartFolder } from '../paths/restart-commands.js';
 import { rqlitedFiles } from '../paths/store-files.js';
+import { planBusiness } from './plan-business.js';
 import { planHost } from './plan-host.js';
 import { planRecorder, planVault } from './plan-recording.js';
 import { planShadow, shadowGatewayFolder } from './plan-shadow.js';
@@ -345,6 +346,7 @@ export function planServices(site: Site, node: NodeConfig): readonly ServiceSpec
     planNodeService(node, hasPartner),
     ...(findVault(site, node.nodeId) === undefined ? [] : [planVault(node)]),
     ...(location === 'dr' ? [planShadow(node)] : []),
+    planBusiness(node),
     planAdmin(site, node),
   ];
 }

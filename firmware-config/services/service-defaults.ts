@@ -16,13 +16,14 @@ export const OUT_OF_MEMORY = {
   node: -700,
   recorder: -500,
   store: -300,
+  business: 100,
   panel: 200,
   shadow: 800,
 };
 
 /**
  * Nice values for processes without a real-time priority (realtime.ts). Processes that answer short requests for
- * waiting calls, or that move addresses, come first; then call handling, the recorder and the store, and finally the panel. Measured at
+ * waiting calls, or that move addresses, come first; then call handling, the recorder and the store, and finally the panel and the business process. Measured at
  * 50 calls a second on two cores: rtpengine, which waits for Redis on every call change, responded in 50 to 150 ms at
  * default priority and in 10 to 50 ms with these values.
  */
@@ -33,6 +34,7 @@ export const NICENESS = {
   calls: -10,
   recorder: -5,
   store: -5,
+  business: 2,
   shadow: 5,
 } as const;
 
@@ -113,7 +115,7 @@ export const NODE_FLAGS = [...YOUNG_GENERATION, ONE_HELPER_THREAD];
  */
 export function ourProgram(
   node: NodeConfig,
-  name: 'admin' | 'calls' | 'host' | 'node' | 'recorder' | 'shadow' | 'sip-engine' | 'vault',
+  name: 'admin' | 'business' | 'calls' | 'host' | 'node' | 'recorder' | 'shadow' | 'sip-engine' | 'vault',
   flags: readonly string[] = NODE_FLAGS,
 ): Command {
   return [node.paths.node, ...flags, `${node.paths.wardline}/artefacts/programs/${name}.js`];

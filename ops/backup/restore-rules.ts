@@ -10,6 +10,9 @@ export const NOT_COPIED: readonly string[] = [
   'backup_keys',
   'config_versions',
   'drill_marker',
+  'his_identity_checks',
+  'his_lookup',
+  'his_messages',
   'panel_nodes',
   'provisioning_requests',
   'replica_checks',
@@ -53,6 +56,8 @@ export const DROP_UNFINISHED: readonly string[] = [
   `DELETE FROM key_destruction_calls WHERE fingerprint IN (${PLANNED})`,
   'DELETE FROM key_destructions WHERE certificate IS NULL',
   'DELETE FROM expired_recordings WHERE erased_wall_ms IS NULL AND call_id NOT IN (SELECT call_id FROM key_destruction_calls)',
+  // The HIS may have received these since, so only an operator may send them again.
+  "UPDATE his_outbox SET state = 'unknown', problem = 'restored from a backup' WHERE state IN ('waiting', 'sending')",
   "DELETE FROM retention_changes WHERE state = 'pending'",
   "DELETE FROM backup_settings WHERE name <> 'schedule'",
   "UPDATE alerts SET body = json_set(body, '$.clearedWallMs', raised_wall_ms) WHERE json_extract(body, '$.clearedWallMs') IS NULL",

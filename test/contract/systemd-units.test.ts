@@ -36,6 +36,7 @@ const EXPOSURE_MAX: Readonly<Record<string, number>> = {
   'sip-engine': 15,
   calls: 15,
   recorder: 15,
+  business: 15,
   vault: 15,
   shadow: 15,
   rtpengine: 20,

@@ -150,7 +150,9 @@ spec('node units under systemd', { deadlineMs: 60_000 }, (it, before) => {
         serviceAddresses: { isHeld: boolean }[];
       };
       const up = report.daemons.filter(({ state }) => state === 'up').map(({ name }) => name);
-      const areUp = ['redis-own', 'rtpengine', 'sip-engine', 'keepalived'].every((name) => up.includes(name));
+      const areUp = ['redis-own', 'rtpengine', 'sip-engine', 'keepalived', 'business'].every((name) =>
+        up.includes(name),
+      );
       return (areUp && report.serviceAddresses.every(({ isHeld }) => isHeld)) || notYet(text);
     });
   });

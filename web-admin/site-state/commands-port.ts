@@ -1,5 +1,6 @@
 /** Ports for calling the RPC methods of call control and the node service, on this node or another. */
 import type { RpcParams } from '../../cluster/base/local-rpc.js';
+import type { BusinessContract } from '../../cluster/contracts/business.js';
 import type { CallControlContract } from '../../cluster/contracts/call-control.js';
 import type { ArgsOf, MethodName, ResultOf } from '../../cluster/contracts/contract.js';
 import type { HostContract } from '../../cluster/contracts/host.js';
@@ -13,6 +14,7 @@ import type { ShadowContract } from '../../ops/shadow/contract.js';
 /** The contracts that the panel uses, keyed by service name. */
 export interface Contracts {
   readonly calls: CallControlContract;
+  readonly business: BusinessContract;
   readonly node: NodeServiceContract;
   readonly host: HostContract;
   /** Only on DR nodes. */

@@ -1,7 +1,15 @@
 /** Finds defects in the JSON logs of Wardline's own processes. Third-party logs and the wording of messages are ignored. */
 
 /** Log files written through cluster/base/log.ts. */
-export const OWN_LOGS = ['calls.log', 'sip-engine.log', 'node.log', 'admin.log', 'recorder.log', 'vault.log'];
+export const OWN_LOGS = [
+  'calls.log',
+  'sip-engine.log',
+  'node.log',
+  'admin.log',
+  'recorder.log',
+  'business.log',
+  'vault.log',
+];
 
 /** The runtime throws these for programming errors. */
 const BUG_TYPES = ['TypeError', 'RangeError', 'ReferenceError', 'SyntaxError'];

@@ -84,7 +84,7 @@ export const SITE_API = {
     bodyBytesMax: CONFIG_BYTES_MAX,
     body: Type.Object(
       {
-        service: Type.Enum(['calls', 'node', 'host', 'shadow', 'admin']),
+        service: Type.Enum(['calls', 'business', 'node', 'host', 'shadow', 'admin']),
         method: text(40, 'Enter the method name.'),
         params: Type.Unsafe<Readonly<Record<string, unknown>>>({
           type: 'object',

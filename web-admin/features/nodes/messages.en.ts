@@ -45,6 +45,7 @@ export const en: Record<keyof typeof zh, string> = {
   'daemonRole.rtpengine': 'Media relay',
   'daemonRole.calls': 'Call control',
   'daemonRole.sip-engine': 'SIP signalling',
+  'daemonRole.business': 'HIS interfaces and self-service',
   'daemonRole.recorder': 'Call recorder',
   'daemonRole.vault': 'Key vault',
   'daemonRole.admin': 'Admin panel',
@@ -97,6 +98,8 @@ export const en: Record<keyof typeof zh, string> = {
     'Active calls continue and queued callers keep their position. This node connects no new calls for about 2 seconds; emergency calls go through the partner.',
   'restart.effect.sip-engine':
     'Active calls continue. Phones on this node cannot dial or hang up for about 2 seconds.',
+  'restart.effect.business':
+    'Calls continue. For a few seconds the IVR offers an agent instead of self-service.',
   'restart.effect.recorder': 'Active calls continue. Their recordings get a gap of a few seconds.',
   'restart.effect.rtpengine': 'Calls on this node lose audio for about 1 second, then continue.',
   'restart.effect.redis-own':

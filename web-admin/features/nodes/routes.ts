@@ -58,6 +58,7 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
     'services',
     'controlService',
   ]),
+  business: new Set<MethodName<Contracts['business']>>(['status', 'testInterface', 'testInterfaces']),
   node: new Set<MethodName<Contracts['node']>>(['move', 'restart', 'confirm', 'drStatus']),
   shadow: new Set<MethodName<Contracts['shadow']>>(['runStep', 'removeInstance']),
 };

@@ -1,0 +1,56 @@
+/** Creates the features of the business process and connects them to its contracts. Only this file knows them all. */
+import { describeErrorChain } from '../../cluster/base/errors.js';
+import type { RpcMethods } from '../../cluster/base/local-rpc.js';
+import { PersistentErrorLog } from '../../cluster/base/persistent-error-log.js';
+import { BUSINESS_CONTRACT, SELF_SERVICE_CONTRACT, type BusinessStatus } from '../../cluster/contracts/business.js';
+import { implement } from '../../cluster/contracts/contract.js';
+import type { InvalidParam } from '../../cluster/contracts/params.js';
+import type { Feature, FeatureContext } from './base/feature.js';
+import { businessErrors } from './errors.js';
+import { HisFeature, type HisOptions } from './his/his-feature.js';
+
+export interface Business {
+  readonly callMethods: RpcMethods;
+  readonly panelMethods: RpcMethods;
+  /** Runs the tick of every feature. Never rejects. */
+  tick(): Promise<void>;
+  stop(): Promise<void>;
+}
+
+/** Longer than an election, and than the first start of a site. */
+const NO_STORE_ALARM_MS = 30_000;
+
+function invalidParam(invalid: InvalidParam): Error {
+  return businessErrors.BUSINESS_BAD_PARAM({ ...invalid });
+}
+
+export function composeBusiness(context: FeatureContext, options: { readonly his: HisOptions }): Business {
+  const { nodeId, clock, log } = context;
+  const his = new HisFeature(context, options.his);
+  const features: readonly Feature[] = [his];
+
+  const errorLog = new PersistentErrorLog(clock, NO_STORE_ALARM_MS);
+  let ownAlarms: BusinessStatus['alarms'] = [];
+  const status = (): BusinessStatus => {
+    const { interfaces, patientCount, alarms } = his.status;
+    return { nodeId, interfaces, patientCount, alarms: [...ownAlarms, ...alarms] };
+  };
+  return {
+    callMethods: implement(SELF_SERVICE_CONTRACT, his.selfService, invalidParam),
+    panelMethods: implement(BUSINESS_CONTRACT, { status, ...his.panel }, invalidParam),
+    tick: async () => {
+      const results = await Promise.allSettled(features.map((feature) => feature.tick()));
+      const failed = results.find((result) => result.status === 'rejected');
+      if (failed === undefined) {
+        if (errorLog.end()) log.info('the store is usable again');
+        ownAlarms = [];
+      } else if (errorLog.isDue()) {
+        log.warn({ err: failed.reason as unknown }, 'cannot use the store; self-service is unavailable');
+        ownAlarms = [{ code: 'businessNoStore', detail: describeErrorChain(failed.reason) }];
+      }
+    },
+    stop: async () => {
+      await Promise.all(features.map((feature) => feature.stop()));
+    },
+  };
+}

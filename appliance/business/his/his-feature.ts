@@ -1,0 +1,191 @@
+/** Wires the HIS integration: interfaces, patient index, outbox and self-service. */
+import type { NumberPlan } from '../../../cluster/base/telephone-number.js';
+import type { BusinessContract, BusinessStatus, InterfaceList, SelfServiceContract } from '../../../cluster/contracts/business.js';
+import type { Handlers } from '../../../cluster/contracts/contract.js';
+import { openSealed } from '../../../firmware-config/load/sealed-config.js';
+import type { InterfaceConfig } from '../../../firmware-config/schema/interfaces.js';
+import type { Routing } from '../../../firmware-config/schema/routing.js';
+import { BackgroundTask } from '../base/background-task.js';
+import type { Feature, FeatureContext } from '../base/feature.js';
+import { businessErrors } from '../errors.js';
+import type { InboundMessage } from './his-adapter.js';
+import { decideAlarms, describeInterface } from './his-status.js';
+import { InterfaceConfigs } from './interfaces/interface-configs.js';
+import { InterfaceLinks, type InterfaceLinksOptions } from './interfaces/interface-links.js';
+import { MessageLog } from './interfaces/message-log.js';
+import { OutboxStore, type Backlog } from './outbox/outbox-store.js';
+import { WriteOutbox } from './outbox/write-outbox.js';
+import { IndexKeys } from './patients/index-keys.js';
+import { IndexWriter } from './patients/index-writer.js';
+import { PatientCards } from './patients/patient-cards.js';
+import { PatientDirectory } from './patients/patient-directory.js';
+import { deleteExpired } from './retention.js';
+import { IdentityChecks } from './self-service/identity-checks.js';
+import { SelfService } from './self-service/self-service.js';
+
+export type HisOptions = Pick<InterfaceLinksOptions, 'createAdapter' | 'breakerOpenMs'>;
+
+const UPKEEP_INTERVAL_MS = 60_000;
+const DONE = { done: true } as const;
+
+export class HisFeature implements Feature {
+  readonly selfService: Handlers<SelfServiceContract>;
+  readonly #context: FeatureContext;
+  readonly #configs: InterfaceConfigs;
+  readonly #keys: IndexKeys;
+  readonly #writer: IndexWriter;
+  readonly #messages: MessageLog;
+  readonly #links: InterfaceLinks;
+  readonly #table: OutboxStore;
+  readonly #outbox: WriteOutbox;
+  readonly #cards: PatientCards;
+  readonly #upkeep: BackgroundTask;
+  #routing: { readonly sha256: string; readonly numberPlan: NumberPlan } | undefined;
+  #backlog: Backlog = { byInterface: new Map(), hasWork: false };
+  #patientCount = 0;
+  #upkeepMs = -Infinity;
+  #isStopped = false;
+
+  constructor(context: FeatureContext, options: HisOptions) {
+    this.#context = context;
+    this.#configs = new InterfaceConfigs(context);
+    const keys = new IndexKeys(() => {
+      const { active } = this.#configs;
+      return active && this.#routing && { indexKey: active.indexKey, numberPlan: this.#routing.numberPlan };
+    });
+    const writer = new IndexWriter(context, keys);
+    const messages = new MessageLog(context);
+    const links = new InterfaceLinks(context, {
+      ...options,
+      messages,
+      storeInbound: (interfaceId, message) => this.#storeInbound(interfaceId, message),
+    });
+    const directory = new PatientDirectory(context, { keys, writer, links });
+    const identity = new IdentityChecks(context, keys, directory);
+    const table = new OutboxStore(context);
+    const outbox = new WriteOutbox(context, { table, keys, writer, links, directory });
+    this.#keys = keys;
+    this.#writer = writer;
+    this.#messages = messages;
+    this.#links = links;
+    this.#table = table;
+    this.#outbox = outbox;
+    this.#cards = new PatientCards(context, { keys, directory, identity });
+    this.selfService = new SelfService(context, { keys, links, directory, identity, outbox }).handlers;
+    this.#upkeep = new BackgroundTask('maintain the HIS tables', context.log, async () => {
+      await outbox.reconcileRecent();
+      await deleteExpired(context);
+    });
+  }
+
+  get status(): Omit<BusinessStatus, 'nodeId'> {
+    const { isServing, clock } = this.#context;
+    const configs = this.#configs.active?.interfaces ?? [];
+    return {
+      interfaces: configs.map((config) => describeInterface(config, this.#links, this.#backlog)),
+      patientCount: this.#patientCount,
+      alarms: isServing() ? decideAlarms(this.#links, this.#backlog, clock.wallMs()) : [],
+    };
+  }
+
+  get panel(): Omit<Handlers<BusinessContract>, 'status'> {
+    const [configs, links, messages, table, cards] = [this.#configs, this.#links, this.#messages, this.#table, this.#cards];
+    return {
+      interfaces: async () => {
+        await configs.readAtLeader().catch(() => configs.poll());
+        return configs.list();
+      },
+      putInterface: ({ config, version, by }) => this.#afterChange(configs.put(config, version, by)),
+      removeInterface: ({ id, by }) => this.#afterChange(configs.remove(id, by)),
+      testInterface: async ({ config }) => links.test(await configs.complete(config)),
+      testInterfaces: async () => {
+        await configs.poll();
+        return { tests: await Promise.all(this.#enabled.map((config) => links.test(config))) };
+      },
+      messages: async (filter) => ({ messages: await messages.list(filter) }),
+      messageContent: ({ id }) => messages.getContent(id),
+      outbox: async (filter) => ({ entries: await table.list(filter) }),
+      replay: ({ id }) => this.#decide(id, 'waiting'),
+      discard: ({ id }) => this.#decide(id, 'discarded'),
+      patientCards: (query) => cards.find(query),
+      patientCard: ({ patientRef, refresh }) => cards.get(patientRef, refresh),
+      readReport: ({ patientRef, ref }) => cards.getReport(patientRef, ref),
+      writeCallNote: async ({ requestKey, patientRef, note }) => {
+        const config = this.#enabled.find(({ uses }) => uses.includes('callNotes'));
+        if (config === undefined) throw businessErrors.HIS_NO_INTERFACE({ use: 'call notes' });
+        const { patient } = await cards.getPatient(patientRef);
+        const id = this.#outbox.idOf(`note ${requestKey}`);
+        const write = { kind: 'callNote', patient, note } as const;
+        return this.#outbox.enqueue({ id, interfaceId: config.id, callId: note.callId, target: id, write });
+      },
+    };
+  }
+
+  /** Without interfaces this is one query of the local replica. */
+  async tick(): Promise<void> {
+    const { store, isServing, clock } = this.#context;
+    try {
+      await Promise.all([this.#configs.poll(), this.#pollNumberPlan()]);
+    } finally {
+      await this.#applyConfigs();
+    }
+    if (this.#configs.active === undefined) return;
+    for (const link of this.#links.all) void link.probe();
+    this.#backlog = await this.#table.readBacklog();
+    // Patients are never deleted, and COUNT(*) would read the whole table.
+    const [row] = await store.readReplica(['SELECT MAX(rowid) AS count FROM his_patients']);
+    this.#patientCount = Number(row?.['count']);
+    if (!isServing()) return;
+    if (this.#backlog.hasWork) this.#outbox.wake();
+    if (clock.monotonicMs() - this.#upkeepMs < UPKEEP_INTERVAL_MS) return;
+    this.#upkeepMs = clock.monotonicMs();
+    this.#upkeep.wake();
+  }
+
+  async stop(): Promise<void> {
+    this.#isStopped = true;
+    await this.#outbox.stop();
+    await this.#applyConfigs();
+    await this.#messages.settle();
+  }
+
+  get #enabled(): readonly InterfaceConfig[] {
+    return this.#configs.active?.interfaces.filter(({ isEnabled }) => isEnabled) ?? [];
+  }
+
+  /** A node that is not serving closes its listeners, so that the HIS keeps its messages or tries another address. */
+  #applyConfigs(): Promise<void> {
+    const isRunning = !this.#isStopped && this.#context.isServing() && this.#keys.isReady;
+    return this.#links.apply(isRunning ? this.#enabled : []);
+  }
+
+  async #pollNumberPlan(): Promise<void> {
+    const active = await this.#context.store.configVersions.findActive('routing');
+    if (active === undefined || active.sha256 === this.#routing?.sha256) return;
+    const { numberPlan } = openSealed('routing', JSON.parse(active.json)).config as Routing;
+    this.#routing = { sha256: active.sha256, numberPlan };
+  }
+
+  async #afterChange(change: Promise<void>): Promise<InterfaceList> {
+    await change;
+    await this.#pollNumberPlan();
+    await this.#applyConfigs();
+    return this.#configs.list();
+  }
+
+  async #decide(id: string, state: 'waiting' | 'discarded'): Promise<typeof DONE> {
+    await this.#table.decide(id, state);
+    this.#outbox.wake();
+    this.#backlog = await this.#table.readBacklog();
+    return DONE;
+  }
+
+  async #storeInbound(interfaceId: string, message: InboundMessage): Promise<'stored' | 'duplicate'> {
+    const { messageId, type, text, events, eventWallMs } = message;
+    return this.#messages.commit(
+      this.#keys.hash('message', interfaceId, messageId, text),
+      { interfaceId, direction: 'in', type, outcome: 'ok', content: { request: text } },
+      this.#writer.planEvents(events, eventWallMs),
+    );
+  }
+}

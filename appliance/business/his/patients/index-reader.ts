@@ -1,0 +1,103 @@
+/** Reads the patient index. Every lookup uses an index of the store, and nothing is held in memory. */
+import type { Appointment, Medication, Patient, Report } from '../../../../cluster/contracts/patient.js';
+import type { DataKeyPort, EncryptedField } from '../../../../cluster/store/data-key-port.js';
+import type { Row, Statement } from '../../../../cluster/store/store-port.js';
+import type { ItemKind } from './index-writer.js';
+
+export interface IndexedPatient {
+  readonly ref: string;
+  readonly mergedRefs: readonly string[];
+  readonly patient: Patient;
+  readonly changedWallMs: number;
+  /** When each list was last fetched from the HIS. */
+  readonly syncedWallMs: Readonly<Partial<Record<ItemKind, number>>>;
+}
+
+interface Items {
+  readonly appointment: Appointment;
+  readonly report: Report;
+  readonly medication: Medication;
+}
+
+export interface IndexedItem<Kind extends ItemKind> {
+  readonly ref: string;
+  readonly item: Items[Kind];
+  readonly changedWallMs: number;
+}
+
+/** A number that more patients share is that of an institution, or a placeholder. */
+const PATIENTS_MAX = 50;
+const ITEMS_MAX = 200;
+
+/** `refs` is a subquery. A merged record is replaced by its survivor. */
+const survivorsOf = (refs: string): string => `SELECT ref, fields, changed_wall_ms, synced,
+    (SELECT json_group_array(m.ref) FROM his_patients m WHERE m.merged_into = p.ref) AS merged_refs
+  FROM his_patients p WHERE ref IN (SELECT COALESCE(merged_into, ref) FROM his_patients WHERE ref IN (${refs}))
+  ORDER BY changed_wall_ms DESC LIMIT ${String(PATIENTS_MAX)}`;
+const BY_KEY = survivorsOf('SELECT ref FROM his_lookup WHERE key = ?');
+const BY_REF = survivorsOf('?');
+const ITEMS = `SELECT ref, iif(ref = ?, fields, json_remove(fields, '$.text')) AS fields, event_wall_ms, changed_wall_ms
+  FROM his_items WHERE patient_ref IN (SELECT value FROM json_each(?)) AND kind = ?
+  ORDER BY day DESC NULLS FIRST LIMIT ${String(ITEMS_MAX)}`;
+
+export class IndexReader {
+  readonly #read: (statement: Statement) => Promise<readonly Row[]>;
+  readonly #dataKey: DataKeyPort;
+
+  constructor(read: (statement: Statement) => Promise<readonly Row[]>, dataKey: DataKeyPort) {
+    this.#read = read;
+    this.#dataKey = dataKey;
+  }
+
+  /** Returns the patients who have a phone number or an ID number, most recently changed first. */
+  async findByKey(key: string): Promise<readonly IndexedPatient[]> {
+    return (await this.#read([BY_KEY, key])).map((row) => this.#patientOf(row));
+  }
+
+  async find(ref: string): Promise<IndexedPatient | undefined> {
+    const [row] = await this.#read([BY_REF, ref]);
+    return row && this.#patientOf(row);
+  }
+
+  /**
+   * Returns the latest items of a patient and of the records merged into it, in no particular order.
+   * @param textRef The one report whose text is decrypted.
+   */
+  async listItems<Kind extends ItemKind>(
+    { ref, mergedRefs }: IndexedPatient,
+    kind: Kind,
+    textRef = '',
+  ): Promise<readonly IndexedItem<Kind>[]> {
+    const rows = await this.#read([ITEMS, textRef, JSON.stringify([ref, ...mergedRefs]), kind]);
+    // After a merge the HIS continues an item under the survivor's ID, which gives it a second row.
+    const byId = new Map<unknown, IndexedItem<Kind>>();
+    for (const row of rows.toSorted((a, b) => Number(a['event_wall_ms']) - Number(b['event_wall_ms']))) {
+      const fields = this.#decrypt('his_items.fields', row);
+      const item = { ...byId.get(fields['id'])?.item, ...fields } as Items[Kind];
+      byId.set(fields['id'], { ref: String(row['ref']), item, changedWallMs: Number(row['changed_wall_ms']) });
+    }
+    // A cancellation may arrive before the appointment that it refers to.
+    return [...byId.values()].filter(({ item }) => kind !== 'appointment' || 'startWallMs' in item);
+  }
+
+  #patientOf(row: Row): IndexedPatient {
+    return {
+      ref: String(row['ref']),
+      mergedRefs: JSON.parse(String(row['merged_refs'])) as string[],
+      patient: this.#decrypt('his_patients.fields', row) as unknown as Patient,
+      changedWallMs: Number(row['changed_wall_ms']),
+      syncedWallMs: JSON.parse(String(row['synced'])) as IndexedPatient['syncedWallMs'],
+    };
+  }
+
+  /** Omits the lookup keys, which are arrays, and the fields that the HIS has cleared. */
+  #decrypt(field: EncryptedField, row: Row): Readonly<Record<string, unknown>> {
+    const stored = Object.entries(JSON.parse(String(row['fields'])) as Record<string, unknown>);
+    return Object.fromEntries(
+      stored.flatMap(([name, sealed]) => {
+        const value: unknown = typeof sealed === 'string' ? JSON.parse(this.#dataKey.decrypt(field, sealed)) : '';
+        return value === '' ? [] : [[name, value]];
+      }),
+    );
+  }
+}

@@ -1,0 +1,149 @@
+/**
+ * Answers questions about patients. It asks the HIS if an interface can be asked, stores the answer in the index, and then
+ * reads the index. If the HIS does not answer in time, the index alone is used and the result is marked as stale.
+ */
+import type { Freshness } from '../../../../cluster/contracts/business.js';
+import type { Patient } from '../../../../cluster/contracts/patient.js';
+import type { Statement } from '../../../../cluster/store/store-port.js';
+import type { InterfaceUse } from '../../../../firmware-config/schema/interfaces.js';
+import type { Deadline } from '../../base/deadline.js';
+import type { FeatureContext } from '../../base/feature.js';
+import { HisError, type Exchange, type HisAdapter, type HisEvent } from '../his-adapter.js';
+import type { InterfaceLinks } from '../interfaces/interface-links.js';
+import type { IndexKeys } from './index-keys.js';
+import { IndexReader, type IndexedItem, type IndexedPatient } from './index-reader.js';
+import type { IndexWriter, ItemKind } from './index-writer.js';
+
+export interface FoundPatients {
+  readonly patients: readonly IndexedPatient[];
+  readonly isStale: boolean;
+}
+
+export interface FoundItems<Kind extends ItemKind> extends Freshness {
+  readonly items: readonly IndexedItem<Kind>[];
+}
+
+type ItemEvent = Extract<HisEvent, { kind: ItemKind }>;
+type List = (patient: Patient, exchange: Exchange) => Promise<readonly ItemEvent[]>;
+
+const USES: Readonly<Record<ItemKind, InterfaceUse>> = {
+  appointment: 'appointments',
+  report: 'reports',
+  medication: 'medication',
+};
+
+/** Bounds one transaction, whatever the HIS returns. */
+const RESULTS_MAX = 200;
+
+function findList(adapter: HisAdapter, kind: ItemKind): List | undefined {
+  const list = <Item>(
+    operation: ((patient: Patient, exchange: Exchange) => Promise<readonly Item[]>) | undefined,
+    toEvent: (item: Item, patientId: string) => ItemEvent,
+  ): List | undefined =>
+    operation &&
+    (async (patient, exchange) => (await operation(patient, exchange)).map((item) => toEvent(item, patient.id)));
+  switch (kind) {
+    case 'appointment':
+      return list(adapter.listAppointments?.bind(adapter), (appointment, patientId) => ({ kind, patientId, appointment }));
+    case 'report':
+      return list(adapter.listReports?.bind(adapter), (report, patientId) => ({ kind, patientId, report }));
+    case 'medication':
+      return list(adapter.listMedication?.bind(adapter), (medication, patientId) => ({ kind, patientId, medication }));
+  }
+}
+
+interface Parts {
+  readonly keys: IndexKeys;
+  readonly writer: IndexWriter;
+  readonly links: InterfaceLinks;
+}
+
+/** A method that gets no deadline reads only this node's replica. */
+export class PatientDirectory {
+  readonly replica: IndexReader;
+  readonly latest: IndexReader;
+  readonly #context: FeatureContext;
+  readonly #parts: Parts;
+
+  constructor(context: FeatureContext, parts: Parts) {
+    const { store, dataKey } = context;
+    this.#context = context;
+    this.#parts = parts;
+    this.replica = new IndexReader((statement) => store.readReplica(statement), dataKey);
+    this.latest = new IndexReader((statement) => store.readLatest(statement), dataKey);
+  }
+
+  /** Whether an interface receives events, which keep the index current without a query. */
+  get hasFeed(): boolean {
+    return this.#parts.links.all.some(({ config }) => config.kind === 'hl7' && config.inbound !== undefined);
+  }
+
+  async findByNumber(number: string, deadline?: Deadline): Promise<FoundPatients> {
+    const { keys, writer, links } = this.#parts;
+    const key = keys.findPhoneKey(number);
+    if (key === undefined) return { patients: [], isStale: false };
+    const link = links.findFor('patients');
+    const find = link?.adapter.findPatients?.bind(link.adapter);
+    if (deadline === undefined || link === undefined || find === undefined)
+      return { patients: await this.replica.findByKey(key), isStale: this.#isDown(link?.isBreakerOpen) };
+    let named: readonly string[] = [];
+    const isFresh = await this.#refresh(deadline, async () => {
+      const found = (await link.query((exchange) => find(keys.nationalForm(number), exchange))).slice(0, RESULTS_MAX);
+      named = found.map(({ id }) => keys.patientRef(id));
+      return writer.planAnswer(found.map((patient) => ({ kind: 'patient', patient })));
+    });
+    const patients = await (isFresh ? this.latest : this.replica).findByKey(key);
+    if (!isFresh || this.hasFeed) return { patients, isStale: !isFresh };
+    // Without a feed, only the HIS's answer shows that a patient no longer has the number.
+    const isNamed = ({ ref, mergedRefs }: IndexedPatient): boolean =>
+      [ref, ...mergedRefs].some((one) => named.includes(one));
+    return { patients: patients.filter(isNamed), isStale: false };
+  }
+
+  async listItems<Kind extends ItemKind>(
+    indexed: IndexedPatient,
+    kind: Kind,
+    deadline?: Deadline,
+  ): Promise<FoundItems<Kind>> {
+    const { writer, links } = this.#parts;
+    const link = links.findFor(USES[kind]);
+    const list = link && findList(link.adapter, kind);
+    const isAsked = deadline !== undefined && link !== undefined && list !== undefined;
+    const askedWallMs = Math.floor(this.#context.clock.wallMs());
+    const isFresh =
+      isAsked &&
+      (await this.#refresh(deadline, async () => {
+        const events = await link.query((exchange) => list(indexed.patient, exchange));
+        return writer.planList(kind, indexed.ref, events.slice(0, RESULTS_MAX), askedWallMs);
+      }));
+    const items = await (deadline === undefined ? this.replica : this.latest).listItems(indexed, kind);
+    if (isFresh) return { items, asOfWallMs: askedWallMs, isStale: false };
+    const known = [indexed.syncedWallMs[kind] ?? [], items.map(({ changedWallMs }) => changedWallMs)].flat();
+    return {
+      items,
+      asOfWallMs: known.length === 0 ? null : Math.max(...known),
+      isStale: isAsked || this.#isDown(list && link.isBreakerOpen),
+    };
+  }
+
+  #isDown(isBreakerOpen: boolean | undefined): boolean {
+    return isBreakerOpen === true || !this.#context.isServing();
+  }
+
+  /** @returns Whether the answer of the HIS was stored in time. */
+  #refresh(deadline: Deadline, ask: () => Promise<readonly Statement[]>): Promise<boolean> {
+    const { store, log } = this.#context;
+    const refresh = async (): Promise<boolean> => {
+      try {
+        const statements = await ask();
+        if (statements.length > 0) await store.write(statements);
+        return true;
+      } catch (error) {
+        // The link has logged a failure of the HIS.
+        if (!(error instanceof HisError)) log.warn({ err: error }, 'cannot update the patient index');
+        return false;
+      }
+    };
+    return deadline.race(refresh(), false);
+  }
+}

@@ -1,0 +1,78 @@
+/**
+ * The business process: everything that is not real-time (docs/developer/business.md).
+ *
+ *     node dist/appliance/business/main.js --site <site config> --node <node config>
+ *
+ * Invariant: no call waits for this process, and it keeps no state outside the store.
+ */
+import { RealClock } from '../../cluster/base/clock.js';
+import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
+import { serveRpc } from '../../cluster/base/local-rpc.js';
+import { openLog } from '../../cluster/base/log.js';
+import { openServiceNotify } from '../../cluster/base/service-notify.js';
+import { findSiteRole, isDrDrill, isDrServing } from '../../cluster/site-role/site-role-monitor.js';
+import { DataKey } from '../../cluster/store/data-key.js';
+import { openStore } from '../../cluster/store/open-store.js';
+import { readConfigs } from '../../firmware-config/load/read-config.js';
+import { businessFiles } from '../../firmware-config/paths/business-files.js';
+import { siteRoleFile } from '../../firmware-config/paths/site-role-file.js';
+import { BusinessStore } from './base/business-store.js';
+import { composeBusiness } from './compose.js';
+import { createAdapter } from './his/adapters.js';
+
+const TICK_MS = 5000;
+const BREAKER_OPEN_MS = 8000;
+/** Less than the unit's stop timeout. */
+const STOP_MS = 4000;
+
+async function main(): Promise<void> {
+  const { site, node, own } = await readConfigs(process.argv.slice(2));
+  const clock = new RealClock();
+  const log = openLog({ name: 'business', node: own.id, level: node.logLevel });
+  const files = businessFiles(node);
+  const roleFile = siteRoleFile(node);
+  const isServing = (): boolean =>
+    own.location === 'dr' ? isDrServing(roleFile) && !isDrDrill(roleFile) : findSiteRole(roleFile) === 'full';
+  const isClosed = (): Promise<boolean> => Promise.resolve(findSiteRole(roleFile) !== 'full');
+  const business = composeBusiness(
+    {
+      nodeId: own.id,
+      timeZone: site.timeZone,
+      store: new BusinessStore(openStore(own, { site, login: files.storeLogin, isClosed, clock }), clock),
+      dataKey: await DataKey.read(files.dataKey),
+      isServing,
+      clock,
+      log,
+    },
+    { his: { createAdapter, breakerOpenMs: BREAKER_OPEN_MS } },
+  );
+
+  const tick = (): Promise<void> => business.tick().then(() => void clock.schedule(TICK_MS, () => void tick()));
+  // After a restart, the first requests should find the interfaces running.
+  await Promise.race([tick(), clock.sleep(1000)]);
+  const servers = await Promise.all([
+    serveRpc(files.callsSocket, business.callMethods, 0o660),
+    serveRpc(files.adminSocket, business.panelMethods, 0o660),
+  ]);
+
+  const { NOTIFY_SOCKET, WATCHDOG_USEC } = process.env;
+  const notify = openServiceNotify({ socketPath: NOTIFY_SOCKET, watchdogUsec: WATCHDOG_USEC, clock, log });
+  notify.ready('business process is ready');
+  log.info('business process is ready');
+  notify.startWatchdog(() => Promise.resolve(true));
+
+  const stop = async (): Promise<void> => {
+    notify.stop();
+    await Promise.race([business.stop(), clock.sleep(STOP_MS)]);
+    await Promise.all(servers.map((server) => server.close()));
+  };
+  process.once('SIGTERM', () => void stop().then(() => process.exit(0), fail));
+}
+
+function fail(error: unknown): never {
+  const action = isOperatingError(error) ? `\n${error.action}` : '';
+  process.stderr.write(`${describeErrorChain(error)}${action}\n`);
+  process.exit(1);
+}
+
+main().catch(fail);

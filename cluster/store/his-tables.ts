@@ -1,0 +1,76 @@
+/**
+ * The tables of the HIS integration (appliance/business/his). A `ref`, `key`, `digest` or `target` is a keyed hash.
+ * `sealed` and `result` are encrypted, and `fields` is a JSON object of encrypted values.
+ */
+
+const keysOf = (row: 'OLD' | 'NEW'): string => `SELECT value FROM json_each(${row}.fields, '$.phoneKeys')
+  UNION SELECT value FROM json_each(${row}.fields, '$.idKeys')`;
+const ADD_KEYS = `INSERT INTO his_lookup (key, ref) SELECT value, NEW.ref FROM (${keysOf('NEW')});`;
+
+export const HIS_TABLES: readonly string[] = [
+  `CREATE TABLE his_patients (
+  ref TEXT NOT NULL PRIMARY KEY,
+  fields TEXT NOT NULL,
+  event_wall_ms INTEGER NOT NULL,
+  changed_wall_ms INTEGER NOT NULL,
+  synced TEXT NOT NULL DEFAULT '{}',
+  merged_into TEXT,
+  merged_wall_ms INTEGER NOT NULL DEFAULT 0)`,
+  'CREATE INDEX his_patients_merged ON his_patients (merged_into) WHERE merged_into IS NOT NULL',
+  // Triggers maintain this table, so it also follows the rows that a restore or a failback writes.
+  'CREATE TABLE his_lookup (key TEXT NOT NULL, ref TEXT NOT NULL, PRIMARY KEY (key, ref)) WITHOUT ROWID',
+  `CREATE TRIGGER his_patients_added AFTER INSERT ON his_patients BEGIN ${ADD_KEYS} END`,
+  `CREATE TRIGGER his_patients_changed AFTER UPDATE OF fields ON his_patients BEGIN
+  DELETE FROM his_lookup WHERE ref = OLD.ref AND key IN (${keysOf('OLD')}); ${ADD_KEYS} END`,
+  `CREATE TABLE his_items (
+  ref TEXT NOT NULL PRIMARY KEY,
+  patient_ref TEXT NOT NULL,
+  kind TEXT NOT NULL,
+  day INTEGER,
+  fields TEXT NOT NULL,
+  event_wall_ms INTEGER NOT NULL,
+  changed_wall_ms INTEGER NOT NULL)`,
+  'CREATE INDEX his_items_patient ON his_items (patient_ref, kind, day)',
+  'CREATE INDEX his_items_changed ON his_items (changed_wall_ms)',
+  `CREATE TABLE his_messages (
+  id INTEGER PRIMARY KEY,
+  digest TEXT NOT NULL UNIQUE,
+  interface_id TEXT NOT NULL,
+  node_id TEXT NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  direction TEXT NOT NULL,
+  type TEXT NOT NULL,
+  outcome TEXT NOT NULL,
+  duration_ms INTEGER,
+  sealed TEXT NOT NULL)`,
+  'CREATE INDEX his_messages_time ON his_messages (wall_ms)',
+  `CREATE TABLE his_identity_checks (
+  id TEXT NOT NULL PRIMARY KEY,
+  call_id TEXT NOT NULL,
+  number_key TEXT NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  outcome TEXT NOT NULL,
+  is_failure INTEGER NOT NULL,
+  patient_ref TEXT)`,
+  'CREATE INDEX his_identity_checks_call ON his_identity_checks (call_id)',
+  'CREATE INDEX his_identity_checks_number ON his_identity_checks (number_key)',
+  'CREATE INDEX his_identity_checks_time ON his_identity_checks (wall_ms)',
+  `CREATE TABLE his_outbox (
+  id TEXT NOT NULL PRIMARY KEY,
+  interface_id TEXT NOT NULL,
+  kind TEXT NOT NULL,
+  call_id TEXT NOT NULL,
+  target TEXT NOT NULL,
+  state TEXT NOT NULL,
+  claim TEXT NOT NULL,
+  attempts INTEGER NOT NULL,
+  created_wall_ms INTEGER NOT NULL,
+  due_wall_ms INTEGER NOT NULL,
+  failure TEXT,
+  problem TEXT,
+  sealed TEXT NOT NULL,
+  result TEXT)`,
+  'CREATE INDEX his_outbox_state ON his_outbox (state, due_wall_ms)',
+  'CREATE INDEX his_outbox_target ON his_outbox (target)',
+  'CREATE INDEX his_outbox_call ON his_outbox (call_id)',
+];

@@ -1,0 +1,99 @@
+/** Runs the features of the business process in the test's own process, on a real store. */
+import { BusinessStore } from '../../../appliance/business/base/business-store.js';
+import { composeBusiness, type Business } from '../../../appliance/business/compose.js';
+import type { HisOptions } from '../../../appliance/business/his/his-feature.js';
+import { RealClock } from '../../../cluster/base/clock.js';
+import type { RpcMethods } from '../../../cluster/base/local-rpc.js';
+import { openLog } from '../../../cluster/base/log.js';
+import type { BusinessContract, SelfServiceContract } from '../../../cluster/contracts/business.js';
+import { createClient, type Client, type Contract } from '../../../cluster/contracts/contract.js';
+import { clusterErrors } from '../../../cluster/errors.js';
+import { RqliteConfigVersions } from '../../../cluster/store/config/rqlite-config-versions.js';
+import type { DataKeyPort } from '../../../cluster/store/data-key-port.js';
+import { applyMigrations } from '../../../cluster/store/migrations.js';
+import type { StorePort } from '../../../cluster/store/store-port.js';
+import { exampleRouting } from '../../../firmware-config/defaults/example-routing.js';
+import { sealConfig } from '../../../firmware-config/load/sealed-config.js';
+import type { TestContext } from '../spec.js';
+import { dataKey } from '../store/test-data-key.js';
+
+const DEADLINE_MS = 10_000;
+
+class ShiftedClock extends RealClock {
+  shiftMs = 0;
+
+  override wallMs(): number {
+    return super.wallMs() + this.shiftMs;
+  }
+}
+
+/** Creates the tables, or empties them. */
+export async function resetStore(store: StorePort): Promise<void> {
+  await applyMigrations(store, { nowWallMs: 0, deadlineMs: DEADLINE_MS });
+  const tables = [
+    'his_patients',
+    'his_lookup',
+    'his_items',
+    'his_messages',
+    'his_identity_checks',
+    'his_outbox',
+  ];
+  await store.execute(
+    [...tables, 'config_versions'].map((table) => [`DELETE FROM ${table}`]),
+    DEADLINE_MS,
+  );
+  const versions = new RqliteConfigVersions({ store, clock: new RealClock(), deadlineMs: DEADLINE_MS });
+  await versions.addFirst('routing', sealConfig('routing', exampleRouting), 'test');
+}
+
+function clientOf<C extends Contract>(methods: RpcMethods): Client<C> {
+  return createClient<C>(
+    async (name, params) => JSON.parse(JSON.stringify(await methods[name]?.(params))) as unknown,
+  );
+}
+
+export class BusinessNode {
+  readonly clock = new ShiftedClock();
+  readonly call: Client<SelfServiceContract>;
+  readonly panel: Client<BusinessContract>;
+  readonly business: Business;
+  isServing = true;
+  /** `replicaOnly` is a store without a leader. `lost` also stands for a node that has died. */
+  storeState: 'up' | 'replicaOnly' | 'lost' = 'up';
+  transactions = 0;
+
+  constructor(
+    t: TestContext,
+    store: StorePort,
+    createAdapter: HisOptions['createAdapter'],
+    key: DataKeyPort = dataKey,
+  ) {
+    // This error is not retried, which keeps the tests short.
+    const fail = (): Promise<never> => Promise.reject(clusterErrors.STORE_CLOSED());
+    const faulty: StorePort = {
+      execute: (...request) => {
+        this.transactions += 1;
+        return this.storeState === 'up' ? store.execute(...request) : fail();
+      },
+      query: (statement, level, deadlineMs) =>
+        this.storeState === 'up' || (this.storeState === 'replicaOnly' && level === 'none')
+          ? store.query(statement, level, deadlineMs)
+          : fail(),
+    };
+    this.business = composeBusiness(
+      {
+        nodeId: 'a',
+        timeZone: 'Asia/Shanghai',
+        store: new BusinessStore(faulty, this.clock),
+        dataKey: key,
+        isServing: () => this.isServing,
+        clock: this.clock,
+        log: openLog({ name: 'business', level: 'silent' }),
+      },
+      { his: { createAdapter, breakerOpenMs: 300 } },
+    );
+    this.call = clientOf(this.business.callMethods);
+    this.panel = clientOf(this.business.panelMethods);
+    t.defer(() => this.business.stop());
+  }
+}

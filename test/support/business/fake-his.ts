@@ -1,0 +1,79 @@
+/** A hospital system in memory, behind the adapter interface. */
+import { HisError, type HisAdapter, type InboundSink } from '../../../appliance/business/his/his-adapter.js';
+import type { Appointment, Patient, Slot } from '../../../cluster/contracts/patient.js';
+
+export class FakeHis {
+  /** `hung` applies a write and never answers. `garbage` makes the adapter throw an error that quotes a patient. */
+  mode: 'up' | 'down' | 'hung' | 'garbage' | 'refusing' = 'up';
+  patients: readonly Patient[] = [];
+  appointments: readonly Appointment[] = [];
+  slots: readonly Slot[] = [];
+  /** Every request that has arrived, such as `cancel A1`. */
+  readonly received: string[] = [];
+  /** The sinks of the open listeners. */
+  readonly sinks = new Set<InboundSink>();
+  /** Runs after a request has taken effect, before it is answered. */
+  beforeAnswer: (request: string) => Promise<void> | void = () => undefined;
+
+  count(request: string): number {
+    return this.received.filter((one) => one.startsWith(request)).length;
+  }
+
+  /** @param hasFeed Whether the adapter listens. */
+  createAdapter(hasFeed: boolean): HisAdapter {
+    let own: InboundSink | undefined;
+    const setStatus = (id: string, status: Appointment['status']): void => {
+      this.appointments = this.appointments.map((one) => (one.id === id ? { ...one, status } : one));
+    };
+    const listener: HisAdapter = {
+      listen: (sink) => {
+        own = sink;
+        this.sinks.add(sink);
+        return Promise.resolve();
+      },
+      close: () => {
+        if (own !== undefined) this.sinks.delete(own);
+        return Promise.resolve();
+      },
+    };
+    return {
+      ...(hasFeed ? listener : {}),
+      test: () => this.#serve('test', () => 'fake HIS'),
+      findPatients: (number, exchange) => {
+        exchange.trace('QBP^Q22', number);
+        return this.#serve(`find ${number}`, () =>
+          this.patients.filter(({ phones }) => phones?.includes(number)),
+        );
+      },
+      listAppointments: () => this.#serve('appointments', () => this.appointments),
+      listSlots: () => this.#serve('slots', () => this.slots),
+      book: (_patient, slot) =>
+        this.#serve(`book ${slot.id}`, () => {
+          const appointment = { ...slot, id: `for-${slot.id}`, status: 'booked' } as const;
+          this.appointments = [...this.appointments, appointment];
+          return appointment;
+        }),
+      confirm: (_patient, { id }) =>
+        this.#serve(`confirm ${id}`, () => {
+          setStatus(id, 'confirmed');
+        }),
+      cancel: (_patient, { id }) =>
+        this.#serve(`cancel ${id}`, () => {
+          setStatus(id, 'cancelled');
+        }),
+      sendCallNote: (_patient, { text }) => this.#serve(`note ${text}`, () => undefined),
+      request: (requestId, values) => this.#serve(`http ${requestId}`, () => values),
+    };
+  }
+
+  async #serve<Result>(request: string, handle: () => Result): Promise<Result> {
+    const { mode } = this;
+    if (mode === 'down') throw new HisError('notSent', 'connection refused');
+    this.received.push(request);
+    if (mode === 'refusing') throw new HisError('refused', 'declined');
+    if (mode === 'garbage') throw new SyntaxError('unexpected token in "王珅"');
+    const result = handle();
+    await this.beforeAnswer(request);
+    return mode === 'hung' ? new Promise(() => undefined) : result;
+  }
+}
