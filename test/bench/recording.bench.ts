@@ -10,7 +10,7 @@ import { recorderFiles } from '../../firmware-config/paths/recording-files.js';
 import { getSpace } from '../../ops/lab/box-plan.js';
 import type { Box } from '../../ops/lab/box.js';
 import { withBenchBox } from '../support/box/bench-box.js';
-import { readNodeUsage, readRecorderRssMiB } from '../support/box/node-usage.js';
+import { readNodeUsage, readRssMiB } from '../support/box/node-usage.js';
 import { clock, isEverythingInSync, SERVICE_ADDRESSES } from '../support/box/test-box.js';
 import { channelsOf, RecordingClient } from '../support/panel/recording-client.js';
 import { projectRoot } from '../support/project-files.js';
@@ -75,7 +75,7 @@ async function measureLoad({ add, quick }: BenchContext, box: Box, panel: Record
         'recorderCoresAt100',
         ((readNodeUsage(a)['recorder'] ?? NaN) - cpuMs) / (clock.monotonicMs() - startMs),
       );
-      add('recorderRssMiB', Math.max(readRecorderRssMiB(a), readRecorderRssMiB(b)));
+      add('recorderRssMiB', Math.max(readRssMiB(a, 'recorder'), readRssMiB(b, 'recorder')));
     }
   };
   const packets = String(durationMs / 20);

@@ -1,5 +1,6 @@
 /** Defines the commands for a running lab site and parses them into requests to its owner process. Pure. */
 import type { RpcParams } from '../../../cluster/base/local-rpc.js';
+import { HIS_MODES } from '../his/his-contract.js';
 import type { Cut } from '../network-commands.js';
 import {
   badArgument,
@@ -137,6 +138,15 @@ const COMMANDS = {
     help: ["fills the node's data disk completely"],
   },
   'free-disk': { operands: ['NODE'], options: {}, optionsShown: '', help: ['frees the data disk again'] },
+  his: {
+    operands: ['MODE'],
+    options: {},
+    optionsShown: '',
+    help: [
+      `changes how the demo HIS answers; MODE: ${HIS_MODES.join(', ')}`,
+      'MODE "received" changes nothing, and prints the last requests that it received',
+    ],
+  },
   wardline: {
     operands: ['HOST'],
     options: {},

@@ -8,6 +8,8 @@ import type { RpcParams } from '../../../cluster/base/local-rpc.js';
 import { opsErrors } from '../../errors.js';
 import type { Box } from '../box.js';
 import type { BoxStatus } from '../box-status.js';
+import { HIS_MODES } from '../his/his-contract.js';
+import type { LabHis } from '../his/lab-his.js';
 import type { Cut } from '../network-commands.js';
 import { describeWan } from '../status-table.js';
 import type { Impairment } from '../wan/impairment.js';
@@ -22,6 +24,7 @@ export interface CommandAnswer {
 
 export interface LabMethodsOptions {
   readonly box: Box;
+  readonly his: LabHis;
   readonly clock: Clock;
   readonly status: () => Promise<BoxStatus>;
   /** Also prints each result in the foreground process. */
@@ -30,6 +33,7 @@ export interface LabMethodsOptions {
 }
 
 const STOP_DELAY_MS = 50;
+const HIS_REQUESTS_SHOWN = 20;
 
 type Method = (params: RpcParams) => Promise<CommandAnswer>;
 
@@ -72,6 +76,10 @@ export class LabMethods {
       heal: reported(() => this.#heal()),
       'fill-disk': reported((params) => this.#fillDisk(textOf(params, 'node'))),
       'free-disk': reported((params) => this.#freeDisk(textOf(params, 'node'))),
+      his: (params) =>
+        params['mode'] === 'received'
+          ? this.#listHisRequests()
+          : reported(() => this.#setHisMode(textOf(params, 'mode')))(params),
       wardline: (params) => this.#box.wardlineCommand(textOf(params, 'host')),
       stop: () => {
         // Delay the stop until the reply is sent, because shutdown closes this socket early.
@@ -167,6 +175,25 @@ export class LabMethods {
   async #freeDisk(node: string): Promise<CommandAnswer> {
     await this.#runSerialized(node, () => this.#box.freeDisk(node));
     return { message: `the data disk of node ${node} is free again`, undo: `fill-disk ${node}` };
+  }
+
+  async #setHisMode(name: string): Promise<CommandAnswer> {
+    const mode = HIS_MODES.find((known) => known === name);
+    if (mode === undefined)
+      throw badArgument(
+        'MODE',
+        `there is no mode "${name}"`,
+        `Use one of: ${HIS_MODES.join(', ')}, received.`,
+      );
+    await this.#options.his.ask('setMode', { mode });
+    const message = `the demo HIS ${mode === 'garbage' ? 'answers with' : 'is'} ${mode}`;
+    return mode === 'up' ? { message } : { message, undo: 'his up' };
+  }
+
+  async #listHisRequests(): Promise<CommandAnswer> {
+    const requests = (await this.#options.his.ask('received')).slice(-HIS_REQUESTS_SHOWN);
+    const texts = requests.map(({ text }) => text.replaceAll('\r', '\n'));
+    return { message: texts.length === 0 ? 'the demo HIS has received nothing' : texts.join('\n') };
   }
 
   /** Runs `work` after all earlier commands for the same node. */

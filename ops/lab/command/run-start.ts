@@ -6,11 +6,14 @@
 import { readFile } from 'node:fs/promises';
 import { get } from 'node:https';
 import type { Clock } from '../../../cluster/base/clock.js';
+import { describeErrorChain } from '../../../cluster/base/errors.js';
 import { serveRpc, type RpcServer } from '../../../cluster/base/local-rpc.js';
 import type { Site } from '../../../firmware-config/derive/site-nodes.js';
 import { applyAttach, checkAttach, planAttach, undoAttach } from '../attach.js';
 import { inspectBox, type BoxStatus } from '../box-status.js';
 import { Box } from '../box.js';
+import { demoPatient } from '../his/demo-patients.js';
+import { LabHis } from '../his/lab-his.js';
 import { EVERY_ADDRESS, LOOPBACK, PanelForwarder, type PanelListen } from '../panel/panel-forwarder.js';
 import { commandSocketOf, panelSocketOf } from '../state-folder.js';
 import { renderStatus } from '../status-table.js';
@@ -45,6 +48,9 @@ const STATUS_TIMEOUT_MS = 10_000;
 const POLL_INTERVAL_MS = 200;
 const PANEL_TIMEOUT_MS = 5000;
 const TALK_MS_MEAN = 14_000;
+/** The site looks up the other patients when they call. */
+const FED_PATIENTS = 20;
+const IVR_NUMBER = '01065129100';
 
 /** Returns the host addresses that the panel listens on. Pure. */
 export function planPanelListen(args: StartArguments, port: number): readonly PanelListen[] {
@@ -82,6 +88,7 @@ class BoxStart {
   readonly #options: StartOptions;
   readonly #box: Box;
   readonly #panel: PanelForwarder;
+  readonly #his: LabHis;
   #panelUrls: readonly string[] = [];
   #firstCode: string | undefined;
   #commands: RpcServer | undefined;
@@ -107,6 +114,7 @@ class BoxStart {
         this.#printEvent(message);
       },
     });
+    this.#his = new LabHis(this.#box, clock);
     const addresses = site.nodes.flatMap(({ serviceAddress }) => serviceAddress ?? []);
     const { panel: port } = site.ports;
     this.#panel = new PanelForwarder({
@@ -136,6 +144,7 @@ class BoxStart {
       const { address } = args.panelListen;
       this.#options.print(`          anyone who can reach ${address} can try to log in there`);
     }
+    await this.#step(() => this.#startHis());
     await this.#openCommands();
     await this.#step(() => this.#startTraffic());
     const status = await this.#firstStatus();
@@ -163,6 +172,7 @@ class BoxStart {
     this.#options.showLive([]);
     await this.#traffic?.stop();
     await this.#commands?.close();
+    await this.#his.stop();
     await this.#panel.close();
     if (this.#isAttached) {
       await undoAttach(this.#box.plan, clock);
@@ -217,6 +227,20 @@ class BoxStart {
     for (const message of plan.messages) print(`          ${message}`);
   }
 
+  /** Never rejects: calls do not depend on the HIS. */
+  async #startHis(): Promise<string> {
+    const describe = (error: unknown): string => `demo HIS: not connected: ${describeErrorChain(error)}`;
+    try {
+      await this.#his.start();
+    } catch (error) {
+      return describe(error);
+    }
+    this.#his.ask('feed', { patients: FED_PATIENTS }).catch((error: unknown) => {
+      this.#printEvent(describe(error));
+    });
+    return 'demo HIS: invented patients, connected by HL7 v2';
+  }
+
   async #startTraffic(): Promise<string> {
     const { clock, site, args } = this.#options;
     const pair = site.nodes.filter(({ location, role }) => location === 'site' && role === 'full');
@@ -257,6 +281,7 @@ class BoxStart {
     const { boxId, clock, stop } = this.#options;
     const methods = new LabMethods({
       box: this.#box,
+      his: this.#his,
       clock,
       status: () => this.#status(),
       report: (message) => {
@@ -297,6 +322,7 @@ class BoxStart {
   #renderHints(): string {
     const { boxId, args } = this.#options;
     const [url = ''] = this.#panelUrls;
+    const { family, given, phones, birthDate } = demoPatient(0);
     const rows = [
       ['panel', url],
       ...(decideDemoLogin(args)
@@ -305,6 +331,11 @@ class BoxStart {
       ...(this.#firstCode === undefined
         ? []
         : [['', `one-time code ${this.#firstCode} makes the first account`] as const]),
+      [
+        'IVR',
+        `dial ${IVR_NUMBER} as patient ${family}${given}: press 2, then ${phones[0] ?? ''}# and ${birthDate}`,
+      ],
+      ['HIS', 'npm run lab -- his hung        or: down, garbage, up, received'],
       ['faults', 'npm run lab -- kill a          all of them: npm run lab -- --help'],
       ['status', 'npm run lab -- status'],
       ['inside', `ip netns exec wl-${boxId}-phones bash`],

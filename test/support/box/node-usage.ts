@@ -27,7 +27,7 @@ function listProcesses(namespace: string): readonly { readonly pid: string; read
     .map((pid) => ({ pid, name: nameOf(tryRead(() => readFileSync(`/proc/${pid}/cmdline`, 'utf8')) ?? '') }));
 }
 
-/** Returns CPU milliseconds by program: `sip-engine`, `calls`, `recorder`, `rtpengine`, `redis` and `other`. */
+/** Returns CPU milliseconds by program: `sip-engine`, `calls`, `recorder`, `business`, `rtpengine`, `redis` and `other`. */
 export function readNodeUsage(namespace: string): Readonly<Record<string, number>> {
   const usage: Record<string, number> = {};
   for (const { pid, name } of listProcesses(namespace))
@@ -35,9 +35,9 @@ export function readNodeUsage(namespace: string): Readonly<Record<string, number
   return usage;
 }
 
-export function readRecorderRssMiB(namespace: string): number {
+export function readRssMiB(namespace: string, program: 'recorder' | 'business'): number {
   const sizesKiB = listProcesses(namespace)
-    .filter(({ name }) => name === 'recorder')
+    .filter(({ name }) => name === program)
     .map(({ pid }) => Number(/^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]));
   return Math.max(...sizesKiB) / 1024;
 }
@@ -46,6 +46,7 @@ function nameOf(words: string): string {
   if (words.includes('programs/sip-engine.js')) return 'sip-engine';
   if (words.includes('programs/calls.js')) return 'calls';
   if (words.includes('programs/recorder.js')) return 'recorder';
+  if (words.includes('programs/business.js')) return 'business';
   if (words.includes('rtpengine')) return 'rtpengine';
   return words.includes('redis') ? 'redis' : 'other';
 }

@@ -3,7 +3,7 @@
  * machine itself.
  */
 import { execFileSync } from 'node:child_process';
-import { copyFileSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { projectRoot } from '../project-files.js';
 
@@ -14,6 +14,10 @@ const DEBIAN = join(FOLDER, 'debian');
 export const PROMTOOL = join(DEBIAN, 'usr/bin/promtool');
 /** The PYTHONPATH of aiosmtpd. */
 export const PYTHON_PACKAGES = join(DEBIAN, 'usr/lib/python3/dist-packages');
+/** A folder of JAR files. */
+export const HAPI_HL7 = join(FOLDER, 'hapi-hl7/lib');
+/** The PYTHONPATH of python-hl7. */
+export const PYTHON_HL7 = join(FOLDER, 'python-hl7/usr/lib/python3/dist-packages');
 
 /** Debian 12's gosop predates RFC 9580. Debian 13's binary runs on Debian 12 as it is. */
 const GOSOP_RELEASE = 'trixie';
@@ -70,6 +74,33 @@ function installGosop(): void {
   rmSync(apt, { recursive: true });
 }
 
+function installHapiHl7(): void {
+  const artifacts = [
+    'ca.uhn.hapi:hapi-base:2.5.1',
+    'ca.uhn.hapi:hapi-structures-v25:2.5.1',
+    'org.slf4j:slf4j-api:1.7.36',
+    'joda-time:joda-time:2.12.7',
+  ];
+  // The folder gets its name only when it is complete.
+  const download = `${HAPI_HL7}.part`;
+  for (const artifact of artifacts)
+    run('mvn', [
+      '--batch-mode',
+      'dependency:copy',
+      `-Dartifact=${artifact}`,
+      `-DoutputDirectory=${download}`,
+    ]);
+  renameSync(download, HAPI_HL7);
+}
+
+function installPythonHl7(): void {
+  const folder = join(FOLDER, 'python-hl7');
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder);
+  run('apt-get', ['download', 'python3-hl7'], folder);
+  run('dpkg-deb', ['--extract', ...readdirSync(folder), '.'], folder);
+}
+
 /** Unpacks the packages, so that none of their services starts. */
 function installMonitoringTools(): void {
   rmSync(DEBIAN, { recursive: true, force: true });
@@ -86,6 +117,8 @@ export function installInteropTools(print: (lines: readonly string[]) => void): 
     { path: WEED, name: 'SeaweedFS from conda-forge', install: installSeaweedFs },
     { path: GOSOP, name: 'gosop from Debian 13', install: installGosop },
     { path: PROMTOOL, name: 'promtool and aiosmtpd from Debian', install: installMonitoringTools },
+    { path: HAPI_HL7, name: 'HAPI HL7v2 from Maven Central', install: installHapiHl7 },
+    { path: PYTHON_HL7, name: 'python3-hl7 from Debian', install: installPythonHl7 },
   ];
   for (const { name, install } of tools.filter(({ path }) => !existsSync(path))) {
     print([`Installing ${name} into artefacts/interop`]);

@@ -114,11 +114,11 @@ function getReader(message: Message): Reader {
 }
 
 /**
- * Returns the latest instant at which the event can have been recorded, so that an imprecise time does not make it
+ * Returns the latest instant at which the message can have been created, so that an imprecise time does not make it
  * look older than a change that preceded it. A time in the future would block later updates, and counts as now.
  */
 function readEventTime(message: Message, { timestamps }: Dialect, nowWallMs: number): number {
-  const text = [message.find('EVN')?.get(2), message.header.get(7)].find(Boolean) ?? '';
+  const text = message.header.get(7);
   const wallMs = /^\d{12}/.test(text) ? timestamps.find(text) : undefined;
   return Math.min(nowWallMs, (wallMs ?? nowWallMs) + (/^\d{14}/.test(text) ? 999 : 59_999));
 }

@@ -48,7 +48,8 @@ spec('inbound HL7', (it) => {
   });
 
   it('keeps omitted fields, clears null ones, and does not let a future time block later updates', async () => {
-    const { events, sink } = await receive(frameOf('ADT^A08', 'EVN||20990101000000', `${PID}||||||||||""`));
+    const bytes = Buffer.from(`MSH|^~\\&|||||20990101000000||ADT^A08|M1|P|2.5\r${PID}||||||||||""`);
+    const { events, sink } = await receive({ bytes });
     assert.equal(events, [{ kind: 'patient', patient: { id: 'P1', phones: [] } }]);
     assert.is(sink.accepted[0]?.eventWallMs, NOW_MS);
   });
