@@ -85,7 +85,8 @@ const Hl7Schema = Type.Object(
           /** The listener closes connections from other addresses. */
           sources: Type.Array(
             Type.String({
-              pattern: '^\\d{1,3}(\\.\\d{1,3}){3}(/([1-9]|[12]\\d|3[0-2]))?$',
+              pattern:
+                '^(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)(\\.(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)){3}(/([1-9]|[12]\\d|3[0-2]))?$',
               description: 'Enter an IPv4 address or a network such as 10.20.0.0/24.',
             }),
             { minItems: 1, maxItems: 32, description: 'List the addresses that may send messages.' },
