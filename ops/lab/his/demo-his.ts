@@ -166,7 +166,9 @@ export class DemoHis implements Handlers<DemoHisContract> {
     const request = decodeMessage(bytes, DEMO_CHARSET);
     const patientId = request.find('PID')?.get(3) ?? '';
     const text = decodeText(bytes, envelope.charset);
-    this.#received.push({ type: request.type, controlId: request.controlId, patientId, text });
+    // Each node tests the interface regularly by asking for a number of zeros.
+    const isTest = /^0+$/.test(request.find('QPD')?.get(3, 2) ?? '');
+    if (!isTest) this.#received.push({ type: request.type, controlId: request.controlId, patientId, text });
     if (this.#received.length > RECEIVED_MAX) this.#received.shift();
     if (this.#mode === 'garbage') return randomBytes(200);
     if (this.#mode === 'hung') {
