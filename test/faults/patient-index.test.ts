@@ -1,11 +1,17 @@
 /** The patient index, the message log and the interface configuration, on a real store. */
 import type { HisEvent } from '../../appliance/business/his/his-adapter.js';
+import { createDataKeyFile } from '../../cluster/base/data-key-file.js';
 import { isOperatingError } from '../../cluster/base/errors.js';
 import type { Patient } from '../../cluster/contracts/patient.js';
+import { salvageRecords } from '../../cluster/dr/salvage.js';
+import { DataKey } from '../../cluster/store/data-key.js';
 import type { StorePort } from '../../cluster/store/store-port.js';
+import { Restorer } from '../../ops/backup/restorer.js';
+import { BusinessNode, resetStore } from '../support/business/business-node.js';
 import { APPOINTMENT, DAY_MS, HisScene, INTERFACE, NUMBER, PATIENT } from '../support/business/his-scene.js';
 import { assert, assertRejects, spec } from '../support/spec.js';
 import { startRqlited } from '../support/store/rqlited-group.js';
+import { dataKey } from '../support/store/test-data-key.js';
 import { waitFor } from '../support/wait.js';
 
 const patient = (fields: Patient): HisEvent => ({ kind: 'patient', patient: fields });
@@ -190,6 +196,53 @@ spec('the patient index', { deadlineMs: 30_000 }, (it, before) => {
       await Promise.all(['his_messages', 'his_identity_checks', 'his_patients'].map(count)),
       [0, 0, 1],
     );
+  });
+
+  it('is restored at a site with another data key, without sending the backed-up writes', async (t) => {
+    const scene = await HisScene.open(t, store, true);
+    await scene.feed(1, patient(PATIENT), { kind: 'appointment', patientId: 'P1', appointment: APPOINTMENT });
+    scene.his.mode = 'down';
+    const note = { callId: 'call', callWallMs: 1, writtenWallMs: 2, author: 'li.na', text: 'note' };
+    const [card] = await scene.cards();
+    await scene.a.panel('writeCallNote', { requestKey: 'note', patientRef: card?.ref ?? '', note });
+    await Promise.all([scene.a.business.stop(), scene.b.business.stop()]);
+    scene.his.mode = 'up';
+
+    const { client } = await startRqlited(t);
+    await resetStore(client);
+    const newKey = DataKey.parse(createDataKeyFile());
+    const restorer = new Restorer({
+      backup: store,
+      createdWallMs: Date.now(),
+      store: client,
+      dataKey: newKey,
+      formerKey: dataKey,
+      clock: scene.a.clock,
+      signal: t.signal,
+    });
+    await restorer.restoreConfiguration(false, 'test');
+    await restorer.restoreRecords();
+    const node = new BusinessNode(t, client, () => Promise.resolve(scene.his.createAdapter(true)), newKey);
+    await node.business.tick();
+    assert.equal((await node.panel('patientCards', { number: NUMBER, refresh: false })).cards, [card]);
+    assert.equal(
+      (await node.panel('outbox')).entries.map(({ state }) => state),
+      ['unknown'],
+    );
+  });
+
+  it('merges at failback the events that the DR site never received', async (t) => {
+    const { client: current } = await startRqlited(t);
+    await resetStore(current);
+    const scene = await HisScene.open(t, store, true);
+    const salvage = () => salvageRecords({ outdated: store, current }, Date.now());
+    const readLookup = (from: StorePort) => from.query(['SELECT * FROM his_lookup'], 'weak', 5000);
+    await scene.feed(1, patient(PATIENT));
+    await salvage();
+    await scene.feed(2, patient({ id: 'P1', phones: ['13900000000'] }));
+    const { unmerged } = await salvage();
+    assert.equal(await readLookup(current), await readLookup(store));
+    assert.not.match(JSON.stringify(unmerged), /his_/);
   });
 
   it('keeps secrets write-only, and drops them when the address changes', async (t) => {

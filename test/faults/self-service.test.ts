@@ -1,7 +1,7 @@
 /** Self-service and the outbox on a real store, with two nodes and a HIS that fails in every way. */
 import type { OutboxEntry } from '../../cluster/contracts/business.js';
 import type { StorePort } from '../../cluster/store/store-port.js';
-import { APPOINTMENT, DAY_MS, HisScene, NUMBER, PATIENT } from '../support/business/his-scene.js';
+import { APPOINTMENT, DAY_MS, HisScene, INTERFACE, NUMBER, PATIENT } from '../support/business/his-scene.js';
 import { assert, assertRejects, spec } from '../support/spec.js';
 import { startRqlited } from '../support/store/rqlited-group.js';
 import { waitFor } from '../support/wait.js';
@@ -101,6 +101,14 @@ spec('self-service', { deadlineMs: 30_000 }, (it, before) => {
     assert.is((await scene.verify('later')).outcome, 'locked');
     scene.a.clock.shiftMs = DAY_MS + 1000;
     assert.is((await scene.verify('tomorrow')).outcome, 'verified');
+  });
+
+  it('does not claim that there is no report or patient if no interface supplies them', async (t) => {
+    const scene = await HisScene.open(t, store);
+    const request = await scene.reachAppointment('call');
+    assert.equal(await scene.a.call('reportStatus', request), { outcome: 'unavailable' });
+    await scene.a.panel('putInterface', { config: { ...INTERFACE, uses: ['slots'] }, by: 'test' });
+    assert.equal(await scene.verify('other'), { outcome: 'unavailable' });
   });
 
   it('sends one cancellation when both nodes are asked at once', async (t) => {

@@ -9,6 +9,7 @@ import type { InterfaceUse } from '../../../../firmware-config/schema/interfaces
 import type { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { HisError, type Exchange, type HisAdapter, type HisEvent } from '../his-adapter.js';
+import type { InterfaceLink } from '../interfaces/interface-link.js';
 import type { InterfaceLinks } from '../interfaces/interface-links.js';
 import type { IndexKeys } from './index-keys.js';
 import { IndexReader, type IndexedItem, type IndexedPatient } from './index-reader.js';
@@ -41,14 +42,23 @@ function findList(adapter: HisAdapter, kind: ItemKind): List | undefined {
     toEvent: (item: Item, patientId: string) => ItemEvent,
   ): List | undefined =>
     operation &&
-    (async (patient, exchange) => (await operation(patient, exchange)).map((item) => toEvent(item, patient.id)));
+    (async (patient, exchange) =>
+      (await operation(patient, exchange)).map((item) => toEvent(item, patient.id)));
   switch (kind) {
     case 'appointment':
-      return list(adapter.listAppointments?.bind(adapter), (appointment, patientId) => ({ kind, patientId, appointment }));
+      return list(adapter.listAppointments?.bind(adapter), (appointment, patientId) => ({
+        kind,
+        patientId,
+        appointment,
+      }));
     case 'report':
       return list(adapter.listReports?.bind(adapter), (report, patientId) => ({ kind, patientId, report }));
     case 'medication':
-      return list(adapter.listMedication?.bind(adapter), (medication, patientId) => ({ kind, patientId, medication }));
+      return list(adapter.listMedication?.bind(adapter), (medication, patientId) => ({
+        kind,
+        patientId,
+        medication,
+      }));
   }
 }
 
@@ -75,7 +85,7 @@ export class PatientDirectory {
 
   /** Whether an interface receives events, which keep the index current without a query. */
   get hasFeed(): boolean {
-    return this.#parts.links.all.some(({ config }) => config.kind === 'hl7' && config.inbound !== undefined);
+    return this.#feeds.length > 0;
   }
 
   async findByNumber(number: string, deadline?: Deadline): Promise<FoundPatients> {
@@ -85,10 +95,13 @@ export class PatientDirectory {
     const link = links.findFor('patients');
     const find = link?.adapter.findPatients?.bind(link.adapter);
     if (deadline === undefined || link === undefined || find === undefined)
-      return { patients: await this.replica.findByKey(key), isStale: this.#isDown(link?.isBreakerOpen) };
+      return { patients: await this.replica.findByKey(key), isStale: this.#isDown(find && link) };
     let named: readonly string[] = [];
     const isFresh = await this.#refresh(deadline, async () => {
-      const found = (await link.query((exchange) => find(keys.nationalForm(number), exchange))).slice(0, RESULTS_MAX);
+      const found = (await link.query((exchange) => find(keys.nationalForm(number), exchange))).slice(
+        0,
+        RESULTS_MAX,
+      );
       named = found.map(({ id }) => keys.patientRef(id));
       return writer.planAnswer(found.map((patient) => ({ kind: 'patient', patient })));
     });
@@ -122,12 +135,20 @@ export class PatientDirectory {
     return {
       items,
       asOfWallMs: known.length === 0 ? null : Math.max(...known),
-      isStale: isAsked || this.#isDown(list && link.isBreakerOpen),
+      isStale: isAsked || this.#isDown(list && link),
     };
   }
 
-  #isDown(isBreakerOpen: boolean | undefined): boolean {
-    return isBreakerOpen === true || !this.#context.isServing();
+  get #feeds(): readonly InterfaceLink[] {
+    return this.#parts.links.all.filter(
+      ({ config }) => config.kind === 'hl7' && config.inbound !== undefined,
+    );
+  }
+
+  /** @param queried The interface that can be asked. Without one, the data is as current as the feeds. */
+  #isDown(queried: InterfaceLink | undefined): boolean {
+    const sources = queried === undefined ? this.#feeds : [queried];
+    return !this.#context.isServing() || sources.some(({ status }) => status.health === 'down');
   }
 
   /** @returns Whether the answer of the HIS was stored in time. */

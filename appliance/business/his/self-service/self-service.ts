@@ -58,12 +58,18 @@ export class SelfService {
 
   /** A write that fails unexpectedly is `unknown`, because a failed node may have sent it. */
   get handlers(): Handlers<SelfServiceContract> {
-    const { identity } = this.#parts;
+    const { identity, directory, links } = this.#parts;
     return {
       verifyIdentity: (params) =>
-        this.#answer(params, UNAVAILABLE, (deadline) => identity.verify(params, deadline.less(STORE_RESERVE_MS))),
+        this.#answer(params, UNAVAILABLE, async (deadline) =>
+          directory.hasFeed || links.findFor('patients') !== undefined
+            ? identity.verify(params, deadline.less(STORE_RESERVE_MS))
+            : UNAVAILABLE,
+        ),
       nextAppointments: (params) =>
-        this.#forPatient(params, UNAVAILABLE, (patient, deadline) => this.#nextAppointments(patient, deadline)),
+        this.#forPatient(params, UNAVAILABLE, (patient, deadline) =>
+          this.#nextAppointments(patient, deadline),
+        ),
       reportStatus: (params) =>
         this.#forPatient(params, UNAVAILABLE, (patient, deadline) => this.#reportStatus(patient, deadline)),
       freeSlots: (params) => this.#answer(params, UNAVAILABLE, () => this.#freeSlots(params)),
@@ -104,15 +110,20 @@ export class SelfService {
 
   async #nextAppointments(patient: IndexedPatient, deadline: Deadline): Promise<Result<'nextAppointments'>> {
     const nowWallMs = this.#context.clock.wallMs();
-    const found = await this.#parts.directory.listItems(patient, 'appointment', deadline.less(STORE_RESERVE_MS));
+    const found = await this.#parts.directory.listItems(
+      patient,
+      'appointment',
+      deadline.less(STORE_RESERVE_MS),
+    );
     const { items, asOfWallMs, isStale } = found;
     const appointments = items
       .filter(({ item }) => isOpen(item) && item.startWallMs >= nowWallMs)
       .map(referenced)
       .toSorted((a, b) => a.startWallMs - b.startWallMs)
       .slice(0, LISTED_MAX);
-    // Only the HIS can tell a patient that there is nothing.
-    return isStale && appointments.length === 0 ? UNAVAILABLE : { outcome: 'ok', appointments, asOfWallMs, isStale };
+    return appointments.length === 0 && !this.#isComplete('appointments', isStale)
+      ? UNAVAILABLE
+      : { outcome: 'ok', appointments, asOfWallMs, isStale };
   }
 
   async #reportStatus(patient: IndexedPatient, deadline: Deadline): Promise<Result<'reportStatus'>> {
@@ -124,7 +135,14 @@ export class SelfService {
       .filter(({ status, wallMs }) => status !== 'cancelled' && wallMs >= fromWallMs)
       .toSorted((a, b) => b.wallMs - a.wallMs)
       .slice(0, LISTED_MAX);
-    return isStale && reports.length === 0 ? UNAVAILABLE : { outcome: 'ok', reports, asOfWallMs, isStale };
+    return reports.length === 0 && !this.#isComplete('reports', isStale)
+      ? UNAVAILABLE
+      : { outcome: 'ok', reports, asOfWallMs, isStale };
+  }
+
+  /** A patient is told that there is nothing only if an interface is used for such data and it works. */
+  #isComplete(use: 'appointments' | 'reports', isStale: boolean): boolean {
+    return !isStale && this.#parts.links.findFor(use) !== undefined;
   }
 
   async #freeSlots({ departmentCode }: Params<'freeSlots'>): Promise<Result<'freeSlots'>> {
@@ -165,7 +183,9 @@ export class SelfService {
   /** @param prepare Returns the write, or the outcome if nothing needs to be sent. */
   #write(
     request: WriteRequest,
-    prepare: (patient: IndexedPatient) => AppointmentWrite | 'refused' | Promise<AppointmentWrite | 'done' | 'refused'>,
+    prepare: (
+      patient: IndexedPatient,
+    ) => AppointmentWrite | 'refused' | Promise<AppointmentWrite | 'done' | 'refused'>,
   ): Promise<WriteResult> {
     const { keys, links, outbox } = this.#parts;
     const { callId, requestKey } = request;
@@ -177,7 +197,12 @@ export class SelfService {
       if (typeof write === 'string') return { outcome: write };
       const link = links.findFor('booking');
       if (link?.adapter[write.kind] === undefined) return UNAVAILABLE;
-      const target = keys.hash('target', write.kind, patient.ref, ('slot' in write ? write.slot : write.appointment).id);
+      const target = keys.hash(
+        'target',
+        write.kind,
+        patient.ref,
+        ('slot' in write ? write.slot : write.appointment).id,
+      );
       return { outcome: (await outbox.sendNow(link, { id, callId, target, write }, deadline)).outcome };
     });
   }
@@ -186,23 +211,36 @@ export class SelfService {
     const { callId, requestKey, interfaceId, requestId } = params;
     const { links, outbox } = this.#parts;
     const link = links.find(interfaceId);
-    const request = link?.config.kind === 'http' ? link.config.requests.find(({ id }) => id === requestId) : undefined;
+    const request =
+      link?.config.kind === 'http' ? link.config.requests.find(({ id }) => id === requestId) : undefined;
     const send = link?.adapter.request?.bind(link.adapter);
     if (link === undefined || request === undefined || send === undefined) {
-      this.#context.log.warn({ callId, interfaceId, requestId }, 'a flow uses an HTTP request that is not available');
+      this.#context.log.warn(
+        { callId, interfaceId, requestId },
+        'a flow uses an HTTP request that is not available',
+      );
       return UNAVAILABLE;
     }
     const isWrite = request.method !== 'GET';
     const run = async (patient: IndexedPatient | undefined, deadline: Deadline): Promise<Outcome> => {
       // A flow cannot supply the patient's ID itself.
-      const given = params.values.flatMap(({ name, value }) => (name === 'patientId' ? [] : [[name, value] as const]));
+      const given = params.values.flatMap(({ name, value }) =>
+        name === 'patientId' ? [] : [[name, value] as const],
+      );
       const values = { ...Object.fromEntries(given), ...(patient && { patientId: patient.patient.id }) };
       const id = outbox.idOf(requestKey);
-      if (isWrite) return outbox.sendNow(link, { id, callId, target: id, write: { kind: 'http', requestId, values } }, deadline);
+      if (isWrite)
+        return outbox.sendNow(
+          link,
+          { id, callId, target: id, write: { kind: 'http', requestId, values } },
+          deadline,
+        );
       try {
         return { outcome: 'done', values: await link.query((exchange) => send(requestId, values, exchange)) };
       } catch (error) {
-        return { outcome: error instanceof HisError && error.failure === 'refused' ? 'refused' : 'unavailable' };
+        return {
+          outcome: error instanceof HisError && error.failure === 'refused' ? 'refused' : 'unavailable',
+        };
       }
     };
     const failure = isWrite ? UNKNOWN : UNAVAILABLE;
