@@ -17,6 +17,8 @@ const BASE = '^cluster/base/';
 const MAIN = '[/-]main[.]m?ts$';
 const CONTRACTS = '^cluster/contracts/';
 const SCHEMA = '^firmware-config/schema/';
+/** The flow editor validates its draft in the browser. */
+const SCHEMA_CHECK = '^firmware-config/validate/check-schema[.]ts$';
 const CALL_CONTROL = '^appliance/call-control/';
 /** The folders of call control, lowest first. A folder may import only the folders listed before it. */
 const CALL_CONTROL_FOLDERS = [
@@ -55,6 +57,7 @@ const PANEL_IMPORTS = [
   '^firmware-config/(flows|speech)/',
   BASE,
   SCHEMA,
+  SCHEMA_CHECK,
   CONTRACTS,
   `^cluster/.*${PORT}`,
   '^cluster/pki/(credentials|signature)[.]ts$',
@@ -108,7 +111,7 @@ const PACKAGE_ROOMS = [
   {
     package: 'browser-libraries',
     names:
-      'react|react-dom|antd|dayjs|@ant-design/[^/]+|echarts|@simplewebauthn/browser|@tanstack/[^/]+|wouter',
+      'react|react-dom|antd|dayjs|@ant-design/[^/]+|echarts|@xyflow/[^/]+|@dagrejs/[^/]+|@simplewebauthn/browser|@tanstack/[^/]+|wouter',
     room: BROWSER,
   },
   {
@@ -283,7 +286,11 @@ module.exports = {
         'Browser code imports only types from the server; code that both run belongs in a model/ folder.',
       severity: 'error',
       from: { path: BROWSER },
-      to: { path: ROOMS, pathNot: [BROWSER, MESSAGES, PURE, SCHEMA], dependencyTypesNot: TYPES_ONLY },
+      to: {
+        path: ROOMS,
+        pathNot: [BROWSER, MESSAGES, PURE, SCHEMA, SCHEMA_CHECK],
+        dependencyTypesNot: TYPES_ONLY,
+      },
     },
     {
       name: 'server-imports-no-browser',

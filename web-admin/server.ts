@@ -34,6 +34,7 @@ import { addAuditRoutes } from './features/audit/routes.js';
 import { addBackupRoutes } from './features/backups/routes.js';
 import { addCallRoutes } from './features/calls/routes.js';
 import { addDrillRoutes } from './features/drills/routes.js';
+import { addFlowRoutes } from './features/flows/routes.js';
 import { addMembershipRoutes } from './features/membership/routes.js';
 import { addMachineRoutes } from './features/machines/routes.js';
 import { addUpgradeRoutes } from './features/upgrade/routes.js';
@@ -252,6 +253,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addBackupRoutes(routes, parts);
     addCallRoutes(routes, parts);
     addDrillRoutes(routes, parts);
+    addFlowRoutes(routes, parts);
     addKeyRoutes(routes, parts);
     addMembershipRoutes(routes, parts);
     addMachineRoutes(routes, parts);

@@ -429,6 +429,10 @@ export const MIGRATIONS: readonly Migration[] = [
     ],
   },
   { version: 17, statements: HIS_TABLES },
+  {
+    version: 18,
+    statements: ['CREATE TABLE flow_drafts (account_id TEXT NOT NULL PRIMARY KEY, json TEXT NOT NULL)'],
+  },
 ];
 
 const SCHEMA_VERSION =

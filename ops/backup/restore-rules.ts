@@ -10,6 +10,7 @@ export const NOT_COPIED: readonly string[] = [
   'backup_keys',
   'config_versions',
   'drill_marker',
+  'flow_drafts',
   'his_identity_checks',
   'his_lookup',
   'his_messages',

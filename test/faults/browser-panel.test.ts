@@ -35,6 +35,7 @@ const ROUTES = [
   'dr-status',
   'promotion',
   'routing',
+  'flows',
   'phones',
   'trunks',
   'prompts',

@@ -11,6 +11,7 @@ import { STAFF_API } from '../features/agents/api.js';
 import { CONFIG_FILE_API } from '../features/config-file/api.js';
 import { DEVICES_API } from '../features/phones/api.js';
 import { DRILLS_API } from '../features/drills/api.js';
+import { FLOWS_API } from '../features/flows/api.js';
 import { KEYS_API } from '../features/keys/api.js';
 import { MACHINES_API } from '../features/machines/api.js';
 import { UPGRADE_API } from '../features/upgrade/api.js';
@@ -38,6 +39,7 @@ export const CONTRACT = {
   ...SITE_API,
   ...CALLS_API,
   ...DRILLS_API,
+  ...FLOWS_API,
   ...KEYS_API,
   ...MACHINES_API,
   ...UPGRADE_API,

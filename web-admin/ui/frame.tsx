@@ -1,5 +1,6 @@
 /** The application shell: navigation, site status and the logged-in user. */
 import {
+  ApartmentOutlined,
   ApiOutlined,
   AudioOutlined,
   AuditOutlined,
@@ -52,6 +53,7 @@ import { useTitle } from './use-title.ts';
 import type { GateProps } from './gate.tsx';
 import { OPERATION_READERS } from '../features/operations/model/roles.ts';
 import { DEVICE_READERS } from '../features/phones/model/roles.ts';
+import { FLOW_READERS } from '../features/flows/model/roles.ts';
 import { KEY_READER_ROLES } from '../features/keys/model/key-roles.ts';
 import { RETENTION_READER_ROLES } from '../features/retention/model/retention-rules.ts';
 import { VOICEMAIL_VIEWERS } from '../features/voicemail/model/roles.ts';
@@ -172,6 +174,13 @@ const PAGES: readonly Page[] = [
     icon: <BranchesOutlined />,
     component: lazyPage(() => import('../features/routing/ui/routing-page.tsx')),
     roles: [...OPERATOR_ROLES, 'supervisor', 'auditor'],
+  },
+  {
+    route: 'flows',
+    title: 'nav.flows',
+    icon: <ApartmentOutlined />,
+    component: lazyPage(() => import('../features/flows/ui/flows-page.tsx')),
+    roles: FLOW_READERS,
   },
   {
     route: 'phones',

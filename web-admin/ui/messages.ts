@@ -22,6 +22,8 @@ import { en as configVersionsEn } from '../features/config-versions/messages.en.
 import { zh as configVersionsZh } from '../features/config-versions/messages.zh.js';
 import { en as drillsEn } from '../features/drills/messages.en.js';
 import { zh as drillsZh } from '../features/drills/messages.zh.js';
+import { en as flowsEn } from '../features/flows/messages.en.js';
+import { zh as flowsZh } from '../features/flows/messages.zh.js';
 import { en as keysEn } from '../features/keys/messages.en.js';
 import { zh as keysZh } from '../features/keys/messages.zh.js';
 import { en as loginEn } from '../features/login/messages.en.js';
@@ -76,6 +78,7 @@ export const zh = {
   ...callsZh,
   ...configVersionsZh,
   ...drillsZh,
+  ...flowsZh,
   ...keysZh,
   ...loginZh,
   ...membershipZh,
@@ -111,6 +114,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...callsEn,
   ...configVersionsEn,
   ...drillsEn,
+  ...flowsEn,
   ...keysEn,
   ...loginEn,
   ...membershipEn,

@@ -110,7 +110,12 @@ export const HOSPITAL_FLOW: Flow = {
   start: 'welcome',
   steps: [
     play('welcome', 'ivrWelcome', 'mainMenu'),
-    menu('mainMenu', [prompt('ivrMainMenu')], { 2: 'identity', 3: 'isPharmacyOpen', 4: 'openingHours' }),
+    menu('mainMenu', [prompt('ivrMainMenu')], {
+      2: 'identity',
+      3: 'isPharmacyOpen',
+      4: 'openingHours',
+      5: 'message',
+    }),
     {
       id: 'identity',
       kind: 'identify',
@@ -133,6 +138,14 @@ export const HOSPITAL_FLOW: Flow = {
     { id: 'pharmacist', kind: 'queue', departmentId: 'pharmacy', priority: 0, skills: [], exits: {} },
     play('pharmacyClosed', 'ivrPharmacyClosed', 'agent'),
     play('openingHours', 'ivrOpeningHours', 'mainMenu'),
+    {
+      id: 'message',
+      kind: 'voicemail',
+      say: [prompt('voicemail')],
+      lengthMsMax: 120_000,
+      exits: { saved: 'goodbye', unavailable: 'unavailable' },
+    },
+    { id: 'goodbye', kind: 'hangUp', say: [prompt('ivrGoodbye')], exits: {} },
     play('notVerified', 'ivrNotVerified', 'agent'),
     play('notConfirmed', 'ivrNotConfirmed', 'agent'),
     play('unavailable', 'ivrUnavailable', 'agent'),

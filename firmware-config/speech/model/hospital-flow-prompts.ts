@@ -2,8 +2,8 @@
 export const HOSPITAL_FLOW_PROMPTS = {
   ivrWelcome: { zh: '您好，欢迎致电医院服务中心。', en: 'Welcome to the hospital service line.' },
   ivrMainMenu: {
-    zh: '预约挂号和报告查询，请按二。用药咨询，请按三。门诊时间，请按四。',
-    en: 'For appointments and reports, press two. For medication advice, press three. For opening hours, press four.',
+    zh: '预约挂号和报告查询，请按二。用药咨询，请按三。门诊时间，请按四。留言，请按五。',
+    en: 'For appointments and reports, press two. For medication advice, press three. For opening hours, press four. To leave a message, press five.',
   },
   ivrServicesMenu: {
     zh: '查询、确认或取消预约，请按二。预约挂号，请按三。查询报告进度，请按四。如果没有其他需要，请挂机。',
@@ -55,6 +55,7 @@ export const HOSPITAL_FLOW_PROMPTS = {
     zh: '门诊时间是周一到周六，上午八点到下午五点。急诊二十四小时接诊。',
     en: 'Outpatient clinics are open Monday to Saturday, from eight to five. The emergency department is always open.',
   },
+  ivrGoodbye: { zh: '感谢您的来电，再见。', en: 'Thank you for calling. Goodbye.' },
   ivrNotVerified: {
     zh: '很抱歉，没能核实您的身份，正在为您转接人工服务。',
     en: 'Sorry, we could not verify your identity. We are connecting you to an agent.',

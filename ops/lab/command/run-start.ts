@@ -47,6 +47,7 @@ const LEADER_TIMEOUT_MS = 15_000;
 const STATUS_TIMEOUT_MS = 10_000;
 const POLL_INTERVAL_MS = 200;
 const PANEL_TIMEOUT_MS = 5000;
+const IVR_SHARE = 0.25;
 const TALK_MS_MEAN = 14_000;
 /** The site looks up the other patients when they call. */
 const FED_PATIENTS = 20;
@@ -250,6 +251,7 @@ class BoxStart {
       settings: {
         callsPerMinute: args.callsPerMinute,
         talkMsMean: TALK_MS_MEAN,
+        ivrShare: IVR_SHARE,
         nodes: pair.map(({ id }) => id),
       },
       addresses: Object.fromEntries(pair.map(({ id, serviceAddress }) => [id, serviceAddress ?? ''])),

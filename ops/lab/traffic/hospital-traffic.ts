@@ -20,6 +20,9 @@ interface Caller {
   readonly sinceMs: number;
   talkingSinceMs: number | undefined;
   isTransferAsked: boolean;
+  /** How many entries the caller has made in the IVR, and when the next is due. */
+  entriesMade: number;
+  nextEntryMs: number;
 }
 
 export interface TrafficOptions {
@@ -50,6 +53,7 @@ const ANSWER_MS = { min: 1200, max: 3500 };
 const ANSWER = { kind: 'answer', afterMs: ANSWER_MS.min, hangUpAfterMs: 15_000 } as const;
 /** An agent hangs up after hearing nothing for this long. */
 const SILENCE_MS = 15_000;
+const IVR_PAUSE_MS = 5000;
 const WRAP_UP_MS = 5000;
 /** Without simulated callers, the extensions above this one are left free for the user's own phones. */
 const LAST_SIMULATED_EXTENSION = 8004;
@@ -196,7 +200,15 @@ export class HospitalTraffic {
     const id = await this.#trunk?.call(`carrier-${plan.node}`, plan.dialled, plan.number);
     if (id === undefined) return;
     const sinceMs = this.#options.clock.monotonicMs();
-    this.#callers.set(id, { plan, id, sinceMs, talkingSinceMs: undefined, isTransferAsked: false });
+    this.#callers.set(id, {
+      plan,
+      id,
+      sinceMs,
+      talkingSinceMs: undefined,
+      isTransferAsked: false,
+      entriesMade: 0,
+      nextEntryMs: sinceMs + IVR_PAUSE_MS,
+    });
   }
 
   async #poll(): Promise<void> {
@@ -238,15 +250,31 @@ export class HospitalTraffic {
     }
     if (progress === 'over') {
       this.#callers.delete(id);
-      if (endedBy === 'them') this.#counts.failed += 1;
+      // The IVR may end a call on purpose, for example after booking a callback.
+      if (endedBy === 'them') this.#counts[caller.entriesMade === 0 ? 'failed' : 'ended'] += 1;
       return;
     }
     const { talkingSinceMs } = caller;
     if (talkingSinceMs === undefined) {
       if (nowMs - sinceMs > plan.abandonAfterMs) await this.#hangUp(caller, 'gaveUp');
+      else if (progress === 'up' && nowMs >= caller.nextEntryMs) await this.#useIvr(caller, nowMs);
     } else if (nowMs - talkingSinceMs > plan.talkMs) await this.#hangUp(caller, 'ended');
     else if (plan.isTransferred && !caller.isTransferAsked && nowMs - talkingSinceMs > plan.talkMs / 2)
       await this.#transfer(caller);
+  }
+
+  async #useIvr(caller: Caller, nowMs: number): Promise<void> {
+    const { ivr } = caller.plan;
+    if (ivr === undefined) return;
+    const keys = ivr.entries[caller.entriesMade];
+    if (keys === undefined) {
+      if (!ivr.waitsForAgent) await this.#hangUp(caller, 'ended');
+      return;
+    }
+    caller.entriesMade += 1;
+    caller.nextEntryMs = nowMs + IVR_PAUSE_MS;
+    // Sending takes seconds, which must not delay the other callers. It fails only if the call has ended.
+    this.#trunk?.command({ do: 'press', call: caller.id, keys }).catch(() => undefined);
   }
 
   async #hangUp({ id }: Caller, how: 'ended' | 'gaveUp'): Promise<void> {

@@ -5,9 +5,8 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { chromium, type Browser, type Page, type Route } from 'playwright-core';
-import type { PromptsPort } from '../../../web-admin/features/prompts/prompt-port.js';
 import type { SiteSnapshot } from '../../../web-admin/site-state/site-snapshot.js';
-import { openPanel, type OpenedPanel } from '../panel/open-panel.js';
+import { openPanel, type OpenedPanel, type PanelSetup } from '../panel/open-panel.js';
 import { projectRoot } from '../project-files.js';
 import { EXAMPLE_DIRECTORY, exampleSnapshot } from './example-snapshot.js';
 
@@ -43,13 +42,12 @@ const STREAM = `
   };
 `;
 
-export interface PagesOptions {
+export interface PagesOptions extends Pick<PanelSetup, 'prompts' | 'database'> {
   readonly roles: readonly string[];
   readonly width?: number;
   readonly height?: number;
   /** The browser's IANA time zone. */
   readonly zone?: string;
-  readonly prompts?: PromptsPort;
 }
 
 export class PagesBrowser {

@@ -27,6 +27,7 @@ const PAGES = [
   'drills',
   'backups',
   'routing',
+  'flows',
   'phones',
   'trunks',
   'prompts',

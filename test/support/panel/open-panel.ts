@@ -135,7 +135,7 @@ export interface PanelSetup {
   readonly pages?: NonNullable<PanelOptions['pages']>;
 }
 
-const NO_PROMPTS: PromptsPort = {
+export const NO_PROMPTS: PromptsPort = {
   list: async () => [],
   find: async () => undefined,
   speak: async () => ({ wav: undefined, readings: [] }),

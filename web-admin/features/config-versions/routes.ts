@@ -15,7 +15,7 @@ import { maskNumber } from '../calls/model/mask-numbers.js';
  * @param action The audit action; its subject is the version number.
  * @throws PANEL_CONFLICT if another user has activated a version, or call control's error.
  */
-async function audited<Result extends { readonly version: number }>(
+export async function audited<Result extends { readonly version: number }>(
   { identity }: RouteParts,
   { account }: Session,
   action: string,
@@ -29,7 +29,7 @@ async function audited<Result extends { readonly version: number }>(
   return result;
 }
 
-async function readConfig<T>(read: () => Promise<T>): Promise<T | { readonly isEditable: false }> {
+export async function readConfig<T>(read: () => Promise<T>): Promise<T | { readonly isEditable: false }> {
   try {
     return await read();
   } catch (error) {

@@ -69,6 +69,11 @@ export const en: Record<keyof typeof zh, string> = {
   'rule.exceptionDays': 'special dates: {count}',
   'rule.dayJoin': ' ',
   'rule.keywordJoin': ', ',
+  'rule.flow': 'IVR flow',
+  'rule.noFlow': 'None: queue the caller directly',
+  'rule.flowHelp':
+    'Callers hear the flow first, and 0 leads to the department above. Key 1 becomes the emergency key in all queues. Simulate the flow before you assign it.',
+  'rule.flowOfEmergency': 'Emergency numbers skip the IVR. Clear the flow.',
   'rule.dialled': 'Called number',
   'rule.caller': 'Caller ID',
   'rule.external': 'External number',

@@ -61,6 +61,11 @@ export const zh = {
   'rule.exceptionDays': '{count} 个特殊日期',
   'rule.dayJoin': '、',
   'rule.keywordJoin': '、',
+  'rule.flow': 'IVR 流程',
+  'rule.noFlow': '不使用，直接排队',
+  'rule.flowHelp':
+    '来电先进入流程，按 0 转到上面的科室。所有队列的按键 1 会同时设为急救。接入前请先模拟试听流程。',
+  'rule.flowOfEmergency': '急救号码不经过 IVR，请清除流程。',
   'rule.dialled': '被叫号码',
   'rule.caller': '主叫号码',
   'rule.external': '外线号码',

@@ -46,9 +46,14 @@ export function describeStep({ detail }: Pick<RecordedStep, 'detail'>, translato
   return join(Object.entries(detail).map(([name, value]) => DETAILS[name]?.(value, translator) ?? ''));
 }
 
-/** Returns the steps to show. Older releases recorded the end twice, so the duplicate is dropped. */
+/**
+ * Returns the steps to show. Consecutive IVR steps are shown as one path, at the first of them. Older releases recorded
+ * the end twice, so the duplicate is dropped.
+ */
 export function visibleSteps(steps: readonly RecordedStep[]): readonly RecordedStep[] {
-  return steps.filter(({ kind }, at) => kind !== 'ended' || steps[at + 1]?.kind !== 'ended');
+  return steps.filter(({ kind }, at) =>
+    kind === 'ivrStep' ? steps[at - 1]?.kind !== kind : kind !== 'ended' || steps[at + 1]?.kind !== kind,
+  );
 }
 
 /**

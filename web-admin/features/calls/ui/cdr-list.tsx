@@ -8,6 +8,7 @@ import type { Cdr } from '../../../../cluster/store/cdr/cdr-read-port.ts';
 import { visibleSteps, describeStep, describeTrigger } from '../model/describe-call.ts';
 import { findRecordedNumber } from '../model/mask-numbers.ts';
 import { lastDays, periodOf, type Days } from '../model/whole-days.ts';
+import { IvrDetail } from '../../flows/ui/flow-names.tsx';
 import { REQUESTER_ROLES } from '../../recordings/model/access-request.ts';
 import { callApi, download } from '../../../ui/api.ts';
 import { errorText } from '../../../ui/error-text.ts';
@@ -68,7 +69,13 @@ function CallSteps({ callId, close }: { readonly callId: string; readonly close:
                     <span className="hint">
                       {timeText(step.wallMs, settings.zone)} · {step.node.toUpperCase()}
                     </span>
-                    <div className="hint">{describeStep(step, translator)}</div>
+                    <div className="hint">
+                      {step.kind.startsWith('ivr') ? (
+                        <IvrDetail step={step} all={steps} />
+                      ) : (
+                        describeStep(step, translator)
+                      )}
+                    </div>
                   </>
                 ),
               }))}

@@ -1,4 +1,5 @@
 /** Row-by-row edits of a routing draft in the panel. Pure. */
+import { RESERVED_KEYS } from '../../../../firmware-config/flows/model/flow-steps.js';
 import type { Routing } from '../../../../firmware-config/schema/routing.js';
 import { partsOf } from '../../../http/model/field-path.js';
 
@@ -95,6 +96,18 @@ export function putRow(routing: Routing, section: Section, at: number | undefine
   const rows: readonly object[] = routing[section];
   const next = at === undefined ? [...rows, row] : rows.with(at, row);
   return { ...routing, [section]: next };
+}
+
+/** Adds the emergency key to all queues if a number has an IVR flow, which announces that key. */
+export function withEmergencyKey(routing: Routing): Routing {
+  const key = RESERVED_KEYS.emergency;
+  const hasKey = routing.dtmf.some((rule) => rule.key === key && rule.departmentId === undefined);
+  if (hasKey || routing.numbers.every(({ flowId }) => flowId === undefined)) return routing;
+  return putRow(routing, 'dtmf', undefined, {
+    id: nextId(routing, 'dtmf'),
+    key,
+    action: { kind: 'emergency' },
+  });
 }
 
 export function removeRow(routing: Routing, section: Section, at: number): Routing {

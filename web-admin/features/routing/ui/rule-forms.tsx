@@ -3,6 +3,7 @@ import { Button, Form, Input, InputNumber, Select, Switch } from 'antd';
 import { useEffect, type ReactNode } from 'react';
 import type { Routing } from '../../../../firmware-config/schema/routing.ts';
 import { completeRow, nextId, type Row, type RowProblem, type Section } from '../model/edit-routing.ts';
+import { useFlowNames } from '../../flows/ui/flow-names.tsx';
 import { FormFrame } from '../../../ui/form-frame.tsx';
 import { fixText, useI18n, useTexts } from '../../../ui/i18n.tsx';
 import { useSite } from '../../../ui/site-context.ts';
@@ -81,6 +82,27 @@ function SkillsField({ name = ['skills'] }: { readonly name?: readonly string[] 
   );
 }
 
+function FlowField(): ReactNode {
+  const { t, language } = useI18n();
+  const flows = useFlowNames();
+  const isEmergency = Form.useWatch<boolean | undefined>('isEmergency') === true;
+  return (
+    <Form.Item
+      name="flowId"
+      label={t('rule.flow')}
+      extra={t('rule.flowHelp')}
+      dependencies={['isEmergency']}
+      rules={isEmergency ? [{ max: 0, message: t('rule.flowOfEmergency') }] : []}
+    >
+      <Select
+        allowClear
+        placeholder={t('rule.noFlow')}
+        options={flows.map(({ id, names }) => ({ value: id, label: names[language] }))}
+      />
+    </Form.Item>
+  );
+}
+
 function ActionFields({ routing }: { readonly routing: Routing }): ReactNode {
   const t = useTexts();
   const kinds = [
@@ -153,6 +175,7 @@ function Fields(props: {
         <>
           <NumberField label="rule.dialled" taken={taken} />
           <DepartmentSelect name="departmentId" label="rule.department" routing={routing} isNeeded />
+          <FlowField />
           <Form.Item name="isEmergency" label={t('rule.emergency')} valuePropName="checked">
             <Switch />
           </Form.Item>

@@ -10,6 +10,7 @@ import {
   type Row,
   type Section,
 } from '../model/edit-routing.ts';
+import { FlowName } from '../../flows/ui/flow-names.tsx';
 import { useI18n, type Language, type Texts } from '../../../ui/i18n.tsx';
 import type { TextKey } from '../../../ui/messages.ts';
 import { DEFAULT_RECORDING } from './department-form.tsx';
@@ -60,6 +61,7 @@ const CELLS: Cells = {
   numbers: (row, { t, department }) => [
     <Named key="number" name={<b>{row.number}</b>} id={row.id} />,
     department(row.departmentId),
+    row.flowId === undefined ? '' : <FlowName flowId={row.flowId} />,
     row.isEmergency ? <Tag color="red">{t('rule.emergency')}</Tag> : row.priority,
     row.skills.join(' · '),
   ],
@@ -85,7 +87,7 @@ const CELLS: Cells = {
 
 const HEADS: Readonly<Record<Section, readonly TextKey[]>> = {
   departments: ['rule.department', 'rule.hours', 'rule.closed', 'rule.recording'],
-  numbers: ['rule.dialled', 'rule.department', 'rule.priority', 'staff.skills'],
+  numbers: ['rule.dialled', 'rule.department', 'rule.flow', 'rule.priority', 'staff.skills'],
   callers: ['rule.caller', 'rule.priority', 'rule.department'],
   dtmf: ['rule.key', 'rule.waitsFor', 'rule.action'],
   keywords: ['rule.keywords', 'rule.action'],

@@ -13,6 +13,7 @@ import {
   readRouting,
   removeRow,
   SECTIONS,
+  withEmergencyKey,
   type Section,
 } from '../model/edit-routing.ts';
 import { callApi, toApiError } from '../../../ui/api.ts';
@@ -220,7 +221,7 @@ export function Rules(props: {
     setEdited(undefined);
   };
   const put = ({ section, at }: Edited, row: object): void => {
-    change(putRow(routing, section, at, row), (before) =>
+    change(withEmergencyKey(putRow(routing, section, at, row)), (before) =>
       at === undefined ? before : problemsAfter(before, section, { at, isGone: false }),
     );
   };

@@ -10,6 +10,7 @@ import {
   readTimes,
   removeRow,
   timesText,
+  withEmergencyKey,
 } from '../../../../../../web-admin/features/routing/model/edit-routing.js';
 import { parseExampleCalls } from '../../../../../support/example-calls.js';
 import { assert, spec } from '../../../../../support/spec.js';
@@ -17,6 +18,12 @@ import { assert, spec } from '../../../../../support/spec.js';
 const { routing } = parseExampleCalls(parseSite(exampleSite()));
 
 spec('routing row edits', (it) => {
+  it('add the emergency key once, and only if a number has an IVR flow', () => {
+    const completed = withEmergencyKey(withEmergencyKey({ ...routing, dtmf: [] }));
+    assert.equal(completed.dtmf, [{ id: 'key-1', key: '1', action: { kind: 'emergency' } }]);
+    assert.equal(withEmergencyKey({ ...routing, dtmf: [], numbers: [] }).dtmf, []);
+  });
+
   it('replace, append and remove rows without changing the original', () => {
     const [first, second] = routing.numbers;
     const row = { ...first, priority: 5 };
