@@ -51,6 +51,7 @@ import { addRecordingStorageRoutes } from './features/recording-storage/routes.j
 import { addVoicemailRoutes } from './features/voicemail/routes.js';
 import { addPromptRoutes } from './features/prompts/routes.js';
 import { RouteRegistry, type PanelDependencies } from './http/route-registry.js';
+import { addScreenPopRoutes } from './features/screen-pop/routes.js';
 import { addSessionRoutes } from './features/login/routes.js';
 import { addSiteRoutes } from './features/nodes/routes.js';
 
@@ -270,6 +271,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addPromptRoutes(routes, parts);
     addVoicemailRoutes(routes, parts);
     addAgentRoutes(routes, parts);
+    addScreenPopRoutes(routes, parts);
     routes.close();
     await scope.register(addApiReference);
   };

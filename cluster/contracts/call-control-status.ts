@@ -65,6 +65,8 @@ export interface ControlSeat {
   readonly isLeaving?: boolean;
   /** The last queue call has no disposition yet. Absent in older releases. */
   readonly hasCallToNote?: boolean;
+  /** The current call, or the call in wrap-up. Absent in older releases. */
+  readonly callId?: string;
   /** The node whose state of this seat is authoritative. */
   readonly dispatchNode?: string;
 }

@@ -27,6 +27,8 @@ export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
     separate: ['disposition_wall_ms', 'disposition'],
   },
   call_steps: { since: 'wall_ms >= ?' },
+  call_patients: { since: 'wall_ms >= ?', version: ['wall_ms'] },
+  call_notes: { since: 'wall_ms >= ?' },
   trigger_log: { since: 'wall_ms >= ?', separate: ['undone_wall_ms'] },
   queue_entries: { since: 'changed_wall_ms >= ?', version: ['generation', 'revision'] },
   recording_parts: { since: 'started_wall_ms >= ?', version: ['duration_ms'] },

@@ -5,6 +5,7 @@ export const ENCRYPTED_FIELDS = [
   'accounts.totpKey',
   'alert_channels.sealed',
   'backup_keys.sealed',
+  'call_notes.text',
   'call_steps.number',
   'calls.caller',
   'calls.dialled',

@@ -372,6 +372,28 @@ const PROVISIONING_REQUESTS = `CREATE TABLE provisioning_requests (
   PRIMARY KEY (mac, address)
 )`;
 
+/** The patient that an agent chose for a call, and the agents' notes (web-admin/features/screen-pop). */
+const SCREEN_POP = [
+  `CREATE TABLE call_patients (
+  call_id TEXT NOT NULL PRIMARY KEY,
+  patient_ref TEXT NOT NULL,
+  wall_ms INTEGER NOT NULL
+) WITHOUT ROWID`,
+  'CREATE INDEX call_patients_patient ON call_patients (patient_ref)',
+  // The text is encrypted. The outbox ID is null if no HIS interface took call notes.
+  `CREATE TABLE call_notes (
+  note_id TEXT NOT NULL PRIMARY KEY,
+  call_id TEXT NOT NULL,
+  patient_ref TEXT NOT NULL,
+  author TEXT NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  text TEXT NOT NULL,
+  outbox_id TEXT
+)`,
+  'CREATE INDEX call_notes_call ON call_notes (call_id)',
+  'CREATE INDEX call_notes_patient ON call_notes (patient_ref)',
+];
+
 export const MIGRATIONS: readonly Migration[] = [
   {
     version: 1,
@@ -433,6 +455,7 @@ export const MIGRATIONS: readonly Migration[] = [
     version: 18,
     statements: ['CREATE TABLE flow_drafts (account_id TEXT NOT NULL PRIMARY KEY, json TEXT NOT NULL)'],
   },
+  { version: 19, statements: SCREEN_POP },
 ];
 
 const SCHEMA_VERSION =

@@ -24,6 +24,7 @@ import { VOICEMAIL_API } from '../features/voicemail/api.js';
 import { RECORDING_STORAGE_API } from '../features/recording-storage/api.js';
 import { RECORDINGS_API } from '../features/recordings/api.js';
 import { ROUTING_API } from '../features/routing/api.js';
+import { SCREEN_POP_API } from '../features/screen-pop/api.js';
 import { SESSION_API } from '../features/login/api.js';
 import { SETTINGS_API } from '../features/settings/api.js';
 import { SITE_API } from '../features/nodes/api.js';
@@ -55,6 +56,7 @@ export const CONTRACT = {
   ...PROMOTION_API,
   ...PROMPTS_API,
   ...VOICEMAIL_API,
+  ...SCREEN_POP_API,
   ...STAFF_API,
 } as const;
 

@@ -338,6 +338,7 @@ function mergeSeats(
         reason: reason ?? null,
         isLeaving: seat.isLeaving ?? false,
         hasCallToNote: seat.hasCallToNote ?? state === 'wrapUp',
+        ...(seat.callId === undefined ? {} : { callId: seat.callId }),
         unavailableSinceWallMs: isReachable ? null : (unavailableSince.get(seatId) ?? nowWallMs),
         node: isReachable ? (dispatchNode ?? node) : null,
       });

@@ -190,6 +190,7 @@ const SeatView = Type.Object({
   isReachable: Type.Boolean(),
   isLeaving: flag('The agent will be logged out when the call ends, and may already be logged in elsewhere.'),
   hasCallToNote: flag("The seat's last queue call has no disposition code yet and can still be given one."),
+  callId: Type.Optional(id('The current call, or the call in wrap-up.')),
   unavailableSinceWallMs: orNull(
     wallMs('When this panel first saw the phone unregistered; null if it is registered'),
   ),

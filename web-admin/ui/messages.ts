@@ -56,6 +56,8 @@ import { en as recordingsEn } from '../features/recordings/messages.en.js';
 import { zh as recordingsZh } from '../features/recordings/messages.zh.js';
 import { en as routingEn } from '../features/routing/messages.en.js';
 import { zh as routingZh } from '../features/routing/messages.zh.js';
+import { en as screenPopEn } from '../features/screen-pop/messages.en.js';
+import { zh as screenPopZh } from '../features/screen-pop/messages.zh.js';
 import { en as settingsEn } from '../features/settings/messages.en.js';
 import { zh as settingsZh } from '../features/settings/messages.zh.js';
 import { en as setupEn } from '../features/setup/messages.en.js';
@@ -95,6 +97,7 @@ export const zh = {
   ...retentionZh,
   ...recordingsZh,
   ...routingZh,
+  ...screenPopZh,
   ...settingsZh,
   ...setupZh,
   ...storageZh,
@@ -131,6 +134,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...retentionEn,
   ...recordingsEn,
   ...routingEn,
+  ...screenPopEn,
   ...settingsEn,
   ...setupEn,
   ...storageEn,

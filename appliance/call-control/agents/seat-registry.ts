@@ -55,6 +55,8 @@ export interface ListedSeat extends SeatUpdate {
   readonly isLeaving: boolean;
   /** The last queue call has no disposition yet. */
   readonly hasCallToNote: boolean;
+  /** The current call, or the call in wrap-up. */
+  readonly callId: string | undefined;
 }
 
 const POLL_INTERVAL_MS = 1000;
@@ -429,6 +431,7 @@ export class SeatRegistry {
       extension: entry.seat.extension,
       isLeaving: entry.state.after === 'loggedOut',
       hasCallToNote: entry.state.pendingDispositionCallId !== undefined,
+      callId: entry.state.callId,
     }));
   }
 

@@ -31,7 +31,7 @@ const END = `UPDATE calls SET end_reason = 'notRecorded', ended_wall_ms = COALES
 const OLD = `SELECT call_id FROM calls WHERE opened_wall_ms < ? AND revision < ? AND ended_wall_ms IS NOT NULL
   AND recording IS NOT 1 ORDER BY opened_wall_ms, call_id LIMIT ?`;
 /** `calls` comes last, because it selects the rows of the other tables. */
-const TABLES = ['call_steps', 'trigger_log', 'queue_entries', 'calls'];
+const TABLES = ['call_steps', 'trigger_log', 'queue_entries', 'call_patients', 'call_notes', 'calls'];
 /** Kept small because a delete blocks all other writes. */
 const BATCH = 100;
 

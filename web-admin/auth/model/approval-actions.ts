@@ -4,6 +4,7 @@
  */
 import type { Role } from '../../../firmware-config/schema/roles.js';
 import type { DrAction } from '../../../ops/dr/contract.js';
+import { APPROVER_ROLES } from '../../features/recordings/model/access-request.js';
 import { RETENTION_APPROVER_ROLES } from '../../features/retention/model/retention-rules.js';
 import { OPERATOR_ROLES } from './roles.js';
 
@@ -32,7 +33,7 @@ export interface ApprovalAction {
   /** Roles that may approve. The requester never may, regardless of role. */
   readonly approvers: readonly Role[];
   /** The kind of object that `subject` identifies. If absent, `subject` is free text. */
-  readonly about?: 'node' | 'hold' | 'backup' | 'release';
+  readonly about?: 'node' | 'hold' | 'backup' | 'release' | 'call';
   /** The description stored in the record. The pages show a translated text instead. */
   readonly summary: (subject: string) => string;
   /** Validates the subject before the request is accepted. */
@@ -116,6 +117,13 @@ export const APPROVAL_ACTIONS = {
     summary: (holdId) => `release legal hold ${holdId}`,
     isKnown: (holdId, { holds }) => holds.isActive(holdId),
     execute: (holdId, { holds }, approverId) => holds.release(holdId, approverId),
+  },
+  /** Requested only from the screen pop, which checks that the agent is serving the patient. */
+  patientRecord: {
+    requesters: [],
+    approvers: APPROVER_ROLES,
+    about: 'call',
+    summary: (callId) => `open the reports and medical record of the patient of call ${callId}`,
   },
 } as const satisfies Readonly<Record<string, ApprovalAction>>;
 

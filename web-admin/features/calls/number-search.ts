@@ -5,14 +5,18 @@ import { panelErrors } from '../../errors.js';
 import type { RouteParts } from '../../http/route-registry.js';
 import { maskNumber, searchKindOf, seesFullNumbers } from './model/mask-numbers.js';
 
+/** Normalises a number with the number plan. Until call control has supplied the plan, the number is used as it is. */
+export function digitsOfNumber({ live }: RouteParts, number: string): string {
+  const { numberPlan } = live.directory;
+  return numberPlan === undefined ? number : commonDigits(number, numberPlan);
+}
+
 /**
- * Normalises a searched number with the number plan. Until call control has supplied the plan, the number is used as
- * typed. A search that tests masked digits is audited.
+ * Normalises a searched number. A search that tests masked digits is audited.
  * @throws PANEL_BAD_REQUEST if the search could undo a mask.
  */
-export function digitsToFind({ live, identity }: RouteParts, account: AccountRecord, typed: string): string {
-  const { numberPlan } = live.directory;
-  const digits = numberPlan === undefined ? typed : commonDigits(typed, numberPlan);
+export function digitsToFind(parts: RouteParts, account: AccountRecord, typed: string): string {
+  const digits = digitsOfNumber(parts, typed);
   if (seesFullNumbers(account.roles)) return digits;
   const kind = searchKindOf(digits);
   if (kind === 'partial') {
@@ -20,6 +24,7 @@ export function digitsToFind({ live, identity }: RouteParts, account: AccountRec
     const fix = 'Enter the whole phone number, or only its last four digits.';
     throw panelErrors.PANEL_BAD_REQUEST({ problem, problems: [{ path: 'number', problem, fix }] });
   }
-  if (kind === 'whole') identity.audit(account.accountId, 'numberSearched', maskNumber(digits), 'done', {});
+  if (kind === 'whole')
+    parts.identity.audit(account.accountId, 'numberSearched', maskNumber(digits), 'done', {});
   return digits;
 }

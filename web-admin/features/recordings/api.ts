@@ -115,6 +115,9 @@ const BreakGlassView = Type.Object({
   callId: Type.String(),
   wallMs: Type.Number(),
   reason: nullable(Type.String({ description: 'Null if only a vault knows of the access.' })),
+  isPatientRecord: Type.Optional(
+    Type.Boolean({ description: "The patient's record was opened, not the recording." }),
+  ),
 });
 export type BreakGlassView = Frozen<Static<typeof BreakGlassView>>;
 

@@ -1,7 +1,7 @@
 /**
  * Raises an alarm for each break-glass access until a security administrator has reviewed it. Editing the store cannot
  * clear the alarm: the vaults report these accesses from their own journals, and a review counts only if a panel signed
- * it.
+ * it. An access to a patient's medical record involves no vault, so only the store and the audit log know of it.
  */
 import { findSigner, signValue, type Signature } from '../../../cluster/pki/signature.js';
 import type { ApprovalRecord } from '../../../cluster/store/identity/identity-port.js';
@@ -13,7 +13,7 @@ import { KINDS, requestsIn, reviewIdOf } from './model/access-request.js';
 const PURPOSE = 'break-glass review';
 const QUERY_TIMEOUT_MS = 5000;
 const FIRST_READ_MS = 2000;
-const RECORDS = "SELECT json FROM approvals WHERE json_extract(json, '$.kind') IN (?, ?)";
+const RECORDS = "SELECT json FROM approvals WHERE json_extract(json, '$.kind') IN (?, ?, ?)";
 
 type Access = Omit<BreakGlassView, 'requesterName'>;
 
@@ -36,7 +36,7 @@ class BreakGlassMonitor {
     try {
       const { ca } = await credentials();
       const rows = await store
-        .query([RECORDS, KINDS.breakGlass, KINDS.review], 'none', QUERY_TIMEOUT_MS)
+        .query([RECORDS, KINDS.breakGlass, KINDS.recordBreakGlass, KINDS.review], 'none', QUERY_TIMEOUT_MS)
         .finally(() => (this.#ca = ca));
       this.#note(rows.map((row) => JSON.parse(String(row['json'])) as ApprovalRecord));
     } catch (error) {
@@ -58,6 +58,16 @@ class BreakGlassMonitor {
     for (const record of records)
       if (record.kind === KINDS.review && !this.#reviews.has(record.approvalId) && this.#isSigned(record))
         this.#reviews.add(record.approvalId);
+    for (const { kind, approvalId, requestedBy, requestedWallMs, reason, details } of records)
+      if (kind === KINDS.recordBreakGlass)
+        this.#accesses.set(approvalId, {
+          grantId: approvalId,
+          requesterId: requestedBy,
+          callId: details['call'] ?? '',
+          wallMs: requestedWallMs,
+          reason,
+          isPatientRecord: true,
+        });
     for (const { record, grant, approval } of requestsIn(
       records.filter(({ kind }) => kind === KINDS.breakGlass),
     )) {

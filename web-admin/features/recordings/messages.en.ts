@@ -74,7 +74,7 @@ export const en: Record<keyof typeof zh, string> = {
   'breakGlass.review': 'Review',
   'breakGlass.finding': 'Finding',
   'breakGlass.needsOther': 'A security administrator other than this user must review it.',
-  'alarm.breakGlass': 'Break-glass accesses to recordings awaiting review: {count}',
+  'alarm.breakGlass': 'Break-glass accesses awaiting review: {count}',
   'alarm.breakGlass.next': 'A security administrator must review them under Approvals.',
   'player.label': 'Recording player',
   'player.caller': 'Caller',

@@ -69,7 +69,7 @@ export const zh = {
   'breakGlass.review': '复核',
   'breakGlass.finding': '复核意见',
   'breakGlass.needsOther': '须由调阅人以外的安全管理员复核。',
-  'alarm.breakGlass': '有 {count} 次录音紧急调阅待复核',
+  'alarm.breakGlass': '有 {count} 次紧急调阅待复核',
   'alarm.breakGlass.next': '请安全管理员在“审批”页复核。',
   'player.label': '录音播放器',
   'player.caller': '来电人',

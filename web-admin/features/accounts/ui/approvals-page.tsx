@@ -158,7 +158,7 @@ export function Approval({ one, done }: DecisionProps): ReactNode {
     <Card size="small" className="gap-below">
       <Tag color={COLOURS[one.state] ?? 'default'}>{codeText(t, 'approvalState', one.state)}</Tag>{' '}
       <b>{codeText(t, 'approvalAction', one.kind, { subject })}</b>
-      <p>{one.reason}</p>
+      <p>{codeText(t, 'recordPurpose', one.reason)}</p>
       <p className="hint">
         {t('approval.by', { name: one.requestedByName, time: at(one.requestedWallMs) })}
         {one.state === 'pending' ? ` · ${t('approval.until', { time: at(one.expiresWallMs) })}` : ''}

@@ -16,6 +16,8 @@ import { findExternalNumber } from '../../calls/model/mask-numbers.ts';
 import { CallActions, usePartyText, useReasonText } from '../../calls/ui/call-actions.tsx';
 import { RecordingTag } from '../../calls/ui/recording-tag.tsx';
 import { RevealNumber } from '../../calls/ui/reveal-number.tsx';
+import { findServedCall } from '../../screen-pop/model/served-call.ts';
+import { ScreenPop } from '../../screen-pop/ui/screen-pop.tsx';
 
 type Command = Body<'POST /api/seat'>;
 type Send = (command: Command) => void;
@@ -394,6 +396,7 @@ export default function SeatPage(): ReactNode {
   const seat = snapshot && findOwnSeat(directory, snapshot, account.name);
   useKeepSessionAlive(link === 'open' && seat !== undefined);
   if (snapshot === undefined) return <Skeleton active />;
+  const served = seat && findServedCall(snapshot.calls, seat);
   return (
     <>
       <h1>
@@ -406,12 +409,15 @@ export default function SeatPage(): ReactNode {
       ) : (
         <>
           <State seat={seat} isBusy={isBusy} send={send} />
-          <Now
-            call={snapshot.calls.find((one) => isAtSeat(one, seat.seatId))}
-            seat={seat}
-            isBusy={isBusy}
-            send={send}
-          />
+          <div className="seat-columns">
+            <Now
+              call={snapshot.calls.find((one) => isAtSeat(one, seat.seatId))}
+              seat={seat}
+              isBusy={isBusy}
+              send={send}
+            />
+            <ScreenPop callId={served?.callId} isAnswered={served?.isAnswered === true} />
+          </div>
         </>
       )}
     </>

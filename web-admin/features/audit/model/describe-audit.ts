@@ -38,7 +38,7 @@ const DETAILS: Readonly<Record<string, Formatter>> = {
   kind: (kind, { t, word }, { subject = '', summary = subject }) =>
     // An unknown kind may come from a later release, so fall back to the stored sentence.
     word('approvalAction', kind) === kind ? summary : t(`approvalAction.${kind}` as TextKey, { subject }),
-  reason: (reason, { t }) => t('detail.reason', { value: reason }),
+  reason: (reason, { t, word }) => t('detail.reason', { value: word('recordPurpose', reason) }),
   requestedBy: (name, { t }) => t('detail.requestedBy', { value: name }),
   factor: (factor, { word }) => word('factor', factor),
   name: (name) => name,

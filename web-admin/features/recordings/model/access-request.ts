@@ -28,6 +28,8 @@ export const REQUEST_READER_ROLES = [
 export const KINDS = {
   request: 'recordingAccess',
   breakGlass: 'breakGlass',
+  /** Break-glass access to a patient's reports and medical record, which is reviewed in the same way. */
+  recordBreakGlass: 'patientRecordBreakGlass',
   review: 'breakGlassReview',
 } as const;
 

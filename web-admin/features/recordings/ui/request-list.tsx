@@ -5,7 +5,7 @@ import { useState, type ReactNode } from 'react';
 import { callApi } from '../../../ui/api.ts';
 import { timeText } from '../../../ui/clock.ts';
 import { FormFrame } from '../../../ui/form-frame.tsx';
-import { useTexts } from '../../../ui/i18n.tsx';
+import { codeText, useTexts } from '../../../ui/i18n.tsx';
 import { useLivePart } from '../../../ui/live.ts';
 import { LoadOlder, PAGE_SIZE, useLongList } from '../../../ui/long-list.tsx';
 import { QueryResult } from '../../../ui/notice.tsx';
@@ -63,7 +63,7 @@ function BreakGlass({
   const [isReviewing, setReviewing] = useState(false);
   const { grantId, requesterId, requesterName, callId, wallMs, reason } = access;
   const mayReview = hasRole(account, 'securityAdministrator') && requesterId !== account.accountId;
-  const title = t('breakGlass.used', {
+  const title = t(access.isPatientRecord === true ? 'breakGlass.usedForRecord' : 'breakGlass.used', {
     name: requesterName,
     callId,
     time: timeText(wallMs, settings.zone, true),
@@ -77,7 +77,7 @@ function BreakGlass({
         title={title}
         description={
           <>
-            {reason ?? t('breakGlass.noRequest')}
+            {reason === null ? t('breakGlass.noRequest') : codeText(t, 'recordPurpose', reason)}
             {mayReview ? null : <div>{t('breakGlass.needsOther')}</div>}
           </>
         }

@@ -1,0 +1,125 @@
+/** Call notes and earlier contacts. A note is kept encrypted beside its CDR, and a copy goes to the HIS. */
+import { isOperatingError } from '../../../cluster/base/errors.js';
+import type { PatientCard } from '../../../cluster/contracts/business.js';
+import type { Row, Statement } from '../../../cluster/store/store-port.js';
+import type { RouteParts } from '../../http/route-registry.js';
+import { digitsOfNumber } from '../calls/number-search.js';
+import type { ContactView, NoteView } from './api.js';
+import type { AgentCall } from './call-access.js';
+
+const STORE_TIMEOUT_MS = 5000;
+const CONTACTS_MAX = 5;
+/** A search by number reads every CDR of its period. Calls that are linked to the patient are found at any age. */
+const BY_NUMBER_MS = 30 * 24 * 3_600_000;
+/** Numbers are matched by their ending, so a shorter one would find other callers. */
+const NUMBER_DIGITS_MIN = 7;
+
+const LISTED = '(SELECT value FROM json_each(?))';
+const ADD_NOTE = `INSERT INTO call_notes (note_id, call_id, patient_ref, author, wall_ms, text, outbox_id)
+  VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING`;
+const NOTES = `SELECT * FROM call_notes WHERE call_id IN ${LISTED} AND patient_ref IN ${LISTED} ORDER BY wall_ms`;
+/** Calls that are linked to the patient or have a note about the patient, and those of the number with no other patient. */
+const CONTACTS = `SELECT call_id, opened_wall_ms, direction, department, agent, disposition FROM calls
+  WHERE revision > 0 AND call_id <> ? AND call_id IN (
+    SELECT call_id FROM call_patients WHERE patient_ref IN ${LISTED}
+    UNION SELECT call_id FROM call_notes WHERE patient_ref IN ${LISTED}
+    UNION SELECT value FROM json_each(?) WHERE NOT EXISTS (SELECT 1 FROM call_patients WHERE call_id = value))
+  ORDER BY opened_wall_ms DESC LIMIT ?`;
+
+const textOrNull = (value: unknown): string | null => (typeof value === 'string' ? value : null);
+
+/**
+ * Queues a note for the HIS and stores it. Repeating it with the same text has no further effect.
+ * @param panelUrl The address at which the agent has opened the panel.
+ * @throws The error of the business process or the store.
+ */
+export async function saveNote(
+  { commands, store, dataKey, clock }: RouteParts,
+  { account, callId, openedWallMs, isRecorded }: AgentCall,
+  { patientRef, text, panelUrl }: Readonly<Record<'patientRef' | 'text' | 'panelUrl', string>>,
+): Promise<NoteView> {
+  const [hash = ''] = dataKey.hashes(JSON.stringify([callId, account.accountId, patientRef, text]));
+  const noteId = `${callId}-${hash}`;
+  const wallMs = Math.floor(clock.wallMs());
+  const note = {
+    callId,
+    callWallMs: Math.floor(openedWallMs),
+    writtenWallMs: wallMs,
+    author: account.name,
+    text,
+    ...(isRecorded ? { recordingUrl: `${panelUrl}/#/recordings/${callId}` } : {}),
+  };
+  const entry = await commands
+    .ask('business', 'writeCallNote', { requestKey: noteId, patientRef, note })
+    .catch((error: unknown) => {
+      if (isOperatingError(error, 'HIS_NO_INTERFACE')) return undefined;
+      throw error;
+    });
+  const sealed = dataKey.encrypt('call_notes.text', text);
+  const add: Statement = [
+    ADD_NOTE,
+    noteId,
+    callId,
+    patientRef,
+    account.accountId,
+    wallMs,
+    sealed,
+    entry?.id ?? null,
+  ];
+  await store.execute([add], STORE_TIMEOUT_MS);
+  return { noteId, author: account.displayName, wallMs, text, delivery: entry?.state ?? 'noInterface' };
+}
+
+async function findCallsOfNumber(parts: RouteParts, number: string): Promise<readonly string[]> {
+  const digits = digitsOfNumber(parts, number);
+  if (digits.length < NUMBER_DIGITS_MIN) return [];
+  const toWallMs = Math.floor(parts.clock.wallMs());
+  const filter = { number: digits, fromWallMs: toWallMs - BY_NUMBER_MS, toWallMs, limit: 4 * CONTACTS_MAX };
+  return (await parts.records.findCalls(filter)).map(({ callId }) => callId);
+}
+
+/**
+ * Returns the notes of a call and the contacts before it, newest first.
+ * @param card Undefined for an unidentified caller, whose contacts are the calls of the number, without notes.
+ * @throws The store's error.
+ */
+export async function findContacts(
+  parts: RouteParts,
+  { callId, number }: AgentCall,
+  card: PatientCard | undefined,
+): Promise<{ readonly notes: readonly NoteView[]; readonly earlier: readonly ContactView[] }> {
+  const { store, dataKey, identity, commands } = parts;
+  const query = (statement: Statement): Promise<readonly Row[]> =>
+    store.query(statement, 'none', STORE_TIMEOUT_MS);
+  const refs = JSON.stringify(card === undefined ? [] : [card.ref, ...card.mergedRefs]);
+  const ofNumber = JSON.stringify(await findCallsOfNumber(parts, number));
+  const calls = await query([CONTACTS, callId, refs, refs, ofNumber, CONTACTS_MAX]);
+  const notes = await query([NOTES, JSON.stringify([callId, ...calls.map((row) => row['call_id'])]), refs]);
+  const hasOwnNotes = notes.some((row) => row['call_id'] === callId);
+  const entries = hasOwnNotes ? (await commands.ask('business', 'outbox', { callId })).entries : [];
+  const notesOf = (id: unknown): readonly NoteView[] =>
+    notes
+      .filter((row) => row['call_id'] === id)
+      .map((row) => ({
+        noteId: String(row['note_id']),
+        author: identity.options.cache.nameOf(String(row['author'])),
+        wallMs: Number(row['wall_ms']),
+        text: dataKey.decrypt('call_notes.text', String(row['text'])),
+        delivery:
+          id === callId && row['outbox_id'] === null
+            ? 'noInterface'
+            : (entries.find((entry) => entry.id === row['outbox_id'])?.state ?? null),
+      }));
+  return {
+    notes: notesOf(callId),
+    earlier: calls.map((row) => ({
+      callId: String(row['call_id']),
+      wallMs: Number(row['opened_wall_ms']),
+      direction: String(row['direction']),
+      department: textOrNull(row['department']),
+      agent: textOrNull(row['agent']),
+      disposition: textOrNull(row['disposition']),
+      notes: notesOf(row['call_id']),
+    })),
+  };
+}

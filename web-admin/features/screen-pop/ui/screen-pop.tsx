@@ -1,0 +1,234 @@
+/** The screen pop: the patient of the call that the agent's seat is serving, and the agent's note about it. */
+import { useQueryClient } from '@tanstack/react-query';
+import { Alert, Button, Card, Input } from 'antd';
+import { memo, useState, type ReactNode } from 'react';
+import { callApi } from '../../../ui/api.ts';
+import { useTimeOfDay } from '../../../ui/clock.ts';
+import { useSubmission } from '../../../ui/form-frame.tsx';
+import { useTexts } from '../../../ui/i18n.tsx';
+import { ErrorNotice } from '../../../ui/notice.tsx';
+import { useQueryError } from '../../../ui/queries.tsx';
+import type { CardView, PopView } from '../api.ts';
+import { maskName } from '../model/mask-patient.ts';
+import { Contacts, isSameSubject, NoteForm, useDrafts, type Draft } from './call-notes.tsx';
+import { PatientCard, PatientName } from './patient-card.tsx';
+import { AccessDialog, AccessState, RecordDialog, ReportDialog } from './record-access.tsx';
+import { usePop, type Pop } from './use-pop.ts';
+
+interface CallProps {
+  readonly callId: string;
+  readonly isAnswered: boolean;
+  readonly pop: Pop;
+  readonly view: PopView;
+}
+
+function Candidates({ callId, pop, view: { candidates, card } }: CallProps): ReactNode {
+  const t = useTexts();
+  const { isBusy, notice, send } = useSubmission();
+  return (
+    <div className="gap-below">
+      <p>{t('patient.several', { count: candidates.length })}</p>
+      <div className="choices">
+        {candidates.map((patient) => (
+          <Button
+            key={patient.ref}
+            size="large"
+            aria-pressed={patient.ref === card?.patient.ref}
+            type={patient.ref === card?.patient.ref ? 'primary' : 'default'}
+            disabled={isBusy}
+            onClick={() => {
+              const input = { params: { callId }, body: { patientRef: patient.ref } };
+              send(() => callApi('POST /api/calls/:callId/patient', input), pop.show);
+            }}
+          >
+            <PatientName patient={patient} />
+          </Button>
+        ))}
+      </div>
+      {notice}
+    </div>
+  );
+}
+
+function Search({ callId, isAnswered, pop, view }: CallProps): ReactNode {
+  const t = useTexts();
+  const { isBusy, notice, send } = useSubmission();
+  const [isOpen, setOpen] = useState(false);
+  const [isMiss, setMiss] = useState(false);
+  if (!view.canSearch) return null;
+  if (!isAnswered)
+    return view.candidates.length === 0 ? <p className="hint">{t('patient.searchLater')}</p> : null;
+  if (!isOpen && view.candidates.length > 0)
+    return (
+      <Button type="link" size="small" onClick={() => setOpen(true)}>
+        {t('patient.someoneElse')}
+      </Button>
+    );
+  const search = (identifier: string): void => {
+    if (identifier.trim() === '' || isBusy) return;
+    setMiss(false);
+    send(
+      () => callApi('POST /api/calls/:callId/patient/search', { params: { callId }, body: { identifier } }),
+      ({ found }) => {
+        if (found === null) setMiss(true);
+        else {
+          setOpen(false);
+          pop.show(found);
+        }
+      },
+    );
+  };
+  return (
+    <div className="patient-section">
+      <Input.Search
+        aria-label={t('patient.identifier')}
+        placeholder={t('patient.identifier')}
+        maxLength={40}
+        autoComplete="off"
+        enterButton={t('records.search')}
+        loading={isBusy}
+        onSearch={search}
+      />
+      <p className={isMiss ? 'bad-text' : 'hint'} role="status">
+        {t(isMiss ? 'patient.notFound' : 'patient.searchHelp')}
+      </p>
+      {notice}
+    </div>
+  );
+}
+
+/** The card, with the dialogs behind its reports and medical record. */
+function SelectedPatient({
+  callId,
+  isAnswered,
+  pop,
+  view,
+  card,
+}: CallProps & { readonly card: CardView }): ReactNode {
+  const t = useTexts();
+  const nowMs = useTimeOfDay();
+  const [wanted, setWanted] = useState<{ readonly reportRef?: string }>();
+  const access = nowMs < card.access.untilWallMs ? card.access : { state: 'none' as const, untilWallMs: 0 };
+  const dialog = { params: { callId, patientRef: card.patient.ref }, close: () => setWanted(undefined) };
+  const onRequested = (next: CardView['access']): void => {
+    pop.show({ ...view, card: { ...card, access: next } });
+    if (next.state !== 'granted') setWanted(undefined);
+  };
+  const renderDialog = (): ReactNode => {
+    if (wanted === undefined) return null;
+    if (access.state !== 'granted') return <AccessDialog {...dialog} done={onRequested} />;
+    const { reportRef } = wanted;
+    return reportRef === undefined ? (
+      <RecordDialog {...dialog} />
+    ) : (
+      <ReportDialog {...dialog} reportRef={reportRef} />
+    );
+  };
+  return (
+    <PatientCard card={card} openReport={isAnswered ? (reportRef) => setWanted({ reportRef }) : undefined}>
+      {isAnswered ? (
+        <p className="patient-facts">
+          <Button size="small" onClick={() => setWanted({})}>
+            {t('patient.record')}
+          </Button>
+          <AccessState access={access} />
+        </p>
+      ) : null}
+      {renderDialog()}
+    </PatientCard>
+  );
+}
+
+function CallPatient(props: CallProps): ReactNode {
+  const t = useTexts();
+  const { callId, pop, view } = props;
+  const { candidates, card } = view;
+  const contacts = <Contacts callId={callId} patientRef={card?.patient.ref ?? ''} />;
+  if (!view.hasInterface)
+    return (
+      <>
+        <p className="hint">{t('patient.noInterface')}</p>
+        {contacts}
+      </>
+    );
+  return (
+    <>
+      {pop.his === 'down' ? (
+        <Alert
+          type="warning"
+          showIcon
+          className="gap-below"
+          title={t(candidates.length === 0 ? 'patient.hisDownNoMatch' : 'patient.hisDown')}
+          action={
+            <Button size="small" onClick={pop.askHis}>
+              {t('common.again')}
+            </Button>
+          }
+        />
+      ) : null}
+      {candidates.length === 0 && pop.his !== 'down' ? (
+        <p role="status">
+          <b>{t(pop.his === 'asking' ? 'patient.asking' : 'patient.noMatch')}</b>
+        </p>
+      ) : null}
+      {candidates.length > 1 ? <Candidates {...props} /> : null}
+      {card === null ? null : <SelectedPatient key={card.patient.ref} {...props} card={card} />}
+      <Search {...props} />
+      {contacts}
+    </>
+  );
+}
+
+interface ScreenPopProps {
+  /** The call that the seat is serving (`findServedCall`). Without one, only unsent notes are shown. */
+  readonly callId: string | undefined;
+  readonly isAnswered: boolean;
+}
+
+export const ScreenPop = memo(function ScreenPop({ callId, isAnswered }: ScreenPopProps): ReactNode {
+  const t = useTexts();
+  const client = useQueryClient();
+  const pop = usePop(callId);
+  const error = useQueryError(pop.query);
+  const [drafts, keep] = useDrafts();
+  const view = pop.query.data;
+  const patient = isAnswered ? view?.card?.patient : undefined;
+  const blank: Draft | undefined =
+    callId === undefined || patient === undefined
+      ? undefined
+      : { callId, patientRef: patient.ref, maskedName: maskName(patient.name), text: '' };
+  const isCurrent = (draft: Draft): boolean => blank !== undefined && isSameSubject(draft, blank);
+  // The forms share one list, so that the one being typed in keeps its focus when wrap-up ends.
+  const forms = blank === undefined || drafts.some(isCurrent) ? drafts : [...drafts, blank];
+  return (
+    <div className="screen-pop">
+      {callId === undefined ? null : (
+        <Card
+          key={callId}
+          loading={view === undefined && error === undefined}
+          role="region"
+          aria-label={t('patient.title')}
+        >
+          {view === undefined ? null : (
+            <CallPatient callId={callId} isAnswered={isAnswered} pop={pop} view={view} />
+          )}
+          {view !== undefined || error === undefined ? null : (
+            <>
+              <p>{t('patient.unavailable')}</p>
+              <ErrorNotice error={error} again={() => void pop.query.refetch()} />
+            </>
+          )}
+        </Card>
+      )}
+      {forms.map((draft) => (
+        <NoteForm
+          key={`${draft.callId} ${draft.patientRef}`}
+          draft={draft}
+          isCurrent={isCurrent(draft)}
+          keep={keep}
+          onSaved={() => void client.invalidateQueries({ queryKey: ['contacts', draft.callId] })}
+        />
+      ))}
+    </div>
+  );
+});
