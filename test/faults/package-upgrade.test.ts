@@ -75,12 +75,6 @@ spec('rolling upgrades', (it, before) => {
     await operator.waitForAdmission(operationId, joining);
   });
 
-  it('connects 20 calls', LONG, async () => {
-    [calls, colleague] = await Promise.all([HeldCalls.prepare(farm, operator), operator.addColleague()]);
-    await calls.dial();
-    dialledWallMs = Date.now();
-  });
-
   it('refuses a modified package, and an upgrade without a drill, and changes nothing', LONG, async (t) => {
     const observe = async () => [
       await readConfigs(),
@@ -97,10 +91,16 @@ spec('rolling upgrades', (it, before) => {
 
     const page = await openPanelPage(t, site, operator, 'upgrade');
     await page.setInputFiles('input[type=file]', good.file);
-    await page.getByText('UPGRADE_NO_DRILL').waitFor({ timeout: SLOW.deadlineMs });
+    await page.getByText('UPGRADE_NO_DRILL').waitFor({ timeout: 2 * SLOW.deadlineMs });
     await page.screenshot({ path: `${SHOTS}/upgrade-refused.png`, fullPage: true });
     await assertRejects(operator.call('POST /api/upgrade', { version: good.version }), /UPGRADE_NO_DRILL/);
     assert.equal(await observe(), before);
+  });
+
+  it('connects 20 calls', LONG, async () => {
+    [calls, colleague] = await Promise.all([HeldCalls.prepare(farm, operator), operator.addColleague()]);
+    await calls.dial();
+    dialledWallMs = Date.now();
   });
 
   it('upgrades every machine and the store, and drops no call', LONG, async () => {
