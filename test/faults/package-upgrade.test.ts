@@ -1,5 +1,5 @@
 /** Rolling upgrades of three Debian containers with systemd, during 20 recorded calls. */
-import { readFile, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import type { Operation } from '../../ops/runner/plan.js';
 import { ContainerSite, type BuiltPackage } from '../support/containers/container-site.js';
 import type { Container } from '../support/containers/container.js';
@@ -21,7 +21,7 @@ const failuresOf = ({ steps }: Operation): string[] =>
 
 spec('rolling upgrades', (it, before) => {
   let site: ContainerSite;
-  let first: BuiltPackage, good: BuiltPackage, broken: BuiltPackage;
+  let good: BuiltPackage, broken: BuiltPackage;
   let a: Container, b: Container, d: Container;
   let farm: UaFarm;
   let operator: Operator, colleague: Operator;
@@ -47,7 +47,7 @@ spec('rolling upgrades', (it, before) => {
   before({ deadlineMs: 600_000 }, async (t) => {
     site = await ContainerSite.start();
     t.defer(() => site.stop());
-    first = await site.buildPackage();
+    const first = await site.buildPackage();
     farm = await startCarrier(site);
     t.defer(() => farm.stop());
     [operator, b, d, good, broken] = await Promise.all([
@@ -75,27 +75,30 @@ spec('rolling upgrades', (it, before) => {
     await operator.waitForAdmission(operationId, joining);
   });
 
-  it('refuses a modified package, and an upgrade without a drill, and changes nothing', LONG, async (t) => {
-    const observe = async () => [
-      await readConfigs(),
-      await onAll(
-        'ls /opt/wardline-releases; readlink /opt/wardline; systemctl show -P MainPID wardline-calls',
-      ),
-    ];
-    const before = await observe();
-    const content = await readFile(good.file);
-    content.writeUInt8(content.readUInt8(1_000_000) ^ 1, 1_000_000);
-    const file = `${site.folder}/modified.deb`;
-    await writeFile(file, content);
-    await assertRejects(operator.upload({ file }), /UPGRADE_BAD_SIGNATURE/);
+  it(
+    'refuses an older or modified package, and an upgrade without a drill, and changes nothing',
+    LONG,
+    async (t) => {
+      const observe = async () => [
+        await readConfigs(),
+        await onAll(
+          'ls /opt/wardline-releases; readlink /opt/wardline; systemctl show -P MainPID wardline-calls',
+        ),
+      ];
+      const before = await observe();
+      await assertRejects(operator.upload(await site.signFile('0.0.9')), /UPGRADE_NOT_NEWER/);
+      const { file } = await site.signFile('9.0.0');
+      await writeFile(file, 'C', { flag: 'r+' });
+      await assertRejects(operator.upload({ file }), /UPGRADE_BAD_SIGNATURE/);
 
-    const page = await openPanelPage(t, site, operator, 'upgrade');
-    await page.setInputFiles('input[type=file]', good.file);
-    await page.getByText('UPGRADE_NO_DRILL').waitFor({ timeout: 2 * SLOW.deadlineMs });
-    await page.screenshot({ path: `${SHOTS}/upgrade-refused.png`, fullPage: true });
-    await assertRejects(operator.call('POST /api/upgrade', { version: good.version }), /UPGRADE_NO_DRILL/);
-    assert.equal(await observe(), before);
-  });
+      const page = await openPanelPage(t, site, operator, 'upgrade');
+      await page.setInputFiles('input[type=file]', good.file);
+      await page.getByText('UPGRADE_NO_DRILL').waitFor({ timeout: 2 * SLOW.deadlineMs });
+      await page.screenshot({ path: `${SHOTS}/upgrade-refused.png`, fullPage: true });
+      await assertRejects(operator.call('POST /api/upgrade', { version: good.version }), /UPGRADE_NO_DRILL/);
+      assert.equal(await observe(), before);
+    },
+  );
 
   it('connects 20 calls', LONG, async () => {
     [calls, colleague] = await Promise.all([HeldCalls.prepare(farm, operator), operator.addColleague()]);
@@ -110,7 +113,6 @@ spec('rolling upgrades', (it, before) => {
     await assertServing(good);
     const schema = await b.run('wardline store query "SELECT MAX(version) AS version FROM schema_version"');
     assert.equal(JSON.parse(schema), { version: LATEST_SCHEMA + 1 });
-    await assertRejects(operator.upload(first), /UPGRADE_NOT_NEWER/);
   });
 
   it('rolls every machine back when a build fails its self-test on the second one', LONG, async (t) => {

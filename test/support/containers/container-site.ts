@@ -8,6 +8,7 @@ import { basename } from 'node:path';
 import { RealClock } from '../../../cluster/base/clock.js';
 import { inNamespace, run } from '../../../ops/lab/shell.js';
 import { buildPackage } from '../../../ops/package/build-package.js';
+import { signPackage } from '../../../ops/package/signature.js';
 import { findControlGroups } from '../booted-systemd.js';
 import { logArchive } from '../daemon-logs.js';
 import { projectRoot } from '../project-files.js';
@@ -71,6 +72,14 @@ export class ContainerSite {
       clock,
     });
     return { version, path: `/mnt/${basename(path)}`, file: path, bytes: (await stat(path)).size };
+  }
+
+  /** Returns a small file with a valid signature, for the checks that come before the installation. */
+  async signFile(version: string): Promise<Pick<BuiltPackage, 'file'>> {
+    const file = `${this.folder}/${version}.deb`;
+    await writeFile(file, 'content');
+    await signPackage(file, version, this.#signingKey);
+    return { file };
   }
 
   /** Boots a new machine and installs a package on it, which is the first of the two commands that a node needs. */
