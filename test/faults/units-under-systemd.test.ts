@@ -175,6 +175,27 @@ spec('node units under systemd', { deadlineMs: 60_000 }, (it, before) => {
     assert.equal(access.trim().split('\n'), lines);
   });
 
+  it('let the panel and call control use only their own socket of the business process', async () => {
+    const reach = (user: string, folder: string): Promise<boolean> =>
+      systemd
+        .run(
+          'setpriv',
+          `--reuid=${user}`,
+          `--regid=${user}`,
+          '--init-groups',
+          'test',
+          '-w',
+          `/run/wardline/${folder}/admin.sock`,
+        )
+        .then(
+          () => true,
+          () => false,
+        );
+    const users = ['wardline-admin', 'wardline-calls'];
+    assert.equal(await Promise.all(users.map((user) => reach(user, 'business'))), [true, false]);
+    assert.equal(await Promise.all(users.map((user) => reach(user, 'business-calls'))), [false, true]);
+  });
+
   it('run keepalived and rtpengine at their real-time priorities', async () => {
     const threads = await systemd.run('ps', '-eLo', 'cls=,rtprio=,comm=,pid=');
     assert.match(threads, new RegExp(`RR +${String(REALTIME.keepalived)} keepalived`));
@@ -246,7 +267,7 @@ spec('node units under systemd', { deadlineMs: 60_000 }, (it, before) => {
 
   it('let the host service measure the capacity and read logs inside its sandbox', async () => {
     assert.ok((await askHost('measureCapacity')).callsMax > 0);
-    assert.match((await askHost('readLog', { service: 'node', lines: 50 })).text, /keepalived changed state/);
+    assert.match((await askHost('readLog', { service: 'node', lines: 50 })).text, /ownership changed/);
     assert.ok((await askHost('hostFacts')).cores > 0);
     assert.equal((await askHost('hostStatus')).firewall, { problem: null, repairedWallMs: null });
     const [sample] = await waitFor(
