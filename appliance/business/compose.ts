@@ -2,7 +2,11 @@
 import { describeErrorChain } from '../../cluster/base/errors.js';
 import type { RpcMethods } from '../../cluster/base/local-rpc.js';
 import { PersistentErrorLog } from '../../cluster/base/persistent-error-log.js';
-import { BUSINESS_CONTRACT, SELF_SERVICE_CONTRACT, type BusinessStatus } from '../../cluster/contracts/business.js';
+import {
+  BUSINESS_CONTRACT,
+  SELF_SERVICE_CONTRACT,
+  type BusinessStatus,
+} from '../../cluster/contracts/business.js';
 import { implement } from '../../cluster/contracts/contract.js';
 import type { InvalidParam } from '../../cluster/contracts/params.js';
 import type { Feature, FeatureContext } from './base/feature.js';

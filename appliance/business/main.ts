@@ -47,7 +47,8 @@ async function main(): Promise<void> {
     { his: { createAdapter, breakerOpenMs: BREAKER_OPEN_MS } },
   );
 
-  const tick = (): Promise<void> => business.tick().then(() => void clock.schedule(TICK_MS, () => void tick()));
+  const tick = (): Promise<void> =>
+    business.tick().then(() => void clock.schedule(TICK_MS, () => void tick()));
   // After a restart, the first requests should find the interfaces running.
   await Promise.race([tick(), clock.sleep(1000)]);
   const servers = await Promise.all([

@@ -4,7 +4,14 @@ import { businessFiles } from '../paths/business-files.js';
 import { dataKeyFile, storeLogin } from '../paths/store-files.js';
 import type { NodeConfig } from '../schema/node.js';
 import { CALLS_USER } from './plan-telephony.js';
-import { ADMIN_USER, COMMON, NICENESS, ourCommand, OUT_OF_MEMORY, WATCHDOG_SECONDS } from './service-defaults.js';
+import {
+  ADMIN_USER,
+  COMMON,
+  NICENESS,
+  ourCommand,
+  OUT_OF_MEMORY,
+  WATCHDOG_SECONDS,
+} from './service-defaults.js';
 import type { Command, ServiceSpec } from './service-spec.js';
 
 const BUSINESS_USER = 'wardline-business';

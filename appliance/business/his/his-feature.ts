@@ -1,6 +1,11 @@
 /** Wires the HIS integration: interfaces, patient index, outbox and self-service. */
 import type { NumberPlan } from '../../../cluster/base/telephone-number.js';
-import type { BusinessContract, BusinessStatus, InterfaceList, SelfServiceContract } from '../../../cluster/contracts/business.js';
+import type {
+  BusinessContract,
+  BusinessStatus,
+  InterfaceList,
+  SelfServiceContract,
+} from '../../../cluster/contracts/business.js';
 import type { Handlers } from '../../../cluster/contracts/contract.js';
 import { openSealed } from '../../../firmware-config/load/sealed-config.js';
 import type { InterfaceConfig } from '../../../firmware-config/schema/interfaces.js';
@@ -89,7 +94,13 @@ export class HisFeature implements Feature {
   }
 
   get panel(): Omit<Handlers<BusinessContract>, 'status'> {
-    const [configs, links, messages, table, cards] = [this.#configs, this.#links, this.#messages, this.#table, this.#cards];
+    const [configs, links, messages, table, cards] = [
+      this.#configs,
+      this.#links,
+      this.#messages,
+      this.#table,
+      this.#cards,
+    ];
     return {
       interfaces: async () => {
         await configs.readAtLeader().catch(() => configs.poll());

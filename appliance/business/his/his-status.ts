@@ -6,7 +6,11 @@ import type { Backlog } from './outbox/outbox-store.js';
 
 const BACKLOG_ALARM_MS = 15 * 60_000;
 
-export function describeInterface(config: InterfaceConfig, links: InterfaceLinks, backlog: Backlog): InterfaceStatus {
+export function describeInterface(
+  config: InterfaceConfig,
+  links: InterfaceLinks,
+  backlog: Backlog,
+): InterfaceStatus {
   const { id, name, kind, uses, isEnabled } = config;
   const status = links.find(id)?.status ?? {
     health: isEnabled ? 'standby' : 'disabled',
@@ -19,14 +23,23 @@ export function describeInterface(config: InterfaceConfig, links: InterfaceLinks
   return { id, name, kind, uses, ...status, backlog: own };
 }
 
-export function decideAlarms(links: InterfaceLinks, backlog: Backlog, nowWallMs: number): BusinessStatus['alarms'] {
+export function decideAlarms(
+  links: InterfaceLinks,
+  backlog: Backlog,
+  nowWallMs: number,
+): BusinessStatus['alarms'] {
   const backlogs = [...backlog.byInterface];
   const causes = [
     [
       'hisInterfaceDown',
-      links.all.flatMap(({ config, status }) => (status.health === 'down' ? `${config.id}: ${status.problem ?? ''}` : [])),
+      links.all.flatMap(({ config, status }) =>
+        status.health === 'down' ? `${config.id}: ${status.problem ?? ''}` : [],
+      ),
     ],
-    ['hisMessagesRefused', links.all.flatMap(({ config, hasRecentRefusals }) => (hasRecentRefusals ? config.id : []))],
+    [
+      'hisMessagesRefused',
+      links.all.flatMap(({ config, hasRecentRefusals }) => (hasRecentRefusals ? config.id : [])),
+    ],
     [
       'hisBacklog',
       backlogs.flatMap(([id, { waiting, oldestWallMs }]) =>
@@ -35,5 +48,7 @@ export function decideAlarms(links: InterfaceLinks, backlog: Backlog, nowWallMs:
     ],
     ['hisDeadLetters', backlogs.flatMap(([id, { dead }]) => (dead > 0 ? `${id}: ${String(dead)}` : []))],
   ] as const;
-  return causes.flatMap(([code, details]) => (details.length === 0 ? [] : { code, detail: details.join('; ') }));
+  return causes.flatMap(([code, details]) =>
+    details.length === 0 ? [] : { code, detail: details.join('; ') },
+  );
 }

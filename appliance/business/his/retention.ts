@@ -17,13 +17,22 @@ function expiredRows(nowWallMs: number): readonly (readonly [table: string, cond
     ['his_messages', ['id <= (SELECT MAX(id) FROM his_messages) - ?', MESSAGES_KEPT.count]],
     ['his_messages', ['wall_ms < ?', before(MESSAGES_KEPT.days)]],
     ['his_identity_checks', ['wall_ms < ?', before(IDENTITY_CHECK_DAYS)]],
-    ['his_outbox', ["state IN ('done', 'failed', 'discarded') AND due_wall_ms < ?", before(FINISHED_WRITE_DAYS)]],
-    ['his_items', ['changed_wall_ms < ? AND COALESCE(day, 0) < ?', before(ITEM_DAYS), Math.floor(nowWallMs / DAY_MS)]],
+    [
+      'his_outbox',
+      ["state IN ('done', 'failed', 'discarded') AND due_wall_ms < ?", before(FINISHED_WRITE_DAYS)],
+    ],
+    [
+      'his_items',
+      ['changed_wall_ms < ? AND COALESCE(day, 0) < ?', before(ITEM_DAYS), Math.floor(nowWallMs / DAY_MS)],
+    ],
   ];
 }
 
 /** Writes nothing unless a row has expired. */
-export async function deleteExpired({ store, clock }: Pick<FeatureContext, 'store' | 'clock'>): Promise<void> {
+export async function deleteExpired({
+  store,
+  clock,
+}: Pick<FeatureContext, 'store' | 'clock'>): Promise<void> {
   for (const [table, [condition, ...values]] of expiredRows(Math.floor(clock.wallMs()))) {
     const select = `SELECT rowid FROM ${table} WHERE ${condition} LIMIT ?`;
     for (let isFirst = true; (await store.read([select, ...values, 1])).length > 0; isFirst = false) {

@@ -72,7 +72,8 @@ export class InterfaceLink {
     });
     let wasOpen = false;
     this.#breaker.onBreak(() => {
-      if (!wasOpen) log.error({ problem: this.#outboundProblem }, 'interface is down; circuit breaker opened');
+      if (!wasOpen)
+        log.error({ problem: this.#outboundProblem }, 'interface is down; circuit breaker opened');
       wasOpen = true;
     });
     this.#breaker.onReset(() => {
@@ -250,7 +251,10 @@ export class InterfaceLink {
       },
     };
     try {
-      const result = await new Deadline(clock, deadlineMs + ABORT_GRACE_MS).race(operation(exchange), timedOut);
+      const result = await new Deadline(clock, deadlineMs + ABORT_GRACE_MS).race(
+        operation(exchange),
+        timedOut,
+      );
       if (result instanceof HisError) throw result;
       if (isLogged) this.#logTraces(traces, undefined);
       return result;

@@ -69,10 +69,12 @@ export class InterfaceLinks {
     const { timeZone, clock, isServing } = this.#context;
     const { createAdapter, storeInbound, messages, breakerOpenMs } = this.#options;
     const log = this.#context.log.child({ interface: config.id });
-    const adapter = await createAdapter(config, { timeZone, clock, log }).catch((error: unknown): HisAdapter => {
-      log.error({ err: error }, 'cannot create the adapter');
-      return { test: () => Promise.reject(new HisError('notSent', describeErrorChain(error))) };
-    });
+    const adapter = await createAdapter(config, { timeZone, clock, log }).catch(
+      (error: unknown): HisAdapter => {
+        log.error({ err: error }, 'cannot create the adapter');
+        return { test: () => Promise.reject(new HisError('notSent', describeErrorChain(error))) };
+      },
+    );
     return new InterfaceLink({
       config,
       adapter,

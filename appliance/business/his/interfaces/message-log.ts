@@ -62,7 +62,11 @@ export class MessageLog {
    * Logs a message and executes its statements atomically, unless a message with this digest is in the log.
    * @throws HIS_OVERLOADED, or the errors of the store and the data key.
    */
-  commit(digest: string, entry: MessageEntry, effects: readonly Statement[]): Promise<'stored' | 'duplicate'> {
+  commit(
+    digest: string,
+    entry: MessageEntry,
+    effects: readonly Statement[],
+  ): Promise<'stored' | 'duplicate'> {
     return new Promise((resolve, reject) => {
       if (this.#pending.length >= PENDING_MAX) throw businessErrors.HIS_OVERLOADED({ count: PENDING_MAX });
       const statements = [this.#planInsert(digest, entry), ...effects];
@@ -77,7 +81,8 @@ export class MessageLog {
     this.commit(randomUUID(), entry, []).then(
       () => this.#errorLog.end(),
       (error: unknown) => {
-        if (this.#errorLog.isDue()) this.#context.log.warn({ err: error }, 'the message log is losing entries');
+        if (this.#errorLog.isDue())
+          this.#context.log.warn({ err: error }, 'the message log is losing entries');
       },
     );
   }
@@ -86,7 +91,12 @@ export class MessageLog {
     return this.#writer.settle();
   }
 
-  async list({ interfaceId, onlyProblems, beforeId, limit }: MessageFilter): Promise<readonly LoggedMessage[]> {
+  async list({
+    interfaceId,
+    onlyProblems,
+    beforeId,
+    limit,
+  }: MessageFilter): Promise<readonly LoggedMessage[]> {
     const sql = `SELECT id, interface_id AS interfaceId, node_id AS nodeId, wall_ms AS wallMs, direction, type, outcome,
         duration_ms AS durationMs FROM his_messages
       WHERE id < ? AND interface_id = COALESCE(?, interface_id) AND NOT (? AND outcome IN ('ok', 'duplicate'))

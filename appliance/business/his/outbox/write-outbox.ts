@@ -48,7 +48,10 @@ async function perform(adapter: HisAdapter, write: Write, exchange: WriteExchang
   const supported = <T>(started: Promise<T> | undefined): Promise<T> =>
     started ?? Promise.reject(new HisError('refused', `the interface does not support "${write.kind}"`));
   if (write.kind === 'http')
-    return { events: [], values: await supported(adapter.request?.(write.requestId, write.values, exchange)) };
+    return {
+      events: [],
+      values: await supported(adapter.request?.(write.requestId, write.values, exchange)),
+    };
   const { patient } = write;
   const changed = (appointment: Appointment): Confirmation => ({
     events: [{ kind: 'appointment', patientId: patient.id, appointment }],
@@ -91,9 +94,14 @@ function decideEnding(error: unknown, entry: OutboxEntry, isForCaller: boolean, 
 }
 
 /** Undefined while the outcome is open. */
-function findOutcome(state: Ending['state'], failure: string | null | undefined, values: Values = {}): Outcome | undefined {
+function findOutcome(
+  state: Ending['state'],
+  failure: string | null | undefined,
+  values: Values = {},
+): Outcome | undefined {
   if (state === 'done') return { outcome: 'done', values };
-  if (state === 'failed' || state === 'dead') return { outcome: failure === 'refused' ? 'refused' : 'unavailable' };
+  if (state === 'failed' || state === 'dead')
+    return { outcome: failure === 'refused' ? 'refused' : 'unavailable' };
   return undefined;
 }
 
@@ -122,7 +130,11 @@ export class WriteOutbox {
   }
 
   /** Sends a caller's write, unless it or an unresolved write with the same target has been sent before. */
-  async sendNow(link: InterfaceLink, write: Omit<NewWrite, 'interfaceId'>, deadline: Deadline): Promise<Outcome> {
+  async sendNow(
+    link: InterfaceLink,
+    write: Omit<NewWrite, 'interfaceId'>,
+    deadline: Deadline,
+  ): Promise<Outcome> {
     if (this.#isStopping) return { outcome: 'unavailable' };
     const { config } = link;
     const leaseMs = config.deadlineMs + LEASE_MARGIN_MS;
@@ -148,7 +160,9 @@ export class WriteOutbox {
   /** Resolves the recent dead letters whose effect the HIS has reported since. */
   async reconcileRecent(): Promise<void> {
     const { clock } = this.#context;
-    for (const stored of await this.#parts.table.listUnknown(Math.floor(clock.wallMs()) - RECONCILE_WINDOW_MS))
+    for (const stored of await this.#parts.table.listUnknown(
+      Math.floor(clock.wallMs()) - RECONCILE_WINDOW_MS,
+    ))
       await this.#reconcile(stored, new Deadline(clock, LEASE_MARGIN_MS));
   }
 
@@ -165,7 +179,10 @@ export class WriteOutbox {
     for (const waiting of await table.listDue()) {
       const { kind, interfaceId } = waiting.entry;
       // A write follows its use to the interface that has replaced the original one.
-      const link = kind === 'http' ? links.find(interfaceId) : links.findFor(kind === 'callNote' ? 'callNotes' : 'booking');
+      const link =
+        kind === 'http'
+          ? links.find(interfaceId)
+          : links.findFor(kind === 'callNote' ? 'callNotes' : 'booking');
       if (this.#isStopping || link?.isReadyForWrites !== true) continue;
       const claimed = await table.claim(waiting, link.config.id, link.config.deadlineMs + LEASE_MARGIN_MS);
       if (claimed !== undefined) await this.#attempt(link, claimed, undefined);
@@ -223,7 +240,8 @@ export class WriteOutbox {
       const { entry, failure, values }: StoredWrite = stored;
       const outcome = findOutcome(entry.state, failure, values);
       if (outcome !== undefined) return outcome;
-      if (await this.#reconcile(stored, deadline.less(FOLLOW_INTERVAL_MS))) return { outcome: 'done', values };
+      if (await this.#reconcile(stored, deadline.less(FOLLOW_INTERVAL_MS)))
+        return { outcome: 'done', values };
       if (entry.state !== 'sending' || deadline.leftMs < FOLLOW_INTERVAL_MS) break;
       await this.#context.clock.sleep(FOLLOW_INTERVAL_MS);
       stored = await this.#parts.table.find(entry.id);

@@ -74,7 +74,11 @@ export class IndexReader {
     for (const row of rows.toSorted((a, b) => Number(a['event_wall_ms']) - Number(b['event_wall_ms']))) {
       const fields = this.#decrypt('his_items.fields', row);
       const item = { ...byId.get(fields['id'])?.item, ...fields } as Items[Kind];
-      byId.set(fields['id'], { ref: String(row['ref']), item, changedWallMs: Number(row['changed_wall_ms']) });
+      byId.set(fields['id'], {
+        ref: String(row['ref']),
+        item,
+        changedWallMs: Number(row['changed_wall_ms']),
+      });
     }
     // A cancellation may arrive before the appointment that it refers to.
     return [...byId.values()].filter(({ item }) => kind !== 'appointment' || 'startWallMs' in item);
@@ -95,7 +99,8 @@ export class IndexReader {
     const stored = Object.entries(JSON.parse(String(row['fields'])) as Record<string, unknown>);
     return Object.fromEntries(
       stored.flatMap(([name, sealed]) => {
-        const value: unknown = typeof sealed === 'string' ? JSON.parse(this.#dataKey.decrypt(field, sealed)) : '';
+        const value: unknown =
+          typeof sealed === 'string' ? JSON.parse(this.#dataKey.decrypt(field, sealed)) : '';
         return value === '' ? [] : [[name, value]];
       }),
     );

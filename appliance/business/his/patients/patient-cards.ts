@@ -48,7 +48,9 @@ export class PatientCards {
     this.#parts = parts;
   }
 
-  async find(query: CardQuery): Promise<{ readonly cards: readonly PatientCard[]; readonly isStale: boolean }> {
+  async find(
+    query: CardQuery,
+  ): Promise<{ readonly cards: readonly PatientCard[]; readonly isStale: boolean }> {
     const { number, identifier, callId, refresh } = query;
     const { keys, directory, identity } = this.#parts;
     if (!keys.isReady) return { cards: [], isStale: false };
@@ -61,7 +63,9 @@ export class PatientCards {
     ]);
     const found = [verified ?? [], byId ?? [], byIdNumber, byNumber?.patients ?? []].flat();
     const patients = [...new Map(found.map((one) => [one.ref, one])).values()].slice(0, CARDS_MAX);
-    const cards = await Promise.all(patients.map((one) => this.#build(one, one.ref === verified?.ref, deadline)));
+    const cards = await Promise.all(
+      patients.map((one) => this.#build(one, one.ref === verified?.ref, deadline)),
+    );
     return { cards, isStale: byNumber?.isStale ?? false };
   }
 
@@ -91,7 +95,11 @@ export class PatientCards {
     return refresh ? new Deadline(this.#context.clock, REFRESH_DEADLINE_MS) : undefined;
   }
 
-  async #build(indexed: IndexedPatient, isVerified: boolean, deadline: Deadline | undefined): Promise<PatientCard> {
+  async #build(
+    indexed: IndexedPatient,
+    isVerified: boolean,
+    deadline: Deadline | undefined,
+  ): Promise<PatientCard> {
     const { directory } = this.#parts;
     const lists = await Promise.all([
       directory.listItems(indexed, 'appointment', deadline),

@@ -33,7 +33,8 @@ const RECORD = `INSERT INTO his_identity_checks (id, call_id, number_key, wall_m
   SELECT ?, ?, ?, ?, ?, ?, ? WHERE ${ATTEMPTS_LEFT} > 0 ON CONFLICT (id) DO NOTHING`;
 const RESULT = `SELECT outcome, patient_ref, ${ATTEMPTS_LEFT} AS attempts_left FROM his_identity_checks WHERE id = ?`;
 /** A later failed check, such as one for a relative, ends the earlier verification. */
-const LAST_OF_CALL = 'SELECT patient_ref FROM his_identity_checks WHERE call_id = ? ORDER BY rowid DESC LIMIT 1';
+const LAST_OF_CALL =
+  'SELECT patient_ref FROM his_identity_checks WHERE call_id = ? ORDER BY rowid DESC LIMIT 1';
 
 function isProven({ birthDate = '', idNumber = '' }: Patient, { proof, digits }: IdentityClaim): boolean {
   if (proof === 'birthDate') return /^\d{8}$/.test(digits) && birthDate.replaceAll('-', '') === digits;
@@ -65,7 +66,9 @@ export class IdentityChecks {
     const limits = [callId, numberKey, nowWallMs - NUMBER_WINDOW_MS];
     const ref = outcome === 'verified' ? (patients[0]?.ref ?? null) : null;
     // A miss counts even while the HIS is down, because the index would have confirmed a correct guess.
-    await store.write([[RECORD, id, callId, numberKey, nowWallMs, outcome, patients.length === 0, ref, ...limits]]);
+    await store.write([
+      [RECORD, id, callId, numberKey, nowWallMs, outcome, patients.length === 0, ref, ...limits],
+    ]);
     const [row] = await store.read([RESULT, ...limits, id]);
     if (row === undefined) return { outcome: 'locked' };
     const stored = row['outcome'] as typeof outcome;
@@ -78,13 +81,17 @@ export class IdentityChecks {
   /** Returns the patient for whom self-service may act in this call. */
   async findVerified(callId: string): Promise<IndexedPatient | undefined> {
     const [row] = await this.#context.store.read([LAST_OF_CALL, callId]);
-    return typeof row?.['patient_ref'] === 'string' ? this.#directory.latest.find(row['patient_ref']) : undefined;
+    return typeof row?.['patient_ref'] === 'string'
+      ? this.#directory.latest.find(row['patient_ref'])
+      : undefined;
   }
 
   /** Like `findVerified`, from this node's replica. */
   async findForDisplay(callId: string): Promise<IndexedPatient | undefined> {
     const [row] = await this.#context.store.readReplica([LAST_OF_CALL, callId]);
-    return typeof row?.['patient_ref'] === 'string' ? this.#directory.replica.find(row['patient_ref']) : undefined;
+    return typeof row?.['patient_ref'] === 'string'
+      ? this.#directory.replica.find(row['patient_ref'])
+      : undefined;
   }
 
   /** With a feed the index is current, so the HIS is asked only if the index has no match. */
