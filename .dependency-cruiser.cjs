@@ -77,7 +77,7 @@ const PACKAGE_ROOMS = [
   {
     package: 'iconv-lite',
     names: 'iconv-lite',
-    room: '^(cluster/hl7/charset|appliance/business/his/soap/soap-client)[.]ts$',
+    room: '^cluster/hl7/charset[.]ts$',
   },
   { package: 'aws4fetch', names: 'aws4fetch', room: '^appliance/recorder/archive/s3-bucket[.]ts$' },
   {
@@ -93,6 +93,7 @@ const PACKAGE_ROOMS = [
     names: 'prom-client',
     room: '^(appliance/sip-engine/observability|web-admin/features/metrics)/',
   },
+  { package: 'xml', names: '@xmldom/xmldom|xpath', room: '^appliance/business/his/soap/' },
   { package: 'csv-parse', names: 'csv-parse', room: '^web-admin/features/phones/read-csv[.]ts$' },
   { package: 'pinyin-pro', names: 'pinyin-pro', room: '^ops/prompts/dictionary[.]ts$' },
   { package: 'nodemailer', names: 'nodemailer', room: '^web-admin/features/alerts/send-message[.]ts$' },

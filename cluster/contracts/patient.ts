@@ -14,8 +14,6 @@ export interface Patient {
   readonly idNumber?: string;
   /** As the HIS writes them. The index normalises them. */
   readonly phones?: readonly string[];
-  /** The logical ID of the FHIR resource. */
-  readonly resourceId?: string;
 }
 
 export interface HisDepartment {

@@ -5,6 +5,7 @@
 import Type, { type Static } from 'typebox';
 import { HL7_PORTS } from '../defaults/hl7-ports.js';
 import { flag, id, milliseconds, name, port, strict } from './fields.js';
+import { SOAP_OPERATION_NAMES } from './soap-operations.js';
 
 /** What an interface can be used for. Each is served by at most one enabled interface. */
 export const INTERFACE_USES = [
@@ -115,12 +116,70 @@ const Hl7Schema = Type.Object(
   strict,
 );
 
+const identifierSystem = (options: { readonly default?: string } = {}) =>
+  Type.String({
+    ...options,
+    pattern: '^[a-z]+:[^\\s|,$]+$',
+    maxLength: 256,
+    description: 'Enter an identifier system such as urn:oid:2.16.156.10011.1.3.',
+  });
+
 const FhirSchema = Type.Object(
   {
     kind: Type.Literal('fhir'),
     ...common,
     url,
-    secrets: Type.Object({ privateKey: secret, clientSecret: secret }, { ...strict, default: {} }),
+    /** The identifier that is the hospital's patient ID. Without it, the logical ID of the resource is used. */
+    patientIdSystem: Type.Optional(identifierSystem()),
+    idNumberSystem: identifierSystem({ default: 'urn:oid:2.16.156.10011.1.3' }),
+    /** For a server that only stores resources: booking and cancelling also change the slot, in one transaction. */
+    updatesSlots: flag(false),
+    /** The client credentials grant, with `secrets.clientSecret`. */
+    oauth: Type.Optional(
+      Type.Object(
+        {
+          tokenUrl: url,
+          clientId: text(200, 'Enter the client ID.'),
+          scope: Type.Optional(text(1000, 'Enter the scopes, separated by spaces.')),
+          /** Sends the secret in the request body instead of the Authorization header. */
+          isSecretInBody: flag(false),
+        },
+        strict,
+      ),
+    ),
+    /** `authorization` is the value of the Authorization header if OAuth2 is not used. */
+    secrets: Type.Object(
+      { privateKey: secret, clientSecret: secret, authorization: secret },
+      { ...strict, default: {} },
+    ),
+  },
+  strict,
+);
+
+const template = text(16_384, 'Enter an XML template of at most 16,384 characters.');
+const xpath = text(500, 'Enter an XPath 1.0 expression.');
+const codes = text(200, 'Enter codes, separated by commas.');
+const action = Type.Optional(
+  Type.String({
+    pattern: '^[ !#-~]*$',
+    maxLength: 256,
+    description: 'Enter printable ASCII characters without quotes.',
+  }),
+);
+
+/** `SOAP_OPERATIONS` lists the placeholders, fields and statuses of each operation. */
+const SoapOperationSchema = Type.Object(
+  {
+    name: Type.Enum(SOAP_OPERATION_NAMES, { description: 'Choose an operation.' }),
+    /** The service name, for `{{action}}` in the envelope and in `soapAction`. */
+    action,
+    template,
+    /** Selects one node for each record of the response. */
+    itemsPath: Type.Optional(xpath),
+    /** Keyed by field name, and relative to a record. */
+    fields: Type.Record(Type.String(), xpath, { default: {} }),
+    /** The platform's codes, keyed by Wardline's status. */
+    statuses: Type.Record(Type.String(), codes, { default: {} }),
   },
   strict,
 );
@@ -130,6 +189,29 @@ const SoapSchema = Type.Object(
     kind: Type.Literal('soap'),
     ...common,
     url,
+    protocol: Type.Enum(['soap11', 'soap12', 'xml'], {
+      default: 'soap11',
+      description: 'Use "soap11", "soap12" or "xml".',
+    }),
+    /** For requests, and for responses that declare none. */
+    charset: Type.Enum(['utf-8', 'gb18030'], { default: 'utf-8', description: 'Use "utf-8" or "gb18030".' }),
+    soapAction: action,
+    /** For HTTP Basic authentication with `secrets.password`. */
+    username: Type.Optional(text(200, 'Enter the user name, or leave it empty.')),
+    /** Wraps every message: `{{message}}` inserts it as text, and `{{messageXml}}` as XML. */
+    envelope: template,
+    /** Selects the element whose text is the XML of the response. Absent if the response is not nested. */
+    payloadPath: Type.Optional(xpath),
+    /** Selects the result code. A code that is not listed below is a refusal. */
+    resultPath: xpath,
+    successCodes: codes,
+    /** The codes with which a query reports that it found nothing. */
+    emptyCodes: Type.Optional(codes),
+    operations: Type.Array(SoapOperationSchema, {
+      minItems: 1,
+      maxItems: SOAP_OPERATION_NAMES.length,
+      description: 'Add at least one operation.',
+    }),
     secrets: Type.Object({ privateKey: secret, password: secret }, { ...strict, default: {} }),
   },
   strict,

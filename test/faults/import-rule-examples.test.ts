@@ -455,6 +455,7 @@ const VIOLATIONS: readonly Violation[] = [
   { rule: 'package-openpgp', from: 'web-admin/recordings.ts', to: 'openpgp' },
   { rule: 'package-pkcs11js', from: 'appliance/recorder/seal-segment.ts', to: 'pkcs11js' },
   { rule: 'package-cockatiel', from: 'appliance/recorder/main.ts', to: 'cockatiel' },
+  { rule: 'package-xml', from: 'appliance/recorder/main.ts', to: '@xmldom/xmldom' },
   { rule: 'package-aws4fetch', from: 'appliance/recorder/main.ts', to: 'aws4fetch' },
   { rule: 'package-node-cron', from: 'ops/drill/plan-drill.ts', to: 'node-cron', how: 'dynamic' },
   { rule: 'package-systemd-notify', from: 'cluster/base/log.ts', to: 'systemd-notify' },

@@ -9,10 +9,12 @@ export async function createAdapter(config: InterfaceConfig, context: AdapterCon
       return (await import('./hl7/hl7-adapter.js')).createHl7Adapter(config, context);
 
     case 'http':
-      return Promise.reject(new Error('no HTTP adapter'));
+      return new (await import('./http/json-adapter.js')).JsonAdapter(config);
 
     case 'fhir':
+      return new (await import('./fhir/fhir-adapter.js')).FhirAdapter(config, context);
+
     case 'soap':
-      return Promise.reject(new Error(`no ${config.kind} adapter`));
+      return (await import('./soap/soap-adapter.js')).createSoapAdapter(config, context);
   }
 }

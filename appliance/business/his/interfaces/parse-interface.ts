@@ -3,6 +3,7 @@ import { createPrivateKey, X509Certificate, type KeyObject } from 'node:crypto';
 import { InterfaceSchema, type InterfaceConfig } from '../../../../firmware-config/schema/interfaces.js';
 import { checkAgainstSchema } from '../../../../firmware-config/validate/check-schema.js';
 import { invalidConfig, type Problem } from '../../../../firmware-config/validate/problems.js';
+import { checkSoap } from '../soap/check-soap.js';
 
 /** Returns every URL and host in a config. */
 function addressesOf(value: unknown): readonly string[] {
@@ -74,11 +75,17 @@ function checkAgainstOthers(config: InterfaceConfig, others: readonly InterfaceC
   });
 }
 
+function checkUrl(path: string, url: string): Problem[] {
+  return URL.canParse(url)
+    ? []
+    : [{ path, problem: 'is not a valid URL', fix: 'Check the host name and the port.' }];
+}
+
 function checkKind(config: InterfaceConfig): Problem[] {
-  if (config.kind !== 'hl7')
-    return URL.canParse(config.url)
-      ? []
-      : [{ path: 'url', problem: 'is not a valid URL', fix: 'Check the host name and the port.' }];
+  if (config.kind === 'soap') return [...checkUrl('url', config.url), ...checkSoap(config)];
+  if (config.kind === 'fhir' && config.oauth !== undefined)
+    return [...checkUrl('url', config.url), ...checkUrl('oauth.tokenUrl', config.oauth.tokenUrl)];
+  if (config.kind !== 'hl7') return checkUrl('url', config.url);
   if (config.inbound === undefined && config.outbound === undefined)
     return [
       { path: 'inbound', problem: 'is missing', fix: 'Configure inbound or outbound messages, or both.' },

@@ -1,0 +1,150 @@
+/** Converts FHIR R4 resources to Wardline's records. A function returns undefined for a resource that does not count. */
+import type {
+  Appointment,
+  Medication,
+  Patient,
+  Report,
+  Slot,
+} from '../../../../cluster/contracts/patient.js';
+import type { InterfaceOfKind } from '../../../../firmware-config/schema/interfaces.js';
+import { HisError } from '../his-adapter.js';
+import { present } from '../records.js';
+import { findId, type Concept, type Reference, type Resource } from './resources.js';
+
+type IdentifierSystems = Pick<InterfaceOfKind<'fhir'>, 'patientIdSystem' | 'idNumberSystem'>;
+
+const SEXES = ['female', 'male', 'other'] as const;
+
+/** An appointment that is proposed, pending or on a waiting list is not announced. */
+const APPOINTMENT_STATUSES = new Map<string, Appointment['status']>([
+  ['booked', 'booked'],
+  ['arrived', 'fulfilled'],
+  ['checked-in', 'fulfilled'],
+  ['fulfilled', 'fulfilled'],
+  ['cancelled', 'cancelled'],
+  ['noshow', 'noShow'],
+]);
+
+/** Any other status is pending. */
+const REPORT_STATUSES = new Map<string, Report['status']>([
+  ['partial', 'preliminary'],
+  ['preliminary', 'preliminary'],
+  ['final', 'final'],
+  ['amended', 'final'],
+  ['corrected', 'final'],
+  ['appended', 'final'],
+  ['cancelled', 'cancelled'],
+  ['entered-in-error', 'cancelled'],
+]);
+
+function nameOf(concept: Concept | undefined): string | undefined {
+  const codings = concept?.coding ?? [];
+  return concept?.text ?? codings.find(({ display }) => display !== undefined)?.display ?? codings[0]?.code;
+}
+
+/** A time without an offset is invalid in FHIR. Reading it in any zone could announce the wrong hour. */
+function parseTime(element: string, value: string | undefined): number {
+  const isValid = /^\d{4}(-\d\d(-\d\d(T[\d:.]+(Z|[+-]\d\d:\d\d))?)?)?$/.test(value ?? '');
+  const wallMs = isValid ? Date.parse(value ?? '') : NaN;
+  if (Number.isNaN(wallMs))
+    throw new HisError('unknown', `${element} in the response is not a time with an offset`);
+  return wallMs;
+}
+
+function personNameOf({ name: names = [] }: Resource<'Patient'>): string | undefined {
+  const { text, family = '', given = [] } = names.find(({ use }) => use === 'official') ?? names[0] ?? {};
+  const isChinese = /\p{Script=Han}/u.test([family, ...given].join(''));
+  return text ?? (isChinese ? [family, ...given].join('') : [...given, family].join(' ').trim());
+}
+
+export function readPatient(resource: Resource<'Patient'>, systems: IdentifierSystems): Patient | undefined {
+  const { active, link = [], identifier = [], telecom = [], gender, birthDate = '' } = resource;
+  if (active === false || link.some(({ type }) => type === 'replaced-by')) return undefined;
+  const valueOf = (wanted: string): string | undefined =>
+    identifier.find(({ system, use }) => system === wanted && use !== 'old')?.value;
+  const { patientIdSystem, idNumberSystem } = systems;
+  const id = patientIdSystem === undefined ? resource.id : valueOf(patientIdSystem);
+  if (id === undefined || id === '')
+    throw new HisError(
+      'unknown',
+      'a Patient in the response has no identifier of the configured patient ID system',
+    );
+  return {
+    id,
+    phones: telecom.flatMap(({ system = '', use, value }) =>
+      ['phone', 'sms'].includes(system) && use !== 'old' ? (value ?? []) : [],
+    ),
+    ...present({
+      name: personNameOf(resource),
+      birthDate: /^\d{4}-\d\d-\d\d$/.test(birthDate) ? birthDate : undefined,
+      sex: SEXES.find((sex) => sex === gender),
+      idNumber: valueOf(idNumberSystem),
+    }),
+  };
+}
+
+function readVisit(resource: Resource<'Slot' | 'Appointment'>, actors: readonly Reference[]): Slot {
+  const { resourceType, id, start, end, specialty, serviceType } = resource;
+  const service = specialty?.[0] ?? serviceType?.[0];
+  const name = nameOf(service);
+  const displayOf = (...types: readonly string[]): string | undefined =>
+    actors.find((actor) =>
+      types.some((type) => actor.type === type || findId(type, actor.reference) !== undefined),
+    )?.display;
+  return {
+    id,
+    startWallMs: parseTime(`${resourceType}.start`, start),
+    ...present({
+      endWallMs: end === undefined ? undefined : parseTime(`${resourceType}.end`, end),
+      department: name === undefined ? undefined : { code: service?.coding?.[0]?.code ?? name, name },
+      doctor: displayOf('Practitioner', 'PractitionerRole'),
+      location: displayOf('Location'),
+    }),
+  };
+}
+
+export function readSlot(resource: Resource<'Slot'>, schedule?: Resource<'Schedule'>): Slot | undefined {
+  return resource.status === 'free' ? readVisit(resource, schedule?.actor ?? []) : undefined;
+}
+
+/** A booked appointment is confirmed once the patient's participation is accepted. */
+export function readAppointment(
+  resource: Resource<'Appointment'>,
+  patientId: string,
+): Appointment | undefined {
+  const status = APPOINTMENT_STATUSES.get(resource.status);
+  if (status === undefined || (status === 'cancelled' && resource.start === undefined)) return undefined;
+  const isAccepted = resource.participant.some(
+    (one) => one.status === 'accepted' && findId('Patient', one.actor?.reference) === patientId,
+  );
+  const actors = resource.participant.flatMap(({ actor }) => actor ?? []);
+  return { ...readVisit(resource, actors), status: status === 'booked' && isAccepted ? 'confirmed' : status };
+}
+
+export function readReport(resource: Resource<'DiagnosticReport'>): Report {
+  const { id, status, code, issued, effectiveDateTime, effectivePeriod, meta, conclusion } = resource;
+  const time = issued ?? effectiveDateTime ?? effectivePeriod?.start ?? meta?.lastUpdated;
+  return {
+    id,
+    title: nameOf(code) ?? '',
+    status: REPORT_STATUSES.get(status) ?? 'pending',
+    wallMs: parseTime('DiagnosticReport.issued', time),
+    ...present({ text: conclusion }),
+  };
+}
+
+export function readMedication(
+  resource: Resource<'MedicationRequest'>,
+  medication?: Resource<'Medication'>,
+): Medication | undefined {
+  const { id, status, authoredOn, meta, medicationCodeableConcept, medicationReference } = resource;
+  if (status === 'draft') return undefined;
+  const dosages = resource.dosageInstruction?.flatMap((one) => one.patientInstruction ?? one.text ?? []);
+  return {
+    id,
+    name: nameOf(medicationCodeableConcept ?? medication?.code) ?? medicationReference?.display ?? '',
+    status: status === 'active' && resource.doNotPerform !== true ? 'active' : 'stopped',
+    wallMs: parseTime('MedicationRequest.authoredOn', authoredOn ?? meta?.lastUpdated),
+    ...present({ instructions: dosages?.join('; ') }),
+  };
+}

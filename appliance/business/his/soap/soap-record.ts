@@ -1,0 +1,77 @@
+/** Reads the mapped fields of one record in a response. */
+import type { Node } from '@xmldom/xmldom';
+import type { Timestamps } from '../../../../cluster/hl7/timestamp.js';
+import { HisError } from '../his-adapter.js';
+import { quoteCode, splitCodes, type SoapOperation } from './soap-client.js';
+import { selectText, selectTexts } from './xml.js';
+
+/** Converts `2026-12-28 09:30`, ISO 8601 and similar forms to an HL7 timestamp. */
+function toTimestamp(text: string): string {
+  const [, local = '', offset = ''] = /^(.*?:.*?|[\dT.]+)(Z|[+-]\d\d:?\d\d)$/.exec(text) ?? ['', text];
+  const digits = local
+    .replace(/(\d\d)\.\d{3,}$/, '$1')
+    .split(/\D+/)
+    .filter(Boolean)
+    .map((part) => part.padStart(2, '0'));
+  return digits.join('') + (offset === 'Z' ? '+0000' : offset.replace(':', ''));
+}
+
+export class SoapRecord {
+  readonly #node: Node;
+  readonly #operation: SoapOperation;
+  readonly #timestamps: Timestamps;
+
+  constructor(node: Node, operation: SoapOperation, timestamps: Timestamps) {
+    this.#node = node;
+    this.#operation = operation;
+    this.#timestamps = timestamps;
+  }
+
+  find(field: string): string | undefined {
+    const path = this.#operation.fields[field];
+    const text = path === undefined ? '' : selectText(path, this.#node);
+    return text === '' ? undefined : text;
+  }
+
+  get(field: string): string {
+    return this.find(field) ?? this.#fail(field, 'is empty');
+  }
+
+  list(field: string): readonly string[] {
+    const path = this.#operation.fields[field];
+    return path === undefined ? [] : selectTexts(path, this.#node).filter(Boolean);
+  }
+
+  /** @returns Wall time in milliseconds. A time without an offset is in the hospital's time zone. */
+  getTime(field: string): number {
+    return this.#timestamps.find(toTimestamp(this.get(field))) ?? this.#fail(field, 'is not a time');
+  }
+
+  /** A date alone is refused, because the caller would be told to come at midnight. */
+  getTimeOfDay(field: string): number {
+    return /^\d{10}/.test(toTimestamp(this.get(field)))
+      ? this.getTime(field)
+      : this.#fail(field, 'has no time of day');
+  }
+
+  /** @returns `YYYY-MM-DD`, or undefined unless the field has a full date. */
+  findDate(field: string): string | undefined {
+    return /^(\d{4})(\d\d)(\d\d)/
+      .exec(toTimestamp(this.find(field) ?? ''))
+      ?.slice(1)
+      .join('-');
+  }
+
+  /** @returns Undefined if the code is mapped to `ignored`. */
+  findStatus<Status extends string>(statuses: readonly Status[]): Status | undefined {
+    const code = this.get('status');
+    const isMappedTo = (status: string): boolean =>
+      splitCodes(this.#operation.statuses[status]).includes(code);
+    if (isMappedTo('ignored')) return undefined;
+    return statuses.find(isMappedTo) ?? this.#fail('status', `has the unmapped code${quoteCode(code)}`);
+  }
+
+  #fail(field: string, problem: string): never {
+    throw new HisError('unknown', `${this.#operation.name}: the field "${field}" in the response ${problem}`);
+  }
+}
