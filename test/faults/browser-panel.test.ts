@@ -32,6 +32,7 @@ const ROUTES = [
   'nodes/b',
   'drills',
   'alerts',
+  'interfaces',
   'dr-status',
   'promotion',
   'routing',

@@ -48,6 +48,8 @@ interface FrameProps<T extends object> {
   /** Called instead of `close` after a successful save. */
   readonly onSaved?: () => void;
   readonly saveText?: string;
+  /** In pixels. */
+  readonly width?: number;
   /** Shown to the left of the buttons. */
   readonly extra?: ReactNode;
   /** A form instance created by the parent, if it needs one. */
@@ -56,7 +58,7 @@ interface FrameProps<T extends object> {
 }
 
 export function FormFrame<T extends object>(props: FrameProps<T>): ReactNode {
-  const { title, initial, close, saveText, extra, children } = props;
+  const { title, initial, close, saveText, width = 520, extra, children } = props;
   const t = useTexts();
   const [own] = Form.useForm<T>();
   const form = props.form ?? own;
@@ -65,6 +67,7 @@ export function FormFrame<T extends object>(props: FrameProps<T>): ReactNode {
     <Modal
       open
       title={title}
+      width={width}
       // A click outside the dialog must not discard the input.
       mask={{ closable: false }}
       onCancel={close}

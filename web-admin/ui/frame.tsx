@@ -18,6 +18,7 @@ import {
   FileProtectOutlined,
   InboxOutlined,
   LogoutOutlined,
+  MedicineBoxOutlined,
   MobileOutlined,
   MoonOutlined,
   PhoneOutlined,
@@ -54,6 +55,7 @@ import type { GateProps } from './gate.tsx';
 import { OPERATION_READERS } from '../features/operations/model/roles.ts';
 import { DEVICE_READERS } from '../features/phones/model/roles.ts';
 import { FLOW_READERS } from '../features/flows/model/roles.ts';
+import { INTERFACE_VIEWERS } from '../features/his/model/roles.ts';
 import { KEY_READER_ROLES } from '../features/keys/model/key-roles.ts';
 import { RETENTION_READER_ROLES } from '../features/retention/model/retention-rules.ts';
 import { VOICEMAIL_VIEWERS } from '../features/voicemail/model/roles.ts';
@@ -188,6 +190,13 @@ const PAGES: readonly Page[] = [
     icon: <MobileOutlined />,
     component: lazyPage(() => import('../features/phones/ui/phones-page.tsx')),
     roles: DEVICE_READERS,
+  },
+  {
+    route: 'interfaces',
+    title: 'nav.interfaces',
+    icon: <MedicineBoxOutlined />,
+    component: lazyPage(() => import('../features/his/ui/interfaces-page.tsx')),
+    roles: INTERFACE_VIEWERS,
   },
   {
     route: 'trunks',

@@ -10,6 +10,8 @@ import { en as agentsEn } from '../features/agents/messages.en.js';
 import { zh as agentsZh } from '../features/agents/messages.zh.js';
 import { en as alertsEn } from '../features/alerts/messages.en.js';
 import { zh as alertsZh } from '../features/alerts/messages.zh.js';
+import { en as hisEn } from '../features/his/messages.en.js';
+import { zh as hisZh } from '../features/his/messages.zh.js';
 import { en as drStatusEn } from '../features/dr-status/messages.en.js';
 import { zh as drStatusZh } from '../features/dr-status/messages.zh.js';
 import { en as auditEn } from '../features/audit/messages.en.js';
@@ -74,6 +76,7 @@ export const zh = {
   ...accountsZh,
   ...agentsZh,
   ...alertsZh,
+  ...hisZh,
   ...drStatusZh,
   ...auditZh,
   ...backupsZh,
@@ -111,6 +114,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...accountsEn,
   ...agentsEn,
   ...alertsEn,
+  ...hisEn,
   ...drStatusEn,
   ...auditEn,
   ...backupsEn,

@@ -1,4 +1,5 @@
 /** The table of metrics. No label contains a caller, a call or an agent. Pure. */
+import type { InterfaceStatus } from '../../../cluster/contracts/business.js';
 import type { VaultStatus } from '../../../cluster/contracts/key-vault.js';
 import type { RecorderStatus } from '../../../cluster/contracts/recorder.js';
 import { expiresWallMsOf, type Credentials } from '../../../cluster/pki/credentials.js';
@@ -18,6 +19,7 @@ export interface MetricSources {
   readonly replication: Pick<DrStatus, 'rpo' | 'replicas'>;
   readonly recorder: RecorderStatus | undefined;
   readonly vaults: readonly { readonly id: string; readonly status: VaultStatus | undefined }[];
+  readonly interfaces: readonly InterfaceStatus[];
   readonly credentials: Credentials | undefined;
   readonly channels: readonly { readonly name: string; readonly pending: number }[];
 }
@@ -170,12 +172,43 @@ function dataMetrics({
   ];
 }
 
+function interfaceMetrics({ interfaces }: MetricSources): readonly Metric[] {
+  const active = interfaces.filter(({ health }) => health !== 'disabled' && health !== 'standby');
+  const perInterface = (read: (status: InterfaceStatus) => Sample[0]): readonly Sample[] =>
+    active.map((status) => [read(status), { interface: status.id }]);
+  return [
+    [
+      'his_interface_up',
+      'Whether a HIS interface is usable on this node.',
+      perInterface(({ health }) => health !== 'down'),
+    ],
+    [
+      'his_messages_total',
+      'Messages since the business process started.',
+      active.flatMap(({ id, counts }) =>
+        Object.entries(counts).map(([result, count]): Sample => [count, { interface: id, result }]),
+      ),
+    ],
+    [
+      'his_waiting_writes',
+      'Writes that wait for a retry, site-wide.',
+      perInterface(({ backlog }) => backlog.waiting),
+    ],
+    [
+      'his_dead_letters',
+      'Writes that need a decision, site-wide.',
+      perInterface(({ backlog }) => backlog.dead),
+    ],
+  ];
+}
+
 export function listMetrics(sources: MetricSources): readonly Metric[] {
   const { snapshot, channels } = sources;
   return [
     ...snapshot.nodes.flatMap((node) => (node.nodeId === snapshot.node ? nodeMetrics(node, sources) : [])),
     ...telephonyMetrics(sources),
     ...dataMetrics(sources),
+    ...interfaceMetrics(sources),
     [
       'alarms',
       'Active alarms, site-wide.',

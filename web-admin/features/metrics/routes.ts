@@ -2,6 +2,7 @@
 import { Counter, Gauge, Registry } from 'prom-client';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import { readReplication } from '../dr-status/read-replication.js';
+import type { BusinessMonitor } from '../his/business-monitor.js';
 import { listMetrics, type Metric } from './list-metrics.js';
 
 function render(metrics: readonly Metric[]): Promise<string> {
@@ -18,7 +19,7 @@ function render(metrics: readonly Metric[]): Promise<string> {
   return registry.metrics();
 }
 
-export function addMetricsRoutes(routes: RouteRegistry, parts: RouteParts): void {
+export function addMetricsRoutes(routes: RouteRegistry, parts: RouteParts, business: BusinessMonitor): void {
   const { live, status, archives, vaults, alerts, credentials, settings } = parts;
   routes.add('GET /metrics', async ({ reply }) => {
     const own = await status.read();
@@ -32,6 +33,7 @@ export function addMetricsRoutes(routes: RouteRegistry, parts: RouteParts): void
       replication: await readReplication(parts),
       recorder: archives.all.find(({ id }) => id === settings.node)?.status,
       vaults: vaults.all,
+      interfaces: business.status?.interfaces ?? [],
       credentials: await credentials().catch(() => undefined),
       channels: alerts.channels.all.map((one) => ({
         name: one.name,

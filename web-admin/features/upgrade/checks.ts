@@ -1,6 +1,7 @@
 /** The checks that other features add to an upgrade. */
 import type { Findings, StepContext } from '../../../ops/runner/plan.js';
 import type { RouteParts } from '../../http/route-registry.js';
+import { checkInterfaces } from '../his/upgrade-check.js';
 
 /** Each half has three minutes, and may run on any node. */
 export interface UpgradeCheck {
@@ -11,4 +12,6 @@ export interface UpgradeCheck {
 }
 
 /** Each entry needs the texts `operationStep.<name>Before` and `operationStep.<name>After`. */
-export const UPGRADE_CHECKS: Readonly<Record<string, (parts: RouteParts) => UpgradeCheck>> = {};
+export const UPGRADE_CHECKS: Readonly<Record<string, (parts: RouteParts) => UpgradeCheck>> = {
+  interfaces: checkInterfaces,
+};

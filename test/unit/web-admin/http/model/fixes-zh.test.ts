@@ -9,6 +9,7 @@ import { parseTelephony } from '../../../../../firmware-config/load/parse-teleph
 import type { Problem } from '../../../../../firmware-config/validate/problems.js';
 import { FlowsConfigSchema } from '../../../../../firmware-config/schema/flows.js';
 import { RoutingConfigSchema } from '../../../../../firmware-config/schema/routing.js';
+import { InterfaceSchema } from '../../../../../firmware-config/schema/interfaces.js';
 import { SettingsSchema } from '../../../../../firmware-config/schema/settings.js';
 import { AgentSchema, SeatSchema } from '../../../../../firmware-config/schema/telephony.js';
 import { isOperatingError } from '../../../../../cluster/base/errors.js';
@@ -53,6 +54,10 @@ spec('Chinese validation hints', (it) => {
       ),
       [],
     );
+  });
+
+  it('exist for every field of a HIS interface', () => {
+    assert.equal(untranslated(descriptionsOf(InterfaceSchema)), []);
   });
 
   it('exist for cross-field validation errors', () => {

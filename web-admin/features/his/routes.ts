@@ -1,0 +1,113 @@
+/** Routes for the HIS interfaces, their message log and their outbox. */
+import type { InterfaceConfig } from '../../../firmware-config/schema/interfaces.js';
+import { isOperatingError } from '../../../cluster/base/errors.js';
+import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
+import { BusinessMonitor } from './business-monitor.js';
+import { askEveryNode } from './business-nodes.js';
+import { destinationOf } from './model/destination.js';
+import { maskMessage } from './model/mask-message.js';
+
+const PAGE_SIZE = 200;
+
+function addInterfaceRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { commands, identity } = parts;
+
+  routes.add('GET /api/his/interfaces', () => commands.ask('business', 'interfaces'));
+  routes.add('GET /api/his/status', () => askEveryNode(parts, (ask) => ask('status')));
+
+  routes.add('POST /api/his/interfaces', async ({ body, session: { account } }) => {
+    const { interfaces } = await commands.ask('business', 'putInterface', { ...body, by: account.name });
+    const { id } = body.config as InterfaceConfig;
+    for (const { config } of interfaces.filter((one) => one.config.id === id))
+      identity.audit(account.accountId, 'interfaceSaved', id, 'done', {
+        interfaceKind: config.kind,
+        destination: destinationOf(config),
+        interfaceUses: config.uses.join(', '),
+        state: config.isEnabled ? 'enabled' : 'disabled',
+      });
+    return { done: true };
+  });
+
+  routes.add('DELETE /api/his/interfaces/:interfaceId', async ({ params, session: { account } }) => {
+    await commands.ask('business', 'removeInterface', { id: params.interfaceId, by: account.name });
+    identity.audit(account.accountId, 'interfaceDeleted', params.interfaceId, 'done', {});
+    return { done: true };
+  });
+
+  // A firewall may let only some nodes through, and the DR site has its own route to the HIS.
+  routes.add('POST /api/his/test', async ({ body, session: { account } }) => {
+    const errors: unknown[] = [];
+    const results = await askEveryNode(parts, (ask) =>
+      ask('testInterface', body).catch((error: unknown) => {
+        errors.push(error);
+        return null;
+      }),
+    );
+    if (results.every(({ result }) => result === null))
+      throw errors.find((error) => isOperatingError(error) && error.code === 'CONFIG_INVALID') ?? errors[0];
+    // A node has accepted the config, so it is valid, although it may lack defaults.
+    const config = body.config as InterfaceConfig;
+    const outcome = results.every(({ result }) => result?.isOk === true) ? 'done' : 'failed';
+    identity.audit(account.accountId, 'interfaceTested', config.id, outcome, {
+      destination: destinationOf(config),
+    });
+    return results;
+  });
+}
+
+function addMessageRoutes(routes: RouteRegistry, { commands, identity }: RouteParts): void {
+  routes.add('GET /api/his/messages', async ({ query: { only, ...filter } }) => {
+    const query = { ...filter, onlyProblems: only === 'problems', limit: PAGE_SIZE };
+    return (await commands.ask('business', 'messages', query)).messages;
+  });
+
+  routes.add('GET /api/his/messages/:id', async ({ params, session: { account } }) => {
+    const content = await commands.ask('business', 'messageContent', params);
+    identity.audit(account.accountId, 'hisMessageOpened', String(params.id), 'done', {});
+    return maskMessage(content);
+  });
+
+  routes.add('POST /api/his/messages/:id/reveal', async ({ params, body, session: { account } }) => {
+    const content = await commands.ask('business', 'messageContent', params);
+    identity.audit(account.accountId, 'hisMessageRevealed', String(params.id), 'done', {
+      reason: body.reason,
+    });
+    return content;
+  });
+}
+
+function addOutboxRoutes(routes: RouteRegistry, { commands, identity }: RouteParts): void {
+  routes.add(
+    'GET /api/his/outbox',
+    async ({ query }) => (await commands.ask('business', 'outbox', query)).entries,
+  );
+
+  routes.add('POST /api/his/outbox/:id/replay', async ({ params, session: { account } }) => {
+    await commands.ask('business', 'replay', params);
+    identity.audit(account.accountId, 'hisWriteReplayed', params.id, 'done', {});
+    return { done: true };
+  });
+
+  routes.add('DELETE /api/his/outbox/:id', async ({ params, session: { account } }) => {
+    await commands.ask('business', 'discard', params);
+    identity.audit(account.accountId, 'hisWriteDiscarded', params.id, 'done', {});
+    return { done: true };
+  });
+}
+
+/** @returns The monitor, whose status the metrics include. */
+export function addHisRoutes(routes: RouteRegistry, parts: RouteParts): BusinessMonitor {
+  const { commands, live, schedule, settings } = parts;
+  addInterfaceRoutes(routes, parts);
+  addMessageRoutes(routes, parts);
+  addOutboxRoutes(routes, parts);
+  const monitor = new BusinessMonitor(settings.node, () => commands.ask('business', 'status'));
+  live.addAlarms(() => monitor.alarms());
+  schedule({
+    name: 'business-status',
+    expression: '*/10 * * * * *',
+    isOurs: () => true,
+    run: () => monitor.poll(),
+  });
+  return monitor;
+}
