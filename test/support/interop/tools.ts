@@ -10,6 +10,12 @@ import { projectRoot } from '../project-files.js';
 const FOLDER = join(projectRoot, 'artefacts/interop');
 export const WEED = join(FOLDER, 'seaweedfs/bin/weed');
 export const GOSOP = join(FOLDER, 'gosop');
+/** A folder of JAR files. */
+export const HAPI_FHIR = join(FOLDER, 'hapi-fhir/lib');
+/** An npm project. */
+export const MEDPLUM = join(FOLDER, 'medplum');
+/** The PYTHONPATH of spyne. */
+export const SPYNE = join(FOLDER, 'spyne');
 const DEBIAN = join(FOLDER, 'debian');
 export const PROMTOOL = join(DEBIAN, 'usr/bin/promtool');
 /** The PYTHONPATH of aiosmtpd. */
@@ -110,11 +116,43 @@ function installMonitoringTools(): void {
   for (const name of readdirSync(DEBIAN)) run('dpkg-deb', ['--extract', name, '.'], DEBIAN);
 }
 
+function installHapiFhir(): void {
+  const dependencies = ['structures-r4', 'validation', 'validation-resources-r4', 'caching-caffeine'].map(
+    (name) =>
+      `<dependency><groupId>ca.uhn.hapi.fhir</groupId><artifactId>hapi-fhir-${name}</artifactId><version>8.8.1</version></dependency>`,
+  );
+  const project = join(FOLDER, 'hapi-fhir');
+  mkdirSync(project, { recursive: true });
+  writeFileSync(
+    join(project, 'pom.xml'),
+    `<project><modelVersion>4.0.0</modelVersion><groupId>test</groupId><artifactId>fhir</artifactId><version>1</version>
+      <dependencies>${dependencies.join('')}</dependencies></project>`,
+  );
+  run(
+    'mvn',
+    ['--batch-mode', '--quiet', 'dependency:copy-dependencies', `-DoutputDirectory=${HAPI_FHIR}`],
+    project,
+  );
+}
+
+/** Later versions need Node.js 22. */
+function installMedplum(): void {
+  const packages = ['core', 'definitions', 'fhir-router'].map((name) => `@medplum/${name}@4.5.2`);
+  run('npm', ['install', '--prefix', MEDPLUM, '--ignore-scripts', '--no-audit', ...packages]);
+}
+
+function installSpyne(): void {
+  run('python3', ['-m', 'pip', 'install', '--upgrade', '--target', SPYNE, 'spyne==2.14.0', 'lxml']);
+}
+
 /** @throws MissingToolError */
 export function installInteropTools(print: (lines: readonly string[]) => void): void {
   mkdirSync(FOLDER, { recursive: true });
   const tools = [
     { path: WEED, name: 'SeaweedFS from conda-forge', install: installSeaweedFs },
+    { path: HAPI_FHIR, name: "HAPI FHIR's validator from Maven Central", install: installHapiFhir },
+    { path: join(MEDPLUM, 'package-lock.json'), name: 'Medplum from npm', install: installMedplum },
+    { path: SPYNE, name: 'spyne from PyPI', install: installSpyne },
     { path: GOSOP, name: 'gosop from Debian 13', install: installGosop },
     { path: PROMTOOL, name: 'promtool and aiosmtpd from Debian', install: installMonitoringTools },
     { path: HAPI_HL7, name: 'HAPI HL7v2 from Maven Central', install: installHapiHl7 },

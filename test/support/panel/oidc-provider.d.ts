@@ -18,6 +18,7 @@ declare module 'oidc-provider' {
       readonly params: Readonly<Record<string, unknown>>;
       readonly session?: { readonly accountId: string };
     }>;
+    ClientCredentials: { find(token: string): Promise<{ readonly scope?: string } | undefined> };
     Grant: new (options: { readonly accountId: string; readonly clientId: string }) => {
       addOIDCScope(scope: string): void;
       save(): Promise<string>;
