@@ -3,6 +3,7 @@ export const DEBIAN_DEPENDENCIES: readonly string[] = [
   'ca-certificates',
   'chrony',
   'dbus',
+  'espeak-ng',
   'fonts-wqy-microhei',
   'iproute2',
   'iputils-arping',
@@ -16,5 +17,6 @@ export const DEBIAN_DEPENDENCIES: readonly string[] = [
   'rtpengine-daemon',
   'socat',
   'softhsm2',
+  'sox',
   'systemd-sysv',
 ];

@@ -1,6 +1,6 @@
 /**
  * Prepares the clips that `Voice` joins. The Mandarin syllables are the recordings by Edward Der-Hua Liu in Debian's
- * gcin-voice package (docs/adr/0063-joined-mandarin-speech.md).
+ * gcin-voice package (docs/adr/0064-joined-mandarin-speech.md).
  */
 import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -11,7 +11,7 @@ import { ENGLISH_WORDS } from '../../firmware-config/speech/model/value-words.js
 import type { VoiceIndex } from '../../firmware-config/speech/voice.js';
 import { listCharacters } from './dictionary.js';
 import { speakEachInEnglish } from './english.js';
-import { finish, shorten, trim } from './shape-clip.js';
+import { finish, liftFricative, shorten, trim } from './shape-clip.js';
 import { pinyinOf } from './zhuyin.js';
 
 const RECORDINGS = '/usr/share/gcin-voice/ogg';
@@ -72,7 +72,8 @@ async function readSyllables(clock: Clock): Promise<Map<string, Float32Array>> {
 }
 
 function* shapeSyllables(syllables: ReadonlyMap<string, Float32Array>): Generator<[string, Uint8Array]> {
-  for (const [name, samples] of syllables) {
+  for (const [name, recorded] of syllables) {
+    const samples = /^[cfhqsx]/.test(name) ? liftFricative(recorded) : recorded;
     yield [name, finish(shorten(samples, MEDIAL_LENGTH))];
     yield [`${name}.`, finish(shorten(samples, FINAL_LENGTH))];
     // Few neutral tones were recorded. A short, quiet falling tone comes closest.

@@ -5,8 +5,12 @@ import { FADE_SAMPLES } from '../../firmware-config/speech/voice.js';
 /** 10 ms: about one pitch period of the speaker. */
 const HOP = 80;
 /** The clip starts and ends where the level crosses these shares of its maximum. Initial consonants are quiet. */
-const START_LEVEL = 0.04;
+const START_LEVEL = 0.01;
 const END_LEVEL = 0.15;
+const VOWEL_LEVEL = 0.25;
+const FRICATIVE_LEVEL = 0.1;
+const FRICATIVE_GAIN_MAX = 4;
+const FRICATIVE_FRAMES_MIN = 5;
 /** The RMS level of the loudest 10 ms, about -16 dB of full scale. */
 const LOUDEST_LEVEL = 5000;
 
@@ -27,6 +31,19 @@ export function trim(samples: Float32Array): Float32Array {
   return samples
     .subarray(Math.max(0, first - 1) * HOP, (last + 2) * HOP)
     .map((value) => (value * LOUDEST_LEVEL) / loudest);
+}
+
+/**
+ * Amplifies an initial fricative such as s or f. Most of its energy is above 4 kHz, and without the little that remains
+ * 三 (san) is heard as 单 (dan).
+ */
+export function liftFricative(samples: Float32Array): Float32Array {
+  const levels = levelsOf(samples);
+  const frames = levels.findIndex((level) => level >= LOUDEST_LEVEL * VOWEL_LEVEL) - 1;
+  if (frames < FRICATIVE_FRAMES_MIN) return samples;
+  const mean = levels.slice(0, frames).reduce((sum, level) => sum + level, 0) / frames;
+  const extra = Math.min(FRICATIVE_GAIN_MAX, Math.max(1, (LOUDEST_LEVEL * FRICATIVE_LEVEL) / mean)) - 1;
+  return samples.map((value, at) => value * (1 + extra * Math.min(1, Math.max(0, frames - at / HOP))));
 }
 
 /** Returns the position near `around` at which the samples best resemble those at `model`. */

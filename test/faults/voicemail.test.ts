@@ -105,7 +105,7 @@ spec('voicemail in the lab', { deadlineMs: 200_000 }, (it, before) => {
       },
       SLOW,
     );
-    assert.equal([left.department, left.caller], ['reception', `+86${PATIENT}`]);
+    assert.equal([left.department, left.caller], ['reception', PATIENT]);
     assert.match((await list('supervisor')).open[0]?.caller ?? '', '138****8000');
     await panel.call('supervisor', `recordings/${left.callId}`);
     await assertRejects(panel.openPlayback(left.callId), /answered 403/);

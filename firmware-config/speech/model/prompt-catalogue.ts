@@ -1,6 +1,6 @@
 /**
  * Texts of the prompts for callers and agents, worded as on a hospital switchboard. Voice recordings can replace them
- * file by file (docs/administrator/telephony.md).
+ * one by one (docs/administrator/prompts.md).
  */
 
 import { HOSPITAL_FLOW_PROMPTS } from './hospital-flow-prompts.js';

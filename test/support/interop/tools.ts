@@ -16,6 +16,8 @@ export const HAPI_FHIR = join(FOLDER, 'hapi-fhir/lib');
 export const MEDPLUM = join(FOLDER, 'medplum');
 /** The PYTHONPATH of spyne. */
 export const SPYNE = join(FOLDER, 'spyne');
+/** A Python environment for test/interop/transcribe.py, which downloads its model from Hugging Face. */
+export const WHISPER = join(FOLDER, 'whisper');
 const DEBIAN = join(FOLDER, 'debian');
 export const PROMTOOL = join(DEBIAN, 'usr/bin/promtool');
 /** The PYTHONPATH of aiosmtpd. */
@@ -145,6 +147,12 @@ function installSpyne(): void {
   run('python3', ['-m', 'pip', 'install', '--upgrade', '--target', SPYNE, 'spyne==2.14.0', 'lxml']);
 }
 
+function installWhisper(): void {
+  run('python3', ['-m', 'venv', '--clear', WHISPER]);
+  const packages = ['faster-whisper==1.2.1', 'safetensors', 'pypinyin', 'opencc-python-reimplemented'];
+  run(join(WHISPER, 'bin/pip'), ['install', ...packages]);
+}
+
 /** @throws MissingToolError */
 export function installInteropTools(print: (lines: readonly string[]) => void): void {
   mkdirSync(FOLDER, { recursive: true });
@@ -153,6 +161,7 @@ export function installInteropTools(print: (lines: readonly string[]) => void): 
     { path: HAPI_FHIR, name: "HAPI FHIR's validator from Maven Central", install: installHapiFhir },
     { path: join(MEDPLUM, 'package-lock.json'), name: 'Medplum from npm', install: installMedplum },
     { path: SPYNE, name: 'spyne from PyPI', install: installSpyne },
+    { path: join(WHISPER, 'bin/pypinyin'), name: 'faster-whisper from PyPI', install: installWhisper },
     { path: GOSOP, name: 'gosop from Debian 13', install: installGosop },
     { path: PROMTOOL, name: 'promtool and aiosmtpd from Debian', install: installMonitoringTools },
     { path: HAPI_HL7, name: 'HAPI HL7v2 from Maven Central', install: installHapiHl7 },

@@ -1,13 +1,14 @@
 /** Chinese UI text for voice prompts. */
 export const zh = {
-  'prompt.help': '可为 IVR 流程新建提示音，也可修改默认提示音。支持输入文字或上传音频（最长 2 分钟），从下一通来电起生效。',
+  'prompt.help':
+    '可为 IVR 流程新建提示音，也可修改默认提示音。支持输入文字或上传音频（最长 2 分钟），从下一通来电起生效。',
   'prompt.language': '语言',
   'prompt.length': '时长',
   'prompt.listen': '试听',
   'prompt.none': '暂无提示音',
   'prompt.text': '播报内容',
   'prompt.music': '等待音乐',
-  'prompt.heard': '当前音源',
+  'prompt.heard': '音源',
   'prompt.builtIn': '系统默认',
   'prompt.recording': '自定义录音',
   'prompt.awaited': '尚未同步到节点 {node}',

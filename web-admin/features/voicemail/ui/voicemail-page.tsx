@@ -118,7 +118,6 @@ export default function VoicemailPage(): ReactNode {
               columns={columns}
               dataSource={lists[list]}
               pagination={{ pageSize: 50, showSizeChanger: false, hideOnSinglePage: true }}
-              scroll={{ x: 'max-content' }}
               locale={{ emptyText: <Empty description={t('voicemail.none')} /> }}
             />
           </>
