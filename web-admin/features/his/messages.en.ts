@@ -281,6 +281,7 @@ export const en: Record<keyof typeof zh, string> = {
   'error.HIS_CONFIG_CHANGED':
     'Another user has changed the interfaces. Close this dialog and make your change again.',
   'error.HIS_NO_SUCH_INTERFACE': 'This interface no longer exists.',
+  'error.HIS_NOT_FOUND': 'This record has changed or expired. Reload the page.',
 
   'audit.interfaceSaved': 'Saved a HIS interface',
   'audit.interfaceDeleted': 'Deleted a HIS interface',
