@@ -63,6 +63,8 @@ import { useLogOut } from '../features/login/ui/use-log-out.ts';
 import { OverviewPage } from '../features/overview/ui/overview-page.tsx';
 import { WallPage } from '../features/overview/ui/wall-page.tsx';
 
+const GROUPS = ['telephony', 'operations', 'compliance', 'system'] as const;
+
 interface Page {
   readonly route: string;
   readonly title: TextKey;
@@ -72,8 +74,8 @@ interface Page {
   readonly roles?: readonly string[];
   /** The page shows live site state. */
   readonly isLive?: true;
-  /** Lists the page in the menu group "Recording and audit". */
-  readonly isCompliance?: true;
+  /** The menu group. Pages for daily work have none and come first. */
+  readonly group?: (typeof GROUPS)[number];
 }
 
 const CALL_ROLES = ['operations', 'dutyManager', 'supervisor', 'complianceOfficer', 'agent'];
@@ -124,102 +126,6 @@ const PAGES: readonly Page[] = [
     isLive: true,
   },
   {
-    route: 'nodes',
-    title: 'nav.nodes',
-    icon: <ClusterOutlined />,
-    component: lazyPage(() => import('../features/nodes/ui/nodes-page.tsx')),
-    isLive: true,
-  },
-  {
-    route: 'drills',
-    title: 'nav.drills',
-    icon: <ExperimentOutlined />,
-    component: lazyPage(() => import('../features/drills/ui/drills-page.tsx')),
-    roles: OPERATION_READERS,
-  },
-  {
-    route: 'backups',
-    title: 'nav.backups',
-    icon: <SaveOutlined />,
-    component: lazyPage(() => import('../features/backups/ui/backups-page.tsx')),
-    roles: OPERATION_READERS,
-  },
-  {
-    route: 'upgrade',
-    title: 'nav.upgrade',
-    icon: <CloudUploadOutlined />,
-    component: lazyPage(() => import('../features/upgrade/ui/upgrade-page.tsx')),
-    roles: OPERATOR_ROLES,
-  },
-  {
-    route: 'alerts',
-    title: 'nav.alerts',
-    icon: <BellOutlined />,
-    component: lazyPage(() => import('../features/alerts/ui/alerts-page.tsx')),
-  },
-  {
-    route: 'dr-status',
-    title: 'nav.drStatus',
-    icon: <CloudSyncOutlined />,
-    component: lazyPage(() => import('../features/dr-status/ui/dr-status-page.tsx')),
-  },
-  {
-    route: 'promotion',
-    title: 'nav.promotion',
-    icon: <SwapOutlined />,
-    component: lazyPage(() => import('../features/promotion/ui/promotion-page.tsx')),
-    roles: OPERATION_READERS,
-  },
-  {
-    route: 'routing',
-    title: 'nav.routing',
-    icon: <BranchesOutlined />,
-    component: lazyPage(() => import('../features/routing/ui/routing-page.tsx')),
-    roles: [...OPERATOR_ROLES, 'supervisor', 'auditor'],
-  },
-  {
-    route: 'flows',
-    title: 'nav.flows',
-    icon: <ApartmentOutlined />,
-    component: lazyPage(() => import('../features/flows/ui/flows-page.tsx')),
-    roles: FLOW_READERS,
-  },
-  {
-    route: 'phones',
-    title: 'nav.phones',
-    icon: <MobileOutlined />,
-    component: lazyPage(() => import('../features/phones/ui/phones-page.tsx')),
-    roles: DEVICE_READERS,
-  },
-  {
-    route: 'interfaces',
-    title: 'nav.interfaces',
-    icon: <MedicineBoxOutlined />,
-    component: lazyPage(() => import('../features/his/ui/interfaces-page.tsx')),
-    roles: INTERFACE_VIEWERS,
-  },
-  {
-    route: 'trunks',
-    title: 'nav.trunks',
-    icon: <ApiOutlined />,
-    component: lazyPage(() => import('../features/trunks/ui/trunks-page.tsx')),
-    isLive: true,
-  },
-  {
-    route: 'prompts',
-    title: 'nav.prompts',
-    icon: <SoundOutlined />,
-    component: lazyPage(() => import('../features/prompts/ui/prompts-page.tsx')),
-  },
-  {
-    route: 'recordings',
-    title: 'nav.recordings',
-    icon: <PlayCircleOutlined />,
-    component: lazyPage(() => import('../features/recordings/ui/recordings-page.tsx')),
-    roles: REQUESTER_ROLES,
-    isCompliance: true,
-  },
-  {
     route: 'approvals',
     title: 'nav.approvals',
     icon: <AuditOutlined />,
@@ -227,46 +133,157 @@ const PAGES: readonly Page[] = [
     roles: APPROVAL_READERS,
   },
   {
+    route: 'routing',
+    group: 'telephony',
+    title: 'nav.routing',
+    icon: <BranchesOutlined />,
+    component: lazyPage(() => import('../features/routing/ui/routing-page.tsx')),
+    roles: [...OPERATOR_ROLES, 'supervisor', 'auditor'],
+  },
+  {
+    route: 'flows',
+    group: 'telephony',
+    title: 'nav.flows',
+    icon: <ApartmentOutlined />,
+    component: lazyPage(() => import('../features/flows/ui/flows-page.tsx')),
+    roles: FLOW_READERS,
+  },
+  {
+    route: 'prompts',
+    group: 'telephony',
+    title: 'nav.prompts',
+    icon: <SoundOutlined />,
+    component: lazyPage(() => import('../features/prompts/ui/prompts-page.tsx')),
+  },
+  {
+    route: 'phones',
+    group: 'telephony',
+    title: 'nav.phones',
+    icon: <MobileOutlined />,
+    component: lazyPage(() => import('../features/phones/ui/phones-page.tsx')),
+    roles: DEVICE_READERS,
+  },
+  {
+    route: 'trunks',
+    group: 'telephony',
+    title: 'nav.trunks',
+    icon: <ApiOutlined />,
+    component: lazyPage(() => import('../features/trunks/ui/trunks-page.tsx')),
+    isLive: true,
+  },
+  {
+    route: 'interfaces',
+    group: 'telephony',
+    title: 'nav.interfaces',
+    icon: <MedicineBoxOutlined />,
+    component: lazyPage(() => import('../features/his/ui/interfaces-page.tsx')),
+    roles: INTERFACE_VIEWERS,
+  },
+  {
+    route: 'nodes',
+    group: 'operations',
+    title: 'nav.nodes',
+    icon: <ClusterOutlined />,
+    component: lazyPage(() => import('../features/nodes/ui/nodes-page.tsx')),
+    isLive: true,
+  },
+  {
+    route: 'alerts',
+    group: 'operations',
+    title: 'nav.alerts',
+    icon: <BellOutlined />,
+    component: lazyPage(() => import('../features/alerts/ui/alerts-page.tsx')),
+  },
+  {
+    route: 'drills',
+    group: 'operations',
+    title: 'nav.drills',
+    icon: <ExperimentOutlined />,
+    component: lazyPage(() => import('../features/drills/ui/drills-page.tsx')),
+    roles: OPERATION_READERS,
+  },
+  {
+    route: 'dr-status',
+    group: 'operations',
+    title: 'nav.drStatus',
+    icon: <CloudSyncOutlined />,
+    component: lazyPage(() => import('../features/dr-status/ui/dr-status-page.tsx')),
+  },
+  {
+    route: 'promotion',
+    group: 'operations',
+    title: 'nav.promotion',
+    icon: <SwapOutlined />,
+    component: lazyPage(() => import('../features/promotion/ui/promotion-page.tsx')),
+    roles: OPERATION_READERS,
+  },
+  {
+    route: 'backups',
+    group: 'operations',
+    title: 'nav.backups',
+    icon: <SaveOutlined />,
+    component: lazyPage(() => import('../features/backups/ui/backups-page.tsx')),
+    roles: OPERATION_READERS,
+  },
+  {
+    route: 'upgrade',
+    group: 'operations',
+    title: 'nav.upgrade',
+    icon: <CloudUploadOutlined />,
+    component: lazyPage(() => import('../features/upgrade/ui/upgrade-page.tsx')),
+    roles: OPERATOR_ROLES,
+  },
+  {
+    route: 'recordings',
+    group: 'compliance',
+    title: 'nav.recordings',
+    icon: <PlayCircleOutlined />,
+    component: lazyPage(() => import('../features/recordings/ui/recordings-page.tsx')),
+    roles: REQUESTER_ROLES,
+  },
+  {
+    route: 'audit',
+    group: 'compliance',
+    title: 'auditPage.title',
+    icon: <FileProtectOutlined />,
+    component: lazyPage(() => import('../features/audit/ui/audit-page.tsx')),
+    roles: AUDIT_READERS,
+  },
+  {
     route: 'retention',
+    group: 'compliance',
     title: 'nav.retention',
     icon: <HourglassOutlined />,
     component: lazyPage(() => import('../features/retention/ui/retention-page.tsx')),
     roles: RETENTION_READER_ROLES,
-    isCompliance: true,
   },
   {
     route: 'keys',
+    group: 'compliance',
     title: 'nav.keys',
     icon: <KeyOutlined />,
     component: lazyPage(() => import('../features/keys/ui/keys-page.tsx')),
     roles: KEY_READER_ROLES,
-    isCompliance: true,
+  },
+  {
+    route: 'recording-storage',
+    group: 'compliance',
+    title: 'nav.recordingStorage',
+    icon: <DatabaseOutlined />,
+    component: lazyPage(() => import('../features/recording-storage/ui/storage-page.tsx')),
+    roles: STORAGE_VIEWERS,
   },
   {
     route: 'accounts',
+    group: 'system',
     title: 'nav.accounts',
     icon: <TeamOutlined />,
     component: lazyPage(() => import('../features/accounts/ui/accounts-page.tsx')),
     roles: ['securityAdministrator', 'auditAdministrator', 'auditor'],
   },
   {
-    route: 'audit',
-    title: 'auditPage.title',
-    icon: <FileProtectOutlined />,
-    component: lazyPage(() => import('../features/audit/ui/audit-page.tsx')),
-    roles: AUDIT_READERS,
-    isCompliance: true,
-  },
-  {
-    route: 'recording-storage',
-    title: 'nav.recordingStorage',
-    icon: <DatabaseOutlined />,
-    component: lazyPage(() => import('../features/recording-storage/ui/storage-page.tsx')),
-    roles: STORAGE_VIEWERS,
-    isCompliance: true,
-  },
-  {
     route: 'settings',
+    group: 'system',
     title: 'nav.settings',
     icon: <SettingOutlined />,
     component: lazyPage(() => import('../features/settings/ui/settings-page.tsx')),
@@ -403,13 +420,14 @@ function Navigation({ pages, route, isDark }: NavigationProps): ReactNode {
       </a>
     ),
   });
-  const grouped = pages.filter(({ isCompliance }) => isCompliance === true).map(itemOf);
-  const items = [
-    ...pages.filter(({ isCompliance }) => isCompliance !== true).map(itemOf),
-    ...(grouped.length === 0
-      ? []
-      : [{ type: 'group' as const, key: 'compliance', label: t('nav.compliance'), children: grouped }]),
-  ];
+  const itemsOf = (wanted: Page['group']) => pages.filter(({ group }) => group === wanted).map(itemOf);
+  const groups = GROUPS.map((group) => ({
+    type: 'group' as const,
+    key: group,
+    label: t(`nav.${group}`),
+    children: itemsOf(group),
+  }));
+  const items = [...itemsOf(undefined), ...groups.filter(({ children }) => children.length > 0)];
   return (
     <nav aria-label={t('nav.label')}>
       <Menu mode="inline" theme={isDark ? 'dark' : 'light'} selectedKeys={[route]} items={items} />

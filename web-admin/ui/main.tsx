@@ -82,6 +82,9 @@ function Root(): ReactNode {
         Layout: { siderBg: sideColour, headerBg: sideColour },
         Tabs: isDark ? { itemSelectedColor: '#5fd0c3', itemHoverColor: '#5fd0c3' } : {},
         Menu: {
+          itemHeight: 32,
+          itemMarginBlock: 2,
+          groupTitleFontSize: 12,
           ...(isDark ? {} : { itemSelectedBg: '#d9f0ec', itemSelectedColor: '#0b5c55' }),
           darkItemBg: DARK_SIDE,
           darkItemSelectedBg: '#17453f',

@@ -10,6 +10,9 @@ export const en: Record<keyof typeof zh, string> = {
   'common.save': 'Save',
 
   'nav.label': 'Main navigation',
+  'nav.telephony': 'Call set-up',
+  'nav.operations': 'Operations and DR',
+  'nav.system': 'System',
   'nav.compliance': 'Recording and audit',
   'nav.overview': 'Overview',
   'nav.calls': 'Calls',

@@ -5,6 +5,9 @@ export const zh = {
   'common.save': '保存',
 
   'nav.label': '主导航',
+  'nav.telephony': '话务配置',
+  'nav.operations': '运维与灾备',
+  'nav.system': '系统',
   'nav.compliance': '录音与审计',
   'nav.overview': '总览',
   'nav.calls': '通话',
