@@ -141,6 +141,14 @@ spec('IVR self-service', { deadlineMs: 90_000 }, (it, before) => {
     return received.filter(({ type, patientId }) => type === 'SRM^S04' && patientId === id).length;
   }
 
+  /** Discards the circuit breaker's count of failures, and any request that is still waiting for the HIS. */
+  async function restartBusiness(): Promise<void> {
+    await box.killService(node, 'business');
+    const isReady = async (): Promise<boolean> =>
+      (await box.requestBusiness(node, 'status')).interfaces.length > 0;
+    await waitFor('the business process is ready', () => isReady().catch(notYet), STEP_TIMEOUT);
+  }
+
   async function talkToAgent(leg: string): Promise<void> {
     const { id } = await lab.until(
       lab.phones,
@@ -160,11 +168,11 @@ spec('IVR self-service', { deadlineMs: 90_000 }, (it, before) => {
     await lab.dialCode(agent, '*13');
   }
 
-  /** Returns the IVR steps and the exit in the CDR of the patient's only call. */
+  /** Returns the IVR steps and the exit that the current node has written for the patient's only call. */
   function readPath(patient: DemoPatient): Promise<string> {
     const calls = `SELECT call_id FROM calls WHERE caller LIKE '%${numberOf(patient)}' AND end_reason IS NOT NULL`;
     const sql = `SELECT COALESCE(detail ->> 'exit', detail ->> 'step') FROM call_steps
-      WHERE kind LIKE 'ivr%' AND call_id IN (${calls}) ORDER BY wall_ms, step_no`;
+      WHERE kind LIKE 'ivr%' AND node = '${node}' AND call_id IN (${calls}) ORDER BY wall_ms, step_no`;
     return waitFor(
       'the CDR is closed',
       async () => (await lab.query(sql, node)).join(' ') || notYet(sql),
@@ -242,15 +250,16 @@ spec('IVR self-service', { deadlineMs: 90_000 }, (it, before) => {
       (call) => call.audio.received > audio.received + 25,
       'the question is repeated',
     );
-    await lab.query('SELECT 1', node);
+    await waitFor('the store has a leader', () => lab.query('SELECT 1', node).catch(notYet), STEP_TIMEOUT);
     await press(deciding, '2');
     await untilStep(deciding, 'cancelled', 'services');
     await press(typing, `#${typing.patient.birthDate}`);
     await untilStep(typing, 'services');
-    // The answer of the HIS was lost with the node, so this caller is not told that the cancellation succeeded.
-    await talkToAgent(waiting.leg);
+    await until(waiting, 'has an answer', ({ applicationStep }) => applicationStep !== 'cancel');
     await lab.reset([agent], node);
-    assert.match(await readPath(waiting.patient), /notConfirmed agent queue$/);
+    // The reply was lost with node A. Node B announces success only if the HIS has reported the cancellation since.
+    assert.match(await readPath(waiting.patient), /^(cancelled|notConfirmed) /);
+    assert.match(await readPath(deciding.patient), /^cancel cancelled /);
     assert.equal(
       await Promise.all([deciding, waiting].map(({ patient }) => countCancellations(patient))),
       [1, 1],
@@ -265,6 +274,7 @@ spec('IVR self-service', { deadlineMs: 90_000 }, (it, before) => {
     it(`answers calls and offers an agent while the HIS is ${mode}`, async () => {
       await lab.reset([agent], node);
       await his.ask('setMode', { mode: 'up' });
+      await restartBusiness();
       const caller = await askToCancel(index);
       await his.ask('setMode', { mode });
       await press(caller, '2');
@@ -297,8 +307,12 @@ spec('IVR self-service', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('leaves no entered digit in a log or a CDR', async () => {
+    const keys = await waitFor('the emergency is in the trigger log', async () => {
+      const rows = await lab.query("SELECT word FROM trigger_log WHERE input = 'key'", node);
+      return rows.length > 0 && rows;
+    });
+    assert.equal(keys, [['*']]);
     const details = JSON.stringify(await lab.query('SELECT * FROM call_steps', node));
-    assert.equal(await lab.query("SELECT word FROM trigger_log WHERE input = 'key'", node), [['*']]);
     const folders = ['a', 'b'].map((id) => machineLayout(`${box.stateFolder}/${id}`).logs);
     const logs = folders.flatMap((folder) =>
       readdirSync(folder).map((name) => readFileSync(`${folder}/${name}`, 'utf8')),
