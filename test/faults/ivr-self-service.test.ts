@@ -146,7 +146,7 @@ spec('IVR self-service', { deadlineMs: 90_000 }, (it, before) => {
     await box.killService(node, 'business');
     const isReady = async (): Promise<boolean> =>
       (await box.requestBusiness(node, 'status')).interfaces.length > 0;
-    await waitFor('the business process is ready', () => isReady().catch(notYet), STEP_TIMEOUT);
+    await waitFor('the business process is ready', isReady, STEP_TIMEOUT);
   }
 
   async function talkToAgent(leg: string): Promise<void> {
@@ -250,7 +250,7 @@ spec('IVR self-service', { deadlineMs: 90_000 }, (it, before) => {
       (call) => call.audio.received > audio.received + 25,
       'the question is repeated',
     );
-    await waitFor('the store has a leader', () => lab.query('SELECT 1', node).catch(notYet), STEP_TIMEOUT);
+    await waitFor('the store has a leader', () => lab.query('SELECT 1', node), STEP_TIMEOUT);
     await press(deciding, '2');
     await untilStep(deciding, 'cancelled', 'services');
     await press(typing, `#${typing.patient.birthDate}`);
