@@ -21,7 +21,7 @@ import { findProblems, type Problem } from './find-problems.ts';
 import { FlowEditor } from './flow-editor.tsx';
 import { EMPTY_FLOW, FlowMenu } from './flow-menu.tsx';
 import { PublishDialog, VersionsDrawer, type ActiveFlows } from './publishing.tsx';
-import { useFlowsDraft, type DraftControl } from './use-flows-draft.ts';
+import { loadDraft, useFlowsDraft, type DraftControl } from './use-flows-draft.ts';
 import './flows.css';
 
 const NO_PROMPTS: readonly PromptView[] = [];
@@ -244,7 +244,7 @@ export default function FlowsPage(): ReactNode {
   const flows = useQuery({ queryKey: ['flows'], queryFn: () => callApi('GET /api/flows') });
   const stored = useQuery({
     queryKey: ['flowsDraft'],
-    queryFn: () => (mayChange ? callApi('GET /api/flows/draft') : { draft: null }),
+    queryFn: () => (mayChange ? loadDraft() : { draft: null }),
   });
   return (
     <div className="flow-page">

@@ -47,6 +47,12 @@ function save(draft: Draft, accountId: string): Promise<void> {
   return saved;
 }
 
+/** Waits for a save that is still under way, because the page may just have been closed and reopened. */
+export async function loadDraft(): Promise<{ readonly draft: Draft }> {
+  await lastSave;
+  return callApi('GET /api/flows/draft');
+}
+
 function useAutoSave(draft: Draft, stored: Draft, accountId: string): DraftControl['saving'] {
   const [saved, setSaved] = useState(stored);
   const [failures, setFailures] = useState(0);
