@@ -1,6 +1,7 @@
 /** The flow editor in a browser, with a real store for drafts and the real validation of versions. */
 import { readFile } from 'node:fs/promises';
 import type { Locator } from 'playwright-core';
+import type { Cdr } from '../../cluster/store/cdr/cdr-read-port.js';
 import { applyMigrations } from '../../cluster/store/migrations.js';
 import { DEFAULT_FLOWS } from '../../firmware-config/defaults/default-flows.js';
 import { exampleRouting } from '../../firmware-config/defaults/example-routing.js';
@@ -22,6 +23,31 @@ const BUILT_IN = Object.entries(PROMPTS).map(([name, { zh }]) => ({
   ms: 1,
   recording: null,
 }));
+
+const CALL: Cdr = {
+  callId: 'c1',
+  node: 'a',
+  generation: 1,
+  direction: 'inbound',
+  caller: '13800138000',
+  dialled: '01065129100',
+  department: 'reception',
+  priority: 0,
+  isEmergency: false,
+  openedWallMs: 5,
+  answeredWallMs: null,
+  endedWallMs: 9,
+  isEndEstimated: false,
+  divertedFrom: null,
+  waitedMs: null,
+  talkedMs: null,
+  seat: null,
+  agent: null,
+  endReason: 'abandoned',
+  mos: null,
+  recording: null,
+  disposition: null,
+};
 
 spec('the flow editor', { deadlineMs: 120_000 }, (it, before) => {
   let pages: PagesBrowser;
@@ -53,6 +79,8 @@ spec('the flow editor', { deadlineMs: 120_000 }, (it, before) => {
       prompts,
     });
     t.defer(() => pages.close());
+    // Loading the editor is slow on a busy machine.
+    pages.page.setDefaultTimeout(30_000);
     const { answers, commands, live } = pages.panel;
     answers.set('directory', { ...EXAMPLE_DIRECTORY, departments: exampleRouting.departments });
     answers.set('routing', { version: 1, config: parseRouting(exampleRouting), refused: null });
@@ -160,6 +188,55 @@ spec('the flow editor', { deadlineMs: 120_000 }, (it, before) => {
       pages.panel.store.entries.map(({ action }) => action),
       ['flowsProposed', 'flowsActivated'],
     );
+  });
+
+  it('loads an old version as the draft, and rolls back', async () => {
+    const { answers, commands } = pages.panel;
+    const common = { createdBy: 'wang', createdWallMs: 0, activatedBy: 'wang', isRolledBack: false };
+    answers.set('flowsVersions', [
+      { ...common, version: 2, isActive: false, activatedWallMs: 1 },
+      { ...common, version: 1, isActive: true, activatedWallMs: 2 },
+    ]);
+    answers.set('flowsVersion', { version: 1, flows: [] });
+    answers.set('rollBackFlows', { version: 2 });
+    await pages.page.reload();
+    await click('Version history');
+    await click('Roll back');
+    await click('OK');
+    await see('Rolled back');
+    assert.is(commands.find(({ method }) => method === 'rollBackFlows')?.params['insteadOf'], 1);
+    await click('Load as draft');
+    await see('There are no IVR flows');
+  });
+
+  it("offers the configured HTTP requests, and adopts a request's need for the identity check", async () => {
+    const requests = [{ id: 'balance', results: ['amount'], needsIdentity: true }];
+    pages.panel.answers.set('interfaces', {
+      interfaces: [{ config: { kind: 'http', id: 'fees', name: 'Fees', requests } }],
+    });
+    await click('New empty flow');
+    await click('HTTP request');
+    await see('Choose the request to send');
+    await pages.page.getByRole('combobox', { name: 'Request' }).click();
+    await pages.page.getByTitle('Fees · balance').click();
+    await see('these variables are set: amount');
+    assert.match(await pages.page.locator('.flow-form .ant-alert').innerText(), /without being verified/);
+  });
+
+  it("shows a call's path through the flow", async () => {
+    const entered = ['welcome', 'mainMenu'].map((step) => ({
+      kind: 'ivrStep',
+      detail: { flow: 'hospital', step },
+    }));
+    const left = { kind: 'ivrExit', detail: { flow: 'hospital', step: 'mainMenu', exit: 'agent' } };
+    const steps = [...entered, left].map((one) => ({ ...one, node: 'a', wallMs: 5 }));
+    pages.panel.records.push({ ...CALL, steps });
+    await pages.goTo('calls');
+    await openTab('Call history');
+    await pages.page.locator('tbody .plain-link').first().click();
+    await see('Patient self-service · Welcome → Main menu');
+    await see('Main menu · Pressed 0 for an agent');
+    assert.is(await pages.page.getByText('IVR path').count(), 1);
   });
 
   it("offers the flow as a number's destination", async () => {

@@ -83,6 +83,19 @@ export const FLOWS_API = {
     access: VIEWERS,
     response: FlowNames,
   },
+  'GET /api/flows/http-requests': {
+    summary: 'List the requests of the HTTP interfaces, which a flow can send',
+    access: FLOW_READERS,
+    response: Type.Array(
+      Type.Object({
+        interfaceName: Type.String(),
+        interfaceId: Type.String(),
+        requestId: Type.String(),
+        receive: Type.Array(Type.String()),
+        needsIdentity: Type.Boolean(),
+      }),
+    ),
+  },
   'GET /api/flows/:flowId/counts': {
     summary: 'Count the calls that reached and left each step of a flow, across all versions',
     access: FLOW_READERS,

@@ -44,6 +44,18 @@ export function addFlowRoutes(routes: RouteRegistry, parts: RouteParts): void {
   );
   // The response schema omits everything except the names.
   routes.add('GET /api/flows/names', async () => (await commands.ask('calls', 'flows')).config.flows);
+  routes.add('GET /api/flows/http-requests', async () => {
+    const { interfaces } = await commands.ask('business', 'interfaces');
+    return interfaces.flatMap(({ config }) =>
+      (config.kind === 'http' ? config.requests : []).map(({ id, results, needsIdentity }) => ({
+        interfaceName: config.name,
+        interfaceId: config.id,
+        requestId: id,
+        receive: results,
+        needsIdentity,
+      })),
+    );
+  });
   routes.add('GET /api/flows/:flowId/counts', ({ params, query }) =>
     countCalls(tables, params.flowId, clock.wallMs() - query.days * DAY_MS),
   );

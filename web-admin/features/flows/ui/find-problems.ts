@@ -38,13 +38,15 @@ export function findProblems(
   { t, language }: I18n,
 ): readonly Problem[] {
   const flowId = flow.id;
-  const ofFields = flow.steps.flatMap((step) =>
-    checkFields(step).map(({ field, fix }) => ({
-      flowId,
-      stepId: step.id,
-      field,
-      text: fixText(language, fix),
-    })),
+  const ofFields = flow.steps.flatMap((step): Problem[] =>
+    step.kind === 'http' && step.requestId === ''
+      ? [{ flowId, stepId: step.id, text: t('flowProblem.noRequest') }]
+      : checkFields(step).map(({ field, fix }) => ({
+          flowId,
+          stepId: step.id,
+          field,
+          text: fixText(language, fix),
+        })),
   );
   const ofRules = validateFlow(flow, references).map(({ code, stepId, exit, value }) => {
     const params = { exit: exitName(t, exit ?? ''), value: variableName(t, value ?? '') };

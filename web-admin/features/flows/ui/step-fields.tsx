@@ -1,9 +1,12 @@
 /** The fields that depend on the kind of a step. Every change goes into the draft at once. */
 import { LockOutlined } from '@ant-design/icons';
-import { Button, Form, Input, InputNumber, Select, Switch } from 'antd';
+import { useQuery } from '@tanstack/react-query';
+import { Button, Form, Input, InputNumber, Select } from 'antd';
 import type { ReactNode } from 'react';
 import { HIS_OPERATIONS, RESERVED_KEYS } from '../../../../firmware-config/flows/model/flow-steps.ts';
 import type { FlowStep, StepOf } from '../../../../firmware-config/flows/model/flow-types.ts';
+import { callApi } from '../../../ui/api.ts';
+import { errorText } from '../../../ui/error-text.ts';
 import { codeText, hasCodeText, useI18n, useTexts } from '../../../ui/i18n.tsx';
 import { useSite } from '../../../ui/site-context.ts';
 import { putStep } from '../model/edit-flow.ts';
@@ -13,7 +16,10 @@ import { SayField, useVariableOptions } from './say-field.tsx';
 export const KEYPAD = Array.from('123456789*0#');
 
 type FieldsOf<Step> = Step extends unknown ? keyof Step : never;
-type FieldName = Exclude<FieldsOf<FlowStep>, 'id' | 'kind' | 'position' | 'exits'>;
+type FieldName = Exclude<
+  FieldsOf<FlowStep>,
+  'id' | 'kind' | 'position' | 'exits' | 'interfaceId' | 'receive' | 'needsIdentity'
+>;
 
 interface FieldProps {
   readonly step: FlowStep;
@@ -174,23 +180,41 @@ function Department({ step }: { readonly step: FlowStep }): ReactNode {
   );
 }
 
+/** Choosing a request also adopts its results and whether it needs the identity check. */
 function HttpFields({ step }: { readonly step: StepOf<'http'> }): ReactNode {
-  const [, setNeedsIdentity] = useField({ step, name: 'needsIdentity' });
+  const t = useTexts();
+  const { flow, change } = useEditor();
+  const query = useQuery({
+    queryKey: ['flowRequests'],
+    queryFn: () => callApi('GET /api/flows/http-requests'),
+  });
+  const options = (query.data ?? []).map(({ interfaceName, ...fields }) => ({
+    value: `${fields.interfaceId} ${fields.requestId}`,
+    label: `${interfaceName} · ${fields.requestId}`,
+    fields,
+  }));
   return (
     <>
-      <TextField step={step} name="interfaceId" />
-      <TextField step={step} name="requestId" />
-      <ChoiceField step={step} name="send" mode="multiple" options={useVariableOptions()} />
-      <ChoiceField step={step} name="receive" mode="tags" options={[]} />
-      <Labelled step={step} name="needsIdentity">
-        <Switch
-          id="step-needsIdentity"
-          checked={step.needsIdentity}
-          onChange={(isOn) => {
-            setNeedsIdentity(isOn);
+      <Form.Item
+        label={t('flowField.requestId')}
+        htmlFor="step-request"
+        extra={t('flowFieldHelp.requestId')}
+        validateStatus={step.requestId === '' ? 'error' : ''}
+      >
+        <Select<string | null>
+          id="step-request"
+          value={step.requestId === '' ? null : `${step.interfaceId} ${step.requestId}`}
+          options={options.map(({ value, label }) => ({ value, label }))}
+          notFoundContent={query.error === null ? undefined : errorText(t, query.error)}
+          onSelect={(chosen) => {
+            change(putStep(flow, { ...step, ...options.find(({ value }) => value === chosen)?.fields }));
           }}
         />
-      </Labelled>
+      </Form.Item>
+      <ChoiceField step={step} name="send" mode="multiple" options={useVariableOptions()} />
+      {step.receive.length === 0 ? null : (
+        <p className="hint">{t('flows.results', { names: step.receive.join(', ') })}</p>
+      )}
     </>
   );
 }
