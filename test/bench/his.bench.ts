@@ -153,7 +153,9 @@ async function measureRing(
 }
 
 export async function run(context: BenchContext): Promise<void> {
-  const { routing, telephony } = largeHospital(SEATS, 1);
+  const { routing, telephony: staffed } = largeHospital(SEATS, 1);
+  // The only staffed seat would otherwise be reserved for emergency calls.
+  const telephony = { ...staffed, dispatch: { ...staffed.dispatch, reserve: 0 } };
   const use = async (box: Box, phones: UaFarm, trunk: UaFarm): Promise<void> => {
     const site = { box, phones, trunk, his: new LabHis(box, clock) };
     const [first, ...others] = largeSeats(SEATS);
