@@ -103,6 +103,16 @@ function conditionsOf(filter: RecordingFilter, dataKey: DataKeyPort): readonly C
   ];
 }
 
+/** The parts are in order. An overlap counts once: a recorder that stops also stores the last seconds of its partner's calls. */
+function sumDurations(parts: RecordingView['parts']): number {
+  let [sumMs, coveredWallMs] = [0, 0];
+  for (const part of parts) {
+    sumMs += Math.min(part.durationMs, Math.max(0, part.endedWallMs - coveredWallMs));
+    coveredWallMs = Math.max(coveredWallMs, part.endedWallMs);
+  }
+  return sumMs;
+}
+
 function recordingOf(row: IndexRow, dataKey: DataKeyPort, masksNumbers: boolean): Recording {
   const { department, agent } = row;
   const caller = showNumber(dataKey, 'calls.caller', row.caller ?? '');
@@ -117,7 +127,7 @@ function recordingOf(row: IndexRow, dataKey: DataKeyPort, masksNumbers: boolean)
     callId: row.call_id,
     startedWallMs: Math.min(...parts.map(({ startedWallMs }) => startedWallMs)),
     endedWallMs: Math.max(...parts.map(({ endedWallMs }) => endedWallMs)),
-    durationMs: parts.reduce((sum, { durationMs }) => sum + durationMs, 0),
+    durationMs: sumDurations(parts),
     retentionClass: CLASS_ORDER.findLast((name) => classes.includes(name)) ?? classes[0] ?? '',
     copies: (parts[0]?.copies ?? []).filter((holder) => parts.every(({ copies }) => copies.includes(holder))),
     call:
