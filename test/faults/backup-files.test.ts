@@ -145,20 +145,6 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
     await assertRejects(runPlan(backupCheckPlan(node), damaged), /the file is damaged/);
   });
 
-  it('backs up a store that a rolled-back release has migrated, and restores it without those tables', async (t) => {
-    await write(node, 'INSERT INTO schema_version VALUES (9999, 0)');
-    await write(node, 'CREATE TABLE later AS SELECT 1 AS id');
-    await write(node, 'ALTER TABLE drill_schedules ADD COLUMN later TEXT');
-    const before = (await node.folder.list()).map((one) => one.backupId);
-    await runPlan(backupPlan(node));
-    const [made] = (await node.folder.list()).filter((one) => !before.includes(one.backupId));
-    await write(node, 'DELETE FROM schema_version WHERE version = 9999');
-    await write(node, 'DROP TABLE later');
-    await write(node, 'ALTER TABLE drill_schedules DROP COLUMN later');
-    t.defer(() => node.folder.remove(made?.backupId ?? ''));
-    await runPlan(restorePlan(node), { backupId: made?.backupId ?? '' });
-  });
-
   it("refuses a newer release's backup, another site's backup or kit, a wrong passphrase and a full disk", async (t) => {
     const restore = (change: Partial<BackupServices>): Promise<unknown> =>
       runPlan(restorePlan({ ...node, ...change }), { backupId });
@@ -267,5 +253,19 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
       2,
       'a new kit opens the old backups too',
     );
+  });
+
+  it('backs up a store that a rolled-back release has migrated, and restores it without those tables', async () => {
+    await write(node, 'INSERT INTO schema_version VALUES (9999, 0)');
+    await write(node, 'CREATE TABLE later AS SELECT 1 AS id');
+    await write(node, 'ALTER TABLE drill_schedules ADD COLUMN later TEXT');
+    const before = (await node.folder.list()).map((one) => one.backupId);
+    await runPlan(backupPlan(node));
+    const [made] = (await node.folder.list()).filter((one) => !before.includes(one.backupId));
+    await write(node, 'DELETE FROM schema_version WHERE version = 9999');
+    await write(node, 'DROP TABLE later');
+    await write(node, 'ALTER TABLE drill_schedules DROP COLUMN later');
+    await runPlan(restorePlan(node), { backupId: made?.backupId ?? '' });
+    await assertRejects(write(node, 'DELETE FROM later'), /table/);
   });
 });

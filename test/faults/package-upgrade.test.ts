@@ -19,7 +19,7 @@ const RECORDING_LOSS_MS_MAX = 6000;
 const failuresOf = ({ steps }: Operation): string[] =>
   steps.flatMap(({ id, failure }) => (failure === undefined ? [] : `${id}: ${failure.message}`));
 
-spec('rolling upgrades', (it, before) => {
+spec('rolling upgrades', { deadlineMs: 60_000 }, (it, before) => {
   let site: ContainerSite;
   let good: BuiltPackage, broken: BuiltPackage;
   let a: Container, b: Container, d: Container;
@@ -149,7 +149,8 @@ spec('rolling upgrades', (it, before) => {
         const { startedWallMs, endedWallMs, durationMs, call } = recording;
         const seen = JSON.stringify(recording);
         assert.ok(call !== null && startedWallMs < dialledWallMs, seen);
-        assert.ok(endedWallMs - startedWallMs - durationMs <= RECORDING_LOSS_MS_MAX, seen);
+        const missingMs = endedWallMs - startedWallMs - durationMs;
+        assert.ok(missingMs >= 0 && missingMs <= RECORDING_LOSS_MS_MAX, seen);
       }
     },
   );
