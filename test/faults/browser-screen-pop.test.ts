@@ -2,6 +2,7 @@
 import type { Locator } from 'playwright-core';
 import { labSite } from '../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../firmware-config/load/parse-site.js';
+import { linkDemoAgent } from '../../ops/lab/demo-login.js';
 import { demoPatient } from '../../ops/lab/his/demo-patients.js';
 import { LabHis } from '../../ops/lab/his/lab-his.js';
 import { CallLab, rings, type Phone } from '../support/box/call-lab.js';
@@ -30,7 +31,7 @@ const nameOf = (index: number): string => demoPatient(index).family + demoPatien
 /** The demo hospital with no reserved seat, and the supervisor's account linked to agent 1005. */
 function makeCalls() {
   const { routing, telephony } = parseExampleCalls(parseSite(labSite()), true);
-  const agents = telephony.agents.map((one) =>
+  const agents = linkDemoAgent(telephony).agents.map((one) =>
     one.id === '1005' ? { ...one, account: 'demo.supervisor' } : one,
   );
   return { routing, telephony: { ...telephony, agents, dispatch: { ...telephony.dispatch, reserve: 0 } } };
@@ -65,7 +66,7 @@ spec('screen pop in a browser', { deadlineMs: 60_000 }, (it, before) => {
   const reset = async (): Promise<void> => {
     await site.lab.reset([phone]);
     await site.lab.dialCode(otherPhone, '*14');
-    await agent.page.locator('.screen-pop:empty').waitFor({ state: 'attached' });
+    await agent.page.locator('.screen-pop [role=region]').waitFor({ state: 'detached' });
   };
 
   before({ deadlineMs: 180_000 }, async (t) => {
@@ -81,7 +82,10 @@ spec('screen pop in a browser', { deadlineMs: 60_000 }, (it, before) => {
     t.defer(() => browser.close());
     agent = await logIn(browser, '坐席');
     colleague = await logIn(await browser.openOther(), '坐席主管');
-    await Promise.all([agent.goTo('seat'), colleague.goTo('seat')]);
+    for (const one of [agent, colleague]) {
+      await one.goTo('seat');
+      await one.page.locator('.my-seat').waitFor();
+    }
   });
 
   it('shows the right patient while the phone rings, and refuses another agent', async () => {
@@ -105,7 +109,10 @@ spec('screen pop in a browser', { deadlineMs: 60_000 }, (it, before) => {
     const call = await site.answer(phone, await site.dial(MAIN_NUMBER, OWN_NUMBER));
     await button(agent, '开始录音').click();
     await page.locator('.patient-card li button').first().click();
-    await page.getByRole('dialog').getByRole('button', { name: /提\s?交/ }).click();
+    await page
+      .getByRole('dialog')
+      .getByRole('button', { name: /提\s?交/ })
+      .click();
     const manager = await logIn(await agent.openOther(), '值班主任');
     await manager.goTo('approvals');
     await button(manager, '同意').click();
@@ -132,6 +139,26 @@ spec('screen pop in a browser', { deadlineMs: 60_000 }, (it, before) => {
     assert.equal(agent.errors, []);
   });
 
+  it('preselects the patient who was verified in the IVR', async () => {
+    await reset();
+    const { lab } = site;
+    const leg = await site.dial(IVR_NUMBER, SHARED_NUMBER);
+    await lab.until(lab.trunk, 'carrier', leg, ({ audio }) => audio.received > 0, 'the IVR speaks');
+    await lab.trunk.command({ do: 'press', call: leg, keys: `2#${demoPatient(7).birthDate}` });
+    await waitFor(
+      'the caller is verified',
+      async () => {
+        const [call] = await box.requestCallControl('a', 'calls');
+        return call?.applicationStep === 'services' || notYet(call);
+      },
+      { deadlineMs: 15_000 },
+    );
+    await lab.trunk.command({ do: 'press', call: leg, keys: '0' });
+    await card(agent, 7).getByText('已通过 IVR 身份验证').waitFor();
+    await button(agent, nameOf(6)).waitFor();
+    await agent.screenshot('screen-pop-verified');
+  });
+
   it('shows cached data and the earlier note while the HIS is down', async (t) => {
     await reset();
     t.defer(() => his.ask('setMode', { mode: 'up' }).then(() => undefined));
@@ -140,21 +167,6 @@ spec('screen pop in a browser', { deadlineMs: 60_000 }, (it, before) => {
     await card(agent, 0).waitFor();
     await agent.page.getByText('HIS 无响应').waitFor();
     await agent.page.getByText(NOTE).waitFor();
-  });
-
-  it('preselects the patient who was verified in the IVR', async () => {
-    await reset();
-    const { lab } = site;
-    const leg = await site.dial(IVR_NUMBER, SHARED_NUMBER);
-    await lab.until(lab.trunk, 'carrier', leg, ({ progress }) => progress === 'up', 'the IVR answers');
-    for (const keys of ['2', '#', demoPatient(7).birthDate, '0']) {
-      // Leaves time for the flow to enter its next step.
-      await clock.sleep(2000);
-      await lab.trunk.command({ do: 'press', call: leg, keys });
-    }
-    await card(agent, 7).getByText('已通过 IVR 身份验证').waitFor();
-    await button(agent, nameOf(6)).waitFor();
-    await agent.screenshot('screen-pop-verified');
   });
 
   it('keeps a patient found by identifier through a transfer and a takeover', async () => {
