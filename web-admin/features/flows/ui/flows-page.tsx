@@ -24,15 +24,12 @@ import { PublishDialog, VersionsDrawer, type ActiveFlows } from './publishing.ts
 import { loadDraft, useFlowsDraft, type DraftControl } from './use-flows-draft.ts';
 import './flows.css';
 
-const NO_PROMPTS: readonly PromptView[] = [];
-
-/** @param prompts Undefined until they are loaded; every prompt is then assumed to exist. */
-function useProblems(config: Flows, prompts: readonly PromptView[] | undefined): readonly Problem[] {
+function useProblems(config: Flows, prompts: readonly PromptView[]): readonly Problem[] {
   const i18n = useI18n();
   const { departments } = useSite().directory;
   return useMemo(() => {
     const references: FlowReferences = {
-      hasPrompt: (id) => prompts?.some(({ name }) => name === id) ?? true,
+      hasPrompt: (id) => prompts.some(({ name }) => name === id),
       hasDepartment: (id) => departments.some((one) => one.id === id),
     };
     return config.flows.flatMap((flow) => findProblems(flow, references, i18n));
@@ -119,10 +116,11 @@ function Workspace(props: {
   readonly active: ActiveFlows;
   readonly versions: readonly VersionView[];
   readonly stored: FlowsDraft | null;
+  readonly prompts: readonly PromptView[];
   readonly mayChange: boolean;
   readonly reload: () => Promise<unknown>;
 }): ReactNode {
-  const { active, versions, stored, mayChange, reload } = props;
+  const { active, versions, stored, prompts, mayChange, reload } = props;
   const { t, language } = useI18n();
   const control = useFlowsDraft(stored, active.version);
   const { draft, change } = control;
@@ -131,7 +129,6 @@ function Workspace(props: {
   const [dialog, setDialog] = useState<'publish' | 'versions'>();
   const [fileProblems, setFileProblems] = useState<readonly string[]>();
   const flow = config.flows.find(({ id }) => id === flowId) ?? config.flows[0];
-  const { data: prompts } = useQuery({ queryKey: ['prompts'], queryFn: () => callApi('GET /api/prompts') });
   const problems = useProblems(config, prompts);
   const ownProblems = useMemo(() => problems.filter((one) => one.flowId === flow?.id), [flow?.id, problems]);
   const numbers = useNumbers(flow?.id);
@@ -207,7 +204,7 @@ function Workspace(props: {
             undo={control.undo}
             redo={control.redo}
             problems={ownProblems}
-            prompts={prompts ?? NO_PROMPTS}
+            prompts={prompts}
             numbers={numbers ?? []}
           />
         </ReactFlowProvider>
@@ -242,6 +239,7 @@ export default function FlowsPage(): ReactNode {
   const t = useTexts();
   const mayChange = hasRole(useSite().account, ...OPERATOR_ROLES);
   const flows = useQuery({ queryKey: ['flows'], queryFn: () => callApi('GET /api/flows') });
+  const prompts = useQuery({ queryKey: ['prompts'], queryFn: () => callApi('GET /api/prompts') });
   const stored = useQuery({
     queryKey: ['flowsDraft'],
     queryFn: () => (mayChange ? loadDraft() : { draft: null }),
@@ -259,13 +257,18 @@ export default function FlowsPage(): ReactNode {
                   {status.refused === null ? null : (
                     <Alert showIcon type="error" title={t('flows.refused', status.refused)} />
                   )}
-                  <Workspace
-                    active={status}
-                    versions={versions}
-                    stored={draft}
-                    mayChange={mayChange}
-                    reload={flows.refetch}
-                  />
+                  <QueryResult query={prompts}>
+                    {(list) => (
+                      <Workspace
+                        active={status}
+                        versions={versions}
+                        stored={draft}
+                        prompts={list}
+                        mayChange={mayChange}
+                        reload={flows.refetch}
+                      />
+                    )}
+                  </QueryResult>
                 </>
               )}
             </QueryResult>

@@ -1,7 +1,7 @@
 /** A step on the canvas: what it does, its exits, its problems and its call counts. */
 import { EnterOutlined, ExclamationCircleFilled, LockOutlined, UserOutlined } from '@ant-design/icons';
 import { Handle, Position, useUpdateNodeInternals, type Node, type NodeProps } from '@xyflow/react';
-import { useEffect, type ReactNode } from 'react';
+import { useEffect, useRef, type ReactNode } from 'react';
 import { exitsOf } from '../../../../firmware-config/flows/model/flow-steps.ts';
 import type { FlowStep } from '../../../../firmware-config/flows/model/flow-types.ts';
 import { useI18n, useTexts } from '../../../ui/i18n.tsx';
@@ -72,8 +72,11 @@ export function StepNode({ id, data: { step, links }, selected }: NodeProps<Step
   const exits = exitsOf(step);
   const measureHandles = useUpdateNodeInternals();
   const exitList = exits.join();
+  const measuredExits = useRef(exitList);
   useEffect(() => {
-    measureHandles(id);
+    // The library measures a new node by itself. Measuring each again would slow the opening of a large flow.
+    if (measuredExits.current !== exitList) measureHandles(id);
+    measuredExits.current = exitList;
   }, [exitList, id, measureHandles]);
   const states = {
     'step-selected': selected,
