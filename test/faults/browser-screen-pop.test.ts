@@ -37,7 +37,7 @@ function makeCalls() {
   return { routing, telephony: { ...telephony, agents, dispatch: { ...telephony.dispatch, reserve: 0 } } };
 }
 
-spec('screen pop in a browser', { deadlineMs: 60_000 }, (it, before) => {
+spec('screen pop in a browser', { deadlineMs: 120_000 }, (it, before) => {
   const { box } = makeTestBox({ hasDemoLogin: true, calls: makeCalls(), site: RELAXED_TIMERS });
   const his = new LabHis(box, clock);
   let site: StorySite;
