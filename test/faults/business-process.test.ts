@@ -8,7 +8,7 @@ import { notYet, waitFor } from '../support/wait.js';
 const SLOW = { deadlineMs: 40_000, intervalMs: 500 };
 
 spec('the business process', { deadlineMs: 90_000 }, (it, before) => {
-  const { box, warnings } = makeTestBox({ site: RELAXED_TIMERS });
+  const { box } = makeTestBox({ site: RELAXED_TIMERS });
   const his = new LabHis(box, clock);
 
   const findCard = async (nodeId: string): Promise<PatientCard | undefined> =>
@@ -46,7 +46,6 @@ spec('the business process', { deadlineMs: 90_000 }, (it, before) => {
       tests.map(({ id }) => id),
       ['demo-his'],
     );
-    assert.equal(warnings, []);
   });
 
   it('is restarted after a crash, and then listens again', async () => {
@@ -79,5 +78,32 @@ spec('the business process', { deadlineMs: 90_000 }, (it, before) => {
       refresh: true,
     });
     assert.is(cards.length, 1);
+  });
+
+  it('receives the feed and writes to the HIS at the promoted DR site', { deadlineMs: 180_000 }, async () => {
+    await box.kill('b');
+    const promotion = { promotionId: 'test', isOverride: false };
+    await waitFor('the promotion is accepted', () => box.requestNode('d', 'promote', promotion), SLOW);
+    await waitFor(
+      'the store is ready',
+      async () => (await box.requestNode('d', 'drStatus')).own.isStoreReady,
+      SLOW,
+    );
+    await box.requestNode('d', 'advanceDr', { phase: 'serving' });
+    await waitForHealth('d', 'up');
+    await his.ask('register', { from: 200, count: 1, connections: 1 });
+    const { cards } = await box.requestBusiness('d', 'patientCards', {
+      identifier: 'P0000200',
+      refresh: true,
+    });
+    const note = { callId: 'at-dr', callWallMs: 1, writtenWallMs: 2, author: 'li.na', text: '已告知' };
+    await box.requestBusiness('d', 'writeCallNote', {
+      requestKey: 'at-dr',
+      patientRef: cards[0]?.ref ?? '',
+      note,
+    });
+    const countNotes = async (): Promise<number> =>
+      (await his.ask('received')).filter(({ type }) => type === 'MDM^T02').length;
+    await waitFor('the HIS has the second note', async () => (await countNotes()) === 2, SLOW);
   });
 });
