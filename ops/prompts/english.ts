@@ -17,7 +17,11 @@ const TAIL_SAMPLES = WAV_RATE * 0.2;
  * @returns Samples at 8 kHz with a peak of -6 dB.
  * @throws COMMAND_FAILED
  */
-export async function speakEnglish(text: string, clock: Clock, flags: readonly string[] = []): Promise<Int16Array> {
+export async function speakEnglish(
+  text: string,
+  clock: Clock,
+  flags: readonly string[] = [],
+): Promise<Int16Array> {
   const folder = await mkdtemp(`${tmpdir()}/wardline-prompt-`);
   try {
     const [spoken, resampled] = [`${folder}/spoken.wav`, `${folder}/resampled.s16`];
@@ -36,8 +40,13 @@ export async function speakEnglish(text: string, clock: Clock, flags: readonly s
  * @param texts Plain texts without SSML markup.
  * @returns The samples of each text, ending with 200 ms of silence.
  */
-export async function speakEachInEnglish(texts: readonly string[], clock: Clock): Promise<Map<string, Int16Array>> {
-  const samples = await speakEnglish(`<speak>${texts.map((text) => text + BREAK).join('')}</speak>`, clock, ['-m']);
+export async function speakEachInEnglish(
+  texts: readonly string[],
+  clock: Clock,
+): Promise<Map<string, Int16Array>> {
+  const samples = await speakEnglish(`<speak>${texts.map((text) => text + BREAK).join('')}</speak>`, clock, [
+    '-m',
+  ]);
   const clips: Int16Array[] = [];
   let [start, last] = [-1, -1];
   for (let at = 0; at < samples.length; at += 1) {
@@ -50,6 +59,8 @@ export async function speakEachInEnglish(texts: readonly string[], clock: Clock)
     }
   }
   if (clips.length !== texts.length)
-    throw new RangeError(`espeak-ng produced ${String(clips.length)} clips for ${String(texts.length)} texts`);
+    throw new RangeError(
+      `espeak-ng produced ${String(clips.length)} clips for ${String(texts.length)} texts`,
+    );
   return new Map(clips.map((clip, at) => [texts[at] ?? '', clip]));
 }

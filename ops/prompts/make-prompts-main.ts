@@ -18,7 +18,10 @@ async function main(folder: string): Promise<void> {
   const prompts = Object.entries(allPrompts());
   const [{ index, samples }, english] = await Promise.all([
     prepareVoice(clock),
-    speakEachInEnglish(prompts.map(([, { en }]) => en), clock),
+    speakEachInEnglish(
+      prompts.map(([, { en }]) => en),
+      clock,
+    ),
   ]);
   await writeFile(`${folder}/voice.json`, JSON.stringify(index));
   await writeFile(`${folder}/voice.alaw`, samples);

@@ -3,7 +3,10 @@
 const table = (symbols: string, spellings: string): ReadonlyMap<string, string> =>
   new Map(spellings.split(' ').map((spelling, at) => [symbols.charAt(at), spelling]));
 
-const INITIALS = table('ㄅㄆㄇㄈㄉㄊㄋㄌㄍㄎㄏㄐㄑㄒㄓㄔㄕㄖㄗㄘㄙ', 'b p m f d t n l g k h j q x zh ch sh r z c s');
+const INITIALS = table(
+  'ㄅㄆㄇㄈㄉㄊㄋㄌㄍㄎㄏㄐㄑㄒㄓㄔㄕㄖㄗㄘㄙ',
+  'b p m f d t n l g k h j q x zh ch sh r z c s',
+);
 const FINALS = table('ㄧㄨㄩㄚㄛㄜㄝㄞㄟㄠㄡㄢㄣㄤㄥㄦ', 'i u v a o e e ai ei ao ou an en ang eng er');
 
 /** Pinyin's spelling rules, in order. */

@@ -20,9 +20,9 @@ spec('IVR call counts', { deadlineMs: 60_000 }, (it) => {
     ] as const;
     for (const [at, [flow, openedWallMs, path, exit]] of calls.entries()) {
       const steps = path.split(' ');
-      records.open(call(`c${at}`, openedWallMs));
-      for (const step of steps) records.step(`c${at}`, { kind: 'ivrStep', detail: { flow, step } });
-      records.step(`c${at}`, { kind: 'ivrExit', detail: { flow, step: steps.at(-1)!, exit } });
+      records.open(call(`c${String(at)}`, openedWallMs));
+      for (const step of steps) records.step(`c${String(at)}`, { kind: 'ivrStep', detail: { flow, step } });
+      records.step(`c${String(at)}`, { kind: 'ivrExit', detail: { flow, step: steps.at(-1)!, exit } });
     }
     await whenWritten(parts);
     assert.equal(await countCalls(new Tables(client), 'hospital', 1000), {

@@ -86,7 +86,7 @@ spec('HIS interfaces in the panel', { deadlineMs: 90_000 }, (it, before) => {
 
   it('shows a received message without its patient', async () => {
     const { id } = (await get<LoggedMessage[]>('his/messages')).find(({ type }) => type.startsWith('ADT'))!;
-    const { request } = await get<{ request: string }>(`his/messages/${id}`);
+    const { request } = await get<{ request: string }>(`his/messages/${String(id)}`);
     assert.match(request, /^PID\|/m);
     assert.not.match(request, /王|13800138000|19800517/);
   });

@@ -30,7 +30,9 @@ async function callIn(lab: SipLab): Promise<ReadonlyMap<string, SipParty>> {
   const callers = new Map<string, SipParty>();
   for (const [name, options] of Object.entries(CALLERS))
     callers.set(name, lab.callIn(await lab.openRtp(options), IVR_NUMBER));
-  await forAll(callers, async (caller) => void (await caller.until(200)));
+  await forAll(callers, async (caller) => {
+    await caller.until(200);
+  });
   // The menu's prompt has ended by then.
   await sleep(2000);
   return callers;

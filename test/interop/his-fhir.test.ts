@@ -122,7 +122,7 @@ spec('FHIR adapter with Medplum', { deadlineMs: 110_000 }, (it) => {
     assert.is(await adapter.test(exchange), 'FHIR 4.0.1');
     const found = await adapter.findPatients(NUMBER, exchange);
     assert.equal(
-      found.map(({ id, name }) => `${id} ${name}`),
+      found.map(({ id, name }) => `${id} ${String(name)}`),
       ['MRN1 葉珅', 'MRN2 葉珅'],
     );
     assert.equal(await adapter.listSlots({ ...FORTNIGHT, departmentCode: 'A03.04' }, exchange), [SLOT]);
@@ -160,7 +160,7 @@ spec('FHIR adapter with Medplum', { deadlineMs: 110_000 }, (it) => {
   });
 
   for (const updatesSlots of [false, true])
-    it(`books once however often it is repeated, and cancels (updatesSlots: ${updatesSlots})`, async (t) => {
+    it(`books once however often it is repeated, and cancels (updatesSlots: ${String(updatesSlots)})`, async (t) => {
       const { adapter, received, stored } = await open(t, { updatesSlots });
       const booked = await adapter.book(PATIENT, SLOT, createExchange());
       assert.equal(booked, { ...SLOT, id: booked.id, doctor: '弢医生', status: 'confirmed' });
@@ -211,7 +211,7 @@ spec('FHIR adapter with Medplum', { deadlineMs: 110_000 }, (it) => {
     const server = createServer({ key: readFileSync(files.key), cert: caCertificate });
     await once(server.listen(0, '127.0.0.1'), 'listening');
     t.defer(() => void server.close());
-    const issuer = `https://127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const issuer = `https://127.0.0.1:${String((server.address() as AddressInfo).port)}`;
     const [scope, clientSecret] = ['system/Patient.read', 'a secret: with + & % signs'];
     const provider = new Provider(issuer, {
       clients: ['basic', 'post'].map((method) => ({

@@ -244,7 +244,9 @@ export class MediaRecovery {
     if (!isTakingMessage(call)) return;
     const { media, signalling } = this.#options;
     const { legId, sdp } = call.caller;
-    const answer = await this.#call.inOrder(() => media.renew(this.#call.mediaLeg(legId), this.#call.agreed(call.caller), undefined));
+    const answer = await this.#call.inOrder(() =>
+      media.renew(this.#call.mediaLeg(legId), this.#call.agreed(call.caller), undefined),
+    );
     const lastSdp = signalling.lastSentSdp(legId);
     if (lastSdp !== undefined && !isSameKey(sdp, lastSdp, answer)) this.#call.apply({ kind: 'mediaLost' });
   }

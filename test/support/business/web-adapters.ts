@@ -1,6 +1,6 @@
 /** Helpers for testing the FHIR, SOAP and JSON adapters against a server on the loopback interface. */
 import { once } from 'node:events';
-import { createServer, type IncomingHttpHeaders, type ServerResponse } from 'node:http';
+import { createServer, type IncomingHttpHeaders, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer, type ServerOptions } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { buffer } from 'node:stream/consumers';
@@ -46,9 +46,9 @@ export async function serveHttp(
     server.closeAllConnections();
     server.close();
   });
-  const url = `${tls ? 'https' : 'http'}://127.0.0.1:${(server.address() as AddressInfo).port}`;
+  const url = `${tls ? 'https' : 'http'}://127.0.0.1:${String((server.address() as AddressInfo).port)}`;
   const received: Received[] = [];
-  server.on('request', async (incoming, response: ServerResponse) => {
+  const handle = async (incoming: IncomingMessage, response: ServerResponse): Promise<void> => {
     const { method = '', url: path = '', headers } = incoming;
     const request = { method, url: new URL(path, url), headers, body: await buffer(incoming) };
     received.push(request);
@@ -57,7 +57,11 @@ export async function serveHttp(
     const { status = 200, body = '' } = reply;
     response.writeHead(status, reply.headers);
     response.end(typeof body === 'string' || Buffer.isBuffer(body) ? body : JSON.stringify(body));
-  });
+  };
+  server.on(
+    'request',
+    (incoming: IncomingMessage, response: ServerResponse) => void handle(incoming, response),
+  );
   return { url, received };
 }
 

@@ -133,7 +133,8 @@ export class FakeCallNode {
         '/prompts',
         () => ['zh'],
         undefined,
-        (values) => Buffer.from(values.flatMap((value) => Object.values(value).slice(1)).join(' ')),
+        (values) =>
+          Buffer.from(values.flatMap((value) => Object.values(value).slice(1).map(String)).join(' ')),
       ),
       recorder: { ...noopRecorder, client: (name, ...params) => this.recorderClient(name, ...params) },
       observer: {

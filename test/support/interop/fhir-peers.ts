@@ -40,8 +40,8 @@ export async function validateFhir(t: TestContext, resources: readonly string[])
   const cwd = makeFolder(t);
   writeFileSync(join(cwd, 'Validate.java'), VALIDATOR);
   const files = resources.map((resource, index) => {
-    writeFileSync(join(cwd, `${index}.json`), resource);
-    return `${index}.json`;
+    writeFileSync(join(cwd, `${String(index)}.json`), resource);
+    return `${String(index)}.json`;
   });
   const args = ['-XX:TieredStopAtLevel=1', '-cp', `${HAPI_FHIR}/*`, 'Validate.java', ...files];
   const { stdout } = await promisify(execFile)('java', args, { cwd });

@@ -95,7 +95,10 @@ class Machine {
     this.idle = new Promise((resolve) => (this.#onIdle = resolve));
     const wake = this.#wake;
     this.#wake = undefined;
-    if (wake !== undefined) return wake();
+    if (wake !== undefined) {
+      wake();
+      return;
+    }
     const { nodeId } = this.node;
     void new UpgradeJob({
       node: this.node,
@@ -132,8 +135,8 @@ class Machine {
   }
 }
 
-function clientOf<Client>(handlers: object): Client {
-  return createClient(async (method, params) => (handlers as RpcMethods)[method]?.(params)) as Client;
+function clientOf(handlers: object): never {
+  return createClient(async (method, params) => (handlers as RpcMethods)[method]?.(params)) as never;
 }
 
 export class SimulatedSite {

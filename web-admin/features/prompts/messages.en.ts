@@ -32,7 +32,8 @@ export const en: Record<keyof typeof zh, string> = {
   'prompt.nameRule': 'Use up to 57 letters, digits or hyphens.',
   'prompt.nameTaken': 'A prompt with this name already exists in this language.',
   'prompt.typed': 'Typed text',
-  'prompt.textHelp': 'Short clauses are easier to understand. To correct a reading, click a framed character in the preview, or write it as 重[chong2].',
+  'prompt.textHelp':
+    'Short clauses are easier to understand. To correct a reading, click a framed character in the preview, or write it as 重[chong2].',
   'prompt.preview': 'Preview',
   'prompt.noReading': 'no audio',
   'prompt.chooseFile': 'Choose audio file',
@@ -44,8 +45,10 @@ export const en: Record<keyof typeof zh, string> = {
   'prompt.beep': 'Voicemail tone',
   'audit.promptTyped': 'Prompt text saved',
   'audit.promptDeleted': 'Prompt deleted',
-  'error.PANEL_PROMPT_IN_USE': 'An active IVR flow uses this prompt. Remove it from the flow first ({message}).',
-  'error.PANEL_TOO_MANY_PROMPTS': 'The limit of custom prompts has been reached. Delete one that is no longer used.',
+  'error.PANEL_PROMPT_IN_USE':
+    'An active IVR flow uses this prompt. Remove it from the flow first ({message}).',
+  'error.PANEL_TOO_MANY_PROMPTS':
+    'The limit of custom prompts has been reached. Delete one that is no longer used.',
 
   'promptLanguage.zh-CN': 'Chinese',
   'promptLanguage.en': 'English',

@@ -13,7 +13,12 @@ import type { Flow } from '../../../firmware-config/flows/model/flow-types.js';
 import { readWav, wavLengthMs, writeWav } from '../../../ops/prompts/wav.js';
 import { panelErrors } from '../../errors.js';
 import type { PromptView } from './api.js';
-import { findSpokenLanguage, isCustomPrompt, SPOKEN_LANGUAGES, type SpokenLanguage } from './model/custom-prompt.js';
+import {
+  findSpokenLanguage,
+  isCustomPrompt,
+  SPOKEN_LANGUAGES,
+  type SpokenLanguage,
+} from './model/custom-prompt.js';
 import type { PromptFolder } from './prompt-folder.js';
 import type { PromptName, PromptsPort, SpokenText } from './prompt-port.js';
 import type { RecordingFolderPort } from './recording-folder.js';
@@ -87,15 +92,23 @@ export class PromptStore implements PromptsPort {
   }
 
   async list(): Promise<readonly PromptView[]> {
-    const custom = Object.keys(this.#recordings).toSorted().flatMap((key) => {
-      const [language = '', name = ''] = key.split('/');
-      return isCustomPrompt(name) ? { language, name, text: '', bytes: 0, ms: 0, recording: null } : [];
-    });
+    const custom = Object.keys(this.#recordings)
+      .toSorted()
+      .flatMap((key) => {
+        const [language = '', name = ''] = key.split('/');
+        return isCustomPrompt(name) ? { language, name, text: '', bytes: 0, ms: 0, recording: null } : [];
+      });
     return [...custom, ...(await this.#options.builtIn.list())].map((prompt) => {
       const recording = this.#recordings[keyOf(prompt)];
       if (recording === undefined) return prompt;
       const { bytes, by, wallMs, text } = recording;
-      return { ...prompt, text: text ?? prompt.text, bytes, ms: wavLengthMs(bytes), recording: { by, wallMs, isTyped: text !== undefined } };
+      return {
+        ...prompt,
+        text: text ?? prompt.text,
+        bytes,
+        ms: wavLengthMs(bytes),
+        recording: { by, wallMs, isTyped: text !== undefined },
+      };
     });
   }
 

@@ -7,7 +7,8 @@ function badText(problem: string, fix: string): Error {
   return panelErrors.PANEL_BAD_REQUEST({ problem, problems: [{ path: 'text', problem, fix }] });
 }
 
-const nothingToSay = (): Error => badText('the text has no words', 'Enter words in the language of the prompt.');
+const nothingToSay = (): Error =>
+  badText('the text has no words', 'Enter words in the language of the prompt.');
 
 export function addPromptRoutes(routes: RouteRegistry, { prompts, identity }: RouteParts): void {
   routes.add('GET /api/prompts', async () => [...(await prompts.list())]);
@@ -46,7 +47,13 @@ export function addPromptRoutes(routes: RouteRegistry, { prompts, identity }: Ro
   routes.add('DELETE /api/prompts/:language/:name', async ({ params, session }) => {
     const { accountId, name } = session.account;
     await prompts.reset(params, name);
-    identity.audit(accountId, isCustomPrompt(params.name) ? 'promptDeleted' : 'promptReset', `${params.language}/${params.name}`, 'done', {});
+    identity.audit(
+      accountId,
+      isCustomPrompt(params.name) ? 'promptDeleted' : 'promptReset',
+      `${params.language}/${params.name}`,
+      'done',
+      {},
+    );
     return { done: true };
   });
   routes.add('GET /api/peer/recordings/:sha256', async ({ params: { sha256 } }) => {

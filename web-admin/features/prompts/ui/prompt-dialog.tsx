@@ -6,7 +6,14 @@ import { callApi } from '../../../ui/api.ts';
 import { FormFrame, useSubmission } from '../../../ui/form-frame.tsx';
 import { useTexts } from '../../../ui/i18n.tsx';
 import type { PromptView, ReadingView } from '../api.ts';
-import { CUSTOM_NAME, CUSTOM_PREFIX, findSpokenLanguage, SPOKEN_LANGUAGES, TEXT_LENGTH_MAX, type SpokenLanguage } from '../model/custom-prompt.ts';
+import {
+  CUSTOM_NAME,
+  CUSTOM_PREFIX,
+  findSpokenLanguage,
+  SPOKEN_LANGUAGES,
+  TEXT_LENGTH_MAX,
+  type SpokenLanguage,
+} from '../model/custom-prompt.ts';
 import { SoundError, toTelephoneSound } from './telephone-sound.ts';
 import './prompts.css';
 
@@ -32,7 +39,11 @@ function Readings(props: {
   const { readings, onCorrect } = props;
   const t = useTexts();
   const correct = (index: number, reading: string): void => {
-    onCorrect(readings.map(({ source }, at) => (at === index ? `${withoutReading(source)}[${reading}]` : source)).join(''));
+    onCorrect(
+      readings
+        .map(({ source }, at) => (at === index ? `${withoutReading(source)}[${reading}]` : source))
+        .join(''),
+    );
   };
   return (
     <div className="prompt-readings">
@@ -52,7 +63,11 @@ function Readings(props: {
             }}
           >
             <span>
-              <Button type={hasChoice ? 'dashed' : 'text'} danger={isUnreadable} tabIndex={hasChoice ? 0 : -1}>
+              <Button
+                type={hasChoice ? 'dashed' : 'text'}
+                danger={isUnreadable}
+                tabIndex={hasChoice ? 0 : -1}
+              >
                 <small>{isUnreadable ? t('prompt.noReading') : reading}</small>
                 {withoutReading(source)}
               </Button>
@@ -117,7 +132,11 @@ export function PromptDialog({ prompt, onClose, onSaved }: PromptDialogProps): R
   const checkName = async (_rule: unknown, name = ''): Promise<void> => {
     if (!CUSTOM_NAME.test(name)) throw new Error(t('prompt.nameRule'));
     const values = form.getFieldsValue();
-    const prompts = await queryClient.ensureQueryData({ queryKey: ['prompts'], queryFn: () => callApi('GET /api/prompts') });
+    const prompts = await queryClient.query({
+      staleTime: 'static',
+      queryKey: ['prompts'],
+      queryFn: () => callApi('GET /api/prompts'),
+    });
     if (prompts.some((one) => one.name === nameOf(values) && one.language === values.language))
       throw new Error(t('prompt.nameTaken'));
   };
@@ -136,7 +155,11 @@ export function PromptDialog({ prompt, onClose, onSaved }: PromptDialogProps): R
     <FormFrame<Values>
       title={prompt === undefined ? t('prompt.add') : `${t('prompt.edit')} ${prompt.name}`}
       form={form}
-      initial={{ language: findSpokenLanguage(prompt?.language ?? '') ?? 'zh-CN', source: 'text', text: prompt?.text ?? '' }}
+      initial={{
+        language: findSpokenLanguage(prompt?.language ?? '') ?? 'zh-CN',
+        source: 'text',
+        text: prompt?.text ?? '',
+      }}
       send={save}
       close={onClose}
       onSaved={() => {
@@ -151,12 +174,20 @@ export function PromptDialog({ prompt, onClose, onSaved }: PromptDialogProps): R
       }
     >
       {prompt === undefined ? (
-        <Form.Item name="name" label={t('prompt.name')} extra={t('prompt.nameHelp')} rules={[{ validator: checkName }]}>
+        <Form.Item
+          name="name"
+          label={t('prompt.name')}
+          extra={t('prompt.nameHelp')}
+          rules={[{ validator: checkName }]}
+        >
           <Input prefix={CUSTOM_PREFIX} placeholder="visiting-hours" autoFocus />
         </Form.Item>
       ) : null}
       <Form.Item name="language" label={t('prompt.language')} hidden={prompt !== undefined}>
-        <Radio.Group onChange={forgetPreview} options={SPOKEN_LANGUAGES.map((value) => ({ value, label: t(`promptLanguage.${value}`) }))} />
+        <Radio.Group
+          onChange={forgetPreview}
+          options={SPOKEN_LANGUAGES.map((value) => ({ value, label: t(`promptLanguage.${value}`) }))}
+        />
       </Form.Item>
       <Form.Item name="source" label={t('prompt.heard')} hidden={prompt !== undefined}>
         <Radio.Group
@@ -174,7 +205,12 @@ export function PromptDialog({ prompt, onClose, onSaved }: PromptDialogProps): R
           </Upload>
         </Form.Item>
       ) : (
-        <Form.Item name="text" label={t('prompt.text')} extra={isChinese ? t('prompt.textHelp') : undefined} rules={[{ required: true, whitespace: true, message: t('login.needed') }]}>
+        <Form.Item
+          name="text"
+          label={t('prompt.text')}
+          extra={isChinese ? t('prompt.textHelp') : undefined}
+          rules={[{ required: true, whitespace: true, message: t('login.needed') }]}
+        >
           <Input.TextArea rows={3} maxLength={TEXT_LENGTH_MAX} onChange={forgetPreview} />
         </Form.Item>
       )}

@@ -97,7 +97,10 @@ function Change({ prompt, edit, again, fail }: ChangeProps): ReactNode {
         <Popconfirm
           title={t(isCustom ? 'prompt.deleteSure' : 'prompt.resetSure')}
           onConfirm={() => {
-            run(() => callApi('DELETE /api/prompts/:language/:name', { params }), t(isCustom ? 'prompt.deleted' : 'prompt.resetDone'));
+            run(
+              () => callApi('DELETE /api/prompts/:language/:name', { params }),
+              t(isCustom ? 'prompt.deleted' : 'prompt.resetDone'),
+            );
           }}
         >
           <Button size="small" disabled={isBusy}>
@@ -114,7 +117,9 @@ function PromptSource({ prompt }: { readonly prompt: PromptView }): ReactNode {
   const { settings } = useSite();
   const { recording } = prompt;
   const missing = useLivePart(({ snapshot }) =>
-    (snapshot?.nodes ?? []).flatMap(({ nodeId, promptsAwaited }) => (promptsAwaited.includes(keyOf(prompt)) ? nodeId : [])).join(' '),
+    (snapshot?.nodes ?? [])
+      .flatMap(({ nodeId, promptsAwaited }) => (promptsAwaited.includes(keyOf(prompt)) ? nodeId : []))
+      .join(' '),
   );
   if (recording === null) return <span className="hint">{t('prompt.builtIn')}</span>;
   return (
@@ -123,11 +128,14 @@ function PromptSource({ prompt }: { readonly prompt: PromptView }): ReactNode {
       <span className="hint">
         {recording.by} · {timeText(recording.wallMs, settings.zone, true)}
       </span>
-      {missing.split(' ').filter(Boolean).map((nodeId) => (
-        <Tag key={nodeId} color="gold">
-          {t('prompt.awaited', { node: nodeId.toUpperCase() })}
-        </Tag>
-      ))}
+      {missing
+        .split(' ')
+        .filter(Boolean)
+        .map((nodeId) => (
+          <Tag key={nodeId} color="gold">
+            {t('prompt.awaited', { node: nodeId.toUpperCase() })}
+          </Tag>
+        ))}
     </>
   );
 }
@@ -153,7 +161,12 @@ export default function PromptsPage(): ReactNode {
       <div className="page-head">
         <h1>{t('nav.prompts')}</h1>
         {mayChange ? (
-          <Button type="primary" onClick={() => { setDialog({}); }}>
+          <Button
+            type="primary"
+            onClick={() => {
+              setDialog({});
+            }}
+          >
             {t('prompt.add')}
           </Button>
         ) : null}
@@ -224,7 +237,14 @@ export default function PromptsPage(): ReactNode {
                         title: '',
                         key: 'change',
                         render: (_: unknown, prompt: PromptView) => (
-                          <Change prompt={prompt} edit={() => { setDialog({ prompt }); }} again={again} fail={setError} />
+                          <Change
+                            prompt={prompt}
+                            edit={() => {
+                              setDialog({ prompt });
+                            }}
+                            again={again}
+                            fail={setError}
+                          />
                         ),
                       },
                     ]

@@ -52,7 +52,7 @@ function Actions({
       {handled === null && hasRole(account, ...AGENT_ROLES) ? (
         <Popconfirm
           title={t(callback === 'waiting' ? 'voicemail.markAndCancel' : 'voicemail.markSure')}
-          onConfirm={markHandled}
+          onConfirm={() => void markHandled()}
         >
           <Button size="small">{t('voicemail.mark')}</Button>
         </Popconfirm>

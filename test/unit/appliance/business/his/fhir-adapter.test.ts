@@ -166,7 +166,7 @@ spec('FHIR adapter', (it) => {
     const { url } = await serveHttp(t, ({ url, headers }) => {
       if (url.pathname !== '/token')
         return headers.authorization === `Bearer ${valid}` ? bundle([]) : { status: 401 };
-      valid = `s3cret-${++issued}`;
+      valid = `s3cret-${String(++issued)}`;
       return { body: { access_token: valid, expires_in: 60 } };
     });
     const [context, exchange] = [createContext(), createExchange()];

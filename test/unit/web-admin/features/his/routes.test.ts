@@ -103,7 +103,7 @@ spec('the interface check of an upgrade', (it) => {
     assert.equal([before['interfacesWorking'], before['interfacesFailing']], ['his@a', 'lab@a']);
     const after = async (recovered: string[]): Promise<unknown> => {
       working = [];
-      const result = check.after(context, before).catch((error: Error) => error.message);
+      const result = check.after(context, before).catch((error: unknown) => (error as Error).message);
       await clock.advance(60_000);
       working = recovered;
       await clock.advance(90_000);
