@@ -32,9 +32,9 @@ const SEATS: Readonly<Record<string, readonly string[]>> = {
   '8005': ['reception', 'appointments'],
   '8006': ['reception', 'appointments'],
   '8007': ['appointments'],
-  '8008': ['appointments'],
+  '8008': ['appointments', 'pharmacy'],
   '8009': ['fever-clinic', 'appointments', 'pharmacy'],
-  '8010': ['fever-clinic', 'appointments', 'pharmacy'],
+  '8010': ['fever-clinic', 'appointments'],
   '8011': ['complaints', 'reception'],
   '8012': ['complaints', 'reception'],
 };
