@@ -22,7 +22,7 @@ const TOGETHER_TIMEOUT_MS = 120_000;
 const ALONE_TIMEOUT_MS = 300_000;
 /** These files install whole machines, and the first one may have to build their image. */
 const CONTAINER_TESTS = 'test/faults/package-';
-const CONTAINER_TIMEOUT_MS = 900_000;
+const CONTAINER_TIMEOUT_MS = 1_800_000;
 
 function suiteOf(source: string): RunOptions['suite'] {
   return (['faults', 'interop'] as const).find((suite) => source.startsWith(`test/${suite}/`)) ?? 'main';
