@@ -63,7 +63,7 @@ import { useLogOut } from '../features/login/ui/use-log-out.ts';
 import { OverviewPage } from '../features/overview/ui/overview-page.tsx';
 import { WallPage } from '../features/overview/ui/wall-page.tsx';
 
-const GROUPS = ['telephony', 'operations', 'compliance', 'system'] as const;
+const GROUPS = ['workspace', 'supervision', 'reports', 'configuration', 'system', 'compliance'] as const;
 
 interface Page {
   readonly route: string;
@@ -74,11 +74,15 @@ interface Page {
   readonly roles?: readonly string[];
   /** The page shows live site state. */
   readonly isLive?: true;
-  /** The menu group. Pages for daily work have none and come first. */
-  readonly group?: (typeof GROUPS)[number];
+  /** Roles whose menu lists the page. Other roles can still follow a link to it, for example from an alarm. */
+  readonly menuRoles?: readonly string[];
+  readonly group: (typeof GROUPS)[number];
 }
 
 const CALL_ROLES = ['operations', 'dutyManager', 'supervisor', 'complianceOfficer', 'agent'];
+const SITE_OPERATORS = [...OPERATOR_ROLES, 'auditor'];
+const CALL_MANAGERS = [...SITE_OPERATORS, 'supervisor'];
+const SITE_STAFF = [...CALL_MANAGERS, 'complianceOfficer', 'securityAdministrator', 'auditAdministrator'];
 
 /**
  * A wall board is unattended, so it reloads automatically after an error. The delay prevents flicker if the error
@@ -90,6 +94,8 @@ const WALL_RELOAD_MS = 30_000;
 const PAGES: readonly Page[] = [
   {
     route: 'overview',
+    group: 'supervision',
+    menuRoles: SITE_STAFF,
     title: 'nav.overview',
     icon: <DashboardOutlined />,
     component: OverviewPage,
@@ -97,6 +103,7 @@ const PAGES: readonly Page[] = [
   },
   {
     route: 'calls',
+    group: 'supervision',
     title: 'nav.calls',
     icon: <PhoneOutlined />,
     component: lazyPage(() => import('../features/calls/ui/calls-page.tsx')),
@@ -105,6 +112,7 @@ const PAGES: readonly Page[] = [
   },
   {
     route: 'seat',
+    group: 'workspace',
     title: 'nav.seat',
     icon: <AudioOutlined />,
     component: lazyPage(() => import('../features/agents/ui/seat-page.tsx')),
@@ -113,6 +121,7 @@ const PAGES: readonly Page[] = [
   },
   {
     route: 'voicemail',
+    group: 'workspace',
     title: 'nav.voicemail',
     icon: <InboxOutlined />,
     component: lazyPage(() => import('../features/voicemail/ui/voicemail-page.tsx')),
@@ -120,6 +129,8 @@ const PAGES: readonly Page[] = [
   },
   {
     route: 'agents',
+    group: 'supervision',
+    menuRoles: CALL_MANAGERS,
     title: 'nav.staff',
     icon: <CustomerServiceOutlined />,
     component: lazyPage(() => import('../features/agents/ui/agents-page.tsx')),
@@ -127,6 +138,7 @@ const PAGES: readonly Page[] = [
   },
   {
     route: 'approvals',
+    group: 'compliance',
     title: 'nav.approvals',
     icon: <AuditOutlined />,
     component: lazyPage(() => import('../features/accounts/ui/approvals-page.tsx')),
@@ -134,7 +146,7 @@ const PAGES: readonly Page[] = [
   },
   {
     route: 'routing',
-    group: 'telephony',
+    group: 'configuration',
     title: 'nav.routing',
     icon: <BranchesOutlined />,
     component: lazyPage(() => import('../features/routing/ui/routing-page.tsx')),
@@ -142,7 +154,7 @@ const PAGES: readonly Page[] = [
   },
   {
     route: 'flows',
-    group: 'telephony',
+    group: 'configuration',
     title: 'nav.flows',
     icon: <ApartmentOutlined />,
     component: lazyPage(() => import('../features/flows/ui/flows-page.tsx')),
@@ -150,14 +162,15 @@ const PAGES: readonly Page[] = [
   },
   {
     route: 'prompts',
-    group: 'telephony',
+    group: 'configuration',
+    menuRoles: CALL_MANAGERS,
     title: 'nav.prompts',
     icon: <SoundOutlined />,
     component: lazyPage(() => import('../features/prompts/ui/prompts-page.tsx')),
   },
   {
     route: 'phones',
-    group: 'telephony',
+    group: 'configuration',
     title: 'nav.phones',
     icon: <MobileOutlined />,
     component: lazyPage(() => import('../features/phones/ui/phones-page.tsx')),
@@ -165,7 +178,8 @@ const PAGES: readonly Page[] = [
   },
   {
     route: 'trunks',
-    group: 'telephony',
+    group: 'configuration',
+    menuRoles: CALL_MANAGERS,
     title: 'nav.trunks',
     icon: <ApiOutlined />,
     component: lazyPage(() => import('../features/trunks/ui/trunks-page.tsx')),
@@ -173,7 +187,7 @@ const PAGES: readonly Page[] = [
   },
   {
     route: 'interfaces',
-    group: 'telephony',
+    group: 'configuration',
     title: 'nav.interfaces',
     icon: <MedicineBoxOutlined />,
     component: lazyPage(() => import('../features/his/ui/interfaces-page.tsx')),
@@ -181,7 +195,8 @@ const PAGES: readonly Page[] = [
   },
   {
     route: 'nodes',
-    group: 'operations',
+    group: 'system',
+    menuRoles: SITE_OPERATORS,
     title: 'nav.nodes',
     icon: <ClusterOutlined />,
     component: lazyPage(() => import('../features/nodes/ui/nodes-page.tsx')),
@@ -189,14 +204,15 @@ const PAGES: readonly Page[] = [
   },
   {
     route: 'alerts',
-    group: 'operations',
+    group: 'system',
+    menuRoles: SITE_STAFF,
     title: 'nav.alerts',
     icon: <BellOutlined />,
     component: lazyPage(() => import('../features/alerts/ui/alerts-page.tsx')),
   },
   {
     route: 'drills',
-    group: 'operations',
+    group: 'system',
     title: 'nav.drills',
     icon: <ExperimentOutlined />,
     component: lazyPage(() => import('../features/drills/ui/drills-page.tsx')),
@@ -204,14 +220,15 @@ const PAGES: readonly Page[] = [
   },
   {
     route: 'dr-status',
-    group: 'operations',
+    group: 'system',
+    menuRoles: SITE_OPERATORS,
     title: 'nav.drStatus',
     icon: <CloudSyncOutlined />,
     component: lazyPage(() => import('../features/dr-status/ui/dr-status-page.tsx')),
   },
   {
     route: 'promotion',
-    group: 'operations',
+    group: 'system',
     title: 'nav.promotion',
     icon: <SwapOutlined />,
     component: lazyPage(() => import('../features/promotion/ui/promotion-page.tsx')),
@@ -219,7 +236,7 @@ const PAGES: readonly Page[] = [
   },
   {
     route: 'backups',
-    group: 'operations',
+    group: 'system',
     title: 'nav.backups',
     icon: <SaveOutlined />,
     component: lazyPage(() => import('../features/backups/ui/backups-page.tsx')),
@@ -227,7 +244,7 @@ const PAGES: readonly Page[] = [
   },
   {
     route: 'upgrade',
-    group: 'operations',
+    group: 'system',
     title: 'nav.upgrade',
     icon: <CloudUploadOutlined />,
     component: lazyPage(() => import('../features/upgrade/ui/upgrade-page.tsx')),
@@ -420,14 +437,14 @@ function Navigation({ pages, route, isDark }: NavigationProps): ReactNode {
       </a>
     ),
   });
-  const itemsOf = (wanted: Page['group']) => pages.filter(({ group }) => group === wanted).map(itemOf);
+  const listed = pages.filter(({ menuRoles }) => menuRoles === undefined || hasRole(account, ...menuRoles));
   const groups = GROUPS.map((group) => ({
     type: 'group' as const,
     key: group,
     label: t(`nav.${group}`),
-    children: itemsOf(group),
+    children: listed.filter((page) => page.group === group).map(itemOf),
   }));
-  const items = [...itemsOf(undefined), ...groups.filter(({ children }) => children.length > 0)];
+  const items = groups.filter(({ children }) => children.length > 0);
   return (
     <nav aria-label={t('nav.label')}>
       <Menu mode="inline" theme={isDark ? 'dark' : 'light'} selectedKeys={[route]} items={items} />

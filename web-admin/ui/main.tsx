@@ -80,6 +80,7 @@ function Root(): ReactNode {
       token: { ...(isDark ? DARK : LIGHT), fontFamily: FONT, motion: !prefersReducedMotion },
       components: {
         Layout: { siderBg: sideColour, headerBg: sideColour },
+        Button: isDark ? { defaultHoverColor: '#5fd0c3', defaultActiveColor: '#5fd0c3' } : {},
         Tabs: isDark ? { itemSelectedColor: '#5fd0c3', itemHoverColor: '#5fd0c3' } : {},
         Menu: {
           itemHeight: 32,
