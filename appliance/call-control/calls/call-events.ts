@@ -4,6 +4,7 @@
  * listeners are not affected.
  */
 import type { Log } from '../../../cluster/base/log.js';
+import type { SpeechStart, Utterance } from '../../../cluster/contracts/speech.js';
 import type { MediaStatistics } from '../ports/media-port.js';
 import type { CallState, CallStep, EndReason } from './model/call-types.js';
 
@@ -33,6 +34,10 @@ export interface CallEventMap {
   readonly transferred: CallChange;
   /** A party sent a DTMF digit, by SIP INFO or in RTP. */
   readonly dtmf: CallChange & { readonly legId: string; readonly digit: string };
+  /** A party has begun to speak. Emitted only where speech recognition is enabled. */
+  readonly speechStarted: CallChange & { readonly start: SpeechStart };
+  /** A party has finished an utterance. Its text is patient data and must not be logged or replicated. */
+  readonly utterance: CallChange & { readonly utterance: Utterance };
   /** The call moved to another rtpengine session, `call.mediaCallId`, after an SRTP rekey or a media rebuild. */
   readonly mediaChanged: CallChange & { readonly previousMediaCallId: string };
   /** A call of the partner or of the previous process has resumed here. */

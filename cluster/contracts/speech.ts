@@ -1,0 +1,122 @@
+/**
+ * The contracts of the speech process (docs/developer/speech.md). Call control says which RTP streams to recognise, and
+ * both call control and the panel subscribe to the results. The process runs only where speech is enabled, so
+ * RPC_UNREACHABLE is a normal answer.
+ *
+ * Spoken text is patient data. It must not reach a log, a CDR, the audit log, a metric or Redis.
+ */
+import { method } from './contract.js';
+import { array, integer, object, oneOf, optional, text, type Schema } from './params.js';
+
+/**
+ * In the order in which they are served under overload.
+ * - `waiting`: a caller in the IVR or in a queue, to whom no person is listening.
+ * - `caller`: the patient's side of a conversation.
+ * - `agent`: the agent's side of a conversation, which only the transcript needs.
+ */
+export const SPEECH_PRIORITIES = ['waiting', 'caller', 'agent'] as const;
+export type SpeechPriority = (typeof SPEECH_PRIORITIES)[number];
+
+/** `agent` is a party on a seat. `caller` is any other party, whoever placed the call. */
+export type Speaker = 'caller' | 'agent';
+
+/** A party has begun to speak. An utterance with the same ID follows, unless the speech process fails. */
+export interface SpeechStart {
+  /** Unique across nodes and restarts. */
+  readonly id: string;
+  readonly callId: string;
+  readonly legId: string;
+  readonly speaker: Speaker;
+  /** The priority of the stream when the speech began. */
+  readonly priority: SpeechPriority;
+  readonly startWallMs: number;
+}
+
+/** What one party said between two pauses. Longer speech is cut into utterances of a few seconds. */
+export interface Utterance extends SpeechStart {
+  readonly endWallMs: number;
+  /** Simplified Chinese, with or without punctuation. Empty if the sound was not speech or was skipped. */
+  readonly text: string;
+  /** Why the audio was not recognised. */
+  readonly skipped?: 'overload' | 'failed';
+}
+
+export type SpeechEvent =
+  ({ readonly kind: 'started' } & SpeechStart) | ({ readonly kind: 'utterance' } & Utterance);
+
+export interface SpeechEvents {
+  /** The value of `after` for the next request. */
+  readonly cursor: string;
+  /** Whether the recogniser works. A change ends the wait. */
+  readonly isAvailable: boolean;
+  readonly events: readonly SpeechEvent[];
+}
+
+/** Counts since the process started. */
+export interface SpeechCounts {
+  readonly recognised: number;
+  /** Utterances that were dropped because the recogniser was overloaded. */
+  readonly skipped: number;
+  readonly skippedAudioMs: number;
+  /** Utterances for which the recogniser returned an error. */
+  readonly failed: number;
+}
+
+export interface SpeechStatus {
+  /** `failed`: the model cannot be loaded or the FunASR server does not answer; `problem` has the reason. */
+  readonly state: 'loading' | 'ready' | 'failed';
+  readonly problem?: string;
+  readonly engine: 'local' | 'funasr';
+  /** The name of the model, or the URL of the FunASR server. */
+  readonly model: string;
+  readonly startedWallMs: number;
+  readonly streams: Readonly<Record<SpeechPriority, number>>;
+  /** The share of the last minute, from 0 to 1, during which the recogniser was busy. */
+  readonly load: number;
+  /** Utterances that are waiting for the recogniser. */
+  readonly backlog: number;
+  readonly counts: Readonly<Record<SpeechPriority, SpeechCounts>>;
+  readonly lastSkippedWallMs?: number;
+  readonly rssBytes: number;
+}
+
+/** How long `listen` waits for an event. The client's deadline must be longer. */
+export const SPEECH_LISTEN_MS = 10_000;
+
+/**
+ * Returns the events after a cursor, waiting for one if there is none. Without `after`, it returns the current cursor
+ * at once. Events are kept for 30 s. A cursor of a previous process returns all that are kept.
+ */
+const listen = method({ after: optional(text(64)) }).returns<SpeechEvents>();
+
+const speechStream = object({
+  callId: text(64),
+  legId: text(80),
+  speaker: oneOf<Speaker>('caller', 'agent'),
+  priority: oneOf(...SPEECH_PRIORITIES),
+  /** The source of the RTP copy, which carries PCMA or PCMU. */
+  address: text(15),
+  port: integer(1),
+});
+
+export type SpeechStream = typeof speechStream extends Schema<infer Stream> ? Stream : never;
+
+/** Served to call control. */
+export const SPEECH_CALLS_CONTRACT = {
+  /**
+   * Replaces the set of streams. Idempotent.
+   * @param hotwords Phrases that the recogniser should favour, if it can.
+   */
+  sync: method({ streams: array(speechStream), hotwords: array(text(64)) }).returns<null>(),
+  listen,
+};
+
+export type SpeechCallsContract = typeof SPEECH_CALLS_CONTRACT;
+
+/** Served to the panel and the `wardline` command. */
+export const SPEECH_CONTRACT = {
+  status: method({}).returns<SpeechStatus>(),
+  listen,
+};
+
+export type SpeechContract = typeof SPEECH_CONTRACT;
