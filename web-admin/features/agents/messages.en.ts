@@ -40,6 +40,8 @@ export const en: Record<keyof typeof zh, string> = {
   'staff.oneSidedEmergencies':
     'All emergency extensions of {department} are on node {node}. If the nodes lose contact, the other node has only regular extensions. Enable emergency calls for an extension on the other node.',
 
+  'shortcuts.title': 'Shortcuts',
+
   'seatPage.noAgent':
     'Your account is not linked to an agent. Ask operations or the duty manager to link it under Agents.',
   'seatPage.where': 'Log in to an extension',

@@ -38,6 +38,8 @@ export const zh = {
   'staff.oneSidedEmergencies':
     '{department}的急救分机全部位于节点 {node}。节点间网络中断时，另一节点将只有普通分机。请为另一节点的分机开启“接听急救来电”。',
 
+  'shortcuts.title': '快捷键',
+
   'seatPage.noAgent': '此账号未关联坐席工号。请联系运维或值班主任在“分机与坐席”页关联。',
   'seatPage.where': '选择分机并签入',
   'seatPage.stillIn': '{name} 未签出，签入后将替换该坐席',

@@ -1,0 +1,55 @@
+/** What the workspace's panels know about the agent's seat and current contact. */
+import { notifyManager, useQueryClient } from '@tanstack/react-query';
+import { useCallback, useMemo, useSyncExternalStore } from 'react';
+import { findOwnSeat } from '../../../site-state/model/own-seat.ts';
+import type { SiteSnapshot, SnapshotSeat } from '../../../site-state/site-snapshot.ts';
+import { useLivePart } from '../../../ui/live.ts';
+import { useSite } from '../../../ui/site-context.ts';
+import type { PopView } from '../../screen-pop/api.ts';
+import { findServedCall } from '../../screen-pop/model/served-call.ts';
+
+export interface Contact {
+  readonly callId: string;
+  /** `talking` includes hold and consultation. `wrapUp` begins when the call ends or is transferred. */
+  readonly phase: 'ringing' | 'talking' | 'wrapUp';
+  /** The patient whose card is shown. */
+  readonly patientRef: string | undefined;
+}
+
+/**
+ * Selects plain data from the snapshot for the user's seat, and re-renders only when the data's content changes.
+ * @returns Undefined if the user is not logged in at a seat.
+ */
+export function useSeatPart<T>(select: (seat: SnapshotSeat, snapshot: SiteSnapshot) => T): T | undefined {
+  const { account, directory } = useSite();
+  const json = useLivePart(({ snapshot }) => {
+    const seat = snapshot && findOwnSeat(directory, snapshot, account.name);
+    return JSON.stringify({ part: seat && select(seat, snapshot) });
+  });
+  return useMemo(() => (JSON.parse(json) as { part?: T }).part, [json]);
+}
+
+export function useOwnSeat(): SnapshotSeat | undefined {
+  return useSeatPart((seat) => seat);
+}
+
+/** Returns the call with an external party that the seat is serving (`findServedCall`), or undefined if there is none. */
+export function useContact(): Contact | undefined {
+  const served = useSeatPart((seat, { calls }): Omit<Contact, 'patientRef'> | undefined => {
+    const call = findServedCall(calls, seat);
+    if (call === undefined) return undefined;
+    if (!call.isAnswered) return { callId: call.callId, phase: 'ringing' };
+    return { callId: call.callId, phase: seat.state === 'wrapUp' ? 'wrapUp' : 'talking' };
+  });
+  const client = useQueryClient();
+  const subscribe = useCallback(
+    (onChange: () => void) => client.getQueryCache().subscribe(notifyManager.batchCalls(onChange)),
+    [client],
+  );
+  // The screen pop loads this query (use-pop.ts).
+  const patientRef = useSyncExternalStore(
+    subscribe,
+    () => client.getQueryData<PopView>(['pop', served?.callId])?.card?.patient.ref,
+  );
+  return useMemo(() => served && { ...served, patientRef }, [served, patientRef]);
+}

@@ -1,0 +1,96 @@
+/** Keyboard shortcuts, and the list of them that `?` opens. */
+import { Button, Modal } from 'antd';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useTexts } from './i18n.tsx';
+
+/** Labels of the mounted shortcuts, by their keys. */
+const labels = new Map<string, string>();
+
+/** Names a key press as `Alt+K` or `F2`. It uses the physical key, because Chinese input methods hide `key`. */
+function keysOf({ altKey, ctrlKey, metaKey, shiftKey, code }: KeyboardEvent): string {
+  const modifiers = [ctrlKey && 'Ctrl', metaKey && 'Meta', altKey && 'Alt', shiftKey && 'Shift'];
+  return [...modifiers.filter(Boolean), code.replace(/^(Key|Digit)/, '')].join('+');
+}
+
+function isTyping({ target }: KeyboardEvent): boolean {
+  return target instanceof HTMLElement && (target.isContentEditable || target.matches('input, textarea'));
+}
+
+/**
+ * Runs an action on a key press while the component is mounted, even if the user is typing.
+ * @param keys Such as `Alt+K` or `F2`; undefined for no shortcut.
+ * @param label Shown in the list of shortcuts; an empty label is not listed.
+ * @param isEnabled If false, the keys do nothing, but are still listed and kept from the browser.
+ */
+export function useShortcut(
+  keys: string | undefined,
+  label: string,
+  action: () => void,
+  isEnabled = true,
+): void {
+  const latest = useRef<() => void>(undefined);
+  useEffect(() => {
+    latest.current = isEnabled ? action : undefined;
+  });
+  useEffect(() => {
+    if (keys === undefined) return undefined;
+    const press = (event: KeyboardEvent): void => {
+      if (keysOf(event) !== keys) return;
+      event.preventDefault();
+      event.stopPropagation();
+      if (!event.repeat) latest.current?.();
+    };
+    if (label !== '') labels.set(keys, label);
+    window.addEventListener('keydown', press, { capture: true });
+    return () => {
+      labels.delete(keys);
+      window.removeEventListener('keydown', press, { capture: true });
+    };
+  }, [keys, label]);
+}
+
+/** A button that lists the shortcuts. `?` opens the list too, and F1 does so while the user is typing. */
+export function ShortcutHelp(): ReactNode {
+  const t = useTexts();
+  const [listed, setListed] = useState<readonly (readonly [string, string])[]>();
+  const open = (): void => {
+    setListed([...labels].sort(([one], [other]) => one.localeCompare(other)));
+  };
+  useShortcut('F1', t('shortcuts.title'), open);
+  useEffect(() => {
+    const press = (event: KeyboardEvent): void => {
+      if (keysOf(event) === 'Shift+Slash' && !isTyping(event)) open();
+    };
+    window.addEventListener('keydown', press);
+    return () => {
+      window.removeEventListener('keydown', press);
+    };
+  }, []);
+  return (
+    <>
+      <Button type="text" className="shortcut-help" onClick={open}>
+        {t('shortcuts.title')} <kbd>?</kbd>
+      </Button>
+      <Modal
+        title={t('shortcuts.title')}
+        open={listed !== undefined}
+        width={720}
+        footer={null}
+        onCancel={() => {
+          setListed(undefined);
+        }}
+      >
+        <dl className="shortcut-list">
+          {listed?.map(([keys, label]) => (
+            <div key={keys}>
+              <dt>{label}</dt>
+              <dd>
+                <kbd>{keys}</kbd>
+              </dd>
+            </div>
+          ))}
+        </dl>
+      </Modal>
+    </>
+  );
+}
