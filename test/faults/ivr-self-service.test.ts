@@ -33,10 +33,11 @@ import { notYet, waitFor } from '../support/wait.js';
 const IVR_NUMBER = '01065129500';
 const MAIN_NUMBER = '01065129000';
 const CARRIER = '10.77.0.20';
+const DR_ADDRESS = '10.78.0.11';
 const CAPTURE_PORT = 40_000;
 const FRAME_BYTES = 160;
 const DAY_MS = 86_400_000;
-const PATIENTS = 12;
+const PATIENTS = 14;
 /** Longer than entering the identity, plus the deadline of the request. */
 const FREEZE_MS = 13_000;
 const STEP_TIMEOUT = { deadlineMs: 15_000 };
@@ -69,6 +70,7 @@ spec('IVR self-service', { deadlineMs: 90_000 }, (it, before) => {
   let agent: Phone;
   /** The node that has the calls. */
   let node: SiteNodeId = 'a';
+  let carrier = 'carrier';
 
   before({ deadlineMs: 90_000 }, async (t) => {
     lab = await CallLab.start(t, box);
@@ -114,8 +116,8 @@ spec('IVR self-service', { deadlineMs: 90_000 }, (it, before) => {
 
   async function callIvr(index: number): Promise<Caller> {
     const patient = demoPatient(index);
-    const caller = { patient, leg: await lab.trunk.call('carrier', IVR_NUMBER, numberOf(patient)) };
-    await lab.until(lab.trunk, 'carrier', caller.leg, ({ audio }) => audio.received > 0, 'the IVR speaks');
+    const caller = { patient, leg: await lab.trunk.call(carrier, IVR_NUMBER, numberOf(patient)) };
+    await lab.until(lab.trunk, carrier, caller.leg, ({ audio }) => audio.received > 0, 'the IVR speaks');
     return caller;
   }
 
@@ -136,10 +138,12 @@ spec('IVR self-service', { deadlineMs: 90_000 }, (it, before) => {
     return caller;
   }
 
-  async function countCancellations({ id }: DemoPatient): Promise<number> {
+  async function countMessages({ id }: DemoPatient, wanted: string): Promise<number> {
     const received = await his.ask('received');
-    return received.filter(({ type, patientId }) => type === 'SRM^S04' && patientId === id).length;
+    return received.filter(({ type, patientId }) => type === wanted && patientId === id).length;
   }
+
+  const countCancellations = (patient: DemoPatient): Promise<number> => countMessages(patient, 'SRM^S04');
 
   /** Discards the circuit breaker's count of failures, and any request that is still waiting for the HIS. */
   async function restartBusiness(): Promise<void> {
@@ -226,6 +230,27 @@ spec('IVR self-service', { deadlineMs: 90_000 }, (it, before) => {
       heard(2) > 0.97 && heard(3) < 0.97,
       `heard ${String(heard(2))} of the right day, ${String(heard(3))} of the next`,
     );
+  });
+
+  it('lets a caller confirm an appointment, book a slot and hear the status of a report', async () => {
+    const caller = await identify(12);
+    for (const [key, ...steps] of [
+      ['2', 'appointment'],
+      ['2', 'services'],
+      ['3', 'slot'],
+      ['2', 'services'],
+      ['4', 'reportReady', 'reportPending'],
+    ] as const) {
+      await press(caller, key);
+      await untilStep(caller, ...steps);
+    }
+    await lab.trunk.command({ do: 'hangUp', call: caller.leg });
+    assert.match(
+      await readPath(caller.patient),
+      /confirm confirmed services findSlot slot book booked services findReport isReportReady report/,
+    );
+    assert.is(await countMessages(caller.patient, 'SRM^S03'), 1);
+    assert.is(await countMessages(caller.patient, 'SRM^S01'), 1);
   });
 
   it('keeps each position and cancels exactly once when the node is killed', async () => {
@@ -323,5 +348,27 @@ spec('IVR self-service', { deadlineMs: 90_000 }, (it, before) => {
         assert.not.match(text, new RegExp(`\\b${demoPatient(index).birthDate}\\b`));
     }
     assert.equal(logs.flatMap(findLogErrors), []);
+  });
+
+  it('cancels an appointment at the promoted DR site', { deadlineMs: 180_000 }, async () => {
+    const slow = { deadlineMs: 40_000, intervalMs: 500 };
+    await lab.reset([agent], node);
+    await his.ask('setMode', { mode: 'up' });
+    await box.kill('b');
+    node = 'd' as SiteNodeId;
+    const promotion = { promotionId: 'test', isOverride: false };
+    await waitFor('the promotion is accepted', () => box.requestNode('d', 'promote', promotion), slow);
+    const isReady = async (): Promise<boolean> => (await box.requestNode('d', 'drStatus')).own.isStoreReady;
+    await waitFor('the store is ready', isReady, slow);
+    await box.requestNode('d', 'advanceDr', { phase: 'serving' });
+    const reachesHis = async (): Promise<boolean> =>
+      (await box.requestBusiness('d', 'status')).interfaces[0]?.health === 'up';
+    await waitFor('the DR node reaches the HIS', reachesHis, slow);
+    carrier = 'carrier-dr';
+    await lab.openCarrier({ agent: carrier, port: 5062, server: { address: DR_ADDRESS, port: 5060 } });
+    const caller = await askToCancel(13);
+    await press(caller, '2');
+    await untilStep(caller, 'cancelled', 'services');
+    assert.is(await countCancellations(caller.patient), 1);
   });
 });

@@ -230,6 +230,33 @@ spec('the IVR', (it) => {
     }
   });
 
+  it('branches on the result of an HTTP request, and offers an agent if it fails', async () => {
+    const request = { interfaceId: 'billing', requestId: 'balance', send: [], receive: ['owes'] };
+    const condition = { variable: 'owes', operator: 'equals', value: 'no' } as const;
+    const flow = flowOf(
+      {
+        id: 'ask',
+        kind: 'http',
+        ...request,
+        needsIdentity: false,
+        exits: { done: 'isPaid', refused: 'agent', unavailable: 'agent' },
+      },
+      { id: 'isPaid', kind: 'condition', ...condition, exits: { yes: 'bye', no: 'agent' } },
+      HANG_UP,
+      AGENT,
+    );
+    for (const [answer, path] of [
+      [{ outcome: 'ok', values: { owes: 'no' } }, /ask.*isPaid.*bye/],
+      [{ outcome: 'ok', values: { owes: 'yes' } }, /ask.*isPaid.*agent/],
+      [{ outcome: 'unknown' }, /ask(?!.*isPaid).*agent/],
+    ] as const) {
+      const { answers, dial, steps } = openNode(flow);
+      answers['httpRequest'] = () => Promise.resolve(answer);
+      await dial();
+      assert.match(steps('ivrStep').join(), path);
+    }
+  });
+
   it('queues the caller if the flow, a prompt, a department or a transfer target is missing', async () => {
     const flows = {
       '': { ...CANCELLATION_FLOW, id: 'other' },
