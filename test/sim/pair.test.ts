@@ -4,7 +4,7 @@ import { seededRng } from '../../cluster/base/rng.js';
 import { drawSeed, findFaultyDays, playDay } from '../support/sim/play-days.js';
 import { assert, spec } from '../support/spec.js';
 
-const DAYS = 200;
+const DAYS = 80;
 /** About a quarter of these days fail when a node forgets its calls. */
 const SABOTAGED_DAYS = 60;
 

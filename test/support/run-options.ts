@@ -32,7 +32,7 @@ export const RUN_USAGE = `Usage: npm test -- [WORD...] [options]
        npm run test:interop -- [WORD...] [options]
   WORD             run only the files whose path contains WORD; default: all
   --junit FILE     also write the result as JUnit XML
-  --timeout S      seconds per file; default: 120, or 300 for files that run alone
+  --timeout S      seconds per file; default: 180, or 300 for files that run alone
   --jobs N         files to run in parallel; default: the number of cores plus one
   --seed TEXT      seed of all random numbers; default: fixed in npm test, random in test:faults
   --root FOLDER    project folder; default: the one that contains this runner`;

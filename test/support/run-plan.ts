@@ -18,7 +18,11 @@ export interface RunPlan {
 
 const STORIES = 'test/stories/';
 const STORIES_MAIN = 'dist/test/support/site/stories-main.js';
-const TOGETHER_TIMEOUT_MS = 120_000;
+const BATCH_MAIN = 'dist/test/support/batch-main.js';
+/** The unit tests of the product, by the folder that they share a process with. */
+const BATCH_FOLDER = /^test\/unit\/(?:appliance\/[^/]+|cluster|firmware-config|ops|web-admin)\//;
+const BATCH_FILES_MAX = 20;
+const TOGETHER_TIMEOUT_MS = 180_000;
 const ALONE_TIMEOUT_MS = 300_000;
 /** These files install whole machines, and the first one may have to build their image. */
 const CONTAINER_TESTS = 'test/faults/package-';
@@ -30,6 +34,26 @@ function suiteOf(source: string): RunOptions['suite'] {
 
 function compiledPath(source: string): string {
   return `dist/${source.replace(/\.ts$/, '.js')}`;
+}
+
+/** Combines the unit tests of each folder, because loading their libraries takes longer than running them. */
+function batchUnitTests(files: readonly PlannedFile[]): readonly PlannedFile[] {
+  const folderOf = ({ name }: PlannedFile): string | undefined => BATCH_FOLDER.exec(name)?.[0];
+  const batches = [...new Set(files.flatMap((file) => folderOf(file) ?? []))].flatMap((folder) => {
+    const members = files.filter((file) => folderOf(file) === folder);
+    const count = Math.ceil(members.length / BATCH_FILES_MAX);
+    return Array.from({ length: count }, (_, index): PlannedFile => {
+      const batch = members.filter((_file, position) => position % count === index);
+      return {
+        name: `${folder}batch-${String(index + 1)}`,
+        compiled: BATCH_MAIN,
+        args: batch.map(({ compiled }) => compiled),
+        timeoutMs: Math.max(...batch.map(({ timeoutMs }) => timeoutMs)),
+      };
+    });
+  });
+  // The slowest batches, those of the panel, are last in the alphabet and must not start last.
+  return [...batches.toReversed(), ...files.filter((file) => folderOf(file) === undefined)];
 }
 
 /** @param sources Paths of all `*.test.ts` and `*.story.ts` files, relative to the project. */
@@ -62,10 +86,11 @@ export function planRun(sources: readonly string[], options: RunOptions): RunPla
     args: stories.map(compiledPath),
     timeoutMs: timeoutMs(ALONE_TIMEOUT_MS),
   };
+  const files = selected
+    .filter((source) => !stories.includes(source))
+    .map((source) => plan(source, TOGETHER_TIMEOUT_MS));
   return {
-    together: selected
-      .filter((source) => !stories.includes(source))
-      .map((source) => plan(source, TOGETHER_TIMEOUT_MS)),
+    together: words.length === 0 ? batchUnitTests(files) : files,
     alone: stories.length === 0 ? [] : [site],
   };
 }

@@ -1,7 +1,7 @@
 /**
  * The test runner behind `npm test`, `npm run test:faults` and `npm run test:interop`.
  *
- * Each file runs in its own process, so module state, open handles and crashes do not reach other files. The last line of
+ * Each file runs in its own process, except that a full run combines the unit tests of a folder. The last line of
  * output is `N passed, N failed, N skipped`. Exit codes: 0 when nothing failed and something passed, 1 otherwise, 2 for
  * invalid arguments or a missing tool, 130 after Ctrl-C (a second Ctrl-C exits immediately).
  */

@@ -231,6 +231,11 @@ export function spec(title: string, second: SpecOptions | DefineSpec, third?: De
   collect(builder);
 }
 
+/** Returns the number of specs defined so far. */
+export function countSpecs(): number {
+  return specCount;
+}
+
 /** Waits until the test file is fully evaluated, including top-level awaits. */
 async function fileEvaluated(): Promise<void> {
   try {

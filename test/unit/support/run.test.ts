@@ -93,6 +93,13 @@ spec('the run plan', (it) => {
     assert.equal(namesOf(['panel']), [[], ['test/stories/', 'dist/test/stories/panel.story.js']]);
   });
 
+  it('combines the unit tests of a folder in a full run only, and leaves none out', () => {
+    const many = Array.from({ length: 41 }, (_, index) => `test/unit/cluster/${String(index)}.test.ts`);
+    const { together } = planRun(many, parseRunArguments([], {}, 2));
+    assert.equal([together.length, new Set(together.flatMap(({ args }) => args)).size], [3, 41]);
+    assert.is(planRun(many, parseRunArguments(['cluster'], {}, 2)).together.length, 41);
+  });
+
   it('multiplies the timeouts by the slowness factor', () => {
     const slow = parseRunArguments(['--timeout', '10'], { WARDLINE_TEST_SLOWNESS: '4' }, 2);
     assert.is(planRun(sources, slow).together[0]?.timeoutMs, 40_000);
