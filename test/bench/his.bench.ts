@@ -141,7 +141,8 @@ async function measureRing(
   const lookups = Array.from({ length: callSeconds * CALLS_PER_SECOND }, async (_, index) => {
     await clock.sleep((index * 1000) / CALLS_PER_SECOND);
     const query = { number: demoPatient(firstPatient + index).phones[0] ?? '', refresh: true };
-    await site.box.requestBusiness(index % 2 === 0 ? 'a' : 'b', 'patientCards', query);
+    // The lookups are only load. One that times out on a saturated machine must not end the benchmark.
+    await site.box.requestBusiness(index % 2 === 0 ? 'a' : 'b', 'patientCards', query).catch(() => undefined);
   });
   const load = { callsPerSecond: CALLS_PER_SECOND, emergencyEvery: Infinity };
   const [{ trunk, seats }] = await Promise.all([hospital.run(load, callSeconds), ...lookups]);

@@ -3,6 +3,7 @@
  * that is sent twice, so that tests can count what Wardline sends.
  */
 import { randomBytes } from 'node:crypto';
+import { setMaxListeners } from 'node:events';
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Handlers } from '../../../cluster/contracts/contract.js';
 import { buildReply, VERSION, type Refusal } from '../../../cluster/hl7/acknowledgement.js';
@@ -69,6 +70,8 @@ export class DemoHis implements Handlers<DemoHisContract> {
   /** The HIS is down until `setMode` is called. */
   constructor(settings: DemoHisSettings, clock: Clock) {
     this.#settings = settings;
+    // Every connection of a feed listens to it.
+    setMaxListeners(0, this.#stop.signal);
     this.#clock = clock;
     this.#timestamps = new Timestamps(settings.timeZone);
     this.#schedule = new DemoSchedule(this.#timestamps);
