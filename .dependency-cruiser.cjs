@@ -54,7 +54,7 @@ const PORT = '[^/]*-port[.]ts$';
 const RECORDINGS = '^web-admin/features/recordings/';
 const PANEL_IMPORTS = [
   '^(web-admin|ops)/',
-  '^firmware-config/(flows|speech)/',
+  '^firmware-config/(flows|intent|speech)/',
   BASE,
   SCHEMA,
   SCHEMA_CHECK,

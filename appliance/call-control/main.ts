@@ -67,6 +67,7 @@ import { StoredCallbacks } from './callbacks/callback-recovery.js';
 import { openEnginePort, Takeover } from './failover/takeover.js';
 import { closeLeftOver, recoverAfterRestart } from './failover/restart-recovery.js';
 import { PromptResolver, type PromptLanguage, type SpeakValues } from './prompts/prompt-resolver.js';
+import type { Readings } from '../../firmware-config/intent/model/read-tokens.js';
 import { Voice } from '../../firmware-config/speech/voice.js';
 import { CustomPrompts } from './prompts/custom-prompts.js';
 import { readTrunkPasswords, TrunkSecrets } from './trunks/trunk-secrets.js';
@@ -127,25 +128,28 @@ function mediaOf(
   });
 }
 
-/** Creates the prompt resolver. The hospital's custom recordings override the built-in prompts. */
+/** Loads the voice and creates the prompt resolver. The hospital's custom recordings override the built-in prompts. */
 async function promptsOf(
   { node, telephony }: ApplianceConfigs,
   recordings: CustomPrompts,
   log: Log,
-): Promise<PromptResolver> {
+): Promise<{ readonly prompts: PromptResolver; readonly readings: Readings }> {
   const folder = `${node.paths.wardline}/artefacts/prompts`;
   const languages = (): readonly PromptLanguage[] => telephony.prompts.languageOrder;
   const voice = await Voice.load(folder).catch((error: unknown) => {
     log.error(
       { err: error },
-      'failed to load the voice; IVR steps that speak a value send the caller to an agent',
+      'failed to load the voice; IVR steps that speak a value send the caller to an agent, and phrases match no homophones',
     );
   });
   const speakValues: SpeakValues = (values, language) => {
     if (voice === undefined) throw new Error('the voice is not loaded');
     return voice.speakValues(values, language);
   };
-  return new PromptResolver(folder, languages, (prompt) => recordings.find(prompt), speakValues);
+  return {
+    prompts: new PromptResolver(folder, languages, (prompt) => recordings.find(prompt), speakValues),
+    readings: (character) => voice?.findReading(character),
+  };
 }
 
 function openSelfTest({
@@ -394,7 +398,7 @@ async function main(): Promise<void> {
   const signalling = new DrachtioSignalling({ host: LOOPBACK, port: site.ports.control, secret, clock, log });
   const partner = openPartner({ site, own, telephony, generation, clock, log }, () => control.partner);
   const recordings = await CustomPrompts.start({ files: panelFiles(node), clock, log });
-  const prompts = await promptsOf({ ...configs, telephony }, recordings, log);
+  const { prompts, readings } = await promptsOf({ ...configs, telephony }, recordings, log);
   const control: CallControlParts = composeCallControl({
     ...(partner === undefined ? {} : { partner }),
     node: own.id,
@@ -413,6 +417,7 @@ async function main(): Promise<void> {
     dispatch: dispatchSettingsOf(telephony, routing),
     serviceAddresses: serviceAddressesOf(site, own.id),
     prompts,
+    readings,
     flows: runtimeConfig.flows,
     selfService: socketClient<SelfServiceContract>({
       path: businessFiles(node).callsSocket,

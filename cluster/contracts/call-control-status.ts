@@ -50,6 +50,14 @@ export interface ControlCall {
   readonly other?: ControlParty;
   /** Absent in older releases. */
   readonly recording?: RecordingStatus;
+  /** The caller has said this configured emergency phrase, and the call has been neither escalated nor cleared. */
+  readonly keywordAlert?: { readonly ruleId: string; readonly phrase: string; readonly sinceWallMs: number };
+  /** The keyword rule that best describes what the caller wants. */
+  readonly intent?: {
+    readonly ruleId: string;
+    readonly departmentId?: string;
+    readonly disposition?: string;
+  };
 }
 
 export interface ControlSeat {

@@ -106,6 +106,12 @@ export const CALL_CONTROL_CONTRACT = {
     source: optional(shortText),
     confidence: optional(number(0, 1)),
   }).returns<TriggerResult>(),
+  /** Escalates a call as the agent's hot key does. The outcome is `done`, `already` or `tooLate`. */
+  escalate: method({ call: shortText }).returns<{ readonly outcome: string }>(),
+  /** Closes a keyword alert. Without an open alert, a false alarm undoes what a spoken phrase has done to the call. */
+  dismissKeywordAlert: method({ call: shortText, isFalseAlarm: boolean }).returns<{
+    readonly isDismissed: boolean;
+  }>(),
   undoEmergency: method({ call: shortText }).returns<{ readonly isUndone: boolean }>(),
   endCallback: method({ call: shortText }).returns<{ readonly isEnded: boolean }>(),
   /** Starts or stops draining. Returns the number of calls that remain. */

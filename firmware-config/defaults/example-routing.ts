@@ -1,4 +1,16 @@
 /** Routing config of the lab's demo hospital. Also a starting point for a real one. */
+import { DEFAULT_PHRASES } from '../intent/model/default-phrases.js';
+
+function whenAsked(id: keyof typeof DEFAULT_PHRASES, departmentId: string, disposition: string) {
+  return {
+    id,
+    ...DEFAULT_PHRASES[id],
+    action: { kind: 'department', departmentId },
+    isOnlyWhenAsked: true,
+    disposition,
+  };
+}
+
 export const exampleRouting = {
   version: 1,
   numberPlan: {
@@ -57,39 +69,19 @@ export const exampleRouting = {
     { id: 'key-fever', key: '3', action: { kind: 'department', departmentId: 'fever-clinic' } },
   ],
   keywords: [
-    {
-      id: 'life-threatening',
-      keywords: [
-        '昏迷',
-        '胸痛',
-        '胸口痛',
-        '呼吸困难',
-        '喘不过气',
-        '大出血',
-        '抽搐',
-        '中风',
-        '没有呼吸',
-        '心跳停止',
-        'chest pain',
-        'unconscious',
-        'not breathing',
-        'bleeding heavily',
-        'stroke',
-        'seizure',
-        'overdose',
-      ],
-      action: { kind: 'emergency' },
-    },
+    { id: 'life-threatening', ...DEFAULT_PHRASES['life-threatening'], action: { kind: 'emergency' } },
     {
       id: 'fever',
-      keywords: ['发热', '发烧', '高烧', 'fever'],
+      ...DEFAULT_PHRASES.fever,
       action: { kind: 'department', departmentId: 'fever-clinic' },
+      disposition: '4',
     },
-    {
-      id: 'complaint',
-      keywords: ['投诉', 'complaint'],
-      action: { kind: 'department', departmentId: 'complaints' },
-    },
+    whenAsked('complaint', 'complaints', '4'),
+    whenAsked('medication', 'pharmacy', '1'),
+    whenAsked('report', 'reception', '1'),
+    whenAsked('symptom', 'reception', '3'),
+    whenAsked('appointment', 'appointments', '2'),
+    whenAsked('operator', 'reception', '1'),
   ],
   outbound: [
     { id: 'country', number: '+86*', trunkIds: ['main', 'backup'] },

@@ -45,6 +45,8 @@ const action = Type.Union(
   },
 );
 
+const keyword = Type.String({ minLength: 1, maxLength: 40, pattern: '\\S', description: 'Enter a keyword.' });
+
 const digits = (what: string, example: string) =>
   Type.String({ pattern: '^\\d{1,6}$', description: `Enter ${what} as digits, such as ${example}.` });
 
@@ -175,11 +177,31 @@ export const RoutingConfigSchema = Type.Object(
       Type.Object(
         {
           id: id('the rule'),
-          keywords: Type.Array(
-            Type.String({ minLength: 1, maxLength: 40, pattern: '\\S', description: 'Enter a keyword.' }),
-            { minItems: 1, maxItems: 200, description: 'List 1 to 200 keywords.' },
+          names: Type.Optional(names),
+          keywords: Type.Array(keyword, {
+            minItems: 1,
+            maxItems: 500,
+            description: 'List 1 to 500 keywords.',
+          }),
+          exceptions: Type.Optional(
+            Type.Array(keyword, { maxItems: 200, description: 'List at most 200 exceptions.' }),
+          ),
+          examples: Type.Optional(
+            Type.Array(
+              Type.String({
+                minLength: 1,
+                maxLength: 100,
+                pattern: '\\S',
+                description: 'Enter a sentence of at most 100 characters.',
+              }),
+              { maxItems: 50, description: 'List at most 50 examples.' },
+            ),
           ),
           action,
+          isOnlyWhenAsked: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
+          disposition: Type.Optional(
+            Type.String({ pattern: '^\\d{1,16}$', description: 'Enter a disposition code as digits.' }),
+          ),
           confidenceMin: Type.Number({
             minimum: 0,
             maximum: 1,

@@ -66,6 +66,11 @@ export class Voice {
     return new Voice(JSON.parse(index) as VoiceIndex, samples);
   }
 
+  /** Returns a character's most common reading, such as `xiong1`. */
+  findReading(character: string): string | undefined {
+    return this.#readings.get(character);
+  }
+
   /** Whether the syllable has been recorded in any tone. */
   has(syllable: string): boolean {
     return this.#findClip(syllable) !== undefined;

@@ -2,6 +2,7 @@
 import { isIPv4 } from 'node:net';
 import { DEFAULTS } from '../../firmware-config/defaults/defaults.js';
 import type { Site } from '../../firmware-config/derive/site-nodes.js';
+import { DEFAULT_PHRASES } from '../../firmware-config/intent/model/default-phrases.js';
 import { parseRouting } from '../../firmware-config/load/parse-routing.js';
 import { parseSite } from '../../firmware-config/load/parse-site.js';
 import { parseTelephony } from '../../firmware-config/load/parse-telephony.js';
@@ -37,6 +38,9 @@ function planRouting({ countryCode = '86', areaCode, departments, trunk }: Answe
         isEmergency,
       })),
     ),
+    keywords: [
+      { id: 'life-threatening', ...DEFAULT_PHRASES['life-threatening'], action: { kind: 'emergency' } },
+    ],
     outbound: trunk && Object.entries(allowed).map(([id, number]) => ({ id, number, trunkIds: [TRUNK_ID] })),
   };
 }

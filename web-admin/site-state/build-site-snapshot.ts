@@ -247,6 +247,8 @@ function callOf(node: string, call: ControlCall, queued: Queued | undefined): Sn
     position,
     ringingSeatIds: entry?.offer?.seatIds ?? call.ringingSeatIds ?? [],
     ...(call.recording === undefined ? {} : { recording: call.recording }),
+    ...(call.keywordAlert === undefined ? {} : { keywordAlert: call.keywordAlert }),
+    ...(call.intent === undefined ? {} : { intent: call.intent }),
     isMoved: queuePosition?.movedFrom !== undefined,
     emergency:
       mark !== undefined

@@ -169,6 +169,26 @@ const CallView = Type.Object({
   ),
   recording: Type.Optional(text('`never`, `off`, `notice`, `declined`, `recording`, `paused` or `failed`.')),
   ringingSeatIds: Type.Array(Type.String()),
+  keywordAlert: Type.Optional(
+    Type.Object(
+      {
+        ruleId: Type.String(),
+        phrase: text('The phrase as it is configured.'),
+        sinceWallMs: wallMs('When the phrase was recognised'),
+      },
+      { description: 'The caller has said an emergency phrase. Escalate the call or dismiss the alert.' },
+    ),
+  ),
+  intent: Type.Optional(
+    Type.Object(
+      {
+        ruleId: Type.String(),
+        departmentId: Type.Optional(Type.String()),
+        disposition: Type.Optional(text('The suggested disposition code.')),
+      },
+      { description: 'The keyword rule that best describes what the caller wants.' },
+    ),
+  ),
   isMoved: flag('The call was rerouted by a DTMF digit or keyword; this can be undone.'),
   emergency: nullable(
     Type.Object({

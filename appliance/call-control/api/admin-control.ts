@@ -36,6 +36,6 @@ export interface AdminControl {
   readonly seats: Pick<SeatRegistry, 'findSeat' | 'list' | 'nodes' | 'ownDevicesOf'>;
   readonly rejectedEmergencies: Pick<RejectedEmergencies, 'alarms'>;
   readonly tests: Pick<TestCalls, 'list' | 'run' | 'runToSite'>;
-  readonly triggers: Pick<Triggers, 'trigger' | 'undo'>;
+  readonly triggers: Pick<Triggers, 'dismissAlert' | 'trigger' | 'undo'>;
   readonly trunks: Pick<TrunkMonitor, 'list'>;
 }

@@ -225,8 +225,27 @@ async function commandSeat(
   return { outcome: await control.phones.command(seatId, commandOf(params)) };
 }
 
+function describeKeywords(
+  call: CallState,
+  routing: RoutingConfig,
+): Unserialised<Pick<ControlCall, 'keywordAlert' | 'intent'>> {
+  const { alert, intentId } = call.keywords ?? {};
+  const rule = routing.keywords.find(({ id }) => id === intentId);
+  return {
+    keywordAlert:
+      alert === undefined || isUrgent(call)
+        ? undefined
+        : { ruleId: alert.ruleId, phrase: alert.phrase, sinceWallMs: alert.sinceWallMs },
+    intent: rule && {
+      ruleId: rule.id,
+      departmentId: rule.action.kind === 'department' ? rule.action.departmentId : undefined,
+      disposition: rule.disposition,
+    },
+  };
+}
+
 /** Describes a call for the panel, which shows the same caller number as the phones do. */
-function describeCall(call: CallState, { recording }: AdminControl): Unserialised<ControlCall> {
+function describeCall(call: CallState, { recording, dialPlan }: AdminControl): Unserialised<ControlCall> {
   const { callId, homeNodeId, name, direction, queuePosition, dialled, openedWallMs, departmentId } = call;
   const shown = (party: Party): Party =>
     party.kind === 'trunk'
@@ -248,6 +267,7 @@ function describeCall(call: CallState, { recording }: AdminControl): Unserialise
     caller: shown(call.caller.party),
     other: call.other === undefined ? undefined : shown(call.other.party),
     recording: recording.statusOf(call),
+    ...describeKeywords(call, dialPlan.routing),
     ringingSeatIds: Object.values(call.ringing).flatMap(({ target }) =>
       target.kind === 'seat' ? [target.seatId] : [],
     ),
@@ -336,6 +356,12 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     drStatus: () => drStatusOf(parts),
     runSiteTestCall: ({ trunk }) =>
       control.tests.runToSite(trunk ?? control.trunks.list().find(({ isUp }) => isUp === true)?.trunkId),
+    escalate: (params) => ({
+      outcome: control.triggers.trigger(callOf(params).callId, { kind: 'hotKey' })?.outcome ?? 'tooLate',
+    }),
+    dismissKeywordAlert: (params) => ({
+      isDismissed: control.triggers.dismissAlert(callOf(params).callId, params.isFalseAlarm),
+    }),
     undoEmergency: (params) => ({ isUndone: control.triggers.undo(callOf(params).callId) }),
     endCallback: (params) => ({ isEnded: control.callbacks.giveUp(params.call) }),
   };

@@ -121,7 +121,7 @@ export class CdrWriter implements CallObserver {
       outcome,
       input: input.kind,
       word: reason.values['word'] ?? reason.values['key'] ?? reason.values['number'] ?? '',
-      source: input.kind === 'text' ? input.source : 'call',
+      source: sourceOf(input),
       confidence: input.kind === 'text' ? input.confidence : 1,
       reason: reason.ruleId ?? reason.key,
     });
@@ -173,6 +173,11 @@ export class CdrWriter implements CallObserver {
       recording: recording?.retentionClass !== undefined,
     };
   }
+}
+
+function sourceOf(input: NotedTrigger): string {
+  if (input.kind === 'speech') return input.place;
+  return input.kind === 'text' ? input.source : 'call';
 }
 
 function worstMos(statistics: MediaStatistics | undefined): number | undefined {

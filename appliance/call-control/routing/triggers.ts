@@ -3,16 +3,24 @@
  * decide the action (routing/model/decide-trigger.ts), and each trigger is recorded with its outcome.
  */
 import type { Log } from '../../../cluster/base/log.js';
+import { classify, type Classification } from '../../../firmware-config/intent/model/classify.js';
+import type { Readings } from '../../../firmware-config/intent/model/read-tokens.js';
 import { staysConnected } from '../calls/model/call-draft.js';
 import type { CallState, Leg } from '../calls/model/call-types.js';
 import type { LocalTime } from './model/business-hours.js';
 import { findOpen } from './model/decide-route.js';
-import { decideTrigger, type TriggerDecision, type TriggerInput } from './model/decide-trigger.js';
-import type { RoutingConfig, TriggerAction } from './model/routing-types.js';
+import {
+  decideTrigger,
+  type SpeechInput,
+  type TriggerDecision,
+  type TriggerInput,
+} from './model/decide-trigger.js';
+import type { KeywordRule, RoutingConfig, TriggerAction } from './model/routing-types.js';
 import type { CallSession } from '../calls/call-session.js';
 
 export interface TriggersOptions {
   readonly routing: () => RoutingConfig;
+  readonly readings: Readings;
   /** Returns the default department. */
   readonly mainDepartment: () => string;
   readonly now: () => LocalTime;
@@ -44,15 +52,67 @@ export class Triggers {
    *   longer queued; undefined if the call is not on this node.
    */
   trigger(callId: string, input: TriggerInput): (TriggerDecision & { readonly outcome: string }) | undefined {
-    const { running, routing, observer, log } = this.#options;
+    const { running, routing, readings } = this.#options;
     const call = running().get(callId);
     if (call === undefined) return undefined;
-    const decision = decideTrigger(routing(), input);
+    const decision = decideTrigger(routing(), input, readings);
     const outcome = this.#act(call, decision, input);
-    log.info({ call: callId, reason: decision.reason, outcome }, 'trigger');
-    const triggerId = observer.onTrigger(callId, input, decision, outcome);
-    if (outcome === 'done') call.apply({ kind: 'triggerNoted', triggerId });
+    const triggerId = this.#record(callId, input, decision, outcome);
+    const rule = routing().keywords.find(({ id }) => id === decision.reason.ruleId);
+    if (rule !== undefined && decision.reason.key === 'trigger.word') this.noteIntent(call, rule);
+    if (outcome !== 'done') return { ...decision, outcome };
+    const alert = decision.action.kind === 'emergency' ? call.state.keywords?.alert : undefined;
+    // Undoing the escalation of an alert marks the spoken phrase as a false alarm.
+    call.apply({ kind: 'triggerNoted', triggerId: alert?.triggerId ?? triggerId });
+    if (alert !== undefined) call.apply({ kind: 'keywordsChanged', changes: { alert: undefined } });
     return { ...decision, outcome };
+  }
+
+  /** Classifies a text with the active keyword rules. */
+  classify(text: string): Classification<KeywordRule> {
+    const { routing, readings } = this.#options;
+    return classify(routing().keywords, text, readings);
+  }
+
+  /**
+   * Records a spoken phrase on which the caller of this method acts.
+   * @returns The ID of the record.
+   */
+  record(callId: string, input: SpeechInput, outcome: string): string {
+    return this.#record(callId, input, decideTrigger(this.#options.routing(), input), outcome);
+  }
+
+  #record(callId: string, input: TriggerInput, decision: TriggerDecision, outcome: string): string {
+    const { observer, log } = this.#options;
+    // A symptom is patient data, so the log names only the rule.
+    const { key, ruleId, values } = decision.reason;
+    const reason = input.kind === 'key' ? { key, ruleId, values } : { key, ruleId };
+    log.info({ call: callId, input: input.kind, reason, outcome }, 'trigger');
+    // The speech statistics count `done` as an emergency.
+    const isMove = input.kind === 'speech' && outcome === 'done' && decision.action.kind !== 'emergency';
+    return observer.onTrigger(callId, input, decision, isMove ? 'moved' : outcome);
+  }
+
+  /** Makes the rule the call's intent, unless an earlier one in the table has matched. An emergency is not an intent. */
+  noteIntent(call: CallSession, rule: KeywordRule): void {
+    const known = call.state.keywords?.intentId;
+    const first = this.#options.routing().keywords.find(({ id }) => id === known || id === rule.id);
+    if (rule.action.kind !== 'emergency' && first !== undefined && first.id !== known)
+      call.apply({ kind: 'keywordsChanged', changes: { intentId: first.id } });
+  }
+
+  /**
+   * Closes the call's keyword alert. If there is none, a false alarm undoes what a spoken phrase has done to the call.
+   * @returns false if there is nothing to dismiss.
+   */
+  dismissAlert(callId: string, isFalseAlarm: boolean): boolean {
+    const call = this.#options.running().get(callId);
+    const { alert, handled } = call?.state.keywords ?? {};
+    if (call === undefined) return false;
+    if (alert === undefined) return isFalseAlarm && handled !== undefined && this.undo(callId);
+    call.apply({ kind: 'keywordsChanged', changes: { alert: undefined } });
+    if (isFalseAlarm) this.#options.observer.onUndone(alert.triggerId);
+    return true;
   }
 
   /**
@@ -134,7 +194,9 @@ export class Triggers {
     }
     if (queuePosition === undefined) return 'tooLate';
     if (action.kind === 'callback') return this.#requestCallback(call);
-    const { priority, skills } = action;
+    const { skills } = action;
+    // Recognition may be wrong, so it never lowers a priority.
+    const priority = Math.max(action.priority, input.kind === 'speech' ? queuePosition.priority : 0);
     // Resolve to an open department; otherwise the caller would wait in a closed one.
     const departmentId = findOpen(this.#options.routing(), action.departmentId, this.#options.now())?.id;
     if (departmentId === undefined) return 'closed';

@@ -11,6 +11,7 @@ import { SelfService } from '../ivr/self-service.js';
 import { CallRecording } from '../recording/call-recording.js';
 import { VoicemailRecorder } from '../recording/voicemail-recorder.js';
 import { localTimeOf } from '../routing/local-time.js';
+import { SpokenTriggers } from '../routing/spoken-triggers.js';
 import { Triggers } from '../routing/triggers.js';
 import type { CallControlOptions, Parts, Later } from './parts.js';
 
@@ -66,14 +67,15 @@ export function wireCallbacks(
 /** Creates the DTMF, keyword and hot key triggers. */
 export function wireTriggers(
   options: CallControlOptions,
-  parts: Pick<Parts, 'calls' | 'acd' | 'seats' | 'dialPlan' | 'callbacks'>,
+  parts: Pick<Parts, 'events' | 'calls' | 'acd' | 'seats' | 'dialPlan' | 'callbacks'>,
   later: Later,
-): Pick<Parts, 'triggers'> {
-  const { calls, acd, seats, dialPlan, callbacks } = parts;
-  const { observer, clock, log } = options;
+): Pick<Parts, 'triggers' | 'spokenTriggers'> {
+  const { events, calls, acd, seats, dialPlan, callbacks } = parts;
+  const { readings, observer, clock, log } = options;
   const triggers = new Triggers({
     callbacks,
     routing: () => dialPlan.routing,
+    readings,
     mainDepartment: () => acd.state.settings.strandedTo,
     now: () => localTimeOf(clock.wallMs()),
     running: () => calls.sessions,
@@ -82,7 +84,10 @@ export function wireTriggers(
     observer,
     log,
   });
-  return { triggers };
+  return {
+    triggers,
+    spokenTriggers: new SpokenTriggers({ events, running: () => calls.sessions, triggers }),
+  };
 }
 
 /** Creates the busy lamp field. */

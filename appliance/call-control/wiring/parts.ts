@@ -6,6 +6,7 @@ import type { SelfServiceContract } from '../../../cluster/contracts/business.js
 import type { Client } from '../../../cluster/contracts/contract.js';
 import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
 import type { LoginRecord } from '../../../cluster/store/cdr/site-recovery-port.js';
+import type { Readings } from '../../../firmware-config/intent/model/read-tokens.js';
 import type { Telephony } from '../../../firmware-config/schema/telephony.js';
 import type { AcdBridge } from '../acd/acd-bridge.js';
 import type { Acd } from '../acd/acd.js';
@@ -39,6 +40,7 @@ import type { Partner, PartnerLink, PartnerOptions } from '../replication/partne
 import type { DestinationResolver, ServiceAddresses } from '../routing/destination-resolver.js';
 import type { DialPlan } from '../routing/dial-plan.js';
 import type { RoutingConfig } from '../routing/model/routing-types.js';
+import type { SpokenTriggers } from '../routing/spoken-triggers.js';
 import type { Triggers } from '../routing/triggers.js';
 import type { EngineStatus } from '../signalling/engine-status.js';
 import type { AttendedTransfers } from '../transfers/attended-transfer.js';
@@ -65,6 +67,8 @@ export interface CallControlOptions {
   readonly media: MediaPort;
   readonly signalling: SignallingPort;
   readonly prompts: PromptResolver;
+  /** The readings by which phrases match their homophones. */
+  readonly readings: Readings;
   readonly recorder: RecorderAccess;
   readonly flows: FlowSource;
   /** The client of this node's business process. */
@@ -127,6 +131,7 @@ export interface Parts {
   readonly seats: SeatRegistry;
   readonly tests: TestCalls;
   readonly transfers: AttendedTransfers;
+  readonly spokenTriggers: SpokenTriggers;
   readonly triggers: Triggers;
   readonly trunks: TrunkMonitor;
   readonly trunkSelector: TrunkSelector;

@@ -49,11 +49,11 @@ export interface TriggerRecord {
   /** Chosen by the code that reports the trigger. An undo uses the same ID. */
   readonly triggerId: string;
   readonly callId: string;
-  /** One of number, key, text or hotKey. */
+  /** One of number, key, text, speech or hotKey. */
   readonly input: string;
   /** The DTMF digit, number or keyword that matched. Never a patient's whole sentence. */
   readonly word: string;
-  /** A person, or the name of a speech recogniser. */
+  /** A person or an external recogniser; for speech, where it was heard: ivr, queue or conversation. */
   readonly source: string;
   /** From 0 to 1. */
   readonly confidence: number;

@@ -24,6 +24,7 @@ import { dispatchSettingsOf } from '../../../firmware-config/derive/dispatch-set
 import { parseSite } from '../../../firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '../example-calls.js';
 import { noIvr, noopRecorder, noopTaps } from './fake-call-services.js';
+import { readings } from '../readings.js';
 import { FakeLiveRecords } from './fake-live-records.js';
 
 const configs = parseExampleCalls(parseSite(exampleSite()), true);
@@ -115,6 +116,7 @@ export class FakeCallNode {
         findRevision: (id) => this.flows.findRevision(id),
       },
       selfService: (name, ...params) => this.selfService(name, ...params),
+      readings,
       node: id,
       isDrSite: id === 'd',
       isStandby: () => this.isStandby,

@@ -69,7 +69,8 @@ export const noopTaps: TapPort = {
 
 /** A recorder that reports a fresh segment for every call. */
 /** For a node that has no IVR flows and no business process. */
-export const noIvr: Pick<CallControlOptions, 'flows' | 'selfService'> = {
+export const noIvr: Pick<CallControlOptions, 'flows' | 'readings' | 'selfService'> = {
+  readings: () => undefined,
   flows: { findActive: () => undefined, findRevision: () => undefined },
   selfService: () => Promise.reject(new Error('there is no business process')),
 };

@@ -78,6 +78,8 @@ export const en: Record<keyof typeof zh, string> = {
   'audit.approvalRefused': 'Request rejected',
   'audit.approvalWithdrawn': 'Request withdrawn',
   'audit.complaintTyped': 'Symptoms entered',
+  'audit.callEscalated': 'Call escalated to emergency',
+  'audit.keywordAlertDismissed': 'Keyword alert dismissed',
   'audit.emergencyUndone': 'Escalation or queue move undone',
   'audit.callbackEnded': 'Callback handled manually',
   'audit.passkeyAdded': 'Passkey added',

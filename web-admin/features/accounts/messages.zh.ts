@@ -75,6 +75,8 @@ export const zh = {
   'audit.approvalRefused': '拒绝申请',
   'audit.approvalWithdrawn': '撤回申请',
   'audit.complaintTyped': '录入主诉',
+  'audit.callEscalated': '通话升级为急救',
+  'audit.keywordAlertDismissed': '关闭关键词告警',
   'audit.emergencyUndone': '撤销急救或退回原队列',
   'audit.callbackEnded': '人工处理待回拨来电',
   'audit.passkeyAdded': '添加通行密钥',

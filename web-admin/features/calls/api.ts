@@ -80,7 +80,7 @@ const CallHistoryView = frozen(
       Type.Object({
         triggerId: Type.String(),
         callId: Type.String(),
-        input: Type.String({ description: 'number, key, text or hotKey' }),
+        input: Type.String({ description: 'number, key, text, speech or hotKey' }),
         word: Type.String({ description: 'The DTMF digit, number or keyword that matched.' }),
         source: Type.String({ description: 'The user or speech recogniser that supplied the input.' }),
         confidence: Type.Number({ description: '0 to 1' }),
@@ -195,6 +195,24 @@ export const CALLS_API = {
       strict,
     ),
     response: ComplaintAnswer,
+    isPassThrough: true,
+  },
+  'POST /api/calls/:callId/emergency': {
+    summary: 'Escalate a call to an emergency; its agent stays connected until an emergency seat answers',
+    access: ['dutyManager', 'supervisor', 'agent'],
+    params: callParams,
+    response: Type.Object({
+      outcome: Type.String({ description: 'done, already, or tooLate if the call cannot be escalated now' }),
+    }),
+    isPassThrough: true,
+  },
+  'POST /api/calls/:callId/keyword-alert/dismiss': {
+    summary:
+      'Dismiss a keyword alert, or mark what a spoken phrase did to the call as a false alarm and undo it',
+    access: ['dutyManager', 'supervisor', 'agent'],
+    params: callParams,
+    body: Type.Object({ isFalseAlarm: Type.Boolean({ description: 'Use true or false.' }) }, strict),
+    response: Type.Object({ isDismissed: Type.Boolean() }),
     isPassThrough: true,
   },
   'POST /api/calls/:callId/emergency/undo': {

@@ -161,6 +161,24 @@ function addCommands(routes: RouteRegistry, parts: RouteParts): void {
     identity.audit(accountId, 'complaintTyped', params.callId, 'done', {});
     return answer;
   });
+  routes.add('POST /api/calls/:callId/emergency', async ({ params: { callId }, session }) => {
+    const { node } = getLiveCall(parts, session, callId);
+    const result = await sendCallCommand(parts, node, 'escalate', { call: callId });
+    if (result.outcome === 'done')
+      identity.audit(session.account.accountId, 'callEscalated', callId, 'done', {});
+    return result;
+  });
+  routes.add(
+    'POST /api/calls/:callId/keyword-alert/dismiss',
+    async ({ params: { callId }, body, session }) => {
+      const { node } = getLiveCall(parts, session, callId);
+      const result = await sendCallCommand(parts, node, 'dismissKeywordAlert', { call: callId, ...body });
+      const detail = { falseAlarm: String(body.isFalseAlarm) };
+      if (result.isDismissed)
+        identity.audit(session.account.accountId, 'keywordAlertDismissed', callId, 'done', detail);
+      return result;
+    },
+  );
   routes.add('POST /api/calls/:callId/emergency/undo', async ({ params, session }) => {
     const { node } = getLiveCall(parts, session, params.callId);
     const outcome = await sendCallCommand(parts, node, 'undoEmergency', { call: params.callId });

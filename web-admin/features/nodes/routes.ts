@@ -22,6 +22,8 @@ const MISSED_HEARTBEATS_MAX = 15;
 const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
   calls: new Set<MethodName<Contracts['calls']>>([
     'trigger',
+    'escalate',
+    'dismissKeywordAlert',
     'undoEmergency',
     'endCallback',
     'drain',

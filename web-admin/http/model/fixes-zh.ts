@@ -388,7 +388,11 @@ const FIXES: Readonly<Record<string, string>> = {
   'Use {"kind": "emergency"}, {"kind": "callback"} or {"kind": "department", "departmentId": ...}.':
     '请选择动作：急救、回拨，或转到某个科室。',
   'List at most 200 rules.': '最多 200 条规则。',
-  'List 1 to 200 keywords.': '请填写 1 至 200 个关键词。',
+  'List 1 to 500 keywords.': '请填写 1 至 500 个关键词。',
+  'List at most 200 exceptions.': '最多填写 200 个排除词。',
+  'List at most 50 examples.': '最多填写 50 个例句。',
+  'Enter a sentence of at most 100 characters.': '请填写不超过 100 个字符的句子。',
+  'Enter a disposition code as digits.': '请用数字填写小结代码。',
   'Enter a keyword.': '请填写关键词。',
   'Enter the minimum recognition confidence, from 0 to 1.': '请填写识别置信度下限，0 至 1。',
   'List the trunks in the order in which they are tried.': '请按优先顺序列出中继。',

@@ -166,6 +166,26 @@ export interface CallRecordingState {
   readonly generation?: number;
 }
 
+/** An emergency phrase that the caller has said during a conversation. */
+export interface KeywordAlert {
+  readonly ruleId: string;
+  /** The phrase as it is configured. */
+  readonly phrase: string;
+  /** The entry in the trigger log. */
+  readonly triggerId: string;
+  readonly sinceWallMs: number;
+}
+
+/** What the keyword rules have found in a call (routing/spoken-triggers.ts). */
+export interface CallKeywords {
+  /** Set until the call is escalated or a person dismisses it. */
+  readonly alert?: KeywordAlert | undefined;
+  /** The ID of the rule with the highest precedence that has matched. */
+  readonly intentId?: string;
+  /** The configured phrases that have already alerted or moved the call. */
+  readonly handled?: readonly string[];
+}
+
 /** The call application that talks to the caller (calls/call-applications.ts). */
 export interface CallApplicationState {
   readonly name: string;
@@ -220,6 +240,7 @@ export interface CallState {
   readonly rekeyDueMediaCallId?: string;
   /** The trigger log entry that last escalated or moved the call. Stored so that it can be undone after a takeover. */
   readonly triggerId?: string;
+  readonly keywords?: CallKeywords;
   readonly tapStreams?: readonly TapStream[];
   readonly recording?: CallRecordingState;
   /**
@@ -330,6 +351,9 @@ export type CallEvent =
   | { readonly kind: 'movedByTrigger'; readonly queuePosition: QueuePosition }
   | { readonly kind: 'emergencyRaised'; readonly trigger: string }
   | { readonly kind: 'triggerNoted'; readonly triggerId: string }
+  /** Has no effect while another alert is open. */
+  | { readonly kind: 'keywordAlerted'; readonly alert: Omit<KeywordAlert, 'sinceWallMs'> }
+  | { readonly kind: 'keywordsChanged'; readonly changes: CallKeywords }
   | { readonly kind: 'emergencyUndone' }
   /** Rings the external fallback number while seats keep ringing. */
   | { readonly kind: 'externalRequested'; readonly target: Target }

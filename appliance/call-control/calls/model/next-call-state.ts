@@ -175,6 +175,15 @@ const HANDLERS: Handlers = {
   triggerNoted: (draft, { triggerId }) => {
     draft.change({ triggerId });
   },
+  keywordAlerted: (draft, { alert }) => {
+    const { keywords } = draft.state;
+    draft.change({
+      keywords: { ...keywords, alert: keywords?.alert ?? { ...alert, sinceWallMs: draft.nowWallMs } },
+    });
+  },
+  keywordsChanged: (draft, { changes }) => {
+    draft.change({ keywords: { ...draft.state.keywords, ...changes } });
+  },
   emergencyUndone: applyToQueuePosition,
   waitedTooLong: (draft, event) => {
     const { name, isEmergency, queuePosition } = draft.state;

@@ -2,10 +2,18 @@
  * Decides what a DTMF digit, a keyword or an agent's hot key does to a queued or connected call. Pure. Every input is
  * evaluated and recorded, even if it has no effect, so that the accuracy of triggers can be measured.
  */
-import { matchKeyword, readText } from './match-keywords.js';
-import type { Reason, RoutingConfig, TriggerAction } from './routing-types.js';
+import { classify, type Intent } from '../../../../firmware-config/intent/model/classify.js';
+import type { Readings } from '../../../../firmware-config/intent/model/read-tokens.js';
+import type { KeywordRule, Reason, RoutingConfig, TriggerAction } from './routing-types.js';
+
+/** An intent that has been recognised in a caller's speech. */
+export interface SpeechInput extends Intent<KeywordRule> {
+  readonly kind: 'speech';
+  readonly place: 'ivr' | 'queue' | 'conversation';
+}
 
 export type TriggerInput =
+  | SpeechInput
   | { readonly kind: 'key'; readonly key: string; readonly departmentId: string }
   /** A key that a call application has announced as the emergency key. It needs no rule. */
   | { readonly kind: 'key'; readonly key: string; readonly isEmergencyKey: true }
@@ -30,7 +38,14 @@ export interface TriggerDecision {
 
 const NONE = { kind: 'none' } as const;
 
-export function decideTrigger(config: RoutingConfig, input: TriggerInput): TriggerDecision {
+const NO_READINGS: Readings = () => undefined;
+
+/** @param readings Without them, a text matches by characters alone. */
+export function decideTrigger(
+  config: RoutingConfig,
+  input: TriggerInput,
+  readings = NO_READINGS,
+): TriggerDecision {
   switch (input.kind) {
     case 'key':
       if ('departmentId' in input) return decideKey(config, input.key, input.departmentId);
@@ -39,7 +54,12 @@ export function decideTrigger(config: RoutingConfig, input: TriggerInput): Trigg
         reason: { key: 'trigger.key', ruleId: undefined, values: { key: input.key } },
       };
     case 'text':
-      return decideText(config, input);
+      return decideText(config, input, readings);
+    case 'speech':
+      return {
+        action: input.rule.action,
+        reason: { key: 'trigger.word', ruleId: input.rule.id, values: { word: input.phrase } },
+      };
     case 'hotKey':
       return {
         action: { kind: 'emergency' },
@@ -60,30 +80,27 @@ function decideKey(config: RoutingConfig, key: string, departmentId: string): Tr
   return { action: rule.action, reason: { key: 'trigger.key', ruleId: rule.id, values } };
 }
 
-/** Emergency rules are tried first, then the others in table order. */
 function decideText(
   config: RoutingConfig,
   { text, source, confidence }: Extract<TriggerInput, { kind: 'text' }>,
+  readings: Readings,
 ): TriggerDecision {
-  const read = readText(text);
-  let weaker: TriggerDecision | undefined;
-  const inOrder = [...config.keywords].sort((a, b) => rank(a.action) - rank(b.action));
-  for (const rule of inOrder) {
-    for (const word of rule.keywords) {
-      const match = matchKeyword(word, read);
-      if (match === undefined) continue;
-      const values = { word, source, confidence: String(confidence) };
-      if (match.isDenied)
-        weaker ??= { action: NONE, reason: { key: 'trigger.denied', ruleId: rule.id, values } };
-      else if (confidence < rule.confidenceMin)
-        weaker ??= { action: NONE, reason: { key: 'trigger.uncertain', ruleId: rule.id, values } };
-      else return { action: rule.action, reason: { key: 'trigger.word', ruleId: rule.id, values } };
-    }
-  }
-  const nothing = { key: 'trigger.noKeyword', ruleId: undefined, values: { source } };
-  return weaker ?? { action: NONE, reason: nothing };
-}
-
-function rank({ kind }: TriggerAction): number {
-  return kind === 'emergency' ? 0 : 1;
+  const { hits, intents } = classify(config.keywords, text, readings);
+  const reasonOf = (key: string, ruleId: string, word: string): Reason => ({
+    key,
+    ruleId,
+    values: { word, source, confidence: String(confidence) },
+  });
+  // Resembling an example is too weak a reason to move a caller who was not asked.
+  const matched = intents.filter(({ phrase }) => phrase !== '');
+  const certain = matched.find(({ rule }) => confidence >= rule.confidenceMin);
+  if (certain !== undefined)
+    return { action: certain.rule.action, reason: reasonOf('trigger.word', certain.rule.id, certain.phrase) };
+  const [uncertain] = matched;
+  if (uncertain !== undefined)
+    return { action: NONE, reason: reasonOf('trigger.uncertain', uncertain.rule.id, uncertain.phrase) };
+  const denied = hits.find(({ isEmergency }) => isEmergency) ?? hits[0];
+  if (denied !== undefined)
+    return { action: NONE, reason: reasonOf('trigger.denied', denied.ruleId, denied.phrase) };
+  return { action: NONE, reason: { key: 'trigger.noKeyword', ruleId: undefined, values: { source } } };
 }

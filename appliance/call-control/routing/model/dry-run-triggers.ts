@@ -11,7 +11,7 @@ import type { RoutingConfig } from './routing-types.js';
 
 export interface PastTrigger {
   readonly call: PastCall;
-  /** One of `number`, `key`, `text` and `hotKey`. */
+  /** One of `number`, `key`, `text`, `speech` and `hotKey`. */
   readonly input: string;
   /** The DTMF digit or matched keyword; empty if none matched. */
   readonly word: string;
@@ -47,10 +47,10 @@ export const NO_TRIGGERS: TriggerReport = { triggers: 0, same: 0, moves: [], eme
  * Outcomes that the rules determined. In other cases the call's state prevented the action, e.g. because it was already
  * connected.
  */
-const BY_RULES = new Set(['done', 'nothing']);
+const BY_RULES = new Set(['done', 'nothing', 'alerted', 'moved']);
 
 function decideAgain(config: RoutingConfig, { call, input, word, source, confidence }: PastTrigger): Action {
-  if (input === 'text') return decideTrigger(config, { kind: 'text', text: word, source, confidence }).action;
+  if (input !== 'key') return decideTrigger(config, { kind: 'text', text: word, source, confidence }).action;
   // The effect of a digit depends on the caller's queue.
   const route = decideRoute(config, call);
   const departmentId = route.kind === 'queue' ? route.departmentId : '';
@@ -84,7 +84,7 @@ export function dryRunTriggers(
 ): TriggerReport {
   const decided = past
     .filter(({ input, word, outcome }) => {
-      return (input === 'key' || input === 'text') && word !== '' && BY_RULES.has(outcome);
+      return ['key', 'text', 'speech'].includes(input) && word !== '' && BY_RULES.has(outcome);
     })
     .map((trigger) => ({
       trigger,

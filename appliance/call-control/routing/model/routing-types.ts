@@ -4,6 +4,7 @@
  */
 import type { NumberPlan } from '../../../../cluster/base/telephone-number.js';
 import type { RetentionClass } from '../../../../cluster/contracts/recorder.js';
+import type { IntentRule } from '../../../../firmware-config/intent/model/classify.js';
 
 /**
  * An interval such as `08:00` to `17:30`; midnight at the end is `24:00`. Hours that span midnight need two intervals.
@@ -73,13 +74,12 @@ export interface DtmfRule {
   readonly action: TriggerAction;
 }
 
-export interface KeywordRule {
-  readonly id: string;
-  /** Chinese keywords match anywhere in a text; others match whole words. */
-  readonly keywords: readonly string[];
+export interface KeywordRule extends IntentRule {
   readonly action: TriggerAction;
-  /** Minimum recogniser confidence, from 0 to 1. A less certain match is only recorded. */
+  /** Minimum confidence, from 0 to 1, of a text that an external recogniser submits. A less certain match is only recorded. */
   readonly confidenceMin: number;
+  /** The rule ignores what a queued caller says unasked. It has no effect on an emergency rule. */
+  readonly isOnlyWhenAsked?: boolean;
 }
 
 export interface OutboundRule {

@@ -41,7 +41,7 @@ spec('admin method: calls', (it) => {
     );
     const calls = [call, { ...call, isEmergency: true }];
     const parts = {
-      control: { recording, calls: { states: calls } },
+      control: { recording, dialPlan: { routing }, calls: { states: calls } },
       runtimeConfig: {},
     } as unknown as AdminParts;
     const reported = adminMethods(parts)['calls']!({}) as readonly { readonly caller: object }[];
@@ -82,7 +82,7 @@ spec('admin method: calls', (it) => {
       attempts: 1,
     } as const;
     const parts = {
-      control: { recording, calls: { states: [{ ...call, callback }] } },
+      control: { recording, dialPlan: { routing }, calls: { states: [{ ...call, callback }] } },
       runtimeConfig: {},
     } as unknown as AdminParts;
     const [reported] = adminMethods(parts)['calls']!({}) as readonly { readonly isEmergency: boolean }[];

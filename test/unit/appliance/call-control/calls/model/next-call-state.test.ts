@@ -541,6 +541,8 @@ const EVENTS: { readonly [K in CallEvent['kind']]: Extract<CallEvent, { kind: K 
   movedByTrigger: { kind: 'movedByTrigger', queuePosition: queuePosition() },
   emergencyRaised: { kind: 'emergencyRaised', trigger: 'key 1' },
   triggerNoted: { kind: 'triggerNoted', triggerId: 't' },
+  keywordAlerted: { kind: 'keywordAlerted', alert: { ruleId: 'r', phrase: '胸痛', triggerId: 't' } },
+  keywordsChanged: { kind: 'keywordsChanged', changes: { intentId: 'fever' } },
   emergencyUndone: { kind: 'emergencyUndone' },
   waitedTooLong: { kind: 'waitedTooLong' },
   departmentClosed: { kind: 'departmentClosed' },

@@ -1,8 +1,4 @@
 import { decideTrigger } from '../../../../../../appliance/call-control/routing/model/decide-trigger.js';
-import {
-  matchKeyword,
-  readText,
-} from '../../../../../../appliance/call-control/routing/model/match-keywords.js';
 import type { RoutingConfig } from '../../../../../../appliance/call-control/routing/model/routing-types.js';
 import { exampleRouting } from '../../../../../../firmware-config/defaults/example-routing.js';
 import { parseRouting } from '../../../../../../firmware-config/load/parse-routing.js';
@@ -26,12 +22,13 @@ const SENTENCES: readonly (readonly [text: string, action: string, reason: strin
   ['有没有胸痛？有', 'emergency', 'trigger.word'],
   ['有无胸痛：无法判断', 'emergency', 'trigger.word'],
   ['有无胸痛：无', 'none', 'trigger.denied'],
-  ['有没有胸痛？没有，只是咳嗽', 'none', 'trigger.denied'],
+  ['有没有胸痛？没有，只是有点累', 'none', 'trigger.denied'],
   ['他没有呼吸了', 'emergency', 'trigger.word'],
   ['孩子发烧两天', 'department', 'trigger.word'],
   ['发烧，后来抽搐', 'emergency', 'trigger.word'],
   ['我要投诉', 'department', 'trigger.word'],
-  ['想预约挂号', 'none', 'trigger.noKeyword'],
+  ['想预约挂号', 'department', 'trigger.word'],
+  ['明天上午还有号吗', 'none', 'trigger.noKeyword'],
   ['Dad has CHEST PAIN!', 'emergency', 'trigger.word'],
   ['severe chest-pains since noon', 'emergency', 'trigger.word'],
   ['ＣＨＥＳＴ　ＰＡＩＮ', 'emergency', 'trigger.word'],
@@ -68,17 +65,6 @@ spec('keyword triggers', (it) => {
   it('handle very long and unusual texts', () => {
     const texts = ['胸'.repeat(1e6), 'no '.repeat(1e6), '没有胸痛'.repeat(250_000), '\u0000'.repeat(1e6)];
     for (const text of texts) assert.is(textDecision(text).action.kind, 'none');
-  });
-});
-
-spec('matchKeyword', (it) => {
-  it('returns the keyword as configured and matches plurals', () => {
-    assert.equal(matchKeyword('Chest Pain', readText('chest pains')), {
-      word: 'Chest Pain',
-      isDenied: false,
-    });
-    assert.is(matchKeyword('stroke', readText('strokes of luck'))?.isDenied, false);
-    assert.is(matchKeyword('pas', readText('pass')), undefined);
   });
 });
 

@@ -1,0 +1,151 @@
+/**
+ * The recommended phrases for a general hospital, which a site copies into its routing config and then edits. They have
+ * not been reviewed by a clinician. 痛 and 疼 are interchangeable, so only one form is listed.
+ */
+
+export interface PhraseSet {
+  readonly names: { readonly zh: string; readonly en: string };
+  readonly keywords: readonly string[];
+  readonly exceptions: readonly string[];
+  readonly examples: readonly string[];
+}
+
+const zh = (...lines: readonly string[]): string[] => lines.flatMap((line) => line.split(' '));
+const en = (...lines: readonly string[]): string[] => lines.flatMap((line) => line.split(', '));
+
+const EMERGENCY: PhraseSet = {
+  names: { zh: '危急症状', en: 'Life-threatening symptoms' },
+  keywords: [
+    ...zh(
+      // Consciousness
+      '昏迷 晕倒 昏倒 晕厥 昏厥 晕过去 昏过去 不省人事 叫不醒 喊不醒 醒不过来 叫不应 休克 倒地不起 倒在地上 突然倒下',
+      '没有意识 没意识 无意识 失去意识 意识不清 意识模糊 意识丧失 神志不清 失去知觉 没有知觉 没知觉',
+      '人没反应 人没有反应 叫他没反应 叫她没反应 叫他没有反应 叫她没有反应 没反应了 没有反应了',
+      // Heart
+      '胸痛 胸口痛 胸部痛 心口痛 心脏痛 心绞痛 胸闷 胸口闷 胸口发闷 胸口压 心梗 心肌梗 心脏病发 心脏病犯 心脏骤停',
+      '心跳停止 心跳停了 心脏不跳 没有心跳 没心跳 没有脉搏 没脉搏 摸不到脉 猝死',
+      // Breathing
+      '呼吸困难 呼吸急促 呼吸衰竭 呼吸微弱 呼吸停止 停止呼吸 没有呼吸 没呼吸 无呼吸 不能呼吸 无法呼吸 不呼吸 呼吸不了 呼吸不上',
+      '喘不过气 喘不过来 喘不上气 喘不上来 喘不了气 透不过气 上不来气 吸不上气 不喘气 没气了 憋气 窒息 噎住 卡住喉咙 卡在喉咙',
+      '嘴唇发紫 脸色发紫 脸色发青 哮喘发作 哮喘犯了 喉咙水肿 严重过敏',
+      // Bleeding
+      '大出血 大量出血 出血不止 流血不止 血流不止 血止不住 止不住血 出了很多血 流了很多血 出了好多血 流了好多血 吐血 呕血 咯血',
+      // Brain
+      '抽搐 抽风 惊厥 癫痫发作 癫痫犯了 羊癫疯 口吐白沫 翻白眼 一直抽搐 全身抽搐 浑身抽搐 突然抽搐 不停抽搐',
+      '中风 脑卒中 脑梗 脑出血 脑溢血 口角歪斜 嘴歪 半身不遂 半边身子 半边身体 说不出话 口齿不清 剧烈头痛 剧烈腹痛',
+      // Poisoning and injury
+      '中毒 喝了农药 喝农药 服毒 误服 误吞 老鼠药 药物过量 吃了很多药 吞了很多药 一瓶安眠药 蛇咬',
+      '溺水 触电 车祸 被车撞 坠楼 高处摔 楼上摔 楼上掉 刀伤 被刀捅 被刀砍 严重烧伤 严重烫伤 热射病',
+      // Self-harm and childbirth
+      '自杀 轻生 割腕 跳楼 上吊 不想活了 羊水破 快生了 马上要生 难产 没有胎动',
+      // Calls for help
+      '救命 救护车 急救 抢救 快不行了 人不行了',
+    ),
+    ...en(
+      'unconscious, unresponsive, passed out, fainted, collapsed, coma, not waking up, won’t wake up',
+      'chest pain, chest hurts, pain in my chest, pain in his chest, pain in her chest, chest tightness',
+      'heart attack, cardiac arrest, no pulse, heart stopped',
+      'not breathing, isn’t breathing, stopped breathing, can’t breathe, cannot breathe, difficulty breathing',
+      'trouble breathing, short of breath, shortness of breath, choking, turning blue, anaphylaxis',
+      'bleeding heavily, heavy bleeding, won’t stop bleeding, vomiting blood, coughing up blood',
+      'stroke, seizure, convulsion, slurred speech, overdose, overdosed, poisoned, poisoning',
+      'drowning, electrocuted, car accident, hit by a car, stabbed, snake bite',
+      'suicide, suicidal, kill myself, water broke, in labour, in labor, ambulance',
+    ),
+  ],
+  exceptions: zh(
+    '中风险 中风后遗症 脑梗后遗症 中风康复 脑梗康复 抽风机 其中毒 急救培训 急救知识 上吊瓶 上吊针 上吊水',
+    '没有意识到 没意识到 没有意识障碍 无意识障碍 没有意思 没意思 无意思 没有医师 没有一时 没有仪式 没有一次 没有椅子',
+    '中度 重度',
+    '没有呼吸道 没呼吸道 无呼吸道 没有呼吸科 没有呼吸内科 没有呼吸问题 没有心跳加快 没有心跳过速',
+  ),
+  examples: [
+    '我妈倒在地上怎么叫都叫不醒',
+    '他胸口特别疼，出了一身冷汗',
+    '老人已经没有意识了',
+    '吃了药胸痛没有缓解',
+    'My husband is not breathing',
+  ],
+};
+
+const FEVER: PhraseSet = {
+  names: { zh: '发热', en: 'Fever' },
+  keywords: [
+    ...zh('发热 发烧 高烧 高热 低烧 低热 烧不退 不退烧 体温高 体温升高 浑身发烫 身上发烫 额头烫'),
+    ...en('fever, high temperature'),
+  ],
+  exceptions: zh('发烧友 开发热 出发热 投诉发热门诊'),
+  examples: ['孩子烧到三十九度了', '体温三十八度五', 'My child is burning up'],
+};
+
+const COMPLAINT: PhraseSet = {
+  names: { zh: '投诉与建议', en: 'Complaints' },
+  keywords: [...zh('投诉 举报 态度差 态度不好 乱收费 提意见 提建议'), ...en('complaint, complain')],
+  exceptions: [],
+  examples: ['我对你们的服务不满意', '我要反映一个问题'],
+};
+
+const MEDICATION: PhraseSet = {
+  names: { zh: '用药咨询', en: 'Medication advice' },
+  keywords: [
+    ...zh('用药 药房 药师 取药 药品 剂量 副作用 不良反应 药怎么吃 吃什么药 漏服 处方'),
+    ...en('pharmacy, pharmacist, medication, medicine, prescription, dosage, side effect'),
+  ],
+  exceptions: [],
+  examples: ['这个药一天吃几次', '饭前吃还是饭后吃', '这两种药能一起吃吗'],
+};
+
+const REPORT: PhraseSet = {
+  names: { zh: '报告查询', en: 'Test results' },
+  keywords: [
+    ...zh('报告 检查结果 化验结果 检验结果 化验单 体检结果'),
+    ...en('test result, lab result, report'),
+  ],
+  exceptions: [],
+  examples: ['我的结果出来了吗', '片子什么时候能拿'],
+};
+
+const APPOINTMENT: PhraseSet = {
+  names: { zh: '预约挂号', en: 'Appointments' },
+  keywords: [
+    ...zh('预约 挂号 挂个号 专家号 退号 加号 改约 复诊 复查 看病 看医生 出诊'),
+    ...en('appointment, see a doctor, reschedule'),
+  ],
+  exceptions: [],
+  examples: ['明天上午还有号吗', '我想约下周的专家', '我想改一下就诊时间'],
+};
+
+const SYMPTOM: PhraseSet = {
+  names: { zh: '症状导诊', en: 'Symptom triage' },
+  keywords: [
+    ...zh(
+      '腹痛 肚子痛 胃痛 腹泻 拉肚子 呕吐 恶心 头痛 头晕 咳嗽 嗓子痛 喉咙痛 牙痛 腰痛 关节痛 皮疹 过敏 失眠 心慌 便血',
+      '骨折 扭伤 烫伤 不舒服 什么科 哪个科',
+    ),
+    ...en('stomach ache, abdominal pain, diarrhoea, diarrhea, vomiting, headache, dizzy, cough, rash'),
+  ],
+  exceptions: [],
+  examples: ['我不知道该去哪里看', '身上起了很多红点'],
+};
+
+const OPERATOR: PhraseSet = {
+  names: { zh: '人工服务', en: 'Operator' },
+  keywords: [
+    ...zh('人工 客服 总机 接线员 医保 报销 缴费 发票 住院 出院 病历'),
+    ...en('operator, agent, receptionist, insurance, billing'),
+  ],
+  exceptions: [],
+  examples: ['我想找个人问一下', '医院怎么走'],
+};
+
+/** Keyed by rule ID, in order of precedence. */
+export const DEFAULT_PHRASES = {
+  'life-threatening': EMERGENCY,
+  fever: FEVER,
+  complaint: COMPLAINT,
+  medication: MEDICATION,
+  report: REPORT,
+  symptom: SYMPTOM,
+  appointment: APPOINTMENT,
+  operator: OPERATOR,
+} as const;
