@@ -35,6 +35,7 @@ const CALL_CONTROL_FOLDERS = [
   'cdr',
   'callbacks',
   'transfers',
+  'phone-control',
   'diagnostics',
   'ivr',
   'recording',

@@ -19,6 +19,7 @@ import {
 import { createSignallingListener, subscribeToCallEvents } from './wiring/listeners.js';
 import { wireAttendedTransfers, wirePartner, wireRecovery } from './wiring/partner.js';
 import { Wiring, type CallControlOptions, type Parts } from './wiring/parts.js';
+import { wirePhoneControl } from './wiring/phone-control.js';
 import { registeredTrunksOf, wireQueue, wireRouting, wireSeats, wireTrunks } from './wiring/routing.js';
 
 /** Each step may use the parts of the steps before it. A new feature adds one line at the end. */
@@ -40,6 +41,7 @@ function createParts(options: CallControlOptions): Parts {
     .add(wireRecovery)
     .add(subscribeToCallEvents)
     .add(wireConnectedIdentity)
+    .add(wirePhoneControl)
     .add(wireApplications)
     .add(wireRecording)
     .add(wireIvr).parts;

@@ -44,6 +44,7 @@ export interface ControlDirectory {
   readonly trunks: readonly Pick<TelephonyTrunk, TrunkField | 'drWay' | 'isEmergencyTrunk' | 'backupFor'>[];
   readonly reasons: readonly { readonly code: string; readonly names: Names }[];
   readonly dispositions: readonly { readonly code: string; readonly names: Names }[];
+  readonly wrapUpMs?: number;
   readonly numberPlan: Routing['numberPlan'];
   /** Departments whose seats all belong to one node. */
   readonly oneSided: readonly {

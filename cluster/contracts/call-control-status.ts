@@ -48,6 +48,9 @@ export interface ControlCall {
   readonly homeNodeId?: string;
   readonly caller: ControlParty;
   readonly other?: ControlParty;
+  readonly holdingSeatIds?: readonly string[];
+  /** The call in which the agent of `other` is consulting while this one waits. */
+  readonly consultationCallId?: string;
   /** Absent in older releases. */
   readonly recording?: RecordingStatus;
   /** The caller has said this configured emergency phrase, and the call has been neither escalated nor cleared. */

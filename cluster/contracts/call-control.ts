@@ -31,6 +31,7 @@ import {
   text,
   type Schema,
 } from './params.js';
+import { phoneCommand } from './phone-control.js';
 
 /** A staff change as a user enters it, with the PIN instead of its hash. */
 export type StaffChangeRequest = StaffChange & { readonly pin?: string };
@@ -94,7 +95,11 @@ export const CALL_CONTROL_CONTRACT = {
     seat: shortText,
     command: shortText,
     numbers: optional(array(string)),
+    /** For `login`: the caller has authenticated the agent, and `numbers` has no PIN. */
+    isAuthenticated: optional(boolean),
   }).returns<{ readonly outcome: string }>(),
+  /** Operates the seat's phone, on whichever node has the call. The outcome is a `PhoneOutcome`. */
+  controlPhone: method({ seat: shortText, command: phoneCommand }).returns<{ readonly outcome: string }>(),
   /**
    * Applies the trigger rules to a call. Requires either `key`, a DTMF digit, or `text` and its `source`, a person or a
    * recogniser. `confidence` defaults to 1.

@@ -148,6 +148,7 @@ function agentOptions({ agent: name, user = name, password, ...command }: OpenUa
     backup: undefined,
     fallbacks: undefined,
     policy: { kind: 'ring' } as const,
+    remoteAnswer: 'talk' as const,
   };
   const credentials = password === undefined ? undefined : { username: user, password };
   return { ...defaults, ...command, name, user, credentials };

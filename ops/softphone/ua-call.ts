@@ -439,7 +439,14 @@ export class UaCall {
       default:
         if (request.method === 'NOTIFY') this.#transfer.onNotify(request);
         this.#exchange.respond(request, from, 200);
+        if (request.method === 'NOTIFY' && headerOf(request, 'event') === 'talk') this.#onTalk();
     }
+  }
+
+  /** The `talk` event answers a ringing call and resumes a held one. */
+  #onTalk(): void {
+    if (this.#isIncoming && this.#progress === 'ringing') this.answer();
+    else if (this.isUp && this.#media.direction !== 'sendrecv') void this.hold(false);
   }
 
   /** Stops media and timers without sending anything. */

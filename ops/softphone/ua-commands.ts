@@ -51,6 +51,11 @@ export interface OpenUaCommand {
   };
   /** Offers SRTP. */
   readonly isSecure?: boolean;
+  /**
+   * How the phone can be answered remotely. `header`: an INVITE with `answer-after=0`. `talk`, the default: that or a
+   * NOTIFY with the `talk` event.
+   */
+  readonly remoteAnswer?: 'talk' | 'header' | 'none';
   /** Default: ring. */
   readonly policy?: Policy;
 }

@@ -81,6 +81,8 @@ export interface UserAgentOptions {
   /** For a carrier: the account that may register with it. */
   readonly subscriber: (Credentials & { readonly expiresSeconds: number }) | undefined;
   readonly policy: Policy;
+  /** See `OpenUaCommand`. */
+  readonly remoteAnswer: 'talk' | 'header' | 'none';
   readonly clock: Clock;
   readonly rng: Rng;
   readonly ticker: MediaTicker;
@@ -179,6 +181,7 @@ export class UserAgent {
       ['Contact', `<${this.contactUri}>`],
       ['Allow', ALLOW],
       ['Supported', 'replaces'],
+      ...(this.options.remoteAnswer === 'talk' ? [['Allow-Events', 'talk'] as const] : []),
     ];
   }
 
@@ -388,7 +391,8 @@ export class UserAgent {
   }
 
   async #takeCall(request: SipMessage, from: HostPort, replaced: UaCall | undefined): Promise<void> {
-    const policy: Policy = replaced === undefined ? this.#policy : { kind: 'answer', afterMs: 0 };
+    const isAutoAnswer = replaced !== undefined || this.#isAskedToAnswer(request);
+    const policy: Policy = isAutoAnswer ? { kind: 'answer', afterMs: 0 } : this.#policy;
     if (policy.kind === 'return' && userIn(request.uri).startsWith(policy.prefix ?? '')) {
       await this.#returnCall(request, from, policy.deafness ?? 'none');
       return;
@@ -405,6 +409,12 @@ export class UserAgent {
     }
     // RFC 3891 3: the recipient of Replaces sends a BYE on the replaced dialog.
     if (call.isUp) replaced?.hangUp();
+  }
+
+  #isAskedToAnswer(request: SipMessage): boolean {
+    const wouldRing = this.#policy.kind === 'ring' || this.#policy.kind === 'answer';
+    const isAsked = /;\s*answer-after=0/.test(headerOf(request, 'call-info'));
+    return this.options.remoteAnswer !== 'none' && wouldRing && isAsked;
   }
 
   async #returnCall(request: SipMessage, from: HostPort, deafness: BlockedDirection): Promise<void> {

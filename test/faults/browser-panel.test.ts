@@ -280,7 +280,7 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await page.getByLabel('新密码', { exact: false }).fill('471147');
     await page.getByRole('button', { name: '保存' }).click();
     await page.getByText('已保存', { exact: false }).waitFor();
-    // The node that verifies the agent's PIN polls for configuration changes once a second.
+    // The node that dispatches the seat polls for configuration changes once a second.
     await waitFor("node B has the agent's linked account", async () => {
       const { agents } = await lab.request<{ agents: readonly { account?: string }[] }>('b', 'directory');
       return agents.some(({ account }) => account === 'li.na');
@@ -289,15 +289,13 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await browser.goTo('seat');
     await page.getByLabel('分机', { exact: true }).click();
     await page.getByTitle('8006', { exact: true }).click();
-    await page.getByLabel('密码', { exact: false }).fill('471147');
     await page.getByRole('button', { name: '签入' }).click();
     await page.locator('.my-state', { hasText: '空闲' }).waitFor();
     await browser.screenshot('seat-ready');
-    // The next button must be enabled before the previous action's notification has faded.
-    await page.locator('button:enabled', { hasText: /示\s*忙/ }).waitFor({ timeout: 2000 });
     const rung = await lab.phones.call('8005', '8006');
     await page.locator('.my-number', { hasText: '8005' }).waitFor();
     await browser.screenshot('seat-call');
+    await page.keyboard.press('Alt+G');
     await page.getByLabel('主诉').fill('想问一下几点开门');
     await page.getByRole('button', { name: /提\s*交/ }).click();
     await page.getByText('未命中关键词', { exact: false }).waitFor();
@@ -317,6 +315,7 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     // Wait for the call's state, not the seat's: the seat shows as talking slightly earlier, before the hot key is
     // active.
     await page.locator('.my-caller', { hasText: '通话中' }).waitFor();
+    await page.keyboard.press('Alt+G');
     await page.getByLabel('主诉').fill('头晕，站不稳');
     // The hot key must work while the text field has the focus.
     await page.getByLabel('主诉').press('F2');
@@ -328,7 +327,8 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await page.getByRole('button', { name: '已解决' }).click();
     await page.getByText('小结已保存').waitFor();
     await page.locator('.my-state', { hasText: '空闲' }).waitFor();
-    await page.getByRole('button', { name: '签出' }).click();
+    await page.locator('.my-state').click();
+    await page.getByRole('menuitem', { name: '签出' }).click();
     await page.getByText('选择分机并签入').waitFor();
     assert.is(await lab.dialCode({ extension: '8005', hz: 0 }, '*13'), 200);
     assert.equal(browser.errors, []);

@@ -249,6 +249,8 @@ function callOf(node: string, call: ControlCall, queued: Queued | undefined): Sn
     ...(call.recording === undefined ? {} : { recording: call.recording }),
     ...(call.keywordAlert === undefined ? {} : { keywordAlert: call.keywordAlert }),
     ...(call.intent === undefined ? {} : { intent: call.intent }),
+    ...(call.holdingSeatIds?.length ? { holdingSeatIds: call.holdingSeatIds } : {}),
+    ...(call.consultationCallId === undefined ? {} : { consultationCallId: call.consultationCallId }),
     isMoved: queuePosition?.movedFrom !== undefined,
     emergency:
       mark !== undefined

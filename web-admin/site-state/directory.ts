@@ -60,6 +60,7 @@ export const DirectoryView = frozen(
     ),
     reasons: coded,
     dispositions: coded,
+    wrapUpMs: Type.Optional(Type.Number({ description: 'Longest wrap-up after a call.' })),
     oneSided: Type.Optional(
       Type.Array(
         Type.Object({

@@ -189,6 +189,8 @@ const CallView = Type.Object({
       { description: 'The keyword rule that best describes what the caller wants.' },
     ),
   ),
+  holdingSeatIds: Type.Optional(Type.Array(id('A seat that has put the call on hold.'))),
+  consultationCallId: Type.Optional(id('The call in which the agent is consulting while this one waits.')),
   isMoved: flag('The call was rerouted by a DTMF digit or keyword; this can be undone.'),
   emergency: nullable(
     Type.Object({
@@ -204,6 +206,7 @@ const SeatView = Type.Object({
   extension: Type.String(),
   agentId: orNull(Type.String()),
   state: Type.String(),
+  stateSinceWallMs: Type.Optional(wallMs('When the current state began')),
   reason: orNull(Type.String()),
   departmentIds: Type.Array(Type.String()),
   takesEmergencies: Type.Boolean(),

@@ -31,7 +31,7 @@ import {
   TeamOutlined,
 } from '@ant-design/icons';
 import { Badge, Button, Layout, Menu, Spin, Tooltip } from 'antd';
-import { Suspense, useEffect, type ComponentType, type ReactNode } from 'react';
+import { Suspense, useEffect, useState, type ComponentType, type ReactNode } from 'react';
 import { useLocation } from 'wouter';
 import { APPROVAL_READERS, mayDecide } from '../auth/model/approval-actions.ts';
 import { AUDIT_READERS, isWallBoard, OPERATOR_ROLES, AGENT_ROLES } from '../auth/model/roles.ts';
@@ -463,12 +463,17 @@ export function Frame({ isDark, setDark }: GateProps): ReactNode {
     // Redirect wall board accounts to the wall page, which keeps its stream even while hidden.
     if (isOnWall && name !== 'wall') navigate('/wall');
   }, [isOnWall, name, navigate]);
+  const isLanding = name === '' && hasRole(account, 'agent');
+  useEffect(() => {
+    if (isLanding) navigate('/seat', { replace: true });
+  }, [isLanding, navigate]);
+  const [isNarrow, setNarrow] = useState(false);
   const isAtSeat = hasRole(account, 'agent') || findAgent(directory, account.name) !== undefined;
   const allowed = PAGES.filter(
     ({ route: key, roles }) =>
       (roles === undefined || hasRole(account, ...roles)) && (key !== 'seat' || isAtSeat),
   );
-  const page = allowed.find((one) => one.route === name) ?? allowed[0];
+  const page = allowed.find((one) => one.route === (isLanding ? 'seat' : name)) ?? allowed[0];
   const isWall = name === 'wall' || isOnWall;
   useTitle(t(isWall ? 'overview.wall' : (page?.title ?? 'nav.overview')));
   if (isWall)
@@ -487,6 +492,8 @@ export function Frame({ isDark, setDark }: GateProps): ReactNode {
         theme={isDark ? 'dark' : 'light'}
         width={208}
         breakpoint="lg"
+        onBreakpoint={setNarrow}
+        collapsed={isNarrow || page?.route === 'seat'}
         collapsedWidth={56}
         className="side"
       >

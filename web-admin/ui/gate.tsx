@@ -10,6 +10,7 @@ import { ErrorNotice } from './notice.tsx';
 import { QueryProvider, useQueryError } from './queries.tsx';
 import { Site } from './site-context.ts';
 import { Frame } from './frame.tsx';
+import { noteNewLogin } from '../features/agents/ui/own-phone.ts';
 import { GivenPasswordPage, LoginPage } from '../features/login/ui/login-page.tsx';
 import { showLogin } from '../features/login/ui/use-log-out.ts';
 
@@ -122,6 +123,10 @@ export function Gate({ isDark, setDark }: GateProps): ReactNode {
       window.clearTimeout(timer);
     };
   }, [round]);
+  const isLoggingIn = session !== undefined && session.state !== 'open';
+  useEffect(() => {
+    if (isLoggingIn) noteNewLogin();
+  }, [isLoggingIn]);
   if (session === undefined) return error === undefined ? <Spin fullscreen /> : <ErrorNotice error={error} />;
   if (session.state !== 'open')
     return <LoginPage session={session} setSession={setSession} isDark={isDark} setDark={setDark} />;

@@ -69,7 +69,8 @@ export function ShortcutHelp(): ReactNode {
   return (
     <>
       <Button type="text" className="shortcut-help" onClick={open}>
-        {t('shortcuts.title')} <kbd>?</kbd>
+        <span>{t('shortcuts.title')}</span>
+        <kbd>?</kbd>
       </Button>
       <Modal
         title={t('shortcuts.title')}

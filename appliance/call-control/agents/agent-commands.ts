@@ -52,7 +52,7 @@ export class AgentCommands {
   }
 
   async execute(entry: SeatEntry, command: FeatureCommand): Promise<CommandOutcome> {
-    if (command.kind === 'login') return this.#login(entry, command.agentId, command.pin);
+    if (command.kind === 'login') return this.#login(entry, command);
     if (entry.state.agentId === undefined) return 'notLoggedIn';
     const { notReadyReasons, dispositions } = this.#options.telephony;
     switch (command.kind) {
@@ -81,20 +81,30 @@ export class AgentCommands {
     }
   }
 
-  async #login(entry: SeatEntry, agentId: string, pin: string): Promise<CommandOutcome> {
-    const { log } = this.#options;
+  /** @returns Undefined if the PIN is correct. */
+  async #checkPin(entry: SeatEntry, agentId: string, pin: string): Promise<CommandOutcome | undefined> {
+    const { pins, findAgent, log } = this.#options;
     const ids = [`person:${agentId}`, `seat:${entry.seat.id}`];
-    const known = this.#options.findAgent(agentId);
-    if (!this.#options.pins.begin(ids)) {
+    const known = findAgent(agentId);
+    if (!pins.begin(ids)) {
       log.warn({ seat: entry.seat.id, agent: agentId }, 'login rejected: locked after too many wrong PINs');
       return 'loginLocked';
     }
-    const isRight = known !== undefined && (await verifyPin(pin, known.pinHash));
-    if (isRight) this.#options.pins.succeed(ids);
-    else {
-      log.warn({ seat: entry.seat.id, agent: agentId }, 'wrong PIN');
-      return 'loginWrong';
+    if (known !== undefined && (await verifyPin(pin, known.pinHash))) {
+      pins.succeed(ids);
+      return undefined;
     }
+    log.warn({ seat: entry.seat.id, agent: agentId }, 'wrong PIN');
+    return 'loginWrong';
+  }
+
+  async #login(
+    entry: SeatEntry,
+    { agentId, pin, isAuthenticated }: Extract<FeatureCommand, { readonly kind: 'login' }>,
+  ): Promise<CommandOutcome> {
+    const isTrusted = isAuthenticated === true && this.#options.findAgent(agentId) !== undefined;
+    const refusal = isTrusted ? undefined : await this.#checkPin(entry, agentId, pin);
+    if (refusal !== undefined) return refusal;
     // This includes a call that began before the login; otherwise the ACD would see the seat as free.
     if (entry.state.name === 'talking' || entry.calls.size > 0) {
       this.#options.listener.onPhoneStateUncertain(entry.seat.id);

@@ -2,6 +2,7 @@
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { Rng } from '../../../cluster/base/rng.js';
+import type { PhoneCommand } from '../../../cluster/contracts/phone-control.js';
 import type { TelephonySeat } from '../../../firmware-config/schema/telephony.js';
 import type { LegClaims } from '../calls/leg-router.js';
 import type { MediaPort } from '../ports/media-port.js';
@@ -13,7 +14,7 @@ import type {
   SignallingPort,
 } from '../ports/signalling-port.js';
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
-import type { FeatureCommand } from '../routing/model/feature-codes.js';
+import type { FeatureCommand, SeatCommand } from '../routing/model/feature-codes.js';
 import type { Triggers } from '../routing/triggers.js';
 import type { BlfNotifier } from './blf-notifier.js';
 import { FeatureCodeCall } from './feature-code-call.js';
@@ -29,9 +30,13 @@ export interface PhoneRequestsOptions {
   readonly triggers: Pick<Triggers, 'hotKey'>;
   /** Executes a recording command on the seat's call and returns the prompt. */
   readonly commandRecording: (seatId: string, command: 'record' | 'pauseRecording') => string;
+  readonly phoneControl: () => {
+    execute(seatId: string, command: PhoneCommand): string;
+    cancelConsultation(seatId: string): void;
+  };
   readonly legs: LegClaims;
   readonly partner: {
-    command(seatId: string, command: FeatureCommand): Promise<string | undefined>;
+    command(seatId: string, command: SeatCommand): Promise<string | undefined>;
     send(message: { readonly kind: 'dialling'; readonly seatIds: readonly string[] }): void;
   };
   readonly media: MediaPort;
@@ -134,7 +139,7 @@ export class PhoneRequests {
    * Executes a feature-code command that the seat's agent dialled or that was sent on the agent's behalf.
    * @returns The name of the prompt that announces the result.
    */
-  command(seatId: string, command: FeatureCommand): Promise<string> {
+  command(seatId: string, command: SeatCommand): Promise<string> {
     return executeCommand({
       here: () => this.executeLocally(seatId, command),
       atPartner: () => this.#options.partner.command(seatId, command),
@@ -143,8 +148,14 @@ export class PhoneRequests {
   }
 
   /** Executes a command dialled on this node or the partner, as far as this node is able to. */
-  executeLocally(seatId: string, command: FeatureCommand): Promise<string> {
-    if (command.kind === 'emergency') return Promise.resolve(this.#options.triggers.hotKey(seatId));
+  executeLocally(seatId: string, command: SeatCommand): Promise<string> {
+    const { phoneControl, triggers } = this.#options;
+    if (command.kind === 'phone') return Promise.resolve(phoneControl().execute(seatId, command.command));
+    if (command.kind === 'emergency') {
+      // The emergency is that of the held caller, not of the consulted colleague.
+      phoneControl().cancelConsultation(seatId);
+      return Promise.resolve(triggers.hotKey(seatId));
+    }
     if (command.kind === 'record' || command.kind === 'pauseRecording')
       return Promise.resolve(this.#options.commandRecording(seatId, command.kind));
     return this.#options.seats.command(seatId, command);

@@ -31,7 +31,7 @@ import { deviceAlarms, deviceMethods, type DeviceParts } from './device-methods.
 import { flowAlarms, flowMethods, type FlowParts } from './flow-methods.js';
 import type { DialogSyncMonitor } from '../replication/dialog-sync-monitor.js';
 import type { CallState, Party } from '../calls/model/call-types.js';
-import { makeCommand, type FeatureCommand } from '../routing/model/feature-codes.js';
+import { makeCommand, type SeatCommand } from '../routing/model/feature-codes.js';
 import { isUrgent, shownNumber } from '../calls/model/shown-number.js';
 import type { OpenedRecords } from '../cdr/open-cdr-store.js';
 import type { RejectedMediaMonitor } from '../diagnostics/rejected-media.js';
@@ -80,7 +80,10 @@ function triggerOf(
   });
 }
 
-function commandOf({ command: name, numbers = [] }: Params<'commandSeat'>): FeatureCommand {
+function commandOf({ command: name, numbers = [], isAuthenticated }: Params<'commandSeat'>): SeatCommand {
+  const [agentId] = numbers;
+  if (name === 'login' && isAuthenticated === true && agentId !== undefined)
+    return { kind: name, agentId, pin: '', isAuthenticated };
   const command = makeCommand(name, numbers);
   if (command !== undefined) return command;
   const fix =
@@ -142,6 +145,7 @@ function directoryOf(
       ...(trunk.backupFor === undefined ? {} : { backupFor: trunk.backupFor }),
     })),
     reasons: notReadyReasons,
+    wrapUpMs: telephony.wrapUpMs,
     dispositions,
     numberPlan: routing.numberPlan,
     oneSided: oneSided.map(({ departmentId, node, isOfEmergencies }) => ({
@@ -211,18 +215,29 @@ function statusOf(parts: AdminParts): Unserialised<ControlStatus> {
   };
 }
 
+function phoneCommandOf({ command }: Params<'controlPhone'>): SeatCommand {
+  const { to = {} } = command as { readonly to?: object };
+  if (!['dial', 'transfer', 'consult'].includes(command.action) || 'number' in to || 'departmentId' in to)
+    return { kind: 'phone', command };
+  throw applianceErrors.CALLS_BAD_COMMAND({
+    field: 'command.to',
+    problem: 'it is missing',
+    fix: 'Provide "number" or "departmentId".',
+  });
+}
+
 async function commandSeat(
   control: AdminControl,
-  params: Params<'commandSeat'>,
+  seatId: string,
+  command: SeatCommand,
 ): Promise<{ outcome: string }> {
-  const seatId = params.seat;
   if (control.seats.findSeat(seatId) === undefined)
     throw applianceErrors.CALLS_BAD_COMMAND({
       field: 'seat',
       problem: `unknown seat "${seatId}"`,
       fix: 'Use the ID of a configured seat.',
     });
-  return { outcome: await control.phones.command(seatId, commandOf(params)) };
+  return { outcome: await control.phones.command(seatId, command) };
 }
 
 function describeKeywords(
@@ -251,6 +266,10 @@ function describeCall(call: CallState, { recording, dialPlan }: AdminControl): U
     party.kind === 'trunk'
       ? { kind: 'trunk', trunkId: party.trunkId, number: shownNumber(party, call) }
       : party;
+  const { consultationCallId, recallSeatId: seatId = '' } = call.transfer ?? {};
+  // A call that waits for a consultation still belongs to the consulting agent.
+  const other: Party | undefined =
+    consultationCallId === undefined ? call.other?.party : { kind: 'seat', seatId };
   return {
     callId,
     homeNodeId,
@@ -265,7 +284,11 @@ function describeCall(call: CallState, { recording, dialPlan }: AdminControl): U
     departmentId,
     isEmergency: isUrgent(call),
     caller: shown(call.caller.party),
-    other: call.other === undefined ? undefined : shown(call.other.party),
+    other: other && shown(other),
+    holdingSeatIds: [call.caller, call.other].flatMap((leg) =>
+      leg?.isHolding === true && leg.party.kind === 'seat' ? [leg.party.seatId] : [],
+    ),
+    consultationCallId,
     recording: recording.statusOf(call),
     ...describeKeywords(call, dialPlan.routing),
     ringingSeatIds: Object.values(call.ringing).flatMap(({ target }) =>
@@ -316,7 +339,8 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     ...snapshotMethods(parts),
     ...deviceMethods(parts),
     ...flowMethods(parts),
-    commandSeat: (params) => commandSeat(control, params),
+    commandSeat: (params) => commandSeat(control, params.seat, commandOf(params)),
+    controlPhone: (params) => commandSeat(control, params.seat, phoneCommandOf(params)),
     directory: () => directoryOf(telephony, control.dialPlan.routing, control.seats.nodes),
     trigger: (params) => {
       const { callId, queuePosition } = callOf(params);

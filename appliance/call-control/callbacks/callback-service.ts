@@ -268,6 +268,11 @@ export class CallbackService implements LegOwner {
     return [...this.#rings.values()].map(({ seatId }) => seatId);
   }
 
+  /** Returns the leg on which the seat is ringing for this callback request. */
+  findRingingLeg(entryId: string, seatId: string): string | undefined {
+    return [...this.#rings].find(([, ring]) => ring.kept.entryId === entryId && ring.seatId === seatId)?.[0];
+  }
+
   /** Whether this process has written a record for the entry. */
   hasRecorded(entryId: string): boolean {
     return this.#recorded.has(entryId);

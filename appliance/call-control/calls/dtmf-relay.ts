@@ -91,14 +91,17 @@ export class DtmfRelay {
     return true;
   }
 
-  /** Call this after each transition. Starts detection for a caller who is now in a queue or an IVR flow. */
+  /**
+   * Call this after each transition. Starts detection for a caller who is now in a queue or an IVR flow, or waits for a
+   * consultation. The placeholder peer also ends that caller's audio to the consulting agent.
+   */
   update(): void {
-    const { name, caller, other, queuePosition, application, mediaCallId } = this.#call.state();
+    const { name, caller, other, queuePosition, application, transfer, mediaCallId } = this.#call.state();
     const isAlone =
       name === 'waiting' &&
       caller.isAnswered &&
       other === undefined &&
-      (queuePosition ?? application) !== undefined;
+      (queuePosition ?? application ?? transfer?.consultationCallId) !== undefined;
     const before = this.#detectsIn;
     this.#detectsIn = isAlone ? mediaCallId : undefined;
     if (isAlone && before !== mediaCallId) void this.#call.logOnError(() => this.detectCallerDigits());

@@ -260,6 +260,8 @@ export interface OutgoingCall {
   readonly hasBackup?: boolean;
   /** Monotonic time until which a busy response may be caused by an INVITE from a process that has crashed. */
   readonly oldInviteUntilMs?: number;
+  /** Asks the phone to answer by itself. Only the first device is asked; the others ring. */
+  readonly isAutoAnswer?: boolean;
 }
 
 export interface ProbeAnswer {
@@ -337,6 +339,17 @@ export interface SignallingPort {
    * Sends an INVITE. If the SIP engine crashes and restarts, the callee is rung again rather than reported as failed.
    */
   call(outgoing: OutgoingCall): void;
+  /**
+   * Asks a ringing phone to answer: by NOTIFY if it offers the `talk` event, otherwise by replacing the INVITE with one
+   * that requests auto-answer. A phone that supports neither keeps ringing.
+   * @returns false if no device is ringing yet.
+   */
+  answerRemotely(legId: string): boolean;
+  /**
+   * Asks a phone to resume a call that it has put on hold.
+   * @returns false if the phone has not offered the `talk` event to this process.
+   */
+  resumeRemotely(legId: string): boolean;
   /** Ends a leg with CANCEL, BYE or a rejection, as appropriate. Idempotent; the leg produces no further events. */
   end(legId: string, isTaken?: boolean): void;
   /**

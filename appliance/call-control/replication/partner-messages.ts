@@ -5,7 +5,7 @@
  */
 import type { GivenLeg, LegMessage } from '../transfers/attended-transfer.js';
 import type { PickupRequest, RingingCall } from '../transfers/call-pickup.js';
-import type { FeatureCommand } from '../routing/model/feature-codes.js';
+import type { SeatCommand } from '../routing/model/feature-codes.js';
 import type { ReplacedDialog } from '../ports/signalling-port.js';
 import type { TestCallStatus, TestNotice, TestReturn } from '../diagnostics/test-calls.js';
 import type { LinesInUse } from '../trunks/trunk-capacity.js';
@@ -27,7 +27,7 @@ export type PartnerMessage =
       readonly kind: 'command';
       readonly id: number;
       readonly seatId: string;
-      readonly command: FeatureCommand;
+      readonly command: SeatCommand;
     }
   | { readonly kind: 'outcome'; readonly id: number; readonly outcome: string }
   /** Requests the consulted party of one of the receiver's dialogs for a call on the sender. */

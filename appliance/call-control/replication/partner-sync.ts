@@ -6,7 +6,7 @@ import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { AttendedTransfers, GivenLeg } from '../transfers/attended-transfer.js';
 import type { CallPickup, PickupRequest, RingingCall } from '../transfers/call-pickup.js';
-import type { FeatureCommand } from '../routing/model/feature-codes.js';
+import type { SeatCommand } from '../routing/model/feature-codes.js';
 import type { ReplacedDialog } from '../ports/signalling-port.js';
 import {
   isUrgent,
@@ -47,7 +47,7 @@ export interface PartnerOptions {
    * Executes a command that the seat's agent dialled on the partner.
    * @returns The prompt to play to the agent.
    */
-  readonly onCommand: (seatId: string, command: FeatureCommand) => Promise<string>;
+  readonly onCommand: (seatId: string, command: SeatCommand) => Promise<string>;
   readonly clock: Clock;
   readonly log: Log;
   readonly tests: Pick<TestCalls, 'onNotice' | 'onReturn' | 'onResult'>;
@@ -147,7 +147,7 @@ export class Partner {
    * Executes a command on the partner.
    * @returns The outcome, or undefined if the partner does not respond.
    */
-  async command(seatId: string, command: FeatureCommand): Promise<string | undefined> {
+  async command(seatId: string, command: SeatCommand): Promise<string | undefined> {
     const answer = await this.#request((id) => ({ kind: 'command', id, seatId, command }));
     return answer?.kind === 'outcome' ? answer.outcome : undefined;
   }

@@ -8,6 +8,7 @@ import type { Peer } from './model/peer.js';
 import {
   mayCallBack,
   mayRedirect,
+  planDepartment,
   planRoute,
   planTransfer,
   type RoutePlan,
@@ -56,6 +57,11 @@ export class DialPlan {
   /** Plans a transfer or a forward by this seat. */
   planTransfer(dialled: string, seat: TelephonySeat | undefined): RoutePlan {
     return planTransfer(this.#query(dialled, '', seat));
+  }
+
+  /** Plans a seat's call or transfer to a department, which need not have a number. */
+  planDepartment(departmentId: string): RoutePlan {
+    return planDepartment(this.#query('', '', undefined), departmentId);
   }
 
   mayCallBack(number: string, isUrgent: boolean): boolean {

@@ -190,6 +190,15 @@ export class DrachtioSignalling implements SignallingPort {
     leg.outgoing.start();
   }
 
+  answerRemotely(legId: string): boolean {
+    const leg = this.#legs.get(legId);
+    return leg?.outgoing?.answerRemotely() ?? leg?.dialog !== undefined;
+  }
+
+  resumeRemotely(legId: string): boolean {
+    return this.#inDialog.resumeRemotely(legId);
+  }
+
   end(legId: string, isTaken = false): void {
     const leg = this.#legs.remove(legId);
     if (leg === undefined) return;

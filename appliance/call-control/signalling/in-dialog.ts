@@ -8,6 +8,7 @@ import { storePayload, whileConnected } from './adopted-dialog.js';
 import { answerOnce } from './answer-challenge.js';
 import { signallingErrors } from './errors.js';
 import { stampSdp, type Leg, type LegTable } from './leg-table.js';
+import { allowsTalk, TALK_HEADERS } from './remote-answer.js';
 import { findAssertedNumber, header, logForbidden } from './sip-message.js';
 import {
   asUser,
@@ -107,6 +108,7 @@ export class InDialogRequests {
       this.#legs.ended(legId, reason ?? 'hung up', isSessionExpiry(request));
     });
     const onOffer = this.#options.guarded((request, response) => {
+      leg.allowsTalk ||= allowsTalk(request);
       this.#onOffer(leg, dialog, request, response);
       const number = findAssertedNumber(request);
       if (number !== undefined) this.#legs.emit({ kind: 'identity', legId, number });
@@ -313,6 +315,15 @@ export class InDialogRequests {
       .catch((error: unknown) => {
         this.#options.log.warn({ err: error, leg: legId }, 'failed to send a DTMF digit by INFO');
       });
+  }
+
+  resumeRemotely(legId: string): boolean {
+    const leg = this.#legs.get(legId);
+    if (leg?.allowsTalk !== true || leg.dialog?.connected !== true) return false;
+    leg.dialog.request({ method: 'NOTIFY', headers: TALK_HEADERS }).catch((error: unknown) => {
+      this.#options.log.warn({ err: error, leg: legId }, 'failed to ask the phone to resume the call');
+    });
+    return true;
   }
 
   notifyReferral(legId: string, status: number): void {

@@ -27,6 +27,8 @@ export interface Leg {
    * The last SDP that this process sent. Unlike the dialog's local SDP, it may be a rejected offer or an early answer.
    */
   sentSdp?: string | undefined;
+  /** The phone has listed the `talk` event in Allow-Events. */
+  allowsTalk?: boolean;
   /** The Event header for NOTIFYs about the leg's last REFER. */
   referral?: string;
   /** The P-Asserted-Identity header for our re-INVITEs, once the party at the other end has changed. */

@@ -7,6 +7,7 @@ import type { OutgoingCall, EarlyMedia, Redirect } from '../ports/signalling-por
 import { EngineGone, whileConnected } from './adopted-dialog.js';
 import { answerOnce } from './answer-challenge.js';
 import { EarlyDialogs } from './early-dialogs.js';
+import { allowsTalk, AUTO_ANSWER_HEADERS, TALK_HEADERS } from './remote-answer.js';
 import { asUser, displayName, redirectsIn, sdpIn } from './sip-values.js';
 import type { SrfApi, SrfDialog, SrfRequest, SrfResponse } from './srf-types.js';
 
@@ -54,6 +55,8 @@ const PROGRESS_TIMEOUT_MS = 12_000;
 /** A restarted engine cancels the INVITEs of its previous process after 5 s. */
 const OLD_INVITE_MS = 6000;
 const BUSY_RETRY_MS = 500;
+/** A phone that has not answered this long after a NOTIFY with the `talk` event has ignored it. */
+const TALK_TIMEOUT_MS = 1500;
 
 /** Some phones offer attended transfer only if the peer advertises support for it. */
 export const CAPABILITY_HEADERS = {
@@ -79,6 +82,13 @@ function redirectsOf(error: unknown): readonly Redirect[] | undefined {
   return isForward ? redirectsIn(res.get('Contact')) : undefined;
 }
 
+/** An INVITE for which a contact is ringing. */
+interface Ringing {
+  readonly request: SrfRequest;
+  /** The early dialog, if the phone accepts the `talk` event in it. */
+  readonly talkDialogId: string | undefined;
+}
+
 export class OutgoingLeg {
   readonly #srf: SrfApi;
   readonly #call: OutgoingCall;
@@ -92,6 +102,13 @@ export class OutgoingLeg {
   #redirects: readonly Redirect[] | undefined;
   /** The contacts that have rung. */
   readonly #rung = new Set<string>();
+  /** The INVITEs that are ringing now, keyed by contact. */
+  readonly #ringing = new Map<string, Ringing>();
+  /** The contacts that are asked to answer automatically. Only one device is, or two might pick up. */
+  #autoAnswering: readonly string[];
+  /** The contact whose INVITE has been cancelled to be sent again with the auto-answer headers. */
+  #redialling: string | undefined;
+  #talkTimer: Timer | undefined;
   /** The SDP received as early media. */
   #earlySdp = '';
   readonly #earlyDialogs: EarlyDialogs;
@@ -107,6 +124,7 @@ export class OutgoingLeg {
     this.#earlyDialogs = new EarlyDialogs(call.sdp);
     this.#devicesLeft = call.devices.length;
     this.#oldInviteUntilMs = call.oldInviteUntilMs ?? -Infinity;
+    this.#autoAnswering = call.isAutoAnswer === true ? (call.devices[0] ?? []) : [];
     this.#clock = clock;
     this.#timer = clock.schedule(call.ringMs, () => {
       this.#fail(this.#rung.size > 0 ? 480 : 408);
@@ -131,6 +149,32 @@ export class OutgoingLeg {
     this.start();
   }
 
+  /** See {@link SignallingPort.answerRemotely}. */
+  answerRemotely(): boolean {
+    const all = [...this.#ringing];
+    const found = all.find(([, { talkDialogId }]) => talkDialogId !== undefined) ?? all[0];
+    if (found === undefined) return this.#autoAnswering.length > 0;
+    const [uri, { talkDialogId }] = found;
+    if (talkDialogId === undefined) this.#redial(uri);
+    else if (this.#talkTimer === undefined) {
+      const options = { method: 'NOTIFY', stackDialogId: talkDialogId, headers: TALK_HEADERS };
+      this.#srf.request('sip:placeholder', options, ignore);
+      this.#talkTimer = this.#clock.schedule(TALK_TIMEOUT_MS, () => {
+        this.#redial(uri);
+      });
+    }
+    return true;
+  }
+
+  #redial(uri: string): void {
+    const ringing = this.#ringing.get(uri);
+    if (ringing === undefined || this.#autoAnswering.length > 0) return;
+    this.#autoAnswering = [uri];
+    this.#redialling = uri;
+    this.#oldInviteUntilMs = this.#clock.monotonicMs() + OLD_INVITE_MS;
+    cancelRequest(ringing.request, true);
+  }
+
   /**
    * Cancels all pending INVITEs; no further events are emitted.
    * @param isTaken Whether the call was answered elsewhere.
@@ -139,6 +183,7 @@ export class OutgoingLeg {
     this.#isOver = true;
     this.#timer.cancel();
     this.#noResponseTimer.cancel();
+    this.#talkTimer?.cancel();
     for (const request of this.#pending) cancelRequest(request, isTaken);
     this.#pending.clear();
   }
@@ -173,15 +218,20 @@ export class OutgoingLeg {
     this.#deviceFailed(status);
   }
 
-  /** Retries on 486 while the phone may only be busy with an INVITE from a previous engine or process. */
+  /**
+   * Retries on 486 while the phone may only be busy with an INVITE from a previous engine or process, and after a CANCEL
+   * for a remote answer.
+   */
   async #inviteWithBusyRetry(uri: string, hasNext: boolean): Promise<SrfDialog> {
     for (;;) {
       try {
         return await this.#invite(uri, hasNext);
       } catch (error) {
+        const isRedial = this.#redialling === uri && statusOf(error) === 487;
+        if (isRedial) this.#redialling = undefined;
         const isOldRing = statusOf(error) === 486 && this.#clock.monotonicMs() < this.#oldInviteUntilMs;
         if (isOldRing) await this.#clock.sleep(BUSY_RETRY_MS);
-        if (!isOldRing || this.#isOver) throw error;
+        if (!(isOldRing || isRedial) || this.#isOver) throw error;
       }
     }
   }
@@ -205,6 +255,7 @@ export class OutgoingLeg {
         // drachtio-srf acknowledges reliable provisional responses (RFC 3262).
         Supported: `${CAPABILITY_HEADERS.Supported}, 100rel`,
         ...headers,
+        ...(this.#autoAnswering.includes(uri) ? AUTO_ANSWER_HEADERS : {}),
         ...(localAddress === undefined ? {} : { 'X-Send-From': localAddress }),
       },
     };
@@ -222,6 +273,8 @@ export class OutgoingLeg {
         this.#noResponseTimer.cancel();
         if (this.#isOver || isGivenUp || status <= 100) return;
         this.#rung.add(uri);
+        const talkDialogId = allowsTalk(provisional) ? provisional.stackDialogId : undefined;
+        if (sent !== undefined) this.#ringing.set(uri, { request: sent, talkDialogId });
         // Replace drachtio-srf's listener, which answers every UPDATE with our first offer (5.0.29).
         provisional.req
           ?.removeAllListeners('update')
@@ -257,6 +310,7 @@ export class OutgoingLeg {
       return await Promise.race([answered, silence]);
     } finally {
       timer?.cancel();
+      this.#ringing.delete(uri);
       if (sent !== undefined) this.#pending.delete(sent);
     }
   }

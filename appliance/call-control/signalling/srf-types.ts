@@ -36,6 +36,8 @@ export interface SrfRequest extends SrfMessage, EventEmitter {
 export interface SrfResponse extends SrfMessage, EventEmitter {
   /** The request that it answers. */
   readonly req?: SrfRequest;
+  /** The engine's ID of the dialog, which may be an early one. */
+  readonly stackDialogId?: string;
   readonly finalResponseSent: boolean;
   readonly reason: string;
   send(

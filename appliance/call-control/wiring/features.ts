@@ -161,6 +161,7 @@ export function wirePhones(
     blf,
     triggers,
     commandRecording: (seatId, command) => later().recording.command(seatId, command),
+    phoneControl: () => later().phoneControl,
     legs,
     partner,
     media,

@@ -31,6 +31,7 @@ import type { Peers } from '../inbound/caller-identification.js';
 import type { InboundHandler } from '../inbound/inbound-handler.js';
 import type { OverloadControl } from '../inbound/overload-control.js';
 import type { IvrApplication } from '../ivr/ivr-application.js';
+import type { PhoneControl } from '../phone-control/phone-control.js';
 import type { MediaPort } from '../ports/media-port.js';
 import type { Credentials, SignallingPort } from '../ports/signalling-port.js';
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
@@ -119,6 +120,7 @@ export interface Parts {
   readonly load: OverloadControl;
   readonly partner: Partner;
   readonly peers: Peers;
+  readonly phoneControl: PhoneControl;
   readonly phones: PhoneRequests;
   readonly pickup: CallPickup;
   readonly queue: AcdBridge;

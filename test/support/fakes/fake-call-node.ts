@@ -291,6 +291,11 @@ export class FakeCallNode {
         this.identities.push(`${legId} ${number}`);
         return Promise.resolve(this.updateStatus);
       },
+      answerRemotely: (legId) => {
+        report('talk', legId);
+        return true;
+      },
+      resumeRemotely: () => false,
       probeDialog: (legId) => {
         report('UPDATE', legId);
       },

@@ -510,6 +510,14 @@ export class SignallingModel implements SignallingPort {
     return Promise.resolve(200);
   }
 
+  answerRemotely(): boolean {
+    return false;
+  }
+
+  resumeRemotely(): boolean {
+    return false;
+  }
+
   probeDialog(): void {
     // Phone restarts are not modelled.
   }

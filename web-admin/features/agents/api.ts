@@ -30,12 +30,37 @@ const agentParams = Type.Object(
 /** Seat commands, equivalent to the feature codes dialled at the phone (appliance/call-control/routing/model/feature-codes.ts). */
 const SeatCommand = Type.Union(
   [
-    Type.Object({ kind: Type.Literal('login'), seatId, pin }, strict),
+    Type.Object({ kind: Type.Literal('login'), seatId, pin: Type.Optional(pin) }, strict),
     Type.Object({ kind: Type.Enum(['logout', 'ready', 'emergency', 'record', 'pauseRecording']) }, strict),
     Type.Object({ kind: Type.Literal('notReady'), reason: code }, strict),
     Type.Object({ kind: Type.Literal('disposition'), code }, strict),
   ],
   { description: 'Enter a command such as {"kind": "ready"}.' },
+);
+
+const callId = text(200, 'Enter the ID of a call at your seat.');
+const to = Type.Union(
+  [
+    Type.Object({ number: Type.String({ pattern: '^\\+?\\d{1,20}$' }) }, strict),
+    Type.Object({ departmentId: text(64, 'Enter a department ID.') }, strict),
+  ],
+  { description: 'Enter a destination such as {"number": "8002"} or {"departmentId": "pharmacy"}.' },
+);
+
+/** See `PhoneCommand` in cluster/contracts/phone-control.ts. */
+const PhoneCommand = Type.Union(
+  [
+    Type.Object(
+      {
+        action: Type.Enum(['answer', 'hold', 'resume', 'hangUp', 'completeTransfer', 'cancelTransfer']),
+        callId,
+      },
+      strict,
+    ),
+    Type.Object({ action: Type.Enum(['transfer', 'consult']), callId, to }, strict),
+    Type.Object({ action: Type.Literal('dial'), to }, strict),
+  ],
+  { description: 'Enter a command such as {"action": "dial", "to": {"number": "8002"}}.' },
 );
 
 export const STAFF_API = {
@@ -86,5 +111,13 @@ export const STAFF_API = {
     access: SEAT_ROLES,
     body: SeatCommand,
     response: Type.Object({ outcome: Type.String() }),
+  },
+  'POST /api/seat/phone': {
+    summary: "Operate the logged-in agent's phone: answer, hold, transfer, dial or hang up",
+    access: SEAT_ROLES,
+    body: PhoneCommand,
+    response: Type.Object({
+      outcome: Type.String({ description: '`done`, or why the command was refused.' }),
+    }),
   },
 } as const satisfies Record<string, Endpoint>;

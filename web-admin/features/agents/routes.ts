@@ -6,6 +6,7 @@ import { findAgent, findOwnSeat, isAtSeat, isOccupiedByOther } from '../../site-
 import type { Body } from '../../http/contract.js';
 import { commandPrimarySite } from '../../http/primary-site-commands.js';
 import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
+import { addPhoneControlRoutes } from './phone-routes.js';
 
 function seenOf(revision: string | undefined): { readonly seen?: string } {
   return revision === undefined ? {} : { seen: revision };
@@ -53,7 +54,7 @@ type SeatCommand = Body<'POST /api/seat'>;
 function numbersOf(command: SeatCommand, agentId: string): readonly string[] {
   switch (command.kind) {
     case 'login':
-      return [agentId, command.pin];
+      return command.pin === undefined ? [agentId] : [agentId, command.pin];
     case 'notReady':
       return command.reason === '' ? [] : [command.reason];
     case 'disposition':
@@ -69,6 +70,7 @@ function numbersOf(command: SeatCommand, agentId: string): readonly string[] {
 
 export function addAgentRoutes(routes: RouteRegistry, parts: RouteParts): void {
   addStaff(routes, parts);
+  addPhoneControlRoutes(routes, parts);
   const { live, identity } = parts;
   /**
    * Runs a seat command as the account's agent.
@@ -87,7 +89,9 @@ export function addAgentRoutes(routes: RouteRegistry, parts: RouteParts): void {
     if (command.kind === 'login' && isOccupiedByOther(live.siteSnapshot(), seat, own.id))
       return { outcome: 'seatTaken' };
     const numbers = numbersOf(command, own.id);
-    return commandPrimarySite(parts, 'commandSeat', { seat, command: command.kind, numbers });
+    // The panel has authenticated the account, so a PIN is checked only if one is given.
+    const trust = command.kind === 'login' && command.pin === undefined ? { isAuthenticated: true } : {};
+    return commandPrimarySite(parts, 'commandSeat', { seat, command: command.kind, numbers, ...trust });
   };
   routes.add('POST /api/seat', async ({ body, session: { account } }) => {
     const answer = await params(account.name, body);

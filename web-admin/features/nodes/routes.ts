@@ -28,6 +28,7 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
     'endCallback',
     'drain',
     'commandSeat',
+    'controlPhone',
     'runTestCall',
     'testCalls',
     'selfTest',

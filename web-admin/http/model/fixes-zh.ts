@@ -331,6 +331,11 @@ const FIXES: Readonly<Record<string, string>> = {
   'Enter the username of a panel account, or leave it empty.': '请填写管理后台的用户名，或留空。',
   'Enter a PIN of 4 to 16 digits.': 'PIN 码须为 4 至 16 位数字。',
   'Enter a command such as {"kind": "ready"}.': '请填写命令，如 {"kind": "ready"}。',
+  'Enter a command such as {"action": "dial", "to": {"number": "8002"}}.':
+    '请填写命令，如 {"action": "dial", "to": {"number": "8002"}}。',
+  'Enter a destination such as {"number": "8002"} or {"departmentId": "pharmacy"}.':
+    '请填写呼叫目标，如 {"number": "8002"} 或 {"departmentId": "pharmacy"}。',
+  'Enter the ID of a call at your seat.': '请填写本坐席通话的编号。',
   'Enter a code from the list, or leave it empty.': '请填写列表中的代码，或留空。',
   'Assign a unique user name to each phone; it identifies the seat.':
     '每部话机的用户名必须唯一，系统据此识别坐席。',

@@ -6,6 +6,7 @@ import type {
   CallStep,
   CallTransition,
   EndReason,
+  Handover,
   Leg,
   Party,
   RingingLeg,
@@ -28,6 +29,38 @@ export function isFromAnotherCall({ callId }: CallState, { legId }: Leg): boolea
  */
 export function staysConnected({ name, other, transfer }: CallState): boolean {
   return name !== 'talking' && other !== undefined && transfer?.isReferred === false;
+}
+
+/** Whether the seat of this leg enters wrap-up when it leaves the call. */
+export function needsWrapUp(call: CallState, { legId }: Leg): boolean {
+  const { callId, departmentId, answeredWallMs, direction, consultation } = call;
+  if (findHandedOverLeg(consultation?.handover)?.legId === legId) return false;
+  if (consultation?.legId === legId) return consultation.needsWrapUp;
+  // An agent who called a department served no caller and needs no wrap-up. Check the leg ID, because a transfer may
+  // have changed the caller.
+  const hasAsked = direction === 'internal' && legId === callerLegId(callId);
+  return departmentId !== undefined && answeredWallMs !== undefined && !hasAsked;
+}
+
+function findHandedOverLeg(handover: Handover | undefined): Leg | undefined {
+  return handover?.kind === 'unanswered' ? undefined : handover?.leg;
+}
+
+/**
+ * Decides what a consultation call that is ending leaves to the held call.
+ * @param gone The leg that has ended.
+ */
+function decideHandover(call: CallState, gone: string | undefined): Handover | undefined {
+  const { name, caller, other, consultation, queuePosition, ringing, isEmergency, departmentId } = call;
+  const agent = [caller, other].find((leg) => leg?.legId === consultation?.legId);
+  if (agent === undefined) return undefined;
+  if (agent.legId !== gone) return { kind: 'returned', leg: agent };
+  const consulted = agent === caller ? other : caller;
+  if (name === 'talking' && consulted !== undefined)
+    return { kind: 'consulted', leg: consulted, isEmergency, departmentId };
+  if (queuePosition !== undefined) return { kind: 'unanswered', to: { kind: 'queue', queuePosition } };
+  const [rung] = Object.values(ringing);
+  return rung && { kind: 'unanswered', to: rung.target };
 }
 
 export class CallDraft {
@@ -118,14 +151,9 @@ export class CallDraft {
     if (party.kind === 'seat') this.do({ kind: 'seatBusy', seatId: party.seatId });
   }
 
-  freeSeat({ party, legId }: Leg): void {
-    if (party.kind !== 'seat') return;
-    const { callId, departmentId, answeredWallMs, direction } = this.state;
-    // An agent who called a department served no caller and needs no wrap-up. Check the leg ID, because a transfer may
-    // have changed the caller.
-    const hasAsked = direction === 'internal' && legId === callerLegId(callId);
-    const needsWrapUp = departmentId !== undefined && answeredWallMs !== undefined && !hasAsked;
-    this.do({ kind: 'seatFree', seatId: party.seatId, needsWrapUp });
+  freeSeat(leg: Leg): void {
+    if (leg.party.kind === 'seat')
+      this.do({ kind: 'seatFree', seatId: leg.party.seatId, needsWrapUp: needsWrapUp(this.state, leg) });
   }
 
   /**
@@ -143,6 +171,7 @@ export class CallDraft {
   /** Ends the call and all its legs. Legs that have already ended must be absent from the state or passed as `gone`. */
   end(reason: EndReason, gone?: string): void {
     const { caller, other, queuePosition, transfer, joining, isEmergency } = this.state;
+    const keptLegId = this.#handOver(gone);
     this.endApplication('interrupted');
     this.stopRinging();
     if (queuePosition !== undefined)
@@ -157,7 +186,7 @@ export class CallDraft {
     if (transfer?.isReferred === true && transfer.byLegId !== gone)
       this.do({ kind: 'notifyTransfer', legId: transfer.byLegId, status: 487 });
     for (const leg of [caller, other, joining?.leg])
-      if (leg !== undefined) this.dismiss(leg, leg.legId !== gone);
+      if (leg !== undefined) this.dismiss(leg, leg.legId !== gone && leg.legId !== keptLegId);
     this.note('ended', { reason });
     this.change({
       name: 'ended',
@@ -169,5 +198,14 @@ export class CallDraft {
       transfer: undefined,
     });
     this.do({ kind: 'close', reason });
+  }
+
+  /** @returns The leg that continues in the held call, if this is a consultation call. */
+  #handOver(gone: string | undefined): string | undefined {
+    const { consultation } = this.state;
+    if (consultation === undefined) return undefined;
+    const handover = decideHandover(this.state, gone);
+    this.change({ consultation: { ...consultation, handover } });
+    return findHandedOverLeg(handover)?.legId;
   }
 }

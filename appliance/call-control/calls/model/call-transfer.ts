@@ -4,7 +4,7 @@
  */
 import { staysConnected, type CallDraft } from './call-draft.js';
 import { describeParty, notifyTransfer, queue } from './call-queueing.js';
-import type { CallEvent } from './call-types.js';
+import type { CallEvent, ConsultedLeg, TransferDestination } from './call-types.js';
 
 type TransferEvent = Extract<CallEvent, { readonly kind: 'transferRequested' | 'legTaken' | 'legGiven' }>;
 
@@ -15,7 +15,8 @@ export function applyTransfer(draft: CallDraft, event: TransferEvent): void {
   }
   const byLegId = event.kind === 'legTaken' ? event.byLegId : event.legId;
   const by = draft.findLeg(byLegId);
-  if (draft.state.name !== 'talking' || by === undefined) {
+  // An agent who left a consultation this way would leave the held party waiting for nothing.
+  if (draft.state.name !== 'talking' || by === undefined || byLegId === draft.state.consultation?.legId) {
     if (event.isReferred) draft.do({ kind: 'notifyTransfer', legId: byLegId, status: 481 });
     draft.ignore(event, 'the call is not connected');
     return;
@@ -27,31 +28,47 @@ export function applyTransfer(draft: CallDraft, event: TransferEvent): void {
   draft.change({ caller: stays, other: by, transfer, name: 'waiting' });
   draft.note('transferRequested', describeParty(by.party));
   if (event.kind === 'legTaken') {
-    const { isEmergency, departmentId } = draft.state;
-    draft.change({
-      name: 'connecting',
-      joining: { leg: event.leg, offerId: undefined },
-      isEmergency: isEmergency || event.isEmergency === true,
-      departmentId: event.departmentId ?? departmentId,
-    });
-    draft.do({ kind: 'stopMusic', legId: stays.legId });
-    draft.occupySeat(event.leg.party);
-    draft.do({ kind: 'rejoin', legId: event.leg.legId });
+    joinConsulted(draft, event);
     return;
+  }
+  if (event.isBlind === true) {
+    draft.dismiss(by, true);
+    draft.change({ other: undefined });
   }
   if (!staysConnected(draft.state)) draft.do({ kind: 'startMusic', legId: stays.legId });
-  if (event.to.kind !== 'queue') {
-    notifyTransfer(draft, 100);
-    draft.ring(event.to, undefined);
-    return;
-  }
-  queue(draft, event.to.queuePosition);
+  if (event.to.kind !== 'queue') notifyTransfer(draft, 100);
+  sendTo(draft, event.to);
   // After a REFER to a queue the transferor leaves at once. An agent who escalates an emergency stays until it is
   // answered.
-  if (!event.isReferred) return;
+  if (event.to.kind !== 'queue' || !event.isReferred) return;
   notifyTransfer(draft, 200);
   draft.dismiss(by, true);
   draft.change({ other: undefined, transfer: undefined });
+}
+
+/** Rings or enqueues the destination of a pending transfer. */
+export function sendTo(draft: CallDraft, to: TransferDestination): void {
+  if (to.kind !== 'queue') {
+    draft.ring(to, undefined);
+    return;
+  }
+  if (draft.state.other === undefined) draft.change({ transfer: undefined });
+  queue(draft, to.queuePosition);
+}
+
+/** Bridges the caller with the consulted party of an attended transfer. */
+export function joinConsulted(draft: CallDraft, consulted: ConsultedLeg): void {
+  const { caller, isEmergency, departmentId } = draft.state;
+  const { leg } = consulted;
+  draft.change({
+    name: 'connecting',
+    joining: { leg, offerId: undefined },
+    isEmergency: isEmergency || consulted.isEmergency === true,
+    departmentId: consulted.departmentId ?? departmentId,
+  });
+  draft.do({ kind: 'stopMusic', legId: caller.legId });
+  draft.occupySeat(leg.party);
+  draft.do({ kind: 'rejoin', legId: leg.legId });
 }
 
 /** Completes a pending transfer without its target: the target stops ringing and the transferor is released. */

@@ -31,6 +31,8 @@ export interface Leg {
   /** False for a caller whose INVITE has no final response yet. */
   readonly isAnswered: boolean;
   readonly isHolding: boolean;
+  /** The hold was commanded from the workspace, and the phone does not know about it. */
+  readonly isHeldByCommand?: boolean;
   /** Who is at the far end of a trunk now, if the carrier has reported a change. Empty if withheld. */
   readonly connectedNumber?: string;
   /** The phone has not been told yet who is at the other end. */
@@ -238,6 +240,10 @@ export interface CallState {
    * on any node that holds the call.
    */
   readonly rekeyDueMediaCallId?: string;
+  /** While this equals `mediaCallId`, a party's media is elsewhere, and the session must be rebuilt. */
+  readonly rebuildDueMediaCallId?: string;
+  /** Set on the consultation call of an attended transfer that an agent has commanded. */
+  readonly consultation?: Consultation;
   /** The trigger log entry that last escalated or moved the call. Stored so that it can be undone after a takeover. */
   readonly triggerId?: string;
   readonly keywords?: CallKeywords;
@@ -272,7 +278,31 @@ export interface Transfer {
   readonly isReferred: boolean;
   /** The seat to recall if the target does not answer and the transferor has already hung up. */
   readonly recallSeatId: string | undefined;
+  /** The call in which the transferor is consulting. This call waits for it, neither queued nor ringing. */
+  readonly consultationCallId?: string | undefined;
 }
+
+export type TransferDestination = Target | { readonly kind: 'queue'; readonly queuePosition: QueuePosition };
+
+export interface Consultation {
+  /** The call that is on hold. */
+  readonly ofCallId: string;
+  /** The consulting agent's seat, and its leg, which comes from the held call. */
+  readonly seatId: string;
+  readonly legId: string;
+  /** Whether the held call requires wrap-up. */
+  readonly needsWrapUp: boolean;
+  /** Set when the consultation call ends, if it leaves anything to the held call. */
+  readonly handover?: Handover | undefined;
+}
+
+export type Handover =
+  /** The agent returns. */
+  | { readonly kind: 'returned'; readonly leg: Leg }
+  /** The agent has left, and the consulted party takes the call. */
+  | ({ readonly kind: 'consulted' } & ConsultedLeg)
+  /** The agent has left before the destination answered. */
+  | { readonly kind: 'unanswered'; readonly to: TransferDestination };
 
 /** The consulted party of an attended transfer, with the context of the consultation call. */
 export interface ConsultedLeg {
@@ -340,8 +370,15 @@ export type CallEvent =
       readonly kind: 'transferRequested';
       readonly legId: string;
       readonly isReferred: boolean;
-      readonly to: Target | { readonly kind: 'queue'; readonly queuePosition: QueuePosition };
+      /** The transferor is hung up at once. */
+      readonly isBlind?: boolean;
+      readonly to: TransferDestination;
     }
+  /** Holds or resumes the call for this leg, whose phone sends no re-INVITE. */
+  | { readonly kind: 'holdRequested'; readonly legId: string; readonly isHold: boolean }
+  /** The leg moves to a consultation call. */
+  | { readonly kind: 'consultationStarted'; readonly legId: string; readonly consultationCallId: string }
+  | { readonly kind: 'consultationEnded'; readonly handover: Handover | undefined }
   /** Attended transfer: the consulted leg joins from the consultation call. */
   | ({ readonly kind: 'legTaken'; readonly byLegId: string; readonly isReferred: boolean } & ConsultedLeg)
   /** Attended transfer, in the consultation call: the leg has moved to another call and this call ends. */
@@ -476,6 +513,8 @@ export interface CallStep {
     | 'resumed'
     | 'transferRequested'
     | 'transferFailed'
+    | 'consultationStarted'
+    | 'consultationEnded'
     | 'dialled'
     | 'diverted'
     | 'redirected'

@@ -20,6 +20,7 @@
  * queued call keeps its waiting time wherever it moves; every event is handled in every state.
  */
 import { applyToApplication, applyToVoicemail } from './call-application.js';
+import { consultationEnded, consultationStarted, holdRequested } from './call-consultation.js';
 import { CallDraft, callerLegId, staysConnected } from './call-draft.js';
 import {
   applyToJoin,
@@ -169,6 +170,9 @@ const HANDLERS: Handlers = {
   transferRequested: applyTransfer,
   legTaken: applyTransfer,
   legGiven: applyTransfer,
+  holdRequested,
+  consultationStarted,
+  consultationEnded,
   overflowed: applyToQueuePosition,
   movedByTrigger: applyToQueuePosition,
   emergencyRaised: applyToQueuePosition,
@@ -277,6 +281,11 @@ function dial(draft: CallDraft, event: Extract<CallEvent, { kind: 'dialled' | 'e
 
 function endWithAnnouncement(draft: CallDraft, reason: 'maxWait' | 'closed' | 'callback'): void {
   const { legId, isAnswered } = draft.state.caller;
+  // A consulting agent returns to the held call instead of being hung up.
+  if (draft.state.consultation !== undefined) {
+    draft.end(reason);
+    return;
+  }
   if (!isAnswered) draft.do({ kind: 'answerCaller' });
   draft.do({ kind: 'closingAnnouncement', legId, reason });
   draft.end(reason, legId);
@@ -292,7 +301,9 @@ function legEnded(draft: CallDraft, event: Extract<CallEvent, { kind: 'legEnded'
     draft.endApplication('callerHungUp');
     draft.end('selfService', legId);
   } else if (legId === caller.legId) {
-    draft.end(draft.state.answeredWallMs === undefined ? 'abandoned' : 'completed', legId);
+    const { answeredWallMs, consultation } = draft.state;
+    const unanswered = consultation === undefined ? 'abandoned' : 'transferred';
+    draft.end(answeredWallMs === undefined ? unanswered : 'completed', legId);
   } else if (rings !== undefined) failed(draft, rings, 480);
   else if (joining?.leg.legId === legId) {
     draft.dismiss(joining.leg, false);
@@ -335,13 +346,16 @@ function onConnectedLegLost(draft: CallDraft, lost: Leg): void {
 }
 
 function renegotiated(draft: CallDraft, event: Extract<CallEvent, { kind: 'legRenegotiated' }>): void {
-  const { legId, sdp, isHold } = event;
+  const { legId, sdp } = event;
   const leg = draft.findLeg(legId);
   if (leg === undefined) {
     draft.ignore(event, 'the leg is not part of the call');
     return;
   }
+  // A session refresh does not end a commanded hold. A phone that holds the call itself takes the hold over.
+  const isHold = event.isHold || leg.isHeldByCommand === true;
   draft.changeLeg(legId, { sdp, isHolding: isHold });
+  if (event.isHold && leg.isHeldByCommand === true) draft.changeLeg(legId, { isHeldByCommand: false });
   const heldBy = draft.counterpart(legId);
   const isConnected = draft.state.name === 'talking' || staysConnected(draft.state);
   if (!isConnected || heldBy === undefined || leg.isHolding === isHold) return;

@@ -9,6 +9,7 @@ export function resume(draft: CallDraft): void {
   for (const { legId } of Object.values(ringing)) draft.forget(legId);
   // Unblock only when needed: after a node failure every rtpengine command delays the other calls.
   if (wasSilenced || joining !== undefined) draft.do({ kind: 'unblockMedia' });
+  if (draft.state.rebuildDueMediaCallId === draft.state.mediaCallId) draft.do({ kind: 'rebuildMedia' });
   if (name === 'talking') playToHeld(draft);
   // This leg has had separate media, either while the other parties stayed connected or in another call.
   else if (joining !== undefined && (other !== undefined || isFromAnotherCall(draft.state, joining.leg)))
@@ -28,9 +29,9 @@ function playToHeld(draft: CallDraft): void {
 
 /** Resumes a waiting call. The ACD offers seats again; directly dialled targets are rung again here. */
 function resumeWaiting(draft: CallDraft, ringing: CallState['ringing']): void {
-  const { queuePosition, caller } = draft.state;
+  const { queuePosition, caller, transfer } = draft.state;
   const dialled = Object.values(ringing).filter(({ offerId }) => offerId === undefined);
-  if (queuePosition === undefined && dialled.length === 0) {
+  if (queuePosition === undefined && dialled.length === 0 && transfer?.consultationCallId === undefined) {
     if (!caller.isAnswered) draft.do({ kind: 'refuseCaller', status: 480 });
     draft.end('noAnswer', caller.isAnswered ? undefined : caller.legId);
     return;

@@ -2,9 +2,11 @@
  * Feature codes that an agent dials, such as `*11*4711*1234#`. Pure. The codes are configurable because a hospital may
  * already use them for something else.
  */
+import type { PhoneCommand } from '../../../../cluster/contracts/phone-control.js';
 
 export type FeatureCommand =
-  | { readonly kind: 'login'; readonly agentId: string; readonly pin: string }
+  /** `isAuthenticated`: the panel has authenticated the agent, so the PIN is not checked. It cannot be dialled. */
+  | { readonly kind: 'login'; readonly agentId: string; readonly pin: string; readonly isAuthenticated?: true }
   | { readonly kind: 'logout' }
   | { readonly kind: 'ready' }
   /** `reason` is a number from the hospital's list of reasons; empty if none was dialled. */
@@ -14,6 +16,9 @@ export type FeatureCommand =
   | { readonly kind: 'record' }
   | { readonly kind: 'pauseRecording' }
   | { readonly kind: 'emergency' };
+
+/** A command for a seat, which either node may have to execute. */
+export type SeatCommand = FeatureCommand | { readonly kind: 'phone'; readonly command: PhoneCommand };
 
 export type FeatureCodes = Readonly<Record<FeatureCommand['kind'] | 'pickup', string>>;
 

@@ -77,6 +77,19 @@ export function planTransfer(question: RouteQuery): RoutePlan {
   return rest.kind === 'refuse' ? outbound : rest;
 }
 
+/** Routes a seat's call or transfer to a department. A department with an emergency number gets it as an emergency. */
+export function planDepartment(question: RouteQuery, wanted: string): RoutePlan {
+  const { routing, at, nowWallMs: arrivedWallMs } = question;
+  const reason = { key: 'route.department', ruleId: undefined, values: {} };
+  if (routing.departments.every(({ id }) => id !== wanted)) return { kind: 'refuse', status: 404, reason };
+  const rule = routing.numbers.find((one) => one.isEmergency && one.departmentId === wanted);
+  const departmentId = rule === undefined ? findOpen(routing, wanted, at)?.id : wanted;
+  if (departmentId === undefined) return { kind: 'closed', departmentId: wanted, reason };
+  const { priority = 0, skills = [] } = rule ?? {};
+  const trigger = rule && `number ${rule.number}`;
+  return { kind: 'queue', queuePosition: { departmentId, priority, skills, arrivedWallMs, trigger }, reason };
+}
+
 /**
  * Whether a caller with this number may be called back. Caller IDs are forged to trigger expensive calls, and a PBX may
  * present one of the hospital's own numbers. An international number needs an outbound rule that allows it; a domestic

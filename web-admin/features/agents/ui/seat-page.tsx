@@ -8,8 +8,12 @@ import { useLivePart } from '../../../ui/live.ts';
 import { ShortcutHelp } from '../../../ui/shortcuts.tsx';
 import { useSite } from '../../../ui/site-context.ts';
 import { ScreenPop } from '../../screen-pop/ui/screen-pop.tsx';
-import { CallPanel, Login, PhoneBar, WrapUpPanel } from './phone-bar.tsx';
+import { CallTools } from './call-tools.tsx';
+import { takeNewLogin } from './own-phone.ts';
+import { PhoneBar } from './phone-bar.tsx';
+import { SeatLogin } from './seat-login.tsx';
 import { useContact } from './use-contact.ts';
+import { WrapUpPanel } from './wrap-up-panel.tsx';
 import './workspace.css';
 
 const RENEW_INTERVAL_MS = 60_000;
@@ -37,6 +41,7 @@ function Workspace(): ReactNode {
     <div className="workspace">
       <PhoneBar />
       <div className="workspace-tools">
+        <CallTools />
         {/* Conference controls. */}
 
         {/* Help from a supervisor. */}
@@ -45,7 +50,6 @@ function Workspace(): ReactNode {
       </div>
       <div className="workspace-alerts">{/* Keyword alert. */}</div>
       <div className="workspace-column">
-        <CallPanel />
         <ScreenPop
           callId={contact?.callId}
           isAnswered={contact !== undefined && contact.phase !== 'ringing'}
@@ -76,6 +80,9 @@ export default function SeatPage(): ReactNode {
     ({ snapshot }) => snapshot && findOwnSeat(directory, snapshot, account.name) !== undefined,
   );
   useKeepSessionAlive(isLinked && isLoggedIn === true);
+  useEffect(() => {
+    if (isLoggedIn === true) takeNewLogin();
+  }, [isLoggedIn]);
   if (isLoggedIn === undefined) return <Skeleton active />;
   return (
     <>
@@ -85,7 +92,7 @@ export default function SeatPage(): ReactNode {
       ) : isLoggedIn ? (
         <Workspace />
       ) : (
-        <Login />
+        <SeatLogin />
       )}
     </>
   );

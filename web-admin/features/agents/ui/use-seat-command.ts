@@ -1,4 +1,4 @@
-/** Sends commands for the user's own seat. */
+/** Sends commands for the user's own seat and phone. */
 import { App } from 'antd';
 import { useState } from 'react';
 import type { Body } from '../../../http/contract.ts';
@@ -6,39 +6,47 @@ import { callApi } from '../../../ui/api.ts';
 import { errorText } from '../../../ui/error-text.ts';
 import { codeText, useTexts } from '../../../ui/i18n.tsx';
 
-type Command = Body<'POST /api/seat'>;
-export type Send = (command: Command) => void;
+/** Successful outcomes that the page shows by itself. A notification would cover the call. */
+const EVIDENT = new Set(['done', 'loginOk', 'loggedOut', 'recordingOn', 'recordingPaused']);
+const GOOD = new Set(['readyOk', 'notReadyOk', 'dispositionOk', 'emergencyRaised', 'recordingRequested']);
+const SUCCESS_SECONDS = 2;
+const WARNING_SECONDS = 6;
 
-export const GOOD = new Set([
-  'loginOk',
-  'loggedOut',
-  'readyOk',
-  'notReadyOk',
-  'dispositionOk',
-  'emergencyRaised',
-  'recordingRequested',
-  'recordingOn',
-  'recordingPaused',
-]);
-
-/** Sends seat commands and shows each outcome, as the phone would announce it. */
-export function useSeatCommand(): readonly [isBusy: boolean, send: Send] {
+/** `send` resolves to whether the command succeeded, and never rejects. */
+function useCommand<Command>(
+  request: (command: Command) => Promise<{ readonly outcome: string }>,
+): readonly [isBusy: boolean, send: (command: Command) => Promise<boolean>] {
   const t = useTexts();
   const { message } = App.useApp();
   const [isBusy, setBusy] = useState(false);
-  const send = (command: Command): void => {
+  const send = async (command: Command): Promise<boolean> => {
     setBusy(true);
-    callApi('POST /api/seat', { body: command })
-      .then(
-        // Do not await the message: it resolves only when it disappears, and the next button pressed may be the
-        // emergency one.
-        ({ outcome }) =>
-          void message[GOOD.has(outcome) ? 'success' : 'warning'](codeText(t, 'seatOutcome', outcome), 5),
-        (error: unknown) => void message.error(errorText(t, error)),
-      )
-      .finally(() => {
-        setBusy(false);
-      });
+    // Do not await a message: it resolves only when it disappears.
+    try {
+      const { outcome } = await request(command);
+      if (EVIDENT.has(outcome)) return true;
+      const text = codeText(t, 'seatOutcome', outcome);
+      if (GOOD.has(outcome)) void message.success(text, SUCCESS_SECONDS);
+      else void message.warning(text, WARNING_SECONDS);
+      return GOOD.has(outcome);
+    } catch (error) {
+      void message.error(errorText(t, error), WARNING_SECONDS);
+      return false;
+    } finally {
+      setBusy(false);
+    }
   };
   return [isBusy, send];
+}
+
+export function useSeatCommand(): readonly [
+  isBusy: boolean,
+  send: (command: Body<'POST /api/seat'>) => void,
+] {
+  const [isBusy, send] = useCommand((body: Body<'POST /api/seat'>) => callApi('POST /api/seat', { body }));
+  return [isBusy, (command) => void send(command)];
+}
+
+export function usePhoneCommand(): ReturnType<typeof useCommand<Body<'POST /api/seat/phone'>>> {
+  return useCommand((body: Body<'POST /api/seat/phone'>) => callApi('POST /api/seat/phone', { body }));
 }

@@ -1,10 +1,11 @@
 /** Logout, shared by all pages. */
 import { App } from 'antd';
+import { useLeavePhone } from '../../agents/ui/own-phone.ts';
 import type { SessionView } from '../api.ts';
 import { callApi, toApiError } from '../../../ui/api.ts';
 import { keepUnsavedInput } from '../../../ui/unsaved-input.ts';
 import { useTexts } from '../../../ui/i18n.tsx';
-import { useSite } from '../../../ui/site-context.ts';
+import { hasRole, useSite } from '../../../ui/site-context.ts';
 
 /**
  * Shows the login page after a session ends. It fetches the session state, which lists the login options such as single
@@ -20,8 +21,13 @@ export function useLogOut(): () => void {
   const t = useTexts();
   const { account, setSession } = useSite();
   const { message } = App.useApp();
+  const leavePhone = useLeavePhone();
   return () => {
-    callApi('DELETE /api/session')
+    leavePhone()
+      .then((hasLeft) => {
+        if (!hasLeft) void message.warning(t('seatPage.notLeft'));
+        return callApi('DELETE /api/session');
+      })
       .catch((error: unknown) => {
         // A 401 means that the session had already ended.
         if (toApiError(error).status !== 401) throw error;
@@ -30,6 +36,7 @@ export function useLogOut(): () => void {
         () => {
           // The next user at this desk must not see the patient's symptoms.
           keepUnsavedInput('complaint', account.accountId, undefined);
+          if (hasRole(account, 'agent')) window.location.hash = '/';
           showLogin(setSession);
         },
         // The node may be failing. Warn the user, because the session is still open to the next person at this desk.

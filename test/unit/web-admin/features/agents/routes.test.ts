@@ -70,6 +70,28 @@ spec("logged-in user's own seat", (it) => {
     assert.is((await send(panel, own, ['POST', '/api/seat'], { kind: 'dance' }))[0], 400);
   });
 
+  it("needs no PIN, and operates only the user's own phone, with an audit entry for each destination", async () => {
+    const panel = await openPanelWithAgent();
+    const own = await panel.logIn(['agent'], ['reception']);
+    const other = await panel.logIn(['agent'], ['reception']);
+    await send(panel, own, ['POST', '/api/seat'], { kind: 'login', seatId: 'seat-8002' });
+    assert.is(panel.commands.at(-1)?.params['isAuthenticated'], true);
+    panel.answers.set('controlPhone', { outcome: 'done' });
+    const command = { action: 'dial', to: { number: '13800138000' } };
+    assert.is((await send(panel, other, ['POST', '/api/seat/phone'], command))[0], 404);
+    assert.is(
+      (await send(panel, own, ['POST', '/api/seat/phone'], { ...command, to: { number: '*12' } }))[0],
+      400,
+    );
+    await send(panel, own, ['POST', '/api/seat/phone'], command);
+    assert.equal(panel.commands.at(-1)?.params, { seat: 'seat-8001', command });
+    const dialled = panel.store.entries.filter(({ action }) => action === 'phoneDialled');
+    assert.equal(
+      dialled.map(({ subject }) => subject),
+      ['138****8000'],
+    );
+  });
+
   it('is the seat of the latest login, even while a call continues at the previous one', async () => {
     const last = { ...SEAT, seatId: 'seat-8002', extension: '8002' };
     const panel = await openPanelWithAgent([{ ...SEAT, state: 'talking', isLeaving: true }, last]);

@@ -577,6 +577,9 @@ const EVENTS: { readonly [K in CallEvent['kind']]: Extract<CallEvent, { kind: K 
   applicationFailed: { kind: 'applicationFailed' },
   voicemailStarted: { kind: 'voicemailStarted', queuePosition: queuePosition() },
   voicemailEnded: { kind: 'voicemailEnded' },
+  holdRequested: { kind: 'holdRequested', legId: 'c-1', isHold: true },
+  consultationStarted: { kind: 'consultationStarted', legId: 'c-1', consultationCallId: 'd' },
+  consultationEnded: { kind: 'consultationEnded', handover: undefined },
   closeAsked: { kind: 'closeAsked', reason: 'closedByOperator' },
 };
 
@@ -595,6 +598,9 @@ type Row = Readonly<Partial<Record<CallEvent['kind'], Outcome>>>;
 const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> = {
   waiting: {
     '*': 'waiting',
+    holdRequested: 'ignored',
+    consultationStarted: 'ignored',
+    consultationEnded: 'ignored',
     applicationStarted: 'ignored',
     applicationChanged: 'ignored',
     applicationFailed: 'ignored',
@@ -620,6 +626,9 @@ const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> =
   },
   connecting: {
     '*': 'connecting',
+    holdRequested: 'ignored',
+    consultationStarted: 'ignored',
+    consultationEnded: 'ignored',
     applicationStarted: 'ignored',
     applicationChanged: 'ignored',
     applicationFailed: 'ignored',
@@ -668,6 +677,8 @@ const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> =
     emergencyRaised: 'talking',
     seatOffered: 'talking',
     transferRequested: 'waiting',
+    holdRequested: 'talking',
+    consultationStarted: 'waiting',
     legTaken: 'connecting',
     legGiven: 'ended',
     legEnded: 'ended',
