@@ -674,6 +674,8 @@ const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> =
     tapsRemoved: 'talking',
     recordingChanged: 'talking',
     triggerNoted: 'talking',
+    keywordAlerted: 'talking',
+    keywordsChanged: 'talking',
     emergencyRaised: 'talking',
     seatOffered: 'talking',
     transferRequested: 'waiting',
