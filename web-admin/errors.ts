@@ -160,6 +160,11 @@ export const panelErrors = defineErrors({
     action: 'Delete a prompt that is no longer used.',
     retryable: false,
   },
+  PANEL_OTHER_DEPARTMENT: {
+    message: 'agent {agentId} does not belong only to your departments',
+    action: 'Ask the duty manager to make the change.',
+    retryable: false,
+  },
   PANEL_NOT_FOUND: {
     message: '{what} "{id}" does not exist or is not visible to this account',
     action: 'Choose another one from the list.',
@@ -244,6 +249,7 @@ export const HTTP_STATUS: Readonly<Record<string, number>> = {
   PANEL_NOT_ALLOWED: 403,
   PANEL_PASSWORD_CHANGE_REQUIRED: 403,
   PANEL_NO_ROLE: 403,
+  PANEL_OTHER_DEPARTMENT: 403,
   PANEL_LOGIN_TOO_OLD: 403,
   PANEL_MANAGED_EXTERNALLY: 409,
   PANEL_FOREIGN_REQUEST: 403,

@@ -68,6 +68,8 @@ export interface ControlSeat {
   readonly extension: string;
   readonly agentId?: string;
   readonly state: string;
+  /** Absent in older releases. */
+  readonly stateSinceWallMs?: number;
   readonly reason?: string;
   readonly departmentIds: readonly string[];
   readonly takesEmergencies: boolean;

@@ -9,6 +9,7 @@
 import { isOperatingError } from '../base/errors.js';
 import { HIS_TABLES } from './his-tables.js';
 import type { Statement, StorePort } from './store-port.js';
+import { SUPERVISION_TABLES } from './supervision-tables.js';
 
 export interface Migration {
   readonly version: number;
@@ -456,6 +457,7 @@ export const MIGRATIONS: readonly Migration[] = [
     statements: ['CREATE TABLE flow_drafts (account_id TEXT NOT NULL PRIMARY KEY, json TEXT NOT NULL)'],
   },
   { version: 19, statements: SCREEN_POP },
+  { version: 20, statements: SUPERVISION_TABLES },
 ];
 
 const SCHEMA_VERSION =

@@ -27,6 +27,7 @@ export const NOT_COPIED: readonly string[] = [
 export const SETTINGS: readonly string[] = [
   'alert_channels',
   'backup_settings',
+  'department_settings',
   'drill_schedules',
   'failback_setting',
 ];

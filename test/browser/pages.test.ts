@@ -121,11 +121,11 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
 
   it('keep the overview visible when the chart fails to load, and load the chart on retry', async () => {
     const { page } = pages;
-    await page.route('**/flow-chart-*.js', (route) => route.abort());
+    await page.route('**/today-chart-*.js', (route) => route.abort());
     await pages.goTo('overview');
     await page.getByText('趋势图', { exact: false }).waitFor();
     assert.ok(await page.locator('.queue').first().isVisible());
-    await page.unroute('**/flow-chart-*.js');
+    await page.unroute('**/today-chart-*.js');
     await Promise.all([page.waitForEvent('load'), page.getByRole('button', { name: /重\s*试/ }).click()]);
     await pages.show({});
     await page.locator('.chart canvas').waitFor();
@@ -151,8 +151,8 @@ spec('desktop pages', { deadlineMs: 60_000 }, (it, before) => {
     await waitFor("the chart tooltip shows the hour in the hospital's time zone", async () => {
       await chart.hover();
       const tooltip = await chart.innerText();
-      const hour = new Date(Date.now() + 8 * HOUR_MS).toISOString().slice(11, 13);
-      return tooltip.startsWith(`${hour}:`) || notYet(tooltip);
+      // The pointer is in the middle of the hospital's day.
+      return /^1[12]:[03]0/.test(tooltip) || notYet(tooltip);
     });
   });
 

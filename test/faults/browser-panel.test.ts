@@ -26,7 +26,9 @@ const WINDOWS = [
 ] as const;
 const ROUTES = [
   'overview',
+  'supervisor',
   'calls',
+  'quality',
   'agents',
   'nodes',
   'nodes/b',

@@ -21,6 +21,9 @@ import { RETENTION_API } from '../features/retention/api.js';
 import { MEMBERSHIP_API } from '../features/membership/api.js';
 import { PROMOTION_API } from '../features/promotion/api.js';
 import { PROMPTS_API } from '../features/prompts/api.js';
+import { QUALITY_API } from '../features/quality/api.js';
+import { QUEUE_METRICS_API } from '../features/queue-metrics/api.js';
+import { SUPERVISION_API } from '../features/supervision/api.js';
 import { VOICEMAIL_API } from '../features/voicemail/api.js';
 import { RECORDING_STORAGE_API } from '../features/recording-storage/api.js';
 import { RECORDINGS_API } from '../features/recordings/api.js';
@@ -55,6 +58,9 @@ export const CONTRACT = {
   ...SETTINGS_API,
   ...RECORDING_STORAGE_API,
   ...MEMBERSHIP_API,
+  ...QUALITY_API,
+  ...QUEUE_METRICS_API,
+  ...SUPERVISION_API,
   ...PROMOTION_API,
   ...PROMPTS_API,
   ...VOICEMAIL_API,

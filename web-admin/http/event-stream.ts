@@ -23,6 +23,7 @@ const TOPICS: readonly Topic[] = [
   'tests',
   'capacity',
   'approvals',
+  'helpRequests',
 ];
 
 export interface StreamWriter {

@@ -340,6 +340,7 @@ function mergeSeats(
         isReachable,
         agentId: agentId ?? null,
         reason: reason ?? null,
+        ...(seat.stateSinceWallMs === undefined ? {} : { stateSinceWallMs: seat.stateSinceWallMs }),
         isLeaving: seat.isLeaving ?? false,
         hasCallToNote: seat.hasCallToNote ?? state === 'wrapUp',
         ...(seat.callId === undefined ? {} : { callId: seat.callId }),
@@ -573,5 +574,5 @@ export function snapshotFor(
 /** Removes agent identities and approvals, for a wall board that passers-by can see. */
 export function withoutStaff(snapshot: SiteSnapshot): SiteSnapshot {
   const seats = snapshot.seats.map((seat) => (seat.agentId === null ? seat : { ...seat, agentId: '' }));
-  return { ...snapshot, seats, approvals: [] };
+  return { ...snapshot, seats, approvals: [], helpRequests: [] };
 }

@@ -11,9 +11,11 @@ import { callerScopeOf, isWallBoard, AGENT_ROLES } from '../auth/model/roles.js'
 import type { IdentityCache } from '../auth/identity-cache.js';
 import { maskLiveCalls, seesFullNumbers } from '../features/calls/model/mask-numbers.js';
 import type { PromptsPort } from '../features/prompts/prompt-port.js';
+import { HelpRequests } from '../features/supervision/help-requests.js';
+import { supervises } from '../features/supervision/model/supervised.js';
 import type { StatusSourcePort } from './status-source.js';
 import type { Directory } from './directory.js';
-import { findOwnSeat } from './model/own-seat.js';
+import { findAgent, findOwnSeat } from './model/own-seat.js';
 import {
   approvalsFor,
   describeSite,
@@ -68,6 +70,7 @@ const NO_DIRECTORY: Directory = {
 };
 
 export class LiveMonitor {
+  readonly helpRequests: HelpRequests;
   readonly #options: LiveMonitorOptions;
   readonly #seen = new Map<string, SeenNode>();
   readonly #misses = new Map<string, number>();
@@ -84,6 +87,7 @@ export class LiveMonitor {
 
   constructor(options: LiveMonitorOptions) {
     this.#options = options;
+    this.helpRequests = new HelpRequests(options.clock);
   }
 
   start(): void {
@@ -136,7 +140,7 @@ export class LiveMonitor {
       services: this.#options.services(),
     });
     this.#seats = snapshot.seats;
-    return snapshot;
+    return { ...snapshot, helpRequests: this.helpRequests.visible };
   }
 
   /** Returns the part of the snapshot that an account may see, with phone numbers masked according to its roles. */
@@ -151,8 +155,14 @@ export class LiveMonitor {
       : { ...inScope, calls: maskLiveCalls(inScope.calls, account.roles) };
     if (isWallBoard(account.roles)) return withoutStaff(seen);
     const approvals = approvalsFor(snapshot, account);
+    const { helpRequests: allRequests = [] } = snapshot;
+    const helpRequests = allRequests.filter(
+      ({ agentId, departmentIds }) =>
+        supervises(account, departmentIds) || agentId === findAgent(this.#directory, account.name)?.id,
+    );
     // Reuse the object where possible, so that it is serialised only once for all such clients (json-text.ts).
-    return approvals.length === seen.approvals.length ? seen : { ...seen, approvals };
+    const isWhole = approvals.length === seen.approvals.length && helpRequests.length === allRequests.length;
+    return isWhole ? seen : { ...seen, approvals, helpRequests };
   }
 
   /**
@@ -179,6 +189,7 @@ export class LiveMonitor {
       revocations,
       promptsAwaited: prompts.awaited,
       machine: machine.facts,
+      helpRequests: this.helpRequests.all,
       alarms: this.#alarmSources.flatMap((source) => source()),
     };
   }
@@ -239,6 +250,7 @@ export class LiveMonitor {
       this.#seen.set(id, { snapshot, seenWallMs, isAnswering: true, answeringSinceWallMs });
       this.#misses.set(id, 0);
       if (id !== this.#options.node) cache.merge(snapshot);
+      this.helpRequests.merge(snapshot.helpRequests ?? []);
     } catch (error) {
       this.#noteMiss(id, error);
     }

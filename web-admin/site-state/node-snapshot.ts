@@ -4,6 +4,7 @@ import type { ApprovalRecord, Revocation } from '../../cluster/store/identity/id
 import type { NodeStatus } from './status-source.js';
 import type { MachineStatus } from './host-facts.js';
 import type { FeatureAlarm } from './service-alarms.js';
+import type { SnapshotHelpRequest } from './site-snapshot.js';
 
 export interface NodeSnapshot {
   readonly nodeId: string;
@@ -18,6 +19,8 @@ export interface NodeSnapshot {
   readonly promptsAwaited?: readonly string[];
   /** Absent in older releases. */
   readonly machine?: MachineStatus;
+  /** Absent in older releases. */
+  readonly helpRequests?: readonly SnapshotHelpRequest[];
   /** Alarms raised by the features of the node's panel. Absent in older releases. */
   readonly alarms?: readonly FeatureAlarm[];
 }

@@ -266,6 +266,15 @@ const QueueView = Type.Object({
   seatsIn: Type.Integer(),
 });
 
+const HelpRequestView = Type.Object({
+  agentId: Type.String(),
+  departmentIds: Type.Array(Type.String()),
+  state: Type.Enum(['open', 'acknowledged', 'cancelled']),
+  requestedWallMs: wallMs('When the agent asked for help'),
+  changedWallMs: wallMs('When the current state began'),
+  by: text('Display name of the user who closed the request; empty while it is open.'),
+});
+
 const AlarmView = Type.Object({
   alarmId: id('Stable for as long as the same condition persists.'),
   code: Type.String(),
@@ -310,6 +319,11 @@ export const SiteSnapshotView = frozen(
           'Call capacity of one primary-site node running alone, and the current number of calls on all nodes.',
       },
     ),
+    helpRequests: Type.Optional(
+      Type.Array(HelpRequestView, {
+        description: "The account's own request for help, and those of the agents whom it supervises.",
+      }),
+    ),
     approvals: Type.Array(
       Type.Object({
         approvalId: Type.String(),
@@ -337,4 +351,5 @@ export type SnapshotTest = SiteSnapshot['tests'][number];
 export type SnapshotQueue = SiteSnapshot['queues'][number];
 export type SnapshotEmergencies = SiteSnapshot['emergencies'];
 export type SnapshotCapacity = SiteSnapshot['capacity'];
+export type SnapshotHelpRequest = Frozen<Static<typeof HelpRequestView>>;
 export type Alarm = Frozen<Static<typeof AlarmView>>;

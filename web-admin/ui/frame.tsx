@@ -12,6 +12,7 @@ import {
   CustomerServiceOutlined,
   DashboardOutlined,
   ExperimentOutlined,
+  FundViewOutlined,
   HourglassOutlined,
   KeyOutlined,
   DatabaseOutlined,
@@ -26,6 +27,7 @@ import {
   SaveOutlined,
   SettingOutlined,
   SoundOutlined,
+  StarOutlined,
   SunOutlined,
   SwapOutlined,
   TeamOutlined,
@@ -59,6 +61,9 @@ import { INTERFACE_VIEWERS } from '../features/his/model/roles.ts';
 import { KEY_READER_ROLES } from '../features/keys/model/key-roles.ts';
 import { RETENTION_READER_ROLES } from '../features/retention/model/retention-rules.ts';
 import { VOICEMAIL_VIEWERS } from '../features/voicemail/model/roles.ts';
+import { REVIEW_READERS } from '../features/quality/model/review-form.ts';
+import { SUPERVISOR_ROLES } from '../features/supervision/model/supervised.ts';
+import { HelpStrip } from '../features/supervision/ui/help.tsx';
 import { useLogOut } from '../features/login/ui/use-log-out.ts';
 import { OverviewPage } from '../features/overview/ui/overview-page.tsx';
 import { WallPage } from '../features/overview/ui/wall-page.tsx';
@@ -102,6 +107,15 @@ const PAGES: readonly Page[] = [
     isLive: true,
   },
   {
+    route: 'supervisor',
+    group: 'supervision',
+    title: 'nav.supervisor',
+    icon: <FundViewOutlined />,
+    component: lazyPage(() => import('../features/supervision/ui/console-page.tsx')),
+    roles: SUPERVISOR_ROLES,
+    isLive: true,
+  },
+  {
     route: 'calls',
     group: 'supervision',
     title: 'nav.calls',
@@ -135,6 +149,14 @@ const PAGES: readonly Page[] = [
     icon: <CustomerServiceOutlined />,
     component: lazyPage(() => import('../features/agents/ui/agents-page.tsx')),
     isLive: true,
+  },
+  {
+    route: 'quality',
+    group: 'supervision',
+    title: 'nav.quality',
+    icon: <StarOutlined />,
+    component: lazyPage(() => import('../features/quality/ui/quality-page.tsx')),
+    roles: REVIEW_READERS,
   },
   {
     route: 'approvals',
@@ -510,6 +532,7 @@ export function Frame({ isDark, setDark }: GateProps): ReactNode {
         <EmergencyAnnouncer />
         <LinkStrip />
         <ReadOnlyStrip />
+        {page?.route === 'supervisor' ? null : <HelpStrip />}
         <Layout.Content className="content" role="main">
           <PageGuard key={page?.route}>
             <Suspense fallback={<Spin />}>

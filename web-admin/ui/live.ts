@@ -6,9 +6,9 @@ const POLL_INTERVAL_MS = 500;
 
 /**
  * Pages that keep their stream while hidden: a wall board's browser cannot tell whether it is being watched, and the
- * seat page waits for calls in the background.
+ * seat page and the supervisor console wait for calls and alerts in the background.
  */
-const BACKGROUND_ROUTES = new Set(['wall', 'seat']);
+const BACKGROUND_ROUTES = new Set(['wall', 'seat', 'supervisor']);
 
 /** After rendering a live update, the page stays free for this multiple of the time that the render took. */
 const PAUSE_FACTOR = 2;

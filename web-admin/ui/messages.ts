@@ -52,6 +52,12 @@ import { en as voicemailEn } from '../features/voicemail/messages.en.js';
 import { zh as voicemailZh } from '../features/voicemail/messages.zh.js';
 import { en as promptsEn } from '../features/prompts/messages.en.js';
 import { zh as promptsZh } from '../features/prompts/messages.zh.js';
+import { en as qualityEn } from '../features/quality/messages.en.js';
+import { zh as qualityZh } from '../features/quality/messages.zh.js';
+import { en as queueMetricsEn } from '../features/queue-metrics/messages.en.js';
+import { zh as queueMetricsZh } from '../features/queue-metrics/messages.zh.js';
+import { en as supervisionEn } from '../features/supervision/messages.en.js';
+import { zh as supervisionZh } from '../features/supervision/messages.zh.js';
 import { en as retentionEn } from '../features/retention/messages.en.js';
 import { zh as retentionZh } from '../features/retention/messages.zh.js';
 import { en as recordingsEn } from '../features/recordings/messages.en.js';
@@ -97,6 +103,9 @@ export const zh = {
   ...promotionZh,
   ...promptsZh,
   ...voicemailZh,
+  ...qualityZh,
+  ...queueMetricsZh,
+  ...supervisionZh,
   ...retentionZh,
   ...recordingsZh,
   ...routingZh,
@@ -135,6 +144,9 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...promotionEn,
   ...promptsEn,
   ...voicemailEn,
+  ...qualityEn,
+  ...queueMetricsEn,
+  ...supervisionEn,
   ...retentionEn,
   ...recordingsEn,
   ...routingEn,

@@ -51,6 +51,7 @@ export interface SeatRegistryOptions {
 
 export interface ListedSeat extends SeatUpdate {
   readonly extension: string;
+  readonly stateSinceWallMs: number;
   /** The agent will be logged out when the call ends. */
   readonly isLeaving: boolean;
   /** The last queue call has no disposition yet. */
@@ -429,6 +430,7 @@ export class SeatRegistry {
     return [...this.#seats.values()].map((entry) => ({
       ...this.#seatUpdateOf(entry),
       extension: entry.seat.extension,
+      stateSinceWallMs: entry.state.sinceWallMs,
       isLeaving: entry.state.after === 'loggedOut',
       hasCallToNote: entry.state.pendingDispositionCallId !== undefined,
       callId: entry.state.callId,

@@ -42,8 +42,9 @@ const STREAM = `
   };
 `;
 
-export interface PagesOptions extends Pick<PanelSetup, 'prompts' | 'database'> {
+export interface PagesOptions extends Pick<PanelSetup, 'prompts' | 'database' | 'hasDemoLogin'> {
   readonly roles: readonly string[];
+  readonly departments?: readonly string[];
   readonly width?: number;
   readonly height?: number;
   /** The browser's IANA time zone. */
@@ -73,6 +74,7 @@ export class PagesBrowser {
   /** Opens a browser that is logged in with the given roles, against the example site. */
   static async open({
     roles,
+    departments,
     width = 1280,
     height = 720,
     zone,
@@ -82,7 +84,7 @@ export class PagesBrowser {
     const panel = await openPanel({ ...setup, pages: { folder: PAGES, template } });
     panel.answers.set('directory', EXAMPLE_DIRECTORY);
     await panel.live.refreshDirectory();
-    const cookie = await panel.logIn(roles);
+    const cookie = await panel.logIn(roles, departments);
     const browser = await chromium.launch({ executablePath: CHROMIUM });
     const page = await browser.newPage({
       viewport: { width, height },

@@ -1,6 +1,5 @@
 /** Runs Debian's Chromium inside the lab site, so that it reaches the panel over the site's network as users do. */
 import { chmod, mkdir, readFile, writeFile } from 'node:fs/promises';
-import { createRequire } from 'node:module';
 import { join } from 'node:path';
 import { chromium, type Browser, type Page, type Response } from 'playwright-core';
 import type { Box } from '../../../ops/lab/box.js';
@@ -9,6 +8,7 @@ import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/auth/totp
 import { findEndpoint, findSchemaMismatches } from '../panel/find-schema-mismatches.js';
 import { logArchive } from '../daemon-logs.js';
 import { projectRoot } from '../project-files.js';
+import { findViolations, type Violation } from './find-violations.js';
 import { waitFor } from '../wait.js';
 
 const CHROMIUM = '/usr/bin/chromium';
@@ -49,12 +49,6 @@ export interface BrowserOptions {
   readonly resolver?: string;
 }
 
-export interface Violation {
-  readonly id: string;
-  readonly impact: string;
-  readonly targets: readonly string[];
-}
-
 /** Reads the one-time code for the first account from the node's panel log. */
 export async function readFirstCode(box: Box, node: string): Promise<string> {
   const printed = await readFile(`${box.stateFolder}/${node}/log/admin.log`, 'utf8');
@@ -66,13 +60,11 @@ export class PanelBrowser {
   /** Console errors, uncaught page errors and API schema mismatches. */
   readonly errors: string[] = [];
   readonly #browser: Browser;
-  readonly #axe: string;
   #usedStep = 0;
 
-  private constructor(browser: Browser, page: Page, axe: string) {
+  private constructor(browser: Browser, page: Page) {
     this.#browser = browser;
     this.page = page;
-    this.#axe = axe;
     page.on('console', (message) => {
       if (message.type() === 'error') this.errors.push(message.text());
     });
@@ -123,8 +115,7 @@ export class PanelBrowser {
     });
     const page = await context.newPage();
     page.setDefaultTimeout(STEP_MS);
-    const axe = await readFile(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
-    return new PanelBrowser(browser, page, axe);
+    return new PanelBrowser(browser, page);
   }
 
   /** Saves the last screen beside the daemons' logs, where it is kept if the test file fails, and closes the browser. */
@@ -232,41 +223,7 @@ export class PanelBrowser {
     await this.page.screenshot({ path: join(SHOTS, `${name}.png`) });
   }
 
-  /** Runs axe-core and returns the serious and critical accessibility violations. */
-  async findViolations(): Promise<readonly Violation[]> {
-    // Wait for transitions to finish, because intermediate colours would falsify contrast checks.
-    await this.page.waitForFunction(() => {
-      const { document } = globalThis as unknown as {
-        document: {
-          querySelector: (of: string) => unknown;
-          getAnimations: () => { playState: string; effect: { getTiming: () => { iterations: number } } }[];
-        };
-      };
-      const isMoving = document
-        .getAnimations()
-        .some(
-          ({ playState, effect }) => playState === 'running' && effect.getTiming().iterations !== Infinity,
-        );
-      return !isMoving && document.querySelector('.ant-btn-loading') === null;
-    });
-    // Evaluate axe-core directly: the content security policy would block it as a script element.
-    await this.page.evaluate(this.#axe);
-    return this.page.evaluate(async () => {
-      const { axe } = globalThis as unknown as {
-        axe: {
-          run: () => Promise<{
-            violations: { id: string; impact: string; nodes: { target: string[] }[] }[];
-          }>;
-        };
-      };
-      const { violations } = await axe.run();
-      return violations
-        .filter(({ impact }) => impact === 'serious' || impact === 'critical')
-        .map(({ id, impact, nodes }) => ({
-          id,
-          impact,
-          targets: nodes.slice(0, 5).map(({ target }) => target.join(' ')),
-        }));
-    });
+  findViolations(): Promise<readonly Violation[]> {
+    return findViolations(this.page);
   }
 }

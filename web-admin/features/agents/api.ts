@@ -3,6 +3,7 @@ import Type from 'typebox';
 import { AgentSchema } from '../../../firmware-config/schema/telephony.js';
 import { OPERATOR_ROLES } from '../../auth/model/roles.js';
 import { Done, strict, text, type Endpoint } from '../../http/endpoint.js';
+import { AGENT_MANAGERS } from '../supervision/model/supervised.js';
 
 const SEAT_ROLES = ['agent', 'supervisor', 'dutyManager'] as const;
 
@@ -66,7 +67,7 @@ const PhoneCommand = Type.Union(
 export const STAFF_API = {
   'POST /api/staff/agents/:agentId': {
     summary: 'Create or update an agent; omit the PIN to keep the current one',
-    access: OPERATOR_ROLES,
+    access: AGENT_MANAGERS,
     params: agentParams,
     body: Type.Object(
       {
@@ -87,7 +88,7 @@ export const STAFF_API = {
   },
   'DELETE /api/staff/agents/:agentId': {
     summary: 'Delete an agent; a call in progress is not interrupted',
-    access: OPERATOR_ROLES,
+    access: AGENT_MANAGERS,
     params: agentParams,
     response: Done,
   },

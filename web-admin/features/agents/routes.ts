@@ -7,12 +7,14 @@ import type { Body } from '../../http/contract.js';
 import { commandPrimarySite } from '../../http/primary-site-commands.js';
 import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
 import { addPhoneControlRoutes } from './phone-routes.js';
+import { checkSupervisor } from './check-supervisor.js';
 
 function seenOf(revision: string | undefined): { readonly seen?: string } {
   return revision === undefined ? {} : { seen: revision };
 }
 
-function addStaff(routes: RouteRegistry, { commands, identity, live }: RouteParts): void {
+function addStaff(routes: RouteRegistry, parts: RouteParts): void {
+  const { commands, identity, live } = parts;
   const change = async (
     { account }: Session,
     command: StaffChangeRequest,
@@ -27,18 +29,20 @@ function addStaff(routes: RouteRegistry, { commands, identity, live }: RoutePart
     }
     return { done: true };
   };
-  routes.add('POST /api/staff/agents/:agentId', ({ params, body, session }) => {
+  routes.add('POST /api/staff/agents/:agentId', async ({ params, body, session }) => {
     const { pin, isNew = false, revision, ...agent } = body;
     const known = live.directory.agents.find(({ id }) => id === params.agentId);
     if (isNew && known !== undefined)
       throw panelErrors.PANEL_NUMBER_TAKEN({ number: known.id, name: known.name });
+    const checked = await checkSupervisor(parts, session.account, params.agentId, agent);
     const command: StaffChangeRequest = { kind: 'putAgent', agent: { id: params.agentId, ...agent } };
     const withPin = pin === undefined ? command : { ...command, pin };
-    return change(session, { ...withPin, ...seenOf(revision) }, ['agentChanged', params.agentId]);
+    return change(session, { ...withPin, ...seenOf(revision ?? checked) }, ['agentChanged', params.agentId]);
   });
-  routes.add('DELETE /api/staff/agents/:agentId', ({ params: { agentId: id }, session }) =>
-    change(session, { kind: 'removeAgent', id }, ['agentRemoved', id]),
-  );
+  routes.add('DELETE /api/staff/agents/:agentId', async ({ params: { agentId: id }, session }) => {
+    const checked = await checkSupervisor(parts, session.account, id);
+    return change(session, { kind: 'removeAgent', id, ...seenOf(checked) }, ['agentRemoved', id]);
+  });
   routes.add('POST /api/staff/seats/:seatId', ({ params: { seatId: id }, body, session }) => {
     const { revision, ...duties } = body;
     const command: StaffChangeRequest = { kind: 'putSeat', seat: { id, ...duties }, ...seenOf(revision) };

@@ -30,9 +30,6 @@ export const en: Record<keyof typeof zh, string> = {
   'queue.callbacks': 'callbacks: {count}',
   'queue.noSeat': 'No agents logged in',
 
-  'flow.title': 'Call volume since this page was opened',
-  'flow.failed': 'The chart could not be loaded. The rest of this page is not affected.',
-
   'capacity.title': 'Single-node capacity',
   'capacity.text': 'One node can carry {max} calls. Current load: {now}.',
   'capacity.bound.mediaPorts': 'Limited by media ports',

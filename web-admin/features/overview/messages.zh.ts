@@ -28,9 +28,6 @@ export const zh = {
   'queue.callbacks': '待回拨 {count}',
   'queue.noSeat': '无坐席签入',
 
-  'flow.title': '话务趋势（自打开页面起）',
-  'flow.failed': '趋势图加载失败，其他内容不受影响。',
-
   'capacity.title': '单节点容量',
   'capacity.text': '单节点可承载 {max} 路并发通话，当前 {now} 路。',
   'capacity.bound.mediaPorts': '受媒体端口数限制',

@@ -160,11 +160,20 @@ export const RECORDINGS_API = {
     ),
   },
   'POST /api/recording-requests': {
-    summary: 'Request one recording (callId), a part of it (callId, from, to) or a time range (from, to)',
+    summary:
+      'Request one recording (callId), a part of it (callId, from, to), several (callIds) or a time range (from, to)',
     access: REQUESTER_ROLES,
     body: Type.Object(
       {
         callId: Type.Optional(callId),
+        callIds: Type.Optional(
+          Type.Array(callId, {
+            minItems: 1,
+            maxItems: 100,
+            uniqueItems: true,
+            description: 'List 1 to 100 call IDs.',
+          }),
+        ),
         from: Type.Optional(wallMs),
         to: Type.Optional(wallMs),
         department: Type.Optional(department),

@@ -11,6 +11,7 @@ export const en: Record<keyof typeof zh, string> = {
   'callAudio.duration': 'Duration',
   'callAudio.class': 'Retention class',
   'callAudio.copies': 'Copies',
+  'callAudio.gone': 'No recording of this call is available.',
   'callAudio.access': 'Access',
   'callAudio.noCdr': 'No CDR',
   'callAudio.title': 'Recording of {time}',

@@ -9,6 +9,7 @@ export const zh = {
   'callAudio.duration': '录音时长',
   'callAudio.class': '保存类别',
   'callAudio.copies': '副本',
+  'callAudio.gone': '该通话没有可用的录音。',
   'callAudio.access': '调阅',
   'callAudio.noCdr': '无通话记录',
   'callAudio.title': '通话录音 {time}',

@@ -18,6 +18,7 @@ import {
   stateOf,
   type AccessRequest,
 } from './model/access-request.js';
+import type { Recording } from './recording-index.js';
 
 const HOUR_MS = 3_600_000;
 const QUERY_TIMEOUT_MS = 5000;
@@ -50,6 +51,15 @@ async function scopeOfCall(
   return { range, departments: recording.departments, recordedWallMs: recording.startedWallMs };
 }
 
+async function scopeOfCalls(parts: RouteParts, account: AccountRecord, callIds: string[]): Promise<Scope> {
+  const recordings: Recording[] = [];
+  for (const callId of callIds) recordings.push(await getVisible(parts, account, callId));
+  const fromWallMs = Math.min(...recordings.map(({ startedWallMs }) => startedWallMs));
+  const toWallMs = Math.max(...recordings.map(({ endedWallMs }) => endedWallMs));
+  const departments = [...new Set(recordings.flatMap((recording) => recording.departments))];
+  return { range: { callIds, fromWallMs, toWallMs }, departments };
+}
+
 /** A vault knows no departments, so a request for one department lists its calls. */
 async function scopeOfRange(parts: RouteParts, account: AccountRecord, asked: Asked): Promise<Scope> {
   const { from, department } = asked;
@@ -68,7 +78,19 @@ async function scopeOfRange(parts: RouteParts, account: AccountRecord, asked: As
   return { range: { callIds, fromWallMs: from, toWallMs: to }, departments: [department] };
 }
 
-function checkFields({ from, to, caseNumber = '', breakGlass, export: isExport }: Asked): void {
+function scopeOf(parts: RouteParts, account: AccountRecord, asked: Asked): Promise<Scope> {
+  if (asked.callIds !== undefined) return scopeOfCalls(parts, account, asked.callIds);
+  if (asked.callId !== undefined) return scopeOfCall(parts, account, asked.callId, asked);
+  return scopeOfRange(parts, account, asked);
+}
+
+function checkFields(asked: Asked): void {
+  const { callId, callIds, from, to, caseNumber = '', breakGlass, export: isExport } = asked;
+  if (
+    callIds !== undefined &&
+    ((callId ?? from ?? to ?? asked.department) !== undefined || breakGlass === true)
+  )
+    throw badField('callIds', 'it cannot be combined with another scope or with break-glass', 'Remove it.');
   if (from !== undefined && to !== undefined && from >= to)
     throw badField('to', 'the range is empty', 'Enter an end that is after the start.');
   if (breakGlass === true && isExport === true)
@@ -255,9 +277,7 @@ export function addRequestRoutes(routes: RouteRegistry, parts: RouteParts): void
   };
   routes.add('POST /api/recording-requests', async ({ body, session: { account } }) => {
     checkFields(body);
-    const scope = await (body.callId === undefined
-      ? scopeOfRange(parts, account, body)
-      : scopeOfCall(parts, account, body.callId, body));
+    const scope = await scopeOf(parts, account, body);
     const record = planRecord(parts, account, body, scope);
     await enforce(parts, account, record.summary, { action: actionOf(body), departments: scope.departments });
     const view = await requestViewer(parts, account);

@@ -100,7 +100,13 @@ spec('route authorisation', { deadlineMs: 60_000 }, (it) => {
     const allowed = KEYS.filter((key) => isAllowed(endpointOf(key).access, ['wallBoard']));
     assert.equal(
       allowed.filter((key) => typeof endpointOf(key).access !== 'string'),
-      ['GET /api/live', 'GET /api/stream', 'GET /api/directory', 'GET /api/settings'],
+      [
+        'GET /api/live',
+        'GET /api/stream',
+        'GET /api/directory',
+        'GET /api/settings',
+        'GET /api/queue-metrics/today',
+      ],
     );
     const readBy = async (role: string): Promise<string> => {
       const headers = panel.headers(await panel.logIn([role]));

@@ -8,6 +8,7 @@ import { errorText } from '../../../ui/error-text.ts';
 import { FormFrame } from '../../../ui/form-frame.tsx';
 import { useI18n, useTexts } from '../../../ui/i18n.tsx';
 import { useSite } from '../../../ui/site-context.ts';
+import { mayManageAgent } from '../../supervision/model/supervised.ts';
 
 export type Agent = Directory['agents'][number];
 
@@ -27,14 +28,16 @@ function useSaving(): (work: Promise<unknown>) => Promise<void> {
 
 function Duties(): ReactNode {
   const { t, language } = useI18n();
-  const { directory } = useSite();
+  const { account, directory } = useSite();
   const skills = new Set([...directory.seats, ...directory.agents].flatMap((one) => one.skills));
   return (
     <>
       <Form.Item name="departments" label={t('staff.departments')}>
         <Select
           mode="multiple"
-          options={directory.departments.map(({ id, names }) => ({ value: id, label: names[language] }))}
+          options={directory.departments
+            .filter(({ id }) => mayManageAgent(account, [id]))
+            .map(({ id, names }) => ({ value: id, label: names[language] }))}
         />
       </Form.Item>
       <Form.Item name="skills" label={t('staff.skills')} extra={t('staff.skillsHelp')}>

@@ -8,6 +8,7 @@ import { durationText, useNow } from '../../../ui/clock.ts';
 import { useI18n, codeText } from '../../../ui/i18n.tsx';
 import { useLive } from '../../../ui/live.ts';
 import { agentName, departmentName, hasRole, useSite } from '../../../ui/site-context.ts';
+import { AGENT_MANAGERS, mayManageAgent } from '../../supervision/model/supervised.ts';
 import { AgentForm, SeatForm, type Agent } from './agent-forms.tsx';
 
 interface SeatProps {
@@ -128,7 +129,7 @@ export default function AgentsPage(): ReactNode {
         title={t('staff.agents')}
         className="gap-above"
         extra={
-          mayChange ? (
+          hasRole(account, ...AGENT_MANAGERS) ? (
             <Button
               size="small"
               onClick={() => {
@@ -153,7 +154,7 @@ export default function AgentsPage(): ReactNode {
                   )}
                 </span>
                 <span className="staff-state">{t(isIn.has(id) ? 'staff.in' : 'staff.out')}</span>
-                {mayChange ? (
+                {mayManageAgent(account, departments) ? (
                   <Button
                     type="text"
                     size="small"

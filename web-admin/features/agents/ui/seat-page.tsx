@@ -12,6 +12,7 @@ import { CallTools } from './call-tools.tsx';
 import { takeNewLogin } from './own-phone.ts';
 import { PhoneBar } from './phone-bar.tsx';
 import { SeatLogin } from './seat-login.tsx';
+import { HelpButton } from '../../supervision/ui/help.tsx';
 import { useContact } from './use-contact.ts';
 import { WrapUpPanel } from './wrap-up-panel.tsx';
 import './workspace.css';
@@ -44,7 +45,7 @@ function Workspace(): ReactNode {
         <CallTools />
         {/* Conference controls. */}
 
-        {/* Help from a supervisor. */}
+        <HelpButton />
 
         <ShortcutHelp />
       </div>

@@ -6,13 +6,16 @@ import { useLocation } from 'wouter';
 import { useNow } from '../../../ui/clock.ts';
 import { useTexts } from '../../../ui/i18n.tsx';
 import { useLive } from '../../../ui/live.ts';
-import { Flow } from './flow.tsx';
+import { TodayHistory } from '../../queue-metrics/ui/today-parts.tsx';
+import { currentOf, useToday } from '../../queue-metrics/ui/use-today.ts';
 import { Alarms, Capacity, EmergencyLight, Figures, QueueCard } from './overview-parts.tsx';
 import { Topology } from './site-topology.tsx';
 
 export function OverviewPage(): ReactNode {
   const t = useTexts();
   const { snapshot } = useLive();
+  const query = useToday('all');
+  const today = currentOf(query);
   const nowMs = useNow();
   const [, navigate] = useLocation();
   if (snapshot === undefined) return <Skeleton active paragraph={{ rows: 8 }} />;
@@ -34,16 +37,16 @@ export function OverviewPage(): ReactNode {
       <div className="overview-grid">
         <div className="overview-left">
           <EmergencyLight snapshot={snapshot} nowMs={nowMs} />
-          <Figures snapshot={snapshot} />
+          <Figures snapshot={snapshot} today={today} />
           <section aria-label={t('overview.queues')}>
             <ul className="queues">
               {snapshot.queues.map((queue) => (
-                <QueueCard key={queue.departmentId} queue={queue} nowMs={nowMs} />
+                <QueueCard key={queue.departmentId} queue={queue} today={today} nowMs={nowMs} />
               ))}
             </ul>
           </section>
-          <Card size="small" title={t('flow.title')}>
-            <Flow />
+          <Card size="small" title={t('today.chart')}>
+            <TodayHistory query={query} />
           </Card>
         </div>
         <div className="overview-right">

@@ -1,5 +1,5 @@
 /** Components shared by the overview and the wall board. */
-import { Alert, Card, Progress, Statistic } from 'antd';
+import { Alert, Card, Progress } from 'antd';
 import type { ReactNode } from 'react';
 import { decideLight } from '../../../site-state/model/decide-light.ts';
 import type { Alarm, SiteSnapshot, SnapshotQueue } from '../../../site-state/site-snapshot.ts';
@@ -8,6 +8,10 @@ import { useI18n, useTexts, codeText } from '../../../ui/i18n.tsx';
 import { departmentName, useSite } from '../../../ui/site-context.ts';
 import { Acknowledgement, useOpenAlerts } from '../../alerts/ui/acknowledgement.tsx';
 import { useAlarmWords } from '../../alerts/ui/use-alarm-words.ts';
+import type { TodayView } from '../../queue-metrics/api.ts';
+import { ratiosOf } from '../../queue-metrics/model/queue-metrics.ts';
+import { Figure, ServiceLevel, TodayFigures } from '../../queue-metrics/ui/today-parts.tsx';
+import { percentText } from '../../queue-metrics/ui/use-today.ts';
 
 /** Waiting times above which a queue is highlighted as a warning or as critical. */
 const WAIT_WARN_MS = 60_000;
@@ -109,14 +113,17 @@ export function WallAlarms({ snapshot }: { readonly snapshot: SiteSnapshot }): R
 
 export function QueueCard({
   queue,
+  today,
   nowMs,
 }: {
   readonly queue: SnapshotQueue;
+  readonly today: TodayView | undefined;
   readonly nowMs: number;
 }): ReactNode {
   const { t, language } = useI18n();
   const { directory } = useSite();
   const waitedMs = queue.oldestWallMs === null ? 0 : nowMs - queue.oldestWallMs;
+  const department = today?.departments.find(({ departmentId }) => departmentId === queue.departmentId);
   const severity = queue.waiting === 0 ? 'calm' : waitSeverity(waitedMs, queue.emergencies > 0);
   return (
     <li className={`queue queue-${severity}`}>
@@ -129,6 +136,13 @@ export function QueueCard({
         {t('queue.seats', { ready: queue.seatsReady, talking: queue.seatsTalking, in: queue.seatsIn })}
         {queue.callbacks === 0 ? null : ` · ${t('queue.callbacks', { count: queue.callbacks })}`}
       </div>
+      {department === undefined ? null : (
+        <div className="queue-seats">
+          {t('today.queueLevel')} <ServiceLevel department={department} decimals={0} /> ·{' '}
+          {t('today.queueAbandonment')}{' '}
+          <b>{percentText(ratiosOf(department.counts).abandonmentPercent, 0)}</b>
+        </div>
+      )}
       {queue.seatsIn === 0 && queue.waiting > 0 ? (
         <div className="queue-empty">{t('queue.noSeat')}</div>
       ) : null}
@@ -184,7 +198,13 @@ export function Capacity({ snapshot }: { readonly snapshot: SiteSnapshot }): Rea
   );
 }
 
-export function Figures({ snapshot }: { readonly snapshot: SiteSnapshot }): ReactNode {
+export function Figures({
+  snapshot,
+  today,
+}: {
+  readonly snapshot: SiteSnapshot;
+  readonly today: TodayView | undefined;
+}): ReactNode {
   const t = useTexts();
   const waiting = snapshot.queues.reduce((sum, queue) => sum + queue.waiting, 0);
   const isIn = snapshot.seats.filter(({ agentId }) => agentId !== null);
@@ -197,10 +217,9 @@ export function Figures({ snapshot }: { readonly snapshot: SiteSnapshot }): Reac
   return (
     <div className="figures">
       {figures.map(([title, value]) => (
-        <Card size="small" key={title}>
-          <Statistic title={title} value={value} />
-        </Card>
+        <Figure key={title} title={title} value={value} />
       ))}
+      <TodayFigures today={today} />
     </div>
   );
 }

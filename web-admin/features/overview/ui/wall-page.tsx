@@ -16,7 +16,9 @@ import { useLive } from '../../../ui/live.ts';
 import { useSite } from '../../../ui/site-context.ts';
 import { StaleOverlay } from '../../../ui/stale-overlay.tsx';
 import { useLogOut } from '../../login/ui/use-log-out.ts';
-import { Flow } from './flow.tsx';
+import type { TodayView } from '../../queue-metrics/api.ts';
+import { TodayHistory } from '../../queue-metrics/ui/today-parts.tsx';
+import { currentOf, useToday } from '../../queue-metrics/ui/use-today.ts';
 import { Capacity, EmergencyLight, Figures, QueueCard, WallAlarms } from './overview-parts.tsx';
 import { Topology } from './site-topology.tsx';
 
@@ -96,9 +98,11 @@ function Head(): ReactNode {
 
 function WallQueues({
   queues,
+  today,
   nowMs,
 }: {
   readonly queues: readonly SnapshotQueue[];
+  readonly today: TodayView | undefined;
   readonly nowMs: number;
 }): ReactNode {
   const t = useTexts();
@@ -106,7 +110,7 @@ function WallQueues({
   return (
     <ul className="queues" aria-label={t('overview.queues')}>
       {shown.map((queue) => (
-        <QueueCard key={queue.departmentId} queue={queue} nowMs={nowMs} />
+        <QueueCard key={queue.departmentId} queue={queue} today={today} nowMs={nowMs} />
       ))}
       {others.count === 0 ? null : (
         <li className="queue">
@@ -119,15 +123,17 @@ function WallQueues({
 
 function Board({ snapshot, zoom }: { readonly snapshot: SiteSnapshot; readonly zoom: number }): ReactNode {
   const nowMs = useNow();
+  const query = useToday('all');
+  const today = currentOf(query);
   return (
     <div className="wall-board">
       <div className="wall-left">
         <EmergencyLight snapshot={snapshot} nowMs={nowMs} />
-        <Figures snapshot={snapshot} />
-        <WallQueues queues={snapshot.queues} nowMs={nowMs} />
+        <Figures snapshot={snapshot} today={today} />
+        <WallQueues queues={snapshot.queues} today={today} nowMs={nowMs} />
         <div className="wall-flow">
           <div className="wall-chart">
-            <Flow zoom={zoom} />
+            <TodayHistory query={query} zoom={zoom} />
           </div>
           <Capacity snapshot={snapshot} />
         </div>

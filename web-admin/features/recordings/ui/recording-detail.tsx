@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Button, Card, Descriptions, Table, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { AUDIT_READERS } from '../../../auth/model/roles.ts';
-import { callApi } from '../../../ui/api.ts';
+import { callApi, toApiError } from '../../../ui/api.ts';
 import { durationText, timeText } from '../../../ui/clock.ts';
 import { useI18n, useTexts } from '../../../ui/i18n.tsx';
 import { QueryResult } from '../../../ui/notice.tsx';
@@ -17,6 +17,7 @@ import type { RecordingView, RequestView } from '../api.ts';
 import { ExportDialog } from './export-dialog.tsx';
 import { Player } from './player.tsx';
 import { copiesText } from './recording-search.tsx';
+import './recordings.css';
 import { RequestCard } from './request-card.tsx';
 import { BreakGlassDialog, RequestDialog } from './request-forms.tsx';
 
@@ -148,6 +149,30 @@ function Access({ recording, requests, playsAtOnce, reload }: AccessProps): Reac
   );
 }
 
+function useRecording(callId: string) {
+  const query = useQuery({
+    queryKey: ['recording', callId],
+    queryFn: () => callApi('GET /api/recordings/:callId', { params: { callId } }),
+  });
+  useReloadOnChange(() => void query.refetch());
+  return query;
+}
+
+/** The player and the access request, for use on other pages. */
+export function RecordingAccess({ callId }: { readonly callId: string }): ReactNode {
+  const t = useTexts();
+  const query = useRecording(callId);
+  if (query.error !== null && toApiError(query.error).status === 404)
+    return <p className="hint">{t('callAudio.gone')}</p>;
+  return (
+    <QueryResult query={query}>
+      {({ recording, requests }) => (
+        <Access recording={recording} requests={requests} playsAtOnce={false} reload={query.refetch} />
+      )}
+    </QueryResult>
+  );
+}
+
 export function RecordingDetail(props: {
   readonly callId: string;
   readonly playsAtOnce: boolean;
@@ -155,12 +180,8 @@ export function RecordingDetail(props: {
   const { callId, playsAtOnce } = props;
   const t = useTexts();
   const { account, settings } = useSite();
-  const query = useQuery({
-    queryKey: ['recording', callId],
-    queryFn: () => callApi('GET /api/recordings/:callId', { params: { callId } }),
-  });
+  const query = useRecording(callId);
   const again = (): void => void query.refetch();
-  useReloadOnChange(again);
   const started = query.data?.recording.startedWallMs;
   return (
     <>

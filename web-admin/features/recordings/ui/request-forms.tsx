@@ -121,6 +121,26 @@ export function RequestDialog({ recording, close, done }: RecordingDialogProps):
   );
 }
 
+/** Requests several whole recordings in one grant. */
+export function CallsDialog(
+  props: DialogProps & { readonly callIds: string[]; readonly reason: string },
+): ReactNode {
+  const { callIds, reason, close, done } = props;
+  const t = useTexts();
+  const sent = useSent(done);
+  return (
+    <FormFrame<Terms>
+      title={t('grant.title')}
+      initial={{ hours: HOURS, reason }}
+      send={(terms) => callApi('POST /api/recording-requests', { body: { ...terms, callIds } }).then(sent)}
+      close={close}
+      saveText={t('approval.send')}
+    >
+      <TermsFields />
+    </FormFrame>
+  );
+}
+
 interface RangeTerms extends Terms {
   /** Local times of the hospital. */
   readonly range: readonly [string, string];

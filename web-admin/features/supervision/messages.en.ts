@@ -1,0 +1,35 @@
+/** English UI text for the supervisor console and requests for help. */
+import type { zh } from './messages.zh.js';
+
+export const en: Record<keyof typeof zh, string> = {
+  'nav.supervisor': 'Supervisor console',
+  'console.queue': 'Queue',
+  'console.oldest': 'Oldest waiting',
+  'console.duties': 'Departments and skills',
+  'console.state': 'State',
+  'console.call': 'Call',
+  'console.actions': 'Actions',
+  'console.force': 'Set state',
+  'console.forced': '{name} has been set to “{state}”',
+  'console.forcedAfterCall': '{name} will be set to “{state}” after this call',
+  'console.missedCalls': 'Missed calls',
+  'console.noAgents': 'Your departments have no agents yet. Select Add agent.',
+  'console.noDepartments':
+    'Your account has no departments. Ask the security administrator to assign them under Users.',
+
+  'help.ask': 'Ask for help',
+  'help.cancel': 'Cancel help',
+  'help.waiting': 'Waiting for a supervisor',
+  'help.asks': 'Help requested: {name}',
+  'help.open': 'Open the supervisor console',
+  'help.acknowledge': 'Acknowledge',
+  'help.acknowledgedBy': 'Acknowledged by {name}',
+
+  'error.PANEL_OTHER_DEPARTMENT':
+    'This agent does not belong only to your departments. Ask the duty manager to make the change.',
+  'audit.agentStateForced': 'Agent state forced',
+  'audit.helpRequested': 'Help requested',
+  'audit.helpCancelled': 'Help request cancelled',
+  'audit.helpAcknowledged': 'Help request acknowledged',
+  'auditDetail.forcedState': 'State: {value}',
+};

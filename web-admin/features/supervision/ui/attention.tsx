@@ -1,0 +1,61 @@
+/** What needs the supervisor now: spoken emergency keywords and agents' requests for help. */
+import { Alert, App, Button } from 'antd';
+import type { ReactNode } from 'react';
+import type { SnapshotHelpRequest } from '../../../site-state/site-snapshot.ts';
+import { callApi } from '../../../ui/api.ts';
+import { errorText } from '../../../ui/error-text.ts';
+import { useTexts } from '../../../ui/i18n.tsx';
+import { useLivePart } from '../../../ui/live.ts';
+import { agentName, useSite } from '../../../ui/site-context.ts';
+import { findSeatOf, supervises } from '../model/supervised.ts';
+import { Elapsed } from './elapsed.tsx';
+
+function HelpRequest({ request }: { readonly request: SnapshotHelpRequest }): ReactNode {
+  const t = useTexts();
+  const { directory } = useSite();
+  const { message } = App.useApp();
+  const { agentId, state, requestedWallMs, by } = request;
+  const seat = useLivePart(({ snapshot }) => findSeatOf(snapshot?.seats ?? [], agentId));
+  const isOpen = state === 'open';
+  const acknowledge = (): void => {
+    callApi('POST /api/supervision/agents/:agentId/help', { params: { agentId } }).catch(
+      (error: unknown) => void message.error(errorText(t, error)),
+    );
+  };
+  return (
+    <Alert
+      showIcon
+      type={isOpen ? 'warning' : 'info'}
+      title={
+        <>
+          <b>{t('help.asks', { name: agentName(directory, agentId) })}</b>
+          {seat === undefined ? '' : ` · ${t('staff.phone')} ${seat.extension}`} ·{' '}
+          {isOpen ? <Elapsed sinceWallMs={requestedWallMs} /> : t('help.acknowledgedBy', { name: by })}
+        </>
+      }
+      action={
+        <span className="row-acts">
+          {isOpen ? (
+            <Button size="small" type="primary" onClick={acknowledge}>
+              {t('help.acknowledge')}
+            </Button>
+          ) : null}
+        </span>
+      }
+    />
+  );
+}
+
+export function Attention(): ReactNode {
+  const { account } = useSite();
+  const requests = useLivePart(({ snapshot }) => snapshot?.helpRequests) ?? [];
+  return (
+    <>
+      {requests
+        .filter(({ departmentIds }) => supervises(account, departmentIds))
+        .map((request) => (
+          <HelpRequest key={request.agentId} request={request} />
+        ))}
+    </>
+  );
+}
