@@ -62,7 +62,8 @@ const PANEL_IMPORTS = [
   CONTRACTS,
   `^cluster/.*${PORT}`,
   '^cluster/pki/(credentials|signature)[.]ts$',
-  '^cluster/store/cdr/call-numbers[.]ts$',
+  '^cluster/store/(cdr/call-numbers|retry-during-election)[.]ts$',
+  '^cluster/tickets/',
   '^cluster/dr/(errors|preconditions)[.]ts$',
 ];
 const NPM = ['npm', 'npm-dev', 'npm-optional', 'npm-peer', 'npm-bundled', 'npm-no-pkg', 'npm-unknown'];

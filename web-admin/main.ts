@@ -473,6 +473,7 @@ async function main(): Promise<void> {
       prompts,
       promptFiles: new RecordingFolder(files),
       backupHost: backupHostOf(parts),
+      attachmentFolder: files.attachments,
       store,
       dataKey,
       operations,

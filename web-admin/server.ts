@@ -52,6 +52,7 @@ import { addConfigFileRoutes } from './features/config-file/routes.js';
 import { addDeviceRoutes } from './features/phones/routes.js';
 import { addAgentRoutes } from './features/agents/routes.js';
 import { addRecordingStorageRoutes } from './features/recording-storage/routes.js';
+import { addTicketRoutes } from './features/tickets/routes.js';
 import { addVoicemailRoutes } from './features/voicemail/routes.js';
 import { addPromptRoutes } from './features/prompts/routes.js';
 import { RouteRegistry, type PanelDependencies } from './http/route-registry.js';
@@ -277,6 +278,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addConfigFileRoutes(routes, parts);
     addRecordingStorageRoutes(routes, parts);
     addPromptRoutes(routes, parts);
+    addTicketRoutes(routes, parts);
     addVoicemailRoutes(routes, parts);
     addAgentRoutes(routes, parts);
     addScreenPopRoutes(routes, parts);

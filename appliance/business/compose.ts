@@ -12,6 +12,7 @@ import type { InvalidParam } from '../../cluster/contracts/params.js';
 import type { Feature, FeatureContext } from './base/feature.js';
 import { businessErrors } from './errors.js';
 import { HisFeature, type HisOptions } from './his/his-feature.js';
+import { TicketsFeature } from './tickets/tickets-feature.js';
 
 export interface Business {
   readonly callMethods: RpcMethods;
@@ -31,7 +32,7 @@ function invalidParam(invalid: InvalidParam): Error {
 export function composeBusiness(context: FeatureContext, options: { readonly his: HisOptions }): Business {
   const { nodeId, clock, log } = context;
   const his = new HisFeature(context, options.his);
-  const features: readonly Feature[] = [his];
+  const features: readonly Feature[] = [his, new TicketsFeature(context)];
 
   const errorLog = new PersistentErrorLog(clock, NO_STORE_ALARM_MS);
   let ownAlarms: BusinessStatus['alarms'] = [];

@@ -41,6 +41,14 @@ export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
   his_patients: { since: 'changed_wall_ms >= ?', version: ['event_wall_ms', 'merged_wall_ms'] },
   his_items: { since: 'changed_wall_ms >= ?', version: ['event_wall_ms'] },
   his_outbox: { since: 'created_wall_ms >= ?' },
+  tickets: {
+    since: 'MAX(changed_wall_ms, COALESCE(escalated_wall_ms, 0)) >= ?',
+    version: ['changed_wall_ms'],
+    separate: ['escalated_wall_ms', 'escalation'],
+  },
+  ticket_events: { since: 'wall_ms >= ?' },
+  ticket_attachments: { since: ALWAYS, version: ['removed_wall_ms'] },
+  voicemail_grants: { since: ALWAYS, version: ['revoked_wall_ms'] },
   session_revocations: { since: ALWAYS, version: ['before_wall_ms'] },
 };
 

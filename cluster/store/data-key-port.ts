@@ -16,6 +16,11 @@ export const ENCRYPTED_FIELDS = [
   'his_patients.fields',
   'quality_reviews.comment',
   'queue_entries.number',
+  'ticket_attachments.sealed',
+  'ticket_events.text',
+  'tickets.description',
+  'tickets.phone',
+  'tickets.subject',
 ] as const;
 
 export type EncryptedField = (typeof ENCRYPTED_FIELDS)[number];

@@ -10,6 +10,7 @@ import { isOperatingError } from '../base/errors.js';
 import { HIS_TABLES } from './his-tables.js';
 import type { Statement, StorePort } from './store-port.js';
 import { SUPERVISION_TABLES } from './supervision-tables.js';
+import { TICKET_TABLES } from './ticket-tables.js';
 
 export interface Migration {
   readonly version: number;
@@ -458,6 +459,7 @@ export const MIGRATIONS: readonly Migration[] = [
   },
   { version: 19, statements: SCREEN_POP },
   { version: 20, statements: SUPERVISION_TABLES },
+  { version: 21, statements: TICKET_TABLES },
 ];
 
 const SCHEMA_VERSION =

@@ -24,6 +24,8 @@ export interface PanelFiles {
   readonly auditState: string;
   /** The recent alerts and the last known alert channels, whose settings are encrypted. */
   readonly alerts: string;
+  /** The encrypted attachments of tickets, named by their SHA-256. */
+  readonly attachments: string;
   /** The last known accounts, including password hashes. */
   readonly accountsCache: string;
   /**
@@ -60,6 +62,7 @@ export function panelFiles(node: NodeConfig): PanelFiles {
     auditLog: `${folder}/audit/log`,
     auditState: `${folder}/audit`,
     alerts: `${folder}/alerts.json`,
+    attachments: `${folder}/attachments`,
     accountsCache: `${folder}/accounts.json`,
     recordings: `${node.paths.data}/prompts`,
     recordingsIndex: `${node.paths.data}/prompts/index.json`,

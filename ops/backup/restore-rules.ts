@@ -30,6 +30,7 @@ export const SETTINGS: readonly string[] = [
   'department_settings',
   'drill_schedules',
   'failback_setting',
+  'ticket_targets',
 ];
 
 /** These protect recordings and accounts, so they are restored before anything else. */

@@ -32,6 +32,7 @@ import { SCREEN_POP_API } from '../features/screen-pop/api.js';
 import { SESSION_API } from '../features/login/api.js';
 import { SETTINGS_API } from '../features/settings/api.js';
 import { SITE_API } from '../features/nodes/api.js';
+import { TICKETS_API } from '../features/tickets/api.js';
 
 export const CONTRACT = {
   ...SESSION_API,
@@ -63,6 +64,7 @@ export const CONTRACT = {
   ...SUPERVISION_API,
   ...PROMOTION_API,
   ...PROMPTS_API,
+  ...TICKETS_API,
   ...VOICEMAIL_API,
   ...SCREEN_POP_API,
   ...STAFF_API,

@@ -48,6 +48,8 @@ export interface PanelDependencies {
   /** The audio of the custom prompts, which backups include. */
   readonly promptFiles: PromptFiles;
   readonly backupHost: BackupHost;
+  /** Holds the encrypted attachments of tickets. It is created on first use. */
+  readonly attachmentFolder: string;
   /** For a feature's own tables (cluster/store/migrations.ts). */
   readonly store: StorePort;
   /** For patient data in those tables. */

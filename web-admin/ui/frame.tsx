@@ -24,6 +24,7 @@ import {
   MoonOutlined,
   PhoneOutlined,
   PlayCircleOutlined,
+  ProfileOutlined,
   SaveOutlined,
   SettingOutlined,
   SoundOutlined,
@@ -60,6 +61,7 @@ import { FLOW_READERS } from '../features/flows/model/roles.ts';
 import { INTERFACE_VIEWERS } from '../features/his/model/roles.ts';
 import { KEY_READER_ROLES } from '../features/keys/model/key-roles.ts';
 import { RETENTION_READER_ROLES } from '../features/retention/model/retention-rules.ts';
+import { TICKET_READERS } from '../features/tickets/model/ticket-rules.ts';
 import { VOICEMAIL_VIEWERS } from '../features/voicemail/model/roles.ts';
 import { REVIEW_READERS } from '../features/quality/model/review-form.ts';
 import { SUPERVISOR_ROLES } from '../features/supervision/model/supervised.ts';
@@ -132,6 +134,14 @@ const PAGES: readonly Page[] = [
     component: lazyPage(() => import('../features/agents/ui/seat-page.tsx')),
     roles: AGENT_ROLES,
     isLive: true,
+  },
+  {
+    route: 'tickets',
+    group: 'workspace',
+    title: 'nav.tickets',
+    icon: <ProfileOutlined />,
+    component: lazyPage(() => import('../features/tickets/ui/tickets-page.tsx')),
+    roles: TICKET_READERS,
   },
   {
     route: 'voicemail',

@@ -48,6 +48,8 @@ import { en as configFileEn } from '../features/config-file/messages.en.js';
 import { zh as configFileZh } from '../features/config-file/messages.zh.js';
 import { en as promotionEn } from '../features/promotion/messages.en.js';
 import { zh as promotionZh } from '../features/promotion/messages.zh.js';
+import { en as ticketsEn } from '../features/tickets/messages.en.js';
+import { zh as ticketsZh } from '../features/tickets/messages.zh.js';
 import { en as voicemailEn } from '../features/voicemail/messages.en.js';
 import { zh as voicemailZh } from '../features/voicemail/messages.zh.js';
 import { en as promptsEn } from '../features/prompts/messages.en.js';
@@ -102,6 +104,7 @@ export const zh = {
   ...configFileZh,
   ...promotionZh,
   ...promptsZh,
+  ...ticketsZh,
   ...voicemailZh,
   ...qualityZh,
   ...queueMetricsZh,
@@ -143,6 +146,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...configFileEn,
   ...promotionEn,
   ...promptsEn,
+  ...ticketsEn,
   ...voicemailEn,
   ...qualityEn,
   ...queueMetricsEn,

@@ -1,7 +1,7 @@
 /** Uploads a large file in chunks, each of which fits into the panel's request timeout. */
 const CHUNK_BYTES = 512 * 1024;
 
-function toBase64(chunk: Blob): Promise<string> {
+export function toBase64(chunk: Blob): Promise<string> {
   return new Promise((resolve, reject) => {
     const reader = new FileReader();
     reader.onload = () => {

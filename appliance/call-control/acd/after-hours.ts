@@ -5,7 +5,7 @@
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import { planClosing } from '../routing/model/plan-route.js';
 import type { DispatchState } from '../acd/model/dispatch-types.js';
-import type { LocalTime } from '../routing/model/business-hours.js';
+import type { LocalTime } from '../../../cluster/base/business-hours.js';
 import type { RoutingConfig } from '../routing/model/routing-types.js';
 import type { CallSession } from '../calls/call-session.js';
 

@@ -3,7 +3,7 @@ import type { Clock } from '../../../cluster/base/clock.js';
 import { normaliseNumber } from '../../../cluster/base/telephone-number.js';
 import type { Telephony, TelephonySeat } from '../../../firmware-config/schema/telephony.js';
 import { localTimeOf } from './local-time.js';
-import { closedUntil } from './model/business-hours.js';
+import { closedUntil } from '../../../cluster/base/business-hours.js';
 import type { Peer } from './model/peer.js';
 import {
   mayCallBack,

@@ -7,7 +7,7 @@ import { classify, type Classification } from '../../../firmware-config/intent/m
 import type { Readings } from '../../../firmware-config/intent/model/read-tokens.js';
 import { staysConnected } from '../calls/model/call-draft.js';
 import type { CallState, Leg } from '../calls/model/call-types.js';
-import type { LocalTime } from './model/business-hours.js';
+import type { LocalTime } from '../../../cluster/base/business-hours.js';
 import { findOpen } from './model/decide-route.js';
 import {
   decideTrigger,

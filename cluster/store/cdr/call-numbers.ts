@@ -9,6 +9,9 @@ import type { Statement } from '../store-port.js';
 const ENDING_DIGITS_MIN = 4;
 /** The length of a mobile number in China. */
 const ENDING_DIGITS_MAX = 11;
+/** These last digits include the area code, but no prefix. */
+const NATIONAL_DIGITS = 10;
+const PUBLIC_DIGITS_MIN = 7;
 
 function lastDigits(number: string): string {
   return number.replace(/\D/g, '').slice(-ENDING_DIGITS_MAX);
@@ -27,6 +30,15 @@ function endingsOf(number: string): readonly string[] {
  */
 export function encryptNumber(dataKey: DataKeyPort, field: EncryptedField, number: string): string {
   return dataKey.isLoaded ? dataKey.encrypt(field, number) : number;
+}
+
+/**
+ * Returns the hashes that identify a whole number in its national and international forms. Store the first, and search
+ * for all. There is none for a withheld number or an extension.
+ */
+export function partyHashes(dataKey: DataKeyPort, number: string): readonly string[] {
+  const digits = lastDigits(number).slice(-NATIONAL_DIGITS);
+  return dataKey.isLoaded && digits.length >= PUBLIC_DIGITS_MIN ? dataKey.hashes(`party ${digits}`) : [];
 }
 
 export interface NumberColumns {

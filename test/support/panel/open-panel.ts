@@ -131,6 +131,9 @@ export interface PanelSetup {
   readonly prompts?: PromptsPort;
   readonly passkeys?: PasskeysPort;
   readonly peer?: (nodeId: string) => Promise<NodeSnapshot>;
+  /** Answers the requests to other panels. */
+  readonly peerRequest?: PeerRequests['request'];
+  readonly attachmentFolder?: string;
   readonly tls?: NonNullable<PanelOptions['tls']>;
   readonly pages?: NonNullable<PanelOptions['pages']>;
 }
@@ -233,7 +236,7 @@ function makePeers(
         asked.push({ service: `${node} ${service}`, method, params });
         return answers.get(`${node} ${method}`) ?? { ok: true };
       }).ask(...request),
-    request: () => Promise.reject(new Error('this panel has no peer')),
+    request: setup.peerRequest ?? (() => Promise.reject(new Error('this panel has no peer'))),
     recording: () => Promise.reject(new Error('this panel has no peer')),
   };
 }
@@ -373,6 +376,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
         node: parseNode({ version: 1, nodeId, paths: { config: NO_FOLDER, data: NO_FOLDER } }),
         own: getNode(site, nodeId),
       }),
+      attachmentFolder: setup.attachmentFolder ?? NO_FOLDER,
       store: database,
       alerts,
       replicaOf: () => database,

@@ -27,7 +27,8 @@ export const VOICEMAIL_API = {
     response: Type.Object({ open: Type.Array(VoicemailView), handled: Type.Array(VoicemailView) }),
   },
   'POST /api/voicemails/:callId/handled': {
-    summary: 'Mark a message as handled, and cancel its callback if that is still waiting',
+    summary:
+      'Mark a message as handled, resolve its ticket, and cancel its callback if that is still waiting',
     access: AGENT_ROLES,
     params: Type.Object({ callId: text(64, 'Enter a call ID.') }, strict),
     response: Done,

@@ -1,13 +1,16 @@
 /** Routes for voicemail. The recordings feature plays the messages. */
 import { showNumber } from '../../../cluster/store/cdr/call-numbers.js';
 import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
-import { callerScopeOf } from '../../auth/model/roles.js';
+import { voicemailTicketId } from '../../../cluster/tickets/open-ticket.js';
+import { callerScopeOf, isInScope } from '../../auth/model/roles.js';
 import { panelErrors } from '../../errors.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import { maskNumber, seesFullNumbers } from '../calls/model/mask-numbers.js';
-import { sendCallCommand } from '../calls/routes.js';
+import { changeTicket } from '../tickets/change-ticket.js';
+import { findTicket } from '../tickets/ticket-store.js';
 import type { VoicemailView } from './api.js';
-import { findVoicemail, listVoicemails, markHandled, type VoicemailRow } from './voicemail-store.js';
+import { handleVoicemail } from './handle-voicemail.js';
+import { findVoicemail, listVoicemails, type VoicemailRow } from './voicemail-store.js';
 
 function viewVoicemail(
   { dataKey, identity }: RouteParts,
@@ -28,7 +31,7 @@ function viewVoicemail(
 }
 
 export function addVoicemailRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { store, identity, live, clock } = parts;
+  const { store } = parts;
   routes.add('GET /api/voicemails', async ({ session: { account } }) => {
     const list = async (name: 'open' | 'handled'): Promise<VoicemailView[]> =>
       (await listVoicemails(store, callerScopeOf(account), name)).map((row) =>
@@ -39,14 +42,13 @@ export function addVoicemailRoutes(routes: RouteRegistry, parts: RouteParts): vo
   routes.add('POST /api/voicemails/:callId/handled', async ({ params: { callId }, session: { account } }) => {
     const message = await findVoicemail(store, callerScopeOf(account), callId);
     if (message === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'voicemail', id: callId });
-    await markHandled(store, callId, account.accountId, clock.wallMs());
-    identity.audit(account.accountId, 'voicemailHandled', callId, 'done', {});
-    // The callback may have absorbed an emergency callback to the same number, which must not be cancelled here.
-    const callback = live
-      .siteSnapshot()
-      .calls.find((one) => one.callId === message.callback_id && one.emergency === null);
-    if (callback !== undefined)
-      await sendCallCommand(parts, callback.node, 'endCallback', { call: callback.callId });
+    await handleVoicemail(parts, account.accountId, callId);
+    const ticket = await findTicket(parts, voicemailTicketId(callId));
+    if (ticket?.resolved_wall_ms === null && isInScope(callerScopeOf(account), ticket.department))
+      await changeTicket(parts, account.accountId, ticket, {
+        revision: ticket.revision,
+        change: { status: 'resolved' },
+      });
     return { done: true };
   });
 }

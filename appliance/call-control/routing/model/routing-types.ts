@@ -2,24 +2,10 @@
  * A hospital's routing configuration. It is versioned, can be tried on past calls before activation, and can be rolled
  * back. Validation is in firmware-config, so every department named here exists.
  */
+import type { BusinessHours } from '../../../../cluster/base/business-hours.js';
 import type { NumberPlan } from '../../../../cluster/base/telephone-number.js';
 import type { RetentionClass } from '../../../../cluster/contracts/recorder.js';
 import type { IntentRule } from '../../../../firmware-config/intent/model/classify.js';
-
-/**
- * An interval such as `08:00` to `17:30`; midnight at the end is `24:00`. Hours that span midnight need two intervals.
- */
-export interface OpenHours {
-  readonly from: string;
-  readonly to: string;
-}
-
-export interface BusinessHours {
-  /** Weekdays follow ISO 8601: 1 is Monday. */
-  readonly weekly: readonly (OpenHours & { readonly days: readonly number[] })[];
-  /** Holidays and make-up working days, by date. An empty `hours` means closed all day. */
-  readonly exceptions: readonly { readonly date: string; readonly hours: readonly OpenHours[] }[];
-}
 
 export interface RecordingPolicy {
   readonly mode: 'always' | 'onDemand' | 'never';

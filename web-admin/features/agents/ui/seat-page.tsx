@@ -8,6 +8,7 @@ import { useLivePart } from '../../../ui/live.ts';
 import { ShortcutHelp } from '../../../ui/shortcuts.tsx';
 import { useSite } from '../../../ui/site-context.ts';
 import { ScreenPop } from '../../screen-pop/ui/screen-pop.tsx';
+import { ContactTickets } from '../../tickets/ui/contact-tickets.tsx';
 import { CallTools } from './call-tools.tsx';
 import { takeNewLogin } from './own-phone.ts';
 import { PhoneBar } from './phone-bar.tsx';
@@ -67,7 +68,7 @@ function Workspace(): ReactNode {
       <div className="workspace-column">
         {/* Knowledge search. */}
 
-        {/* Tickets. */}
+        <ContactTickets />
       </div>
     </div>
   );

@@ -1,7 +1,7 @@
 import {
   isOpen,
   type LocalTime,
-} from '../../../../../../appliance/call-control/routing/model/business-hours.js';
+} from '../../../../../../cluster/base/business-hours.js';
 import {
   decideOutbound,
   decideRoute,

@@ -1,0 +1,101 @@
+/** Calculates with a department's business hours. Pure. */
+
+/**
+ * An interval such as `08:00` to `17:30`; midnight at the end is `24:00`. Hours that span midnight need two intervals.
+ */
+interface OpenHours {
+  readonly from: string;
+  readonly to: string;
+}
+
+export interface BusinessHours {
+  /** Weekdays follow ISO 8601: 1 is Monday. */
+  readonly weekly: readonly (OpenHours & { readonly days: readonly number[] })[];
+  /** Holidays and make-up working days, by date. An empty `hours` means closed all day. */
+  readonly exceptions: readonly { readonly date: string; readonly hours: readonly OpenHours[] }[];
+}
+
+export interface LocalTime {
+  /** `2026-11-26` */
+  readonly date: string;
+  /** 1 is Monday. */
+  readonly weekday: number;
+  /** Minutes since midnight. */
+  readonly minutes: number;
+}
+
+const MINUTE_MS = 60_000;
+const DAY_MS = 86_400_000;
+/** The maximum number of consecutive days for which a department is assumed to be closed. */
+const HOLIDAYS_MAX = 14;
+
+/** A department that is closed for this long is assumed to have no business hours. */
+const SEARCHED_DAYS_MAX = 400;
+
+/** Returns the function that converts a timestamp to the local time of an IANA time zone. */
+export function localTimeIn(timeZone: string): (wallMs: number) => LocalTime {
+  const format = new Intl.DateTimeFormat('sv-SE', { timeZone, dateStyle: 'short', timeStyle: 'short' });
+  return (wallMs) => {
+    const [date = '', time = ''] = format.format(wallMs).split(' ');
+    return { date, weekday: ((new Date(date).getUTCDay() + 6) % 7) + 1, minutes: minutesOf(time) };
+  };
+}
+
+/** Converts a time such as `08:30` to minutes since midnight. */
+export function minutesOf(text: string): number {
+  return Number(text.slice(0, 2)) * 60 + Number(text.slice(3, 5));
+}
+
+function isWithin({ from, to }: OpenHours, minutes: number): boolean {
+  return minutes >= minutesOf(from) && minutes < minutesOf(to);
+}
+
+function hoursOf({ weekly, exceptions }: BusinessHours, { date, weekday }: LocalTime): readonly OpenHours[] {
+  const exception = exceptions.find((one) => one.date === date);
+  return exception?.hours ?? weekly.filter(({ days }) => days.includes(weekday));
+}
+
+export function isOpen(hours: BusinessHours | undefined, at: LocalTime): boolean {
+  return hours === undefined || hoursOf(hours, at).some((open) => isWithin(open, at.minutes));
+}
+
+/** Returns when the department next opens or must be checked again; undefined if it is open. */
+export function closedUntil(
+  hours: BusinessHours | undefined,
+  nowWallMs: number,
+  localTimeOf: (wallMs: number) => LocalTime,
+): number | undefined {
+  const { minutes } = localTimeOf(nowWallMs);
+  if (hours === undefined || isOpen(hours, localTimeOf(nowWallMs))) return undefined;
+  for (let day = 0; day < HOLIDAYS_MAX; day += 1) {
+    const wallMs = nowWallMs + day * DAY_MS;
+    const openings = hoursOf(hours, localTimeOf(wallMs)).map(({ from }) => minutesOf(from) - minutes);
+    const [first] = openings.filter((inMinutes) => day > 0 || inMinutes > 0).sort((a, b) => a - b);
+    if (first !== undefined) return wallMs + first * MINUTE_MS;
+  }
+  return nowWallMs + HOLIDAYS_MAX * DAY_MS;
+}
+
+/** Returns the time at which a department will have been open for `minutes`, counted from `fromWallMs`. */
+export function addBusinessMinutes(
+  hours: BusinessHours | undefined,
+  fromWallMs: number,
+  minutes: number,
+  localTimeOf: (wallMs: number) => LocalTime,
+): number {
+  let wallMs = fromWallMs;
+  let left = minutes;
+  while (hours !== undefined && wallMs < fromWallMs + SEARCHED_DAYS_MAX * DAY_MS) {
+    const at = localTimeOf(wallMs);
+    const changes = hoursOf(hours, at).flatMap(({ from, to }) => [minutesOf(from), minutesOf(to)]);
+    const next = Math.min(DAY_MS / MINUTE_MS, ...changes.filter((one) => one > at.minutes));
+    // Steps end on a whole minute, at which the department may open or close.
+    const step = next - at.minutes - (wallMs % MINUTE_MS) / MINUTE_MS;
+    if (isOpen(hours, at)) {
+      if (left <= step) return Math.round(wallMs + left * MINUTE_MS);
+      left -= step;
+    }
+    wallMs = Math.round(wallMs + step * MINUTE_MS);
+  }
+  return fromWallMs + minutes * MINUTE_MS;
+}

@@ -1,0 +1,38 @@
+/** The codes of tickets. They are stored, so never rename one. Pure; the browser code imports it too. */
+
+/** `unreachable` is the complaint "I could not get through". */
+export const TICKET_TYPES = [
+  'enquiry',
+  'request',
+  'complaint',
+  'unreachable',
+  'suggestion',
+  'praise',
+  'voicemail',
+] as const;
+export type TicketType = (typeof TICKET_TYPES)[number];
+
+/** Highest first. */
+export const TICKET_PRIORITIES = ['urgent', 'high', 'normal', 'low'] as const;
+export type TicketPriority = (typeof TICKET_PRIORITIES)[number];
+
+/** A resolved ticket waits for the follow-up call. */
+export const TICKET_STATUSES = ['open', 'inProgress', 'resolved', 'closed'] as const;
+export type TicketStatus = (typeof TICKET_STATUSES)[number];
+
+/** The kind of contact from which a ticket was opened. */
+export type TicketChannel = 'call' | 'voicemail' | 'manual';
+
+/** The SLA of one priority, counted from the creation of a ticket. */
+export interface SlaTarget {
+  readonly priority: TicketPriority;
+  readonly responseMinutes: number;
+  readonly resolutionMinutes: number;
+}
+
+export const DEFAULT_SLA_TARGETS: Readonly<Record<TicketPriority, Omit<SlaTarget, 'priority'>>> = {
+  urgent: { responseMinutes: 15, resolutionMinutes: 4 * 60 },
+  high: { responseMinutes: 60, resolutionMinutes: 8 * 60 },
+  normal: { responseMinutes: 4 * 60, resolutionMinutes: 24 * 60 },
+  low: { responseMinutes: 8 * 60, resolutionMinutes: 40 * 60 },
+};
