@@ -27,6 +27,7 @@ const CALL_CONTROL_FOLDERS = [
   'signalling',
   'prompts',
   'calls',
+  'speech',
   'routing',
   'acd',
   'agents',
@@ -81,6 +82,8 @@ const PACKAGE_ROOMS = [
     names: 'iconv-lite',
     room: '^cluster/hl7/charset[.]ts$',
   },
+  { package: 'sherpa-onnx', names: 'sherpa-onnx-node|opencc-js', room: '^appliance/speech/engines/' },
+  { package: 'ws', names: 'ws', room: '^appliance/speech/engines/funasr[.]ts$' },
   { package: 'aws4fetch', names: 'aws4fetch', room: '^appliance/recorder/archive/s3-bucket[.]ts$' },
   {
     package: 'cockatiel',

@@ -15,6 +15,7 @@ const PROGRAMS = {
   recorder: 'appliance/recorder/main',
   'rtp-worker-main': 'appliance/recorder/capture/rtp-worker-main',
   business: 'appliance/business/main',
+  speech: 'appliance/speech/main',
   vault: 'appliance/key-vault/main',
   node: 'cluster/main',
   'raft-guard': 'cluster/store/raft-guard-main',
@@ -61,6 +62,7 @@ export default Object.entries(PROGRAMS).map(([name, main]) => ({
     '@fastify/swagger-ui',
     'pdfkit',
     'pkcs11js',
+    'sherpa-onnx-node',
     // Its licence (LGPL) requires that users can replace it.
     'openpgp',
   ],

@@ -13,6 +13,7 @@ import {
   wireIvr,
   wirePhones,
   wireRecording,
+  wireSpeech,
   wireTestCalls,
   wireTriggers,
 } from './wiring/features.js';
@@ -44,6 +45,7 @@ function createParts(options: CallControlOptions): Parts {
     .add(wirePhoneControl)
     .add(wireApplications)
     .add(wireRecording)
+    .add(wireSpeech)
     .add(wireIvr).parts;
   return parts;
 }
@@ -79,6 +81,7 @@ export function composeCallControl(options: CallControlOptions): CallControlPart
     recovery,
     registrar,
     seats,
+    speech,
     tests,
     trunks,
   } = parts;
@@ -86,10 +89,10 @@ export function composeCallControl(options: CallControlOptions): CallControlPart
     ...parts,
     sip: createSignallingListener(parts),
     start: () => {
-      for (const part of [seats, load, lines, afterHours]) part.start();
+      for (const part of [seats, load, lines, afterHours, speech]) part.start();
     },
     stop: () => {
-      for (const part of [seats, trunks, lines, afterHours, registrar, load, blf, acd, recording])
+      for (const part of [seats, trunks, lines, afterHours, registrar, load, blf, acd, speech, recording])
         part.stop();
     },
     onClockSet: (byMs) => {

@@ -49,6 +49,7 @@ import { openRecords, type OpenedRecords, type OpenRecordsOptions } from './cdr/
 import { openPartner } from './replication/open-partner-link.js';
 import { openSrtpSync, openPartnerRecords } from './replication/open-srtp-sync.js';
 import { openRecorder } from './recording/open-recorder.js';
+import { openSpeech } from './speech/open-speech.js';
 import { openReconciler } from './failover/open-reconciler.js';
 import { openSiteRecovery } from './failover/open-site-recovery.js';
 import type { Reconciler } from './failover/reconciler.js';
@@ -425,6 +426,7 @@ async function main(): Promise<void> {
       clock,
     }),
     recorder: openRecorder(configs, clock),
+    speech: openSpeech(configs, clock),
     credentialsOf: (id) => secrets.find(id),
     onReplicas: (listeners) => void reconciler.onPartner(listeners),
     ...siteRoleChecks(configs),

@@ -4,6 +4,7 @@
  */
 import type { LiveRecordsStatus } from '../live-state/live-records-port.js';
 import type { ServiceAlarm } from './recorder.js';
+import type { SpeechStatus } from './speech.js';
 
 export interface ControlParty {
   readonly kind: 'trunk' | 'seat';
@@ -243,6 +244,8 @@ export interface ControlStatus {
     };
   };
   readonly liveState?: LiveRecordsStatus;
+  /** Absent if speech is not enabled on the node. It has only `problem` if the speech process does not answer. */
+  readonly speech?: { readonly status?: SpeechStatus; readonly problem?: string };
   /** The panel shows each with the texts `alarm.calls.<code>` and `alarm.calls.<code>.next`. */
   readonly alarms?: readonly ServiceAlarm[];
 }

@@ -1,12 +1,11 @@
 /**
- * The contracts of the speech process (docs/developer/speech.md). Call control says which RTP streams to recognise, and
- * both call control and the panel subscribe to the results. The process runs only where speech is enabled, so
- * RPC_UNREACHABLE is a normal answer.
+ * The contract of the speech process (docs/developer/speech.md). Call control says which RTP streams to recognise, and
+ * subscribes to the results. The process runs only where speech is enabled.
  *
  * Spoken text is patient data. It must not reach a log, a CDR, the audit log, a metric or Redis.
  */
 import { method } from './contract.js';
-import { array, integer, object, oneOf, optional, text, type Schema } from './params.js';
+import { array, integer, object, oneOf, optional, string, text, type Schema } from './params.js';
 
 /**
  * In the order in which they are served under overload.
@@ -47,8 +46,8 @@ export type SpeechEvent =
 export interface SpeechEvents {
   /** The value of `after` for the next request. */
   readonly cursor: string;
-  /** Whether the recogniser works. A change ends the wait. */
-  readonly isAvailable: boolean;
+  /** A change of its `state` ends the wait. */
+  readonly status: SpeechStatus;
   readonly events: readonly SpeechEvent[];
 }
 
@@ -83,12 +82,6 @@ export interface SpeechStatus {
 /** How long `listen` waits for an event. The client's deadline must be longer. */
 export const SPEECH_LISTEN_MS = 10_000;
 
-/**
- * Returns the events after a cursor, waiting for one if there is none. Without `after`, it returns the current cursor
- * at once. Events are kept for 30 s. A cursor of a previous process returns all that are kept.
- */
-const listen = method({ after: optional(text(64)) }).returns<SpeechEvents>();
-
 const speechStream = object({
   callId: text(64),
   legId: text(80),
@@ -101,22 +94,17 @@ const speechStream = object({
 
 export type SpeechStream = typeof speechStream extends Schema<infer Stream> ? Stream : never;
 
-/** Served to call control. */
-export const SPEECH_CALLS_CONTRACT = {
+export const SPEECH_CONTRACT = {
   /**
    * Replaces the set of streams. Idempotent.
    * @param hotwords Phrases that the recogniser should favour, if it can.
    */
-  sync: method({ streams: array(speechStream), hotwords: array(text(64)) }).returns<null>(),
-  listen,
-};
-
-export type SpeechCallsContract = typeof SPEECH_CALLS_CONTRACT;
-
-/** Served to the panel and the `wardline` command. */
-export const SPEECH_CONTRACT = {
-  status: method({}).returns<SpeechStatus>(),
-  listen,
+  sync: method({ streams: array(speechStream), hotwords: array(string) }).returns<null>(),
+  /**
+   * Returns the events after a cursor, waiting for one if there is none. It returns at once without `after`, and with
+   * the cursor of a previous process. Events are kept for 30 s.
+   */
+  listen: method({ after: optional(text(64)) }).returns<SpeechEvents>(),
 };
 
 export type SpeechContract = typeof SPEECH_CONTRACT;

@@ -1,11 +1,12 @@
 /** Paths of the speech process on a node. Pure. */
 import type { NodeConfig } from '../schema/node.js';
 
+/** Where the process receives RTP copies, on the port `recorderRtp`. It is the same on every node, for takeovers. */
+export const SPEECH_ADDRESS = '127.0.1.33';
+
 export interface SpeechFiles {
-  /** Serves `SPEECH_CALLS_CONTRACT` to call control. */
-  readonly callsSocket: string;
-  /** Serves `SPEECH_CONTRACT` to the panel. */
-  readonly adminSocket: string;
+  /** Serves `SPEECH_CONTRACT` to call control. */
+  readonly socket: string;
   /** Holds the models. Only root writes here. */
   readonly folder: string;
   /** Names the active model or the FunASR server. The service runs only while this file exists. */
@@ -15,8 +16,7 @@ export interface SpeechFiles {
 export function speechFiles(node: NodeConfig): SpeechFiles {
   const { run, data } = node.paths;
   return {
-    callsSocket: `${run}/speech-calls/admin.sock`,
-    adminSocket: `${run}/speech/admin.sock`,
+    socket: `${run}/speech/admin.sock`,
     folder: `${data}/speech`,
     setting: `${data}/speech/engine.json`,
   };

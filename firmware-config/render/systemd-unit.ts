@@ -68,6 +68,7 @@ function unitSection(spec: ServiceSpec, node: NodeConfig): string[] {
     `After=network.target ${wanted}`,
     '# Not Requires: each service handles missing dependencies itself, and restarting one must not restart another.',
     `Wants=${wanted}`,
+    ...(spec.enabledBy === undefined ? [] : [`ConditionPathExists=${spec.enabledBy.replaceAll('%', '%%')}`]),
     '# The limit includes the first start.',
     `StartLimitIntervalSec=${String(spec.restartsWindowSeconds)}`,
     `StartLimitBurst=${String(spec.restartsMax + 1)}`,

@@ -3,7 +3,7 @@
  *
  * - Full node: redis-own, raft-guard, rqlited, rtpengine, sip-engine, calls, recorder, node, business, admin. With a partner it also runs
  *   redis-partner and keepalived. One node of a location runs the vault, unless that has a separate host.
- *   A DR node also runs shadow.
+ *   Speech runs where it is enabled. A DR node also runs shadow.
  * - Witness: raft-guard, rqlited.
  * - Vault host: vault.
  *
@@ -23,6 +23,7 @@ import { planBusiness } from './plan-business.js';
 import { planHost } from './plan-host.js';
 import { planRecorder, planVault } from './plan-recording.js';
 import { planShadow, shadowGatewayFolder } from './plan-shadow.js';
+import { planSpeech } from './plan-speech.js';
 import { planCalls, planSipEngine } from './plan-telephony.js';
 import { REALTIME } from './realtime.js';
 import { rejectDuplicateNode } from './reject-duplicate-node.js';
@@ -346,6 +347,7 @@ export function planServices(site: Site, node: NodeConfig): readonly ServiceSpec
     planNodeService(node, hasPartner),
     ...(findVault(site, node.nodeId) === undefined ? [] : [planVault(node)]),
     ...(location === 'dr' ? [planShadow(node)] : []),
+    planSpeech(node),
     planBusiness(node),
     planAdmin(site, node),
   ];

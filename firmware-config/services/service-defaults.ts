@@ -4,7 +4,7 @@ import type { NodeConfig } from '../schema/node.js';
 import type { Command, ServiceSpec } from './service-spec.js';
 
 /**
- * OOM scores. A drill is killed first, then the panel because users can do without it briefly, and then the store because calls never
+ * OOM scores. A drill is killed first, then speech recognition, then the panel because users can do without it briefly, and then the store because calls never
  * wait for a durable write. keepalived is last, because nothing else can move addresses in time.
  */
 export const OUT_OF_MEMORY = {
@@ -18,6 +18,7 @@ export const OUT_OF_MEMORY = {
   store: -300,
   business: 100,
   panel: 200,
+  speech: 500,
   shadow: 800,
 };
 
@@ -115,7 +116,7 @@ export const NODE_FLAGS = [...YOUNG_GENERATION, ONE_HELPER_THREAD];
  */
 export function ourProgram(
   node: NodeConfig,
-  name: 'admin' | 'business' | 'calls' | 'host' | 'node' | 'recorder' | 'shadow' | 'sip-engine' | 'vault',
+  name: 'admin' | 'business' | 'calls' | 'host' | 'node' | 'recorder' | 'shadow' | 'sip-engine' | 'speech' | 'vault',
   flags: readonly string[] = NODE_FLAGS,
 ): Command {
   return [node.paths.node, ...flags, `${node.paths.wardline}/artefacts/programs/${name}.js`];

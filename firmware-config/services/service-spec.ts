@@ -41,6 +41,8 @@ export interface ServiceSpec {
   readonly name: string;
   readonly description: string;
   readonly command: Command;
+  /** An optional service runs only if this file exists (ConditionPathExists=). */
+  readonly enabledBy?: string;
   /** Commands run in order as root before each start (ExecStartPre=+). */
   readonly prepare: readonly Command[];
   /** Commands run as root after each exit, including a crash (ExecStopPost=+). */

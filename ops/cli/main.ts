@@ -13,6 +13,7 @@ import { addDrCommands } from './dr.js';
 import { addMembershipCommands } from './membership.js';
 import { addReportCommands } from './report.js';
 import { addSiteCommands } from './site.js';
+import { addSpeechCommands } from './speech.js';
 import { addVaultCommands } from './vault.js';
 
 const program = new Command('wardline').description('Administers a Wardline site.').showHelpAfterError();
@@ -25,6 +26,7 @@ addStoreCommands(program);
 addDrCommands(program);
 addBackupCommands(program);
 addVaultCommands(program);
+addSpeechCommands(program);
 
 try {
   await program.parseAsync();

@@ -20,6 +20,7 @@ import { findPartner, hostsOf, type Site } from '../../firmware-config/derive/si
 import { pkiFolder } from '../../firmware-config/paths/recording-files.js';
 import { createClusterCa } from '../../firmware-config/secrets/cluster-ca.js';
 import type { DerivedCertificate } from '../../firmware-config/secrets/deterministic-certificate.js';
+import type { RecogniserSetting } from '../../firmware-config/speech/recogniser-setting.js';
 import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
 import type { BusinessContract } from '../../cluster/contracts/business.js';
 import type { CallControlContract } from '../../cluster/contracts/call-control.js';
@@ -50,6 +51,8 @@ export interface BoxOptions {
   readonly node?: object;
   /** Whether the panel offers one-click demo accounts. Defaults to false. */
   readonly hasDemoLogin?: boolean;
+  /** Enables speech recognition on every node. A model is read from the host's folder. */
+  readonly speech?: RecogniserSetting | undefined;
   readonly clock: Clock;
   /** Path of the rqlited executable. */
   readonly rqlited: string;
@@ -523,6 +526,7 @@ export class Box {
         }),
         calls: this.#calls,
         hasDemoLogin: this.#options.hasDemoLogin ?? false,
+        speech: this.#options.speech,
       },
       clock,
       onReport: (machine, report) => {

@@ -4,10 +4,12 @@
  *     node dist/ops/lab/lab-main.js start [--box ID] ...
  *     node dist/ops/lab/lab-main.js kill a [--box ID]
  */
+import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { RealClock } from '../../cluster/base/clock.js';
 import { isOperatingError, describeErrorChain } from '../../cluster/base/errors.js';
 import { systemRng } from '../../cluster/base/rng.js';
+import type { RecogniserSetting } from '../../firmware-config/speech/recogniser-setting.js';
 import { labHelp, parseLabArguments } from './command/lab-arguments.js';
 import { runLabCommand, runWardline } from './command/lab-client.js';
 import { parseStartArguments, START_HELP } from './command/start-arguments.js';
@@ -35,12 +37,20 @@ function listenForStop(): void {
   process.stderr.on('error', stop.ask);
 }
 
+async function prepareSpeech(model: string): Promise<RecogniserSetting> {
+  const { installLabModel } = await import('../speech/install-recogniser.js');
+  const { HF_ENDPOINT: hub } = process.env;
+  return installLabModel(model, { wardline: resolve(projectRoot), hub, print, clock });
+}
+
 async function start(argv: readonly string[]): Promise<void> {
   const args = parseStartArguments(argv);
   if (args.isHelp) {
     process.stdout.write(START_HELP);
     return;
   }
+  // Until the site starts, Ctrl-C ends the process at once.
+  const speech = args.speech === undefined ? undefined : await prepareSpeech(args.speech);
   listenForStop();
   // These modules are slow to load. Import them only here, so that commands to a running lab site start quickly.
   const { labSite } = await import('../../firmware-config/defaults/example-site.js');
@@ -54,6 +64,7 @@ async function start(argv: readonly string[]): Promise<void> {
     boxId: args.box ?? `x${systemRng().integer(0, 99_999).toString(36)}`,
     site: parseSite(labSite(args.layout)),
     args,
+    speech,
     rqlited,
     ...(isNamed ? { rqlitedMajor: await readRqlitedMajor(rqlited, clock) } : {}),
     nodeProgram: process.execPath,

@@ -11,6 +11,7 @@ const EXTERNAL = [
   'openpgp',
   'pdfkit',
   'pkcs11js',
+  'sherpa-onnx-node',
   'typebox',
 ];
 

@@ -60,6 +60,9 @@ export class HostedAgents {
       this.#getCall(call).refer(to, replaced === undefined ? undefined : this.#getCall(replaced)),
     ask: ({ call, method, headers, body }) => this.#getCall(call).request(method, headers, body),
     press: ({ call, keys }) => this.#press(this.#getCall(call), keys),
+    say: ({ call, audio }) => {
+      this.#getCall(call).rtp.say(Buffer.from(audio, 'base64'));
+    },
     reset: ({ call }) => {
       this.#getCall(call).rtp.reset();
     },

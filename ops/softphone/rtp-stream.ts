@@ -7,7 +7,7 @@ import { RtcpStream, type RemoteReception } from './rtcp-stream.js';
 import { SequenceLedger } from './sequence-ledger.js';
 import { isSameKey, SrtpReceiver, SrtpSender } from './srtp.js';
 import { DtmfDetector, dtmfEventPackets, dtmfTonePackets } from './telephone-event.js';
-import { findTone, SAMPLES, toneFrame, type Codec } from '../../cluster/base/tone.js';
+import { decodeMuLaw, encodeALaw, findTone, SAMPLES, toneFrame, type Codec } from '../../cluster/base/tone.js';
 
 export interface HeardTone {
   readonly atMs: number;
@@ -132,6 +132,8 @@ export class RtpStream {
   #keys = '';
   #isClosed = false;
   readonly #keyPackets: Buffer[] = [];
+  /** Mu-law audio that has not been sent yet. */
+  #speech: Uint8Array = new Uint8Array();
   /** Stops all sending, as if the phone had lost power. */
   isMuted = false;
 
@@ -207,6 +209,11 @@ export class RtpStream {
     );
   }
 
+  /** Sends mu-law audio instead of the tone. */
+  say(audio: Uint8Array): void {
+    this.#speech = audio;
+  }
+
   /** Makes the next packets skip this many sequence numbers in total, to simulate a long call. */
   skip(numbers: number): void {
     this.#numbersToSkip += numbers;
@@ -254,12 +261,19 @@ export class RtpStream {
   }
 
   #sendTone(remote: RtpRemote): void {
-    const packet = this.#packet;
+    const packet = this.#speech.length < SAMPLES ? this.#packet : this.#takeSpeech(remote.codec);
     // The marker bit flags the first packet after a pause (RFC 3551 4.1).
     packet[1] = remote.payloadType | (this.#isPausing ? 0x80 : 0);
     packet.writeUInt32BE(this.#timestamp, 4);
     this.#isPausing = false;
     this.#send(packet, remote);
+  }
+
+  #takeSpeech(codec: Codec): Buffer {
+    const frame = this.#speech.subarray(0, SAMPLES);
+    this.#speech = this.#speech.subarray(SAMPLES);
+    const payload = codec === 'PCMU' ? frame : frame.map((byte) => encodeALaw(decodeMuLaw(byte)));
+    return Buffer.concat([this.#packet.subarray(0, HEADER_BYTES), payload]);
   }
 
   #send(packet: Buffer, { port, address }: RtpRemote): void {

@@ -136,7 +136,9 @@ export type UaCommand =
       readonly body?: string;
     }
   /** Sends DTMF digits of 100 ms each, three per second. Replies once all have been sent. */
-  | { readonly do: 'press'; readonly call: string; readonly keys: string };
+  | { readonly do: 'press'; readonly call: string; readonly keys: string }
+  /** Sends mu-law audio, given in base64, instead of the tone. Replies at once. */
+  | { readonly do: 'say'; readonly call: string; readonly audio: string };
 
 export interface Totals {
   readonly calls: number;

@@ -14,6 +14,7 @@ import type { Partner } from '../replication/partner-sync.js';
 import type { DialPlan } from '../routing/dial-plan.js';
 import type { Triggers } from '../routing/triggers.js';
 import type { EngineStatus } from '../signalling/engine-status.js';
+import type { CallSpeech } from '../speech/call-speech.js';
 import type { TrunkCapacity } from '../trunks/trunk-capacity.js';
 import type { TrunkMonitor } from '../trunks/trunk-monitor.js';
 import type { TrunkRegistrar } from '../trunks/trunk-registration.js';
@@ -35,6 +36,7 @@ export interface AdminControl {
   readonly registrar: Pick<TrunkRegistrar, 'list'>;
   readonly seats: Pick<SeatRegistry, 'findSeat' | 'list' | 'nodes' | 'ownDevicesOf'>;
   readonly rejectedEmergencies: Pick<RejectedEmergencies, 'alarms'>;
+  readonly speech: Pick<CallSpeech, 'report'>;
   readonly tests: Pick<TestCalls, 'list' | 'run' | 'runToSite'>;
   readonly triggers: Pick<Triggers, 'dismissAlert' | 'trigger' | 'undo'>;
   readonly trunks: Pick<TrunkMonitor, 'list'>;

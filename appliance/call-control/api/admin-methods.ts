@@ -210,6 +210,7 @@ function statusOf(parts: AdminParts): Unserialised<ControlStatus> {
       ...deviceAlarms(parts),
       ...flowAlarms(parts),
     ],
+    speech: control.speech.report,
     reconciled: reconciler.findings,
     takeovers: takeover.notes,
   };

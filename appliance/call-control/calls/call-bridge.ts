@@ -224,7 +224,7 @@ export class CallBridge {
   #offerFromCaller(legId: string, profile: MediaProfile): Promise<string> {
     const { caller } = this.#call.state();
     const [own, sdp] = [this.#call.mediaLeg(caller.legId), this.#call.agreed(caller)];
-    return this.#call.inOrder(() => this.#options.media.offerFrom(own, sdp, legId, profile));
+    return this.#call.offerInOrder(() => this.#options.media.offerFrom(own, sdp, legId, profile));
   }
 
   /**
@@ -404,7 +404,7 @@ export class CallBridge {
     const former = before === undefined || before === legId ? undefined : this.#call.mediaLeg(before);
     const isOfferStale = this.#early?.legId === legId || this.#hasCallerUpdated;
     this.#early = undefined;
-    return this.#call.inOrder(async () => {
+    return this.#call.offerInOrder(async () => {
       // Offer again: a second answer to the same offer may name another codec, which rtpengine would not transcode
       // (measured).
       const offered = this.#call.agreed(caller);

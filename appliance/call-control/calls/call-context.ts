@@ -12,6 +12,8 @@ export interface CallContext {
    * for another queued command, which would deadlock.
    */
   readonly inOrder: <T>(act: () => Promise<T>) => Promise<T>;
+  /** Like `inOrder`, for an offer on behalf of a caller who may be waiting. It first detaches that caller's taps. */
+  readonly offerInOrder: <T>(act: () => Promise<T>) => Promise<T>;
   /** Identifies a leg in the call's current rtpengine session. */
   readonly mediaLeg: (legId: string) => MediaLeg;
   /** Returns the party's SDP reduced to the codec in use. */

@@ -153,6 +153,7 @@ export class CallSession {
         this.apply(event);
       },
       inOrder: (act) => this.#inOrder(act),
+      offerInOrder: (act) => this.#inOrder(() => this.#taps.withoutWaitingCopies(act)),
       mediaLeg: (legId) => this.#mediaLeg(legId),
       agreed: (leg) => this.#agreed(leg),
       isHere: (legId) => this.#isHere(legId),

@@ -9,7 +9,7 @@ import type { CallContext } from './call-context.js';
 import type { CallSessionOptions } from './call-session.js';
 import type { MediaRecovery } from './media-recovery.js';
 import { staysConnected } from './model/call-draft.js';
-import { connectedLegs } from './model/call-media.js';
+import { connectedLegs, isCallerWaiting } from './model/call-media.js';
 import type { Leg } from './model/call-types.js';
 
 export interface Digit {
@@ -96,12 +96,8 @@ export class DtmfRelay {
    * consultation. The placeholder peer also ends that caller's audio to the consulting agent.
    */
   update(): void {
-    const { name, caller, other, queuePosition, application, transfer, mediaCallId } = this.#call.state();
-    const isAlone =
-      name === 'waiting' &&
-      caller.isAnswered &&
-      other === undefined &&
-      (queuePosition ?? application ?? transfer?.consultationCallId) !== undefined;
+    const { mediaCallId } = this.#call.state();
+    const isAlone = isCallerWaiting(this.#call.state());
     const before = this.#detectsIn;
     this.#detectsIn = isAlone ? mediaCallId : undefined;
     if (isAlone && before !== mediaCallId) void this.#call.logOnError(() => this.detectCallerDigits());
@@ -140,14 +136,15 @@ export class DtmfRelay {
    */
   detectCallerDigits(offered?: Promise<unknown>): Promise<void> {
     const { media } = this.#options;
-    return this.#call.inOrder(async () => {
+    return this.#call.offerInOrder(async () => {
       await offered;
       const state = this.#call.state();
-      const { name, caller, wasSilenced } = state;
+      const { name, caller, wasSilenced, tapStreams } = state;
       if (name !== 'waiting' || staysConnected(state)) return;
       const [leg, sdp] = [this.#call.mediaLeg(caller.legId), this.#call.agreed(caller)];
       this.#recovery.checkPort(await media.openAlone(leg, sdp));
-      if (wasSilenced && !hasOneEventType(sdp)) await media.unblock([leg]);
+      // A block also stops the caller's taps.
+      if (wasSilenced && (tapStreams !== undefined || !hasOneEventType(sdp))) await media.unblock([leg]);
     });
   }
 

@@ -20,7 +20,7 @@ import {
 import type { JoinedLeg, MediaLeg } from '../ports/media-port.js';
 import type { CallContext } from './call-context.js';
 import type { CallSessionOptions } from './call-session.js';
-import { connectedLegs, isSrtp, isTakingMessage, isTwoWayAudio, srtpLegTags } from './model/call-media.js';
+import { connectedLegs, isCallerWaiting, isSrtp, isTwoWayAudio, srtpLegTags } from './model/call-media.js';
 import type { CallState, Leg } from './model/call-types.js';
 import type { PromptPlayer } from './prompt-player.js';
 
@@ -106,7 +106,7 @@ export class MediaRecovery {
     const { legId } = leg;
     const previousCodec = codecOf(this.#call.agreed(leg));
     // Both parties may offer at once, so read the state only after the first offer has been applied.
-    return this.#call.inOrder(async () => {
+    return this.#call.offerInOrder(async () => {
       const { name, caller, other, joining } = this.#call.state();
       const isTalking = name === 'talking' && other !== undefined;
       if (!isTalking && (other ?? joining) !== undefined) return undefined;
@@ -218,7 +218,7 @@ export class MediaRecovery {
    */
   async #restoreBridge(isConverted = false, eventlessLegId?: string): Promise<void> {
     const { caller, other, wasSilenced } = this.#call.state();
-    if (other === undefined) return this.#renewForMessage();
+    if (other === undefined) return this.#renewAlone();
     const { media, signalling } = this.#options;
     // Only an offer removes a party's telephone events; an answer without them does not (measured).
     const [offerer, answerer] = other.legId === eventlessLegId ? [other, caller] : [caller, other];
@@ -238,13 +238,13 @@ export class MediaRecovery {
     if (!isSameKey(answered, offerer.sdp, answered)) this.#requestMediaRebuild(offerer.legId);
   }
 
-  /** A caller who is leaving a message has no bridge, but a restored call needs an offer and answer for its tap. */
-  async #renewForMessage(): Promise<void> {
+  /** A waiting caller has no bridge, but a restored call needs an offer and answer for its tap. */
+  async #renewAlone(): Promise<void> {
     const call = this.#call.state();
-    if (!isTakingMessage(call)) return;
+    if (!isCallerWaiting(call)) return;
     const { media, signalling } = this.#options;
     const { legId, sdp } = call.caller;
-    const answer = await this.#call.inOrder(() =>
+    const answer = await this.#call.offerInOrder(() =>
       media.renew(this.#call.mediaLeg(legId), this.#call.agreed(call.caller), undefined),
     );
     const lastSdp = signalling.lastSentSdp(legId);

@@ -5,20 +5,23 @@
  *
  * Invariant: no copy is attached when rtpengine gets an offer for a new party, which it would mistake for that party
  * (docs/developer/media-relay.md, trap S). Such offers are made only while the call is not connected or is being
- * renewed, and `update` queues the removal before the effects of the transition run.
+ * renewed, and `update` queues the removal before the effects of the transition run. The copy of a waiting caller is
+ * detached for each offer instead, which costs it a packet or two.
  */
 import type { PreparedTap, RtpEndpoint } from '../ports/tap-port.js';
 import type { CallContext } from './call-context.js';
 import type { CallSessionOptions } from './call-session.js';
 import type { MediaRecovery } from './media-recovery.js';
-import { tappedLegs } from './model/call-media.js';
-import type { TapStream } from './model/call-types.js';
+import { connectedLegs, isCallerWaiting, isTakingMessage, tappedLegs } from './model/call-media.js';
+import type { Leg, TapStream } from './model/call-types.js';
 
 export interface MediaTap {
   /** Receives PCMA or PCMU, one stream for each party. `CallState.tapStreams` has their sources. */
   readonly destination: RtpEndpoint;
   /** Tells the receiver the current sources. New streams start when this settles, or after 250 ms. */
   readonly announce: () => Promise<void>;
+  /** Whether a caller is also copied in a queue and in a call application. */
+  readonly includesWaiting?: boolean;
 }
 
 /** What a feature uses. Taps are not replicated, so add them again on the first state change of an adopted call. */
@@ -69,7 +72,8 @@ export class MediaTaps implements CallTaps {
 
   /** Checks the copies after a takeover or an rtpengine restart. They normally continue from the saved call. */
   onRestored(): void {
-    this.#mayHaveCopies ||= (this.#call.state().answeredWallMs ?? this.#call.state().voicemail) !== undefined;
+    const { answeredWallMs, voicemail, tapStreams } = this.#call.state();
+    this.#mayHaveCopies ||= (answeredWallMs ?? voicemail ?? tapStreams) !== undefined;
     if (this.#streams.length === 0) return;
     this.#options.clock.schedule(VERIFY_AFTER_MS, () => {
       this.#isVerifyDue = true;
@@ -82,11 +86,20 @@ export class MediaTaps implements CallTaps {
     this.#drop(this.#streams.filter((stream) => stream.legId === legId));
   }
 
+  /** Runs an offer, after detaching any copy of a waiting caller. Call this only in the call's command queue. */
+  withoutWaitingCopies<T>(offer: () => Promise<T>): Promise<T> {
+    const call = this.#call.state();
+    if (!this.#mayHaveCopies || connectedLegs(call).length > 0 || isTakingMessage(call)) return offer();
+    this.#drop(this.#streams);
+    return this.#call.logOnError(async () => void (await this.#removeUnlisted())).then(offer);
+  }
+
   update(): void {
     const call = this.#call.state();
     if (call.name === 'ended') return;
     this.#drop(this.#streams.filter((stream) => !this.#isWanted(stream)));
-    if (this.#isRemovalDue || (this.#mayHaveCopies && tappedLegs(call).length === 0)) this.#queueRemoval();
+    const hasNoUse = tappedLegs(call).length === 0 && this.#streams.length === 0;
+    if (this.#isRemovalDue || (this.#mayHaveCopies && hasNoUse)) this.#queueRemoval();
     if (!this.#isAttaching && (this.#isVerifyDue || this.#findMissing().length > 0)) void this.#attachAll();
   }
 
@@ -94,19 +107,24 @@ export class MediaTaps implements CallTaps {
     return this.#call.state().tapStreams ?? [];
   }
 
+  #legsOf(name: string): readonly Leg[] {
+    const call = this.#call.state();
+    const isWaiting = this.#wanted.get(name)?.includesWaiting === true && isCallerWaiting(call);
+    return isWaiting ? [call.caller] : tappedLegs(call);
+  }
+
   #isWanted({ name, legId, mediaCallId }: MissingStream): boolean {
     const call = this.#call.state();
-    const isConnected = tappedLegs(call).some((leg) => leg.legId === legId);
+    const isConnected = this.#legsOf(name).some((leg) => leg.legId === legId);
     return this.#wanted.has(name) && mediaCallId === call.mediaCallId && isConnected;
   }
 
   /** Nothing is attached during hold, when no audio flows. */
   #findMissing(): readonly MissingStream[] {
-    const call = this.#call.state();
-    const legs = tappedLegs(call);
-    if (legs.some(({ isHolding }) => isHolding)) return [];
+    const { mediaCallId } = this.#call.state();
     return [...this.#wanted.keys()]
-      .flatMap((name) => legs.map(({ legId }) => ({ name, legId, mediaCallId: call.mediaCallId })))
+      .filter((name) => !this.#legsOf(name).some(({ isHolding }) => isHolding))
+      .flatMap((name) => this.#legsOf(name).map(({ legId }) => ({ name, legId, mediaCallId })))
       .filter(({ name, legId }) => !this.#streams.some((one) => one.name === name && one.legId === legId));
   }
 
@@ -161,8 +179,8 @@ export class MediaTaps implements CallTaps {
 
   /** @returns false if the attempts for the current parties are used up. */
   #countAttempt(): boolean {
-    const { mediaCallId, caller, other } = this.#call.state();
-    const parties = [mediaCallId, caller.legId, other?.legId].join(' ');
+    const { mediaCallId, caller, other, legsMade } = this.#call.state();
+    const parties = [mediaCallId, caller.legId, other?.legId ?? legsMade].join(' ');
     if (this.#attempts.parties !== parties) this.#attempts = { parties, count: 0 };
     this.#attempts.count += 1;
     return this.#attempts.count <= ATTEMPTS_MAX;

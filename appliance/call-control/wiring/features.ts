@@ -13,6 +13,7 @@ import { VoicemailRecorder } from '../recording/voicemail-recorder.js';
 import { localTimeOf } from '../routing/local-time.js';
 import { SpokenTriggers } from '../routing/spoken-triggers.js';
 import { Triggers } from '../routing/triggers.js';
+import { CallSpeech } from '../speech/call-speech.js';
 import type { CallControlOptions, Parts, Later } from './parts.js';
 
 /** Creates the callback requests and the calls that serve them. */
@@ -234,4 +235,12 @@ export function wireRecording(
     log,
   });
   return { recording };
+}
+
+/** Creates the link to speech recognition. */
+export function wireSpeech(
+  { speech: access, clock, log }: CallControlOptions,
+  { events, calls }: Pick<Parts, 'events' | 'calls'>,
+): Pick<Parts, 'speech'> {
+  return { speech: new CallSpeech({ access, events, calls, clock, log }) };
 }

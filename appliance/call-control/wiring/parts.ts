@@ -19,7 +19,7 @@ import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallbackCalls } from '../callbacks/callback-calls.js';
 import type { CallbackService } from '../callbacks/callback-service.js';
 import type { CallApplications } from '../calls/call-applications.js';
-import type { CallEvents } from '../calls/call-events.js';
+import type { CallEventEmitter } from '../calls/call-events.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { LegRouter } from '../calls/leg-router.js';
 import type { CallObserver } from '../cdr/call-observer.js';
@@ -44,6 +44,7 @@ import type { RoutingConfig } from '../routing/model/routing-types.js';
 import type { SpokenTriggers } from '../routing/spoken-triggers.js';
 import type { Triggers } from '../routing/triggers.js';
 import type { EngineStatus } from '../signalling/engine-status.js';
+import type { CallSpeech, SpeechAccess } from '../speech/call-speech.js';
 import type { AttendedTransfers } from '../transfers/attended-transfer.js';
 import type { CallPickup } from '../transfers/call-pickup.js';
 import type { CarrierRedirects } from '../transfers/carrier-redirects.js';
@@ -71,6 +72,8 @@ export interface CallControlOptions {
   /** The readings by which phrases match their homophones. */
   readonly readings: Readings;
   readonly recorder: RecorderAccess;
+  /** Undefined if this process cannot have speech recognition. */
+  readonly speech?: SpeechAccess;
   readonly flows: FlowSource;
   /** The client of this node's business process. */
   readonly selfService: Client<SelfServiceContract>;
@@ -99,7 +102,7 @@ export interface CallControlOptions {
 
 /** The parts of call control. A feature folder declares the few that it needs instead of importing this type. */
 export interface Parts {
-  readonly events: CallEvents;
+  readonly events: CallEventEmitter;
   readonly acd: Acd;
   readonly admission: Admission;
   readonly afterHours: AfterHours;
@@ -131,6 +134,7 @@ export interface Parts {
   readonly registrar: TrunkRegistrar;
   readonly rejectedEmergencies: RejectedEmergencies;
   readonly seats: SeatRegistry;
+  readonly speech: CallSpeech;
   readonly tests: TestCalls;
   readonly transfers: AttendedTransfers;
   readonly spokenTriggers: SpokenTriggers;

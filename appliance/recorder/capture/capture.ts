@@ -10,7 +10,7 @@ import {
 } from './call-capture.js';
 import type { EndReason } from './part-sealer.js';
 import type { Sender } from './rtp-batch.js';
-import { findRtpAudio } from './rtp-packet.js';
+import { findRtpAudio } from '../../../cluster/base/rtp-packet.js';
 
 /** A call that is neither listed nor sending for this long has ended without notice. */
 const ABANDONED_MS = 15_000;

@@ -6,7 +6,7 @@
  * control has confirmed, after its arrival, that the source still belongs to this call.
  */
 import { SAMPLES_PER_MS } from '../../../cluster/openpgp/open-segment.js';
-import type { RtpAudio } from './rtp-packet.js';
+import type { RtpAudio } from '../../../cluster/base/rtp-packet.js';
 
 /** How far a packet's timestamp may disagree with its time of arrival. */
 const TOLERANCE_MS = 500;

@@ -9,6 +9,7 @@ import type { Clock } from '../../../cluster/base/clock.js';
 import { describeErrorChain } from '../../../cluster/base/errors.js';
 import { serveRpc, type RpcServer } from '../../../cluster/base/local-rpc.js';
 import type { Site } from '../../../firmware-config/derive/site-nodes.js';
+import type { RecogniserSetting } from '../../../firmware-config/speech/recogniser-setting.js';
 import { applyAttach, checkAttach, planAttach, undoAttach } from '../attach.js';
 import { inspectBox, type BoxStatus } from '../box-status.js';
 import { Box } from '../box.js';
@@ -28,6 +29,7 @@ export interface StartOptions {
   readonly boxId: string;
   readonly site: Site;
   readonly args: StartArguments;
+  readonly speech?: RecogniserSetting | undefined;
   readonly rqlited: string;
   readonly rqlitedMajor?: number;
   readonly nodeProgram: string;
@@ -107,6 +109,7 @@ class BoxStart {
       ...(rqlitedMajor === undefined ? {} : { rqlitedMajor }),
       ...(args.attach === undefined ? {} : { attach: args.attach.interface }),
       guestNetwork: args.attach?.address,
+      speech: options.speech,
       hasDemoLogin: decideDemoLogin(args),
       nodeProgram,
       projectRoot,
@@ -338,6 +341,12 @@ class BoxStart {
         `dial ${IVR_NUMBER} as patient ${family}${given}: press 2, then ${phones[0] ?? ''}# and ${birthDate}`,
       ],
       ['HIS', 'npm run lab -- his hung        or: down, garbage, up, received'],
+      [
+        'speech',
+        args.speech === undefined
+          ? 'off; to enable it: npm start -- --speech'
+          : 'on; call from your own phone (--attach) and say 爸爸突然昏迷怎么办',
+      ],
       ['faults', 'npm run lab -- kill a          all of them: npm run lab -- --help'],
       ['status', 'npm run lab -- status'],
       ['inside', `ip netns exec wl-${boxId}-phones bash`],

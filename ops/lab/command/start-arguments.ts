@@ -2,6 +2,7 @@
 import { LAYOUT_NAMES } from '../../../cluster/base/site-layout.js';
 import { isIPv4 } from 'node:net';
 import type { SiteConfig } from '../../../firmware-config/schema/site.js';
+import { DEFAULT_MODEL } from '../../speech/download-model.js';
 import type { AttachOptions } from '../attach.js';
 import { badArgument, boxOption, choiceOption, parseCommandLine, textOption } from './parse-command-line.js';
 
@@ -12,6 +13,8 @@ export interface StartArguments {
   readonly panelListen?: { readonly address: string; readonly port?: number };
   /** Ordinary calls per minute; 0 disables simulated traffic. */
   readonly callsPerMinute: number;
+  /** The speech model: a name or a folder. */
+  readonly speech?: string;
   readonly isHelp: boolean;
 }
 
@@ -19,7 +22,7 @@ export interface StartArguments {
 const CALLS_PER_MINUTE = 12;
 
 const USAGE =
-  'npm start -- [--box ID] [--layout LAYOUT] [--calls N] [--attach INTERFACE] [--panel-listen ADDRESS[:PORT]]';
+  'npm start -- [--box ID] [--layout LAYOUT] [--calls N] [--speech [MODEL]] [--attach INTERFACE] [--panel-listen ADDRESS[:PORT]]';
 
 export const START_HELP = `Starts a lab site (a "box") in the foreground. Ctrl-C stops it.
 
@@ -31,6 +34,8 @@ export const START_HELP = `Starts a lab site (a "box") in the foreground. Ctrl-C
                             single: only node a; pair: nodes a and b
   --calls N                 simulated patient calls per minute, 0 to 120; default: 12, plus one emergency
                             call a minute; 0: no calls, and phones 8005 to 8012 are free for you to use
+  --speech [MODEL]          enables speech recognition with sensevoice (default), whisper-small or the
+                            model in a folder; a download is kept in artefacts/speech
   --attach INTERFACE        lets real phones on the LAN of this host interface reach the service
                             addresses; what is done is listed, and undone at the end. 8005 and 8006
                             are left to them, and patients ring there
@@ -49,6 +54,7 @@ const OPTIONS = {
   box: 'string',
   layout: 'string',
   calls: 'string',
+  speech: 'string',
   attach: 'string',
   'attach-address': 'string',
   'panel-listen': 'string',
@@ -99,7 +105,10 @@ function parseCalls(text: string | undefined): number {
  * @throws LAB_BAD_ARGUMENT
  */
 export function parseStartArguments(args: readonly string[]): StartArguments {
-  const { positionals, values } = parseCommandLine(args, OPTIONS, USAGE);
+  const completed = args.map((word, at) =>
+    word === '--speech' && (args[at + 1] ?? '--').startsWith('--') ? `--speech=${DEFAULT_MODEL}` : word,
+  );
+  const { positionals, values } = parseCommandLine(completed, OPTIONS, USAGE);
   const [surplus] = positionals;
   if (surplus !== undefined) throw badArgument(surplus, 'npm start takes options only', `Usage: ${USAGE}`);
   const box = boxOption(values);
@@ -108,7 +117,9 @@ export function parseStartArguments(args: readonly string[]): StartArguments {
   if (attach === undefined && attachAddress !== undefined)
     throw badArgument('--attach-address', 'it requires --attach', 'Name the interface with --attach.');
   const panelListen = textOption(values, 'panel-listen');
+  const speech = textOption(values, 'speech');
   return {
+    ...(speech === undefined ? {} : { speech }),
     ...(box === undefined ? {} : { box }),
     layout: choiceOption(values, 'layout', LAYOUT_NAMES) ?? 'pair+dr',
     ...(attach === undefined ? {} : { attach: parseAttach(attach, attachAddress) }),

@@ -5,6 +5,7 @@
 import type { CallConfigs, RenderedFile } from '../../../firmware-config/render/render-node.js';
 import type { NodeConfig } from '../../../firmware-config/schema/node.js';
 import type { Site } from '../../../firmware-config/derive/site-nodes.js';
+import type { RecogniserSetting } from '../../../firmware-config/speech/recogniser-setting.js';
 
 /** A machine's configuration, already validated on the host. */
 export interface MachineConfigs {
@@ -15,6 +16,8 @@ export interface MachineConfigs {
   readonly pki: readonly RenderedFile[];
   /** Whether the supervisor starts the panel and the vault in demo mode. */
   readonly hasDemoLogin?: boolean;
+  /** The recogniser with which a new disk starts. */
+  readonly speech?: RecogniserSetting | undefined;
 }
 
 export interface MachineLayout {

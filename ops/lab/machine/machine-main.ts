@@ -3,6 +3,7 @@
  * machine's state folder. Writes one JSON object per line to standard output: {"event":"report",...} whenever a service
  * comes up, crashes or is given up, and {"event":"ready"} once every service has been tried.
  */
+import { existsSync } from 'node:fs';
 import { appendFile, mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { RealClock } from '../../../cluster/base/clock.js';
 import { callRpc, serveRpc, type RpcParams } from '../../../cluster/base/local-rpc.js';
@@ -11,6 +12,8 @@ import { nftablesPath, renderNftables } from '../../../firmware-config/render/nf
 import { renderNetworkSysctl, renderNode } from '../../../firmware-config/render/render-node.js';
 import { writeRendered } from '../../../firmware-config/render/write-rendered.js';
 import { restartFolder } from '../../../firmware-config/paths/restart-commands.js';
+import { speechFiles } from '../../../firmware-config/paths/speech-files.js';
+import { writeSetting } from '../../../firmware-config/speech/recogniser-setting.js';
 import { planServices } from '../../../firmware-config/services/plan-services.js';
 import type { ServiceAction } from '../../host/service-manager-port.js';
 import { enableDemoLogin, skipKeyCeremony } from '../demo-login.js';
@@ -39,7 +42,7 @@ function emit(event: object): void {
 }
 
 const configs = JSON.parse(await readFile(layout.configs, 'utf8')) as MachineConfigs;
-const { site, node, calls, pki, hasDemoLogin = false } = configs;
+const { site, node, calls, pki, speech, hasDemoLogin = false } = configs;
 const planned = skipKeyCeremony(planServices(site, node)).map((service) =>
   service.name === 'host' ? { ...service, environment: { WARDLINE_LAB_MACHINE: stateFolder } } : service,
 );
@@ -59,6 +62,8 @@ const settings = Object.entries(renderNetworkSysctl(site, node)).map(([name, val
 if (settings.length > 0) await run(['sysctl', '-qw', ...settings], { clock });
 await writeRendered([{ path: nftablesPath(node), content: renderNftables(site, node, calls.telephony) }]);
 await run(['nft', '-f', nftablesPath(node)], { clock });
+if (speech !== undefined && !existsSync(speechFiles(node).folder))
+  await writeSetting(speechFiles(node).setting, speech);
 await mkdir(layout.logs, { recursive: true });
 await mkdir('/run/notify', { recursive: true });
 

@@ -3,6 +3,7 @@
  * after a crash and gives up after too many crashes. service-state.ts makes the decisions; this module executes them.
  */
 import { spawn, type ChildProcess } from 'node:child_process';
+import { existsSync } from 'node:fs';
 import { chmod, chown, mkdir, open, readFile } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
@@ -75,6 +76,10 @@ class SupervisedService {
 
   get logPath(): string {
     return `${this.#options.logs}/${this.spec.name}.log`;
+  }
+
+  get isEnabled(): boolean {
+    return this.spec.enabledBy === undefined || existsSync(this.spec.enabledBy);
   }
 
   get pid(): number | undefined {
@@ -296,7 +301,7 @@ export class Supervisor {
   /** Starts each service once its dependencies are up. Resolves when every service is up or has been given up. */
   async start(): Promise<void> {
     await Promise.all(
-      [...this.#services.values()].map(async (service) => {
+      this.#enabled().map(async (service) => {
         const before = service.spec.after.flatMap((name) => this.#services.get(name) ?? []);
         await Promise.all(before.map((other) => other.waitForState('Up', 'Failed')));
         service.handle({ type: 'start' });
@@ -315,11 +320,11 @@ export class Supervisor {
     const service = this.#services.get(name);
     if (action !== 'start') await service?.stop();
     else if (service?.status().state === 'Stopping') await service.waitForState('Stopped');
-    if (action !== 'stop') service?.handle({ type: 'start' });
+    if (action !== 'stop' && service?.isEnabled === true) service.handle({ type: 'start' });
   }
 
   status(): readonly ServiceStatus[] {
-    return [...this.#services.values()].map((service) => service.status());
+    return this.#enabled().map((service) => service.status());
   }
 
   names(): readonly string[] {
@@ -334,6 +339,10 @@ export class Supervisor {
     const service = this.#services.get(name);
     if (service === undefined) throw new RangeError(`no service "${name}"`);
     return service.pid === undefined ? [] : descendants(service.pid);
+  }
+
+  #enabled(): readonly SupervisedService[] {
+    return [...this.#services.values()].filter(({ isEnabled }) => isEnabled);
   }
 }
 

@@ -6,6 +6,7 @@ import { parseSite } from '../../../firmware-config/load/parse-site.js';
 import type { StoreUser } from '../../../firmware-config/paths/store-files.js';
 import type { CallConfigs } from '../../../firmware-config/render/render-node.js';
 import { makeLiveStatePassword } from '../../../firmware-config/secrets/telephony-secrets.js';
+import type { RecogniserSetting } from '../../../firmware-config/speech/recogniser-setting.js';
 import { Box } from '../../../ops/lab/box.js';
 import { findRqlited } from '../../../ops/lab/find-rqlited.js';
 import type { MachineInspection } from '../../../ops/lab/machine/inspection.js';
@@ -47,6 +48,8 @@ export interface TestBoxOptions {
   readonly hasDemoLogin?: boolean;
   /** Overrides for the site configuration, such as relaxed timers. */
   readonly site?: object;
+  /** Enables speech recognition on every node. */
+  readonly speech?: RecogniserSetting;
 }
 
 /** With the production timers, a stall of a busy machine causes a real failover or election in an unrelated test. */
@@ -68,6 +71,7 @@ export function makeTestBox(options: TestBoxOptions = {}): TestBox {
     calls: calls ?? parseExampleCalls(site, isAllDay, options.hasRecordingPolicy),
     node,
     hasDemoLogin: options.hasDemoLogin ?? false,
+    speech: options.speech,
     clock,
     rqlited: rqlited ?? findRqlited(undefined, projectRoot),
     nodeProgram: process.execPath,

@@ -5,7 +5,7 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { decodeALaw, decodeMuLaw, findTone, SAMPLES, toneFrame } from '../../../cluster/base/tone.js';
+import { decodeALaw, decodeMuLaw, encodeALaw, findTone, SAMPLES, toneFrame } from '../../../cluster/base/tone.js';
 import { MASTER_BYTES, SrtpReceiver, SrtpSender, SUITE } from '../../../ops/softphone/srtp.js';
 import { DtmfDetector, dtmfEventPackets, dtmfTonePackets } from '../../../ops/softphone/telephone-event.js';
 import { ADDRESS } from './local-rtpengine.js';
@@ -60,6 +60,7 @@ export class RtpParty {
   #remote = { port: 0, key: '', tag: '1' };
   #sequence = randomInt(0, 30_000);
   #timestamp = randomInt(0, 2 ** 30);
+  #speech: Uint8Array = new Uint8Array();
   #tone = { key: '', packets: 0 };
 
   private constructor(options: RtpPartyOptions) {
@@ -129,6 +130,11 @@ export class RtpParty {
     );
   }
 
+  /** Sends mu-law audio instead of the tone. */
+  say(audio: Uint8Array): void {
+    this.#speech = this.#type === 0 ? audio : audio.map((byte) => encodeALaw(decodeMuLaw(byte)));
+  }
+
   /** The frequency in `lastAudio`; 0 for silence, another codec or no packet. */
   get heardHz(): number {
     const packet = this.lastAudio;
@@ -145,7 +151,9 @@ export class RtpParty {
     const header = Buffer.from([0x80, this.#type, ...Array<number>(HEADER_BYTES - 2).fill(0)]);
     header.writeUInt32BE(this.#timestamp, 4);
     header.writeUInt32BE(this.#ssrc, 8);
-    return Buffer.concat([header, this.#frame]);
+    const frame = this.#speech.length < SAMPLES ? this.#frame : this.#speech.subarray(0, SAMPLES);
+    this.#speech = this.#speech.subarray(SAMPLES);
+    return Buffer.concat([header, frame]);
   }
 
   #receive(packet: Buffer | undefined): void {

@@ -12,6 +12,7 @@ import { recoverAfterRestart } from '../../../appliance/call-control/failover/re
 import { RtpengineMedia } from '../../../appliance/call-control/media/rtpengine-media.js';
 import { PromptResolver } from '../../../appliance/call-control/prompts/prompt-resolver.js';
 import { DrachtioSignalling } from '../../../appliance/call-control/signalling/drachtio-signalling.js';
+import type { SpeechAccess } from '../../../appliance/call-control/speech/call-speech.js';
 import { openLog } from '../../../cluster/base/log.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
 import { examplePin } from '../../../firmware-config/defaults/example-telephony.js';
@@ -67,6 +68,7 @@ export interface SipLabOptions {
   readonly flow?: Flow;
   /** The files of prompts such as `zh-CN/greeting`. Any other prompt is the music. */
   readonly recordings?: ReadonlyMap<string, string>;
+  readonly speech?: SpeechAccess;
 }
 
 /** Runs a check for each named case at the same time, and reports all that fail. */
@@ -259,7 +261,7 @@ export class SipLab {
 
   async #start(): Promise<void> {
     const { engine, relay, dtmfPort, carrier, recorder, music } = this.daemons;
-    const { trunkMedia = 'rtp', carrierPort = carrier.port, flow, recordings } = this.#options;
+    const { trunkMedia = 'rtp', carrierPort = carrier.port, flow, recordings, speech } = this.#options;
     const clock = new LabClock();
     const log = openLog({ name: 'calls', level: 'silent' });
     const { routing: rules, telephony: example } = parseExampleCalls(parseSite(exampleSite()), true);
@@ -315,6 +317,7 @@ export class SipLab {
         (name) => recordings?.get(name) ?? music,
       ),
       recorder: { ...noopRecorder, destinationOf: () => recorder.destination },
+      ...(speech === undefined ? {} : { speech }),
       observer: {
         onState: ignore,
         onStep: ignore,

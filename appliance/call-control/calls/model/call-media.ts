@@ -19,6 +19,13 @@ export function isTakingMessage({ voicemail, application }: CallState): boolean 
   return voicemail?.isRecording === true && application !== undefined;
 }
 
+/** Whether the caller has been answered and waits alone: in a queue, in a call application or for a consultation. */
+export function isCallerWaiting(call: CallState): boolean {
+  const { name, caller, other, queuePosition, application, transfer } = call;
+  const isAlone = name === 'waiting' && caller.isAnswered && other === undefined;
+  return isAlone && (queuePosition ?? application ?? transfer?.consultationCallId) !== undefined;
+}
+
 /** Returns the legs that media taps copy: the connected parties, or a caller who is leaving a message. */
 export function tappedLegs(call: CallState): readonly Leg[] {
   return isTakingMessage(call) ? [call.caller] : connectedLegs(call);

@@ -1,4 +1,4 @@
-import { findRtpAudio } from '../../../../appliance/recorder/capture/rtp-packet.js';
+import { findRtpAudio } from '../../../../cluster/base/rtp-packet.js';
 import {
   MIRROR_CONTRACT,
   type MirrorContract,

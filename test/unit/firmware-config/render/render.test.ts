@@ -102,7 +102,7 @@ spec('rendered configuration', (it) => {
       'recorder',
       'keepalived',
     ];
-    assert.equal(names('a'), [...engines, 'host', 'node', 'vault', 'business', 'admin']);
+    assert.equal(names('a'), [...engines, 'host', 'node', 'vault', 'speech', 'business', 'admin']);
     assert.equal(names('d'), [
       'redis-own',
       'raft-guard',
@@ -115,6 +115,7 @@ spec('rendered configuration', (it) => {
       'node',
       'vault',
       'shadow',
+      'speech',
       'business',
       'admin',
     ]);

@@ -1,5 +1,5 @@
 /** Extracts G.711 audio from RTP packets (RFC 3550 section 5.1). Pure. */
-import { decodeMuLaw, encodeALaw } from '../../../cluster/base/tone.js';
+import { decodeMuLaw, encodeALaw } from './tone.js';
 
 const PCMU = 0;
 const PCMA = 8;

@@ -1,0 +1,47 @@
+/** The file that enables speech recognition on a node. `wardline speech` writes it. */
+import { chmod, mkdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { dirname } from 'node:path';
+
+/** The files of each kind of model, as sherpa-onnx loads them. */
+export const MODEL_FILES = {
+  senseVoice: ['model.int8.onnx', 'tokens.txt'],
+  whisper: ['encoder.onnx', 'decoder.onnx', 'tokens.txt'],
+} as const;
+
+export interface LocalSetting {
+  readonly engine: 'local';
+  readonly kind: keyof typeof MODEL_FILES;
+  readonly name: string;
+  readonly folder: string;
+  /** The SHA-256 of each file in hexadecimal, keyed by file name. */
+  readonly checksums: Readonly<Record<string, string>>;
+}
+
+export interface FunAsrSetting {
+  readonly engine: 'funasr';
+  /** Begins with ws:// or wss://. */
+  readonly url: string;
+  /** The certificates, in PEM, that are trusted instead of the public ones. */
+  readonly ca?: string;
+}
+
+export type RecogniserSetting = LocalSetting | FunAsrSetting;
+
+export function describeSetting(setting: RecogniserSetting): string {
+  return setting.engine === 'local' ? setting.name : setting.url;
+}
+
+/** @throws The system error, or a SyntaxError if the file has been edited wrongly. */
+export async function readSetting(file: string): Promise<RecogniserSetting> {
+  return JSON.parse(await readFile(file, 'utf8')) as RecogniserSetting;
+}
+
+/** Replaces the file atomically. It holds no secret, and two other users' processes read it. */
+export async function writeSetting(file: string, setting: RecogniserSetting): Promise<void> {
+  const draft = `${file}.new`;
+  await mkdir(dirname(file), { recursive: true });
+  await chmod(dirname(file), 0o755);
+  await writeFile(draft, `${JSON.stringify(setting, undefined, 2)}\n`, { flush: true });
+  await chmod(draft, 0o644);
+  await rename(draft, file);
+}
