@@ -8,18 +8,23 @@ export interface BenchArguments {
   readonly trials: number | undefined;
   readonly quick: boolean;
   readonly json: boolean;
+  /** For `speech`: the folder of the clips, and the model's name or folder. */
+  readonly clips?: string;
+  readonly model?: string;
 }
 
 export class BenchUsageError extends Error {}
 
 export const BENCH_USAGE =
-  'Usage: npm run bench -- <name> [--trials N] [--quick] [--json]   (soak: likewise)';
+  'Usage: npm run bench -- <name> [--trials N] [--quick] [--json] [--clips FOLDER] [--model MODEL]   (soak: likewise)';
 
 const OPTIONS = {
   soak: { type: 'boolean' },
   trials: { type: 'string' },
   quick: { type: 'boolean' },
   json: { type: 'boolean' },
+  clips: { type: 'string' },
+  model: { type: 'string' },
 } as const;
 
 function parsed(args: readonly string[]) {
@@ -47,5 +52,7 @@ export function parseBenchArguments(args: readonly string[]): BenchArguments {
     trials: values.trials === undefined ? undefined : Number(values.trials),
     quick: values.quick === true,
     json: values.json === true,
+    ...(values.clips === undefined ? {} : { clips: values.clips }),
+    ...(values.model === undefined ? {} : { model: values.model }),
   };
 }

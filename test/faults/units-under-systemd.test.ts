@@ -19,6 +19,7 @@ import {
   renderSystemdUnit,
   unitName,
 } from '../../firmware-config/render/systemd-unit.js';
+import { speechFiles } from '../../firmware-config/paths/speech-files.js';
 import { planServices } from '../../firmware-config/services/plan-services.js';
 import { REALTIME } from '../../firmware-config/services/realtime.js';
 import { bootSystemd, type BootedSystemd } from '../support/booted-systemd.js';
@@ -80,6 +81,8 @@ const files = [
   ),
   { path: '/etc/systemd/system/announcement.service', content: renderAnnouncement() },
   ...renderFragile(),
+  // Enables the speech service, which runs even though this server does not exist.
+  { path: speechFiles(node).setting, content: '{ "engine": "funasr", "url": "ws://127.0.0.1:9" }' },
 ];
 const shown = {
   [process.execPath]: paths.node,
@@ -194,6 +197,7 @@ spec('node units under systemd', { deadlineMs: 60_000 }, (it, before) => {
     const users = ['wardline-admin', 'wardline-calls'];
     assert.equal(await Promise.all(users.map((user) => reach(user, 'business'))), [true, false]);
     assert.equal(await Promise.all(users.map((user) => reach(user, 'business-calls'))), [false, true]);
+    assert.equal(await Promise.all(users.map((user) => reach(user, 'speech'))), [false, true]);
   });
 
   it('run keepalived and rtpengine at their real-time priorities', async () => {

@@ -18,6 +18,9 @@ export interface RunOptions {
   readonly seed: string | undefined;
   /** Project folder. Undefined selects the project that contains the runner. */
   readonly root: string | undefined;
+  /** The folder of the speech clips, and the name or folder of the speech model. */
+  readonly clips?: string;
+  readonly model?: string;
 }
 
 export class UsageError extends Error {}
@@ -35,6 +38,8 @@ export const RUN_USAGE = `Usage: npm test -- [WORD...] [options]
   --timeout S      seconds per file; default: 180, or 300 for files that run alone
   --jobs N         files to run in parallel; default: the number of cores plus one
   --seed TEXT      seed of all random numbers; default: fixed in npm test, random in test:faults
+  --clips FOLDER   recordings for the speech tests of test:interop; default: the voice of the prompts
+  --model MODEL    their speech model, a name or a folder; default: the best that can be downloaded
   --root FOLDER    project folder; default: the one that contains this runner`;
 
 function wholeNumber(option: string, text: string | undefined): number | undefined {
@@ -52,6 +57,8 @@ const OPTIONS = {
   jobs: { type: 'string' },
   seed: { type: 'string' },
   root: { type: 'string' },
+  clips: { type: 'string' },
+  model: { type: 'string' },
 } as const;
 
 function parsed(args: readonly string[]) {
@@ -87,5 +94,7 @@ export function parseRunArguments(
     jobs: wholeNumber('--jobs', values.jobs) ?? cores + 1,
     seed: values.seed ?? environment['WARDLINE_SEED'] ?? (values.faults ? undefined : FIXED_SEED),
     root: values.root,
+    ...(values.clips === undefined ? {} : { clips: values.clips }),
+    ...(values.model === undefined ? {} : { model: values.model }),
   };
 }

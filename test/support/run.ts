@@ -74,6 +74,8 @@ async function runWithLogs(
     WARDLINE_SEED: options.seed,
     WARDLINE_TEST_SLOWNESS: String(options.slowness),
     WARDLINE_LOG_ARCHIVE: logs,
+    WARDLINE_SPEECH_CLIPS: options.clips,
+    WARDLINE_SPEECH_MODEL: options.model,
   };
   const verdict = judgeFile(await runFile(file, { projectRoot: root, environment, stop }));
   if (countCases(verdict.cases).failed > 0) writeFileSync(join(logs, 'output.txt'), verdict.output);

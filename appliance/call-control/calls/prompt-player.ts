@@ -335,9 +335,11 @@ export class PromptPlayer {
     const { name, caller, other } = state;
     if (!caller.isHolding && other?.isHolding !== true) return others;
     this.#silenced.add(legId);
-    // A caller who is being transferred sends to the placeholder peer, and a block would stop the detection of its tones.
+    // A caller who is being transferred sends to the placeholder peer, and a block would stop the detection of its tones
+    // and its taps.
     const isTransferred = name === 'waiting' && legId === caller.legId && !staysConnected(state);
-    if (isTransferred && !hasOneEventType(this.#call.agreed(caller))) return others;
+    const isListenedTo = state.tapStreams !== undefined || !hasOneEventType(this.#call.agreed(caller));
+    if (isTransferred && isListenedTo) return others;
     return [this.#call.mediaLeg(legId), ...others];
   }
 

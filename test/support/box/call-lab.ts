@@ -49,7 +49,7 @@ export class CallLab {
   }
 
   /** Starts the lab site and both farms, and stops them when the test ends. */
-  static async start(t: TestContext, box: Box): Promise<CallLab> {
+  static async start(t: Pick<TestContext, 'defer'>, box: Box): Promise<CallLab> {
     t.defer(() => box.stop());
     await box.start();
     await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 20_000 });

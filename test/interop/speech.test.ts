@@ -1,0 +1,185 @@
+/**
+ * Spoken keywords with a real model, in a lab site. `--clips FOLDER` supplies recordings of people; without it, the
+ * callers speak with the voice of the prompts. `--model` selects the model.
+ */
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import process from 'node:process';
+import { decodeALaw, decodeMuLaw, encodeALaw, encodeMuLaw } from '../../cluster/base/tone.js';
+import { HEAD_BYTES } from '../../firmware-config/speech/a-law-wav.js';
+import type { RecogniserSetting } from '../../firmware-config/speech/recogniser-setting.js';
+import { Voice } from '../../firmware-config/speech/voice.js';
+import { diesWithParent, run } from '../../ops/lab/shell.js';
+import { readChinese } from '../../ops/prompts/dictionary.js';
+import { CARRIER_HZ, type Phone } from '../support/box/call-lab.js';
+import { clock } from '../support/box/test-box.js';
+import { BUILT_IN_PROMPTS } from '../support/panel/open-prompt-store.js';
+import { assert, spec } from '../support/spec.js';
+import { obtainModel, readClips } from '../support/speech/clips.js';
+import { dtmfTones, silence } from '../support/speech/sounds.js';
+import { SpeechSite, type Caller } from '../support/speech/speech-site.js';
+import { makeFolder } from '../support/store/make-folder.js';
+import { notYet, waitFor } from '../support/wait.js';
+
+const { WARDLINE_SPEECH_CLIPS: clipFolder, WARDLINE_SPEECH_MODEL: model } = process.env;
+const [COMA, CHEST_PAIN, FEVER] = ['爸爸突然昏迷怎么办', '孩子今天胸痛已经半天', '孩子今天发热已经半天'];
+const SLOW = { deadlineMs: 40_000, intervalMs: 200 };
+
+function toMuLaw(wav: Buffer | undefined): Uint8Array {
+  return new Uint8Array(wav?.subarray(HEAD_BYTES) ?? []).map((byte) => encodeMuLaw(decodeALaw(byte)));
+}
+
+async function clipOf(text: string): Promise<Uint8Array> {
+  if (clipFolder === undefined)
+    return toMuLaw((await Voice.load(BUILT_IN_PROMPTS)).speak(await readChinese(text)));
+  const clip = readClips(clipFolder).find((one) => one.text === text);
+  if (clip === undefined) throw new Error(`${clipFolder} has no clip that says ${text}`);
+  return clip.audio;
+}
+
+spec('speech recognition with a real model', { deadlineMs: 120_000 }, (it, before) => {
+  let setting: RecogniserSetting;
+  let site: SpeechSite;
+
+  const reaches = async (caller: Caller, text: string, phone: Phone): Promise<void> => {
+    await site.say(caller, await clipOf(text));
+    await site.answer(phone, caller, await site.untilRinging(phone, caller));
+  };
+  const wardline = async (...args: string[]): Promise<string> => {
+    const command = [
+      'sh',
+      '-c',
+      '"$@" 2>&1; echo "exit $?"',
+      'sh',
+      ...(await site.box.wardlineCommand('a')),
+    ] as const;
+    return run([...command, 'speech', ...args], { clock, deadlineMs: 100_000 });
+  };
+
+  before({ deadlineMs: 900_000 }, async (t) => {
+    setting = await obtainModel(model, (line) => process.stdout.write(`${line}\n`));
+    site = await SpeechSite.start(t, setting);
+  });
+
+  for (const text of [COMA, CHEST_PAIN, FEVER])
+    it(`sends a queued caller who says ${text} to the right agent`, async () => {
+      const phone = text === FEVER ? site.feverClinic : site.emergency;
+      const caller = await site.dial();
+      await reaches(caller, text, phone);
+      await site.finish(phone, caller);
+    });
+
+  it('moves no caller for silence, music, its own prompts or DTMF tones', async () => {
+    const prompt = (name: string): Uint8Array => toMuLaw(readFileSync(`${BUILT_IN_PROMPTS}/${name}.wav`));
+    const sounds = [
+      Buffer.concat([silence(2000), dtmfTones('5780'), prompt('music/hold').subarray(0, 48_000)]),
+      Buffer.concat([prompt('zh-CN/emergencyKey'), silence(800), prompt('zh-CN/ivrKeys')]),
+      prompt('zh-CN/closed'),
+    ];
+    const callers = await Promise.all(sounds.map(() => site.dial()));
+    const { counts } = await site.untilReady('a');
+    await Promise.all(callers.map((caller, at) => site.say(caller, sounds[at] ?? silence(0))));
+    // Nothing marks the end of audio that triggers nothing.
+    await clock.sleep(Math.max(...sounds.map(({ length }) => length / 8)) + 2000);
+    await site.untilReady(
+      'a',
+      (now) => now.backlog === 0 && now.counts.waiting.recognised >= counts.waiting.recognised + 3,
+    );
+    const queue = await site.box.requestCallControl('a', 'queue');
+    assert.equal(
+      queue.map(({ departmentId }) => departmentId),
+      ['complaints', 'complaints', 'complaints'],
+    );
+    for (const { id } of callers) await site.lab.trunk.command({ do: 'hangUp', call: id });
+  });
+
+  it('keeps calls going while the process is stalled or killed, and hears them again afterwards', async () => {
+    const { box, lab, feverClinic } = site;
+    const { startedWallMs } = await site.untilReady('a');
+    const stalled = box.freezeService('a', 'speech', 8000);
+    const caller = await site.dial();
+    await lab.trunk.command({ do: 'press', call: caller.id, keys: '3' });
+    const ringing = await site.untilRinging(feverClinic, caller, 6000);
+    await site.answer(feverClinic, caller, ringing);
+    await stalled;
+    await box.killService('a', 'speech');
+    await lab.waitForTwoWayAudio(
+      [lab.trunk, 'carrier', caller.id, CARRIER_HZ],
+      [lab.phones, feverClinic.extension, ringing.id, feverClinic.hz],
+    );
+    await site.untilReady('a', (now) => now.startedWallMs > startedWallMs && now.streams.caller === 1);
+    await site.say(caller, await clipOf(COMA));
+    await waitFor(
+      'the agent is alerted',
+      async () => {
+        const calls = await box.requestCallControl('a', 'calls');
+        return calls.some(({ keywordAlert }) => keywordAlert?.phrase === '昏迷') || notYet(calls);
+      },
+      SLOW,
+    );
+    assert.is((await lab.trunk.report(caller.id)).audio.lost, 0);
+    await site.finish(feverClinic, caller);
+  });
+
+  it('refuses a corrupt model and keeps the old one, and installs one from a folder', async (t) => {
+    const corrupt = `${makeFolder(t)}/corrupt`;
+    mkdirSync(corrupt);
+    writeFileSync(`${corrupt}/model.int8.onnx`, t.rng.bytes(5000));
+    writeFileSync(`${corrupt}/tokens.txt`, '<unk> 0\n');
+    const { startedWallMs } = await site.untilReady('a');
+    assert.match(await wardline('install', corrupt), /was refused: .+\nNothing was changed[^]*exit 1/);
+    assert.is((await site.untilReady('a')).startedWallMs, startedWallMs);
+    assert.match(await wardline('disable'), /exit 0/);
+    assert.match(await wardline('status'), /not enabled/);
+    const folder = setting.engine === 'local' ? setting.folder : '';
+    assert.match(await wardline('install', folder), /verified tokens.txt[^]*is working[^]*exit 0/);
+    await site.untilReady('a', (now) => now.startedWallMs > startedWallMs);
+  });
+
+  it('leaves no text and no audio in a file of the node', async () => {
+    const clip = await clipOf(COMA);
+    const loudest = clip.findIndex((byte) => Math.abs(decodeMuLaw(byte)) > 3000);
+    const aLaw = Array.from(clip.subarray(loudest, loudest + 80), (byte) => encodeALaw(decodeMuLaw(byte)));
+    // grep cannot match across a line feed.
+    const [piece = ''] = Buffer.from(aLaw)
+      .toString('latin1')
+      .split('\n')
+      .sort((a, b) => b.length - a.length);
+    const find = async (bytes: Buffer): Promise<string> => {
+      const pattern = bytes.toString('hex').replaceAll(/../g, '\\x$&');
+      const folders = [
+        '/var/lib/wardline',
+        '/run/wardline',
+        '/etc/wardline',
+        `${site.box.stateFolder}/a/log`,
+      ];
+      const script = 'LC_ALL=C grep -rlaP -D skip --exclude="*.onnx" --exclude=voice.alaw -- "$@"; true';
+      return run(
+        diesWithParent(await site.box.commandOn('a', ['sh', '-c', script, 'sh', pattern, ...folders])),
+        {
+          clock,
+          deadlineMs: 60_000,
+        },
+      );
+    };
+    assert.match(await find(Buffer.from('昏迷')), /routing/, 'the search finds the configured phrase');
+    for (const bytes of [
+      Buffer.from('爸爸突然'),
+      Buffer.from('已经半天'),
+      Buffer.from(piece, 'latin1').subarray(0, 16),
+    ])
+      assert.is(await find(bytes), '');
+  });
+
+  it('hears the callers who were waiting when their node failed', async () => {
+    const callers = [await site.dial(), await site.dial(), await site.dial()];
+    await site.box.kill('a');
+    const isAdopted = async (): Promise<boolean> =>
+      (await site.box.requestCallControl('b', 'calls')).length === 3;
+    await waitFor('node b has the calls', isAdopted, SLOW);
+    for (const [at, text] of [COMA, CHEST_PAIN, FEVER].entries()) {
+      const [caller, phone] = [callers[at] as Caller, text === FEVER ? site.feverClinic : site.emergency];
+      await reaches(caller, text, phone);
+      await site.finish(phone, caller);
+    }
+  });
+});

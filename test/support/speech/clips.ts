@@ -1,0 +1,42 @@
+/** Speech clips and the model for the tests and the benchmark that need a real recogniser. */
+import { readFileSync } from 'node:fs';
+import { join, resolve } from 'node:path';
+import { isOperatingError } from '../../../cluster/base/errors.js';
+import type { RecogniserSetting } from '../../../firmware-config/speech/recogniser-setting.js';
+import { DEFAULT_MODEL } from '../../../ops/speech/download-model.js';
+import { installLabModel } from '../../../ops/speech/install-recogniser.js';
+import { clock } from '../box/test-box.js';
+import { projectRoot } from '../project-files.js';
+
+export interface Clip {
+  readonly file: string;
+  /** `med`: contains a medical keyword. `real`: natural speech without one. `neg`: other speech without one. */
+  readonly set: string;
+  readonly text: string;
+  /** Headerless mu-law at 8 kHz. */
+  readonly audio: Buffer;
+}
+
+/** @param folder Has index.tsv, with a header line and the columns file, set and text. */
+export function readClips(folder: string): readonly Clip[] {
+  const [, ...lines] = readFileSync(join(folder, 'index.tsv'), 'utf8').trim().split(/\r?\n/);
+  return lines.map((line) => {
+    const [file = '', set = '', text = ''] = line.split('\t');
+    return { file, set, text, audio: readFileSync(join(folder, file)) };
+  });
+}
+
+/** Installs the named model or, without a name, the best one that can be downloaded. */
+export async function obtainModel(
+  model: string | undefined,
+  print: (line: string) => void,
+): Promise<RecogniserSetting> {
+  const options = { wardline: resolve(projectRoot), hub: process.env['HF_ENDPOINT'], print, clock };
+  try {
+    return await installLabModel(model ?? DEFAULT_MODEL, options);
+  } catch (error) {
+    if (model !== undefined || !isOperatingError(error, 'SPEECH_DOWNLOAD_FAILED')) throw error;
+    print(error.message);
+    return installLabModel(String(error.details['other']), options);
+  }
+}
