@@ -7,6 +7,7 @@ import { followCredentials } from '../../cluster/pki/credentials.js';
 import { getHost } from '../../firmware-config/derive/site-nodes.js';
 import { pkiFiles } from '../../firmware-config/paths/recording-files.js';
 import { JOINING_SET } from '../../firmware-config/render/nftables.js';
+import { planServices } from '../../firmware-config/services/plan-services.js';
 import type { Versions } from '../membership/contract.js';
 import { applyCommand, readVersions } from '../membership/installed.js';
 import { invalidParam, MembershipService } from '../membership/membership-service.js';
@@ -20,7 +21,6 @@ const VERSIONS_CACHE_MS = 60_000;
 export async function openMembership({
   site,
   node,
-  services,
   manager,
   clock,
   log,
@@ -61,12 +61,16 @@ export async function openMembership({
     clock,
     log,
   });
+  // An upgrade does not wait for an optional service, which may not be enabled.
+  const required = planServices(site, node).flatMap(({ name, enabledBy }) =>
+    enabledBy === undefined ? name : [],
+  );
   const upgrade = new UpgradeService({
     node,
     clientOf: (hostId) => service.connect(hostId),
     startJob: () => manager.control('upgrade', 'start'),
     listStoppedServices: async () =>
-      (await manager.status(services)).filter(({ state }) => state !== 'running').map(({ name }) => name),
+      (await manager.status(required)).filter(({ state }) => state !== 'running').map(({ name }) => name),
     refreshIssuedFiles: () => service.refreshIssuedFiles(),
   });
   const handlers = { ...service.handlers, ...upgrade.handlers };
