@@ -16,6 +16,7 @@ const PROGRAMS = {
   'rtp-worker-main': 'appliance/recorder/capture/rtp-worker-main',
   business: 'appliance/business/main',
   speech: 'appliance/speech/main',
+  mixer: 'appliance/mixer/main',
   vault: 'appliance/key-vault/main',
   node: 'cluster/main',
   'raft-guard': 'cluster/store/raft-guard-main',

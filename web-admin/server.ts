@@ -34,6 +34,7 @@ import { addMetricsRoutes } from './features/metrics/routes.js';
 import { addAuditRoutes } from './features/audit/routes.js';
 import { addBackupRoutes } from './features/backups/routes.js';
 import { addCallRoutes } from './features/calls/routes.js';
+import { addConferenceRoutes } from './features/conference/routes.js';
 import { addDrillRoutes } from './features/drills/routes.js';
 import { addFlowRoutes } from './features/flows/routes.js';
 import { addMembershipRoutes } from './features/membership/routes.js';
@@ -259,6 +260,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addAuditRoutes(routes, parts);
     addBackupRoutes(routes, parts);
     addCallRoutes(routes, parts);
+    addConferenceRoutes(routes, parts);
     addDrillRoutes(routes, parts);
     addFlowRoutes(routes, parts);
     addKeyRoutes(routes, parts);

@@ -6,6 +6,7 @@ import type { DispatchSettings } from './acd/model/dispatch-settings.js';
 import type { SignallingListener } from './ports/signalling-port.js';
 import type { RoutingConfig } from './routing/model/routing-types.js';
 import { wireApplications, wireCalls, wireInbound } from './wiring/calls.js';
+import { wireConferences } from './wiring/conference.js';
 import {
   wireBlf,
   wireCallbacks,
@@ -43,6 +44,7 @@ function createParts(options: CallControlOptions): Parts {
     .add(subscribeToCallEvents)
     .add(wireConnectedIdentity)
     .add(wirePhoneControl)
+    .add(wireConferences)
     .add(wireApplications)
     .add(wireRecording)
     .add(wireSpeech)
@@ -94,6 +96,7 @@ export function composeCallControl(options: CallControlOptions): CallControlPart
     stop: () => {
       for (const part of [seats, trunks, lines, afterHours, registrar, load, blf, acd, speech, recording])
         part.stop();
+      parts.conferences.stop();
     },
     onClockSet: (byMs) => {
       options.log.warn({ byMs }, 'the system clock was stepped');

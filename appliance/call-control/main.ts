@@ -27,6 +27,7 @@ import { dispatchSettingsOf } from '../../firmware-config/derive/dispatch-settin
 import { createPinningRule } from '../../firmware-config/derive/media-networks.js';
 import { sipPeersOf } from '../../firmware-config/render/sip-engine-json.js';
 import { businessFiles } from '../../firmware-config/paths/business-files.js';
+import { mixerSocket } from '../../firmware-config/paths/mixer-files.js';
 import { panelFiles } from '../../firmware-config/paths/panel-files.js';
 import { readApplianceConfigs, type ApplianceConfigs } from '../../firmware-config/load/read-config.js';
 import {
@@ -43,6 +44,7 @@ import { sipEngineFiles } from '../../firmware-config/paths/sip-engine-files.js'
 import { adminMethods, type AdminParts } from './api/admin-methods.js';
 import { composeCallControl, type CallControlParts } from './compose.js';
 import type { CallControlOptions } from './wiring/parts.js';
+import { openMixer } from './conference/open-mixer.js';
 import { CdrWriter } from './cdr/cdr-writer.js';
 import { DialogSyncMonitor } from './replication/dialog-sync-monitor.js';
 import { openRecords, type OpenedRecords, type OpenRecordsOptions } from './cdr/open-cdr-store.js';
@@ -419,6 +421,7 @@ async function main(): Promise<void> {
     serviceAddresses: serviceAddressesOf(site, own.id),
     prompts,
     readings,
+    mixer: openMixer(mixerSocket(node), site.ports.mixerRtp, clock),
     flows: runtimeConfig.flows,
     selfService: socketClient<SelfServiceContract>({
       path: businessFiles(node).callsSocket,

@@ -23,7 +23,7 @@ import { AUDIT_PEER_CONTRACT, type KnownHeads } from './peer-contract.js';
 import { Replicator } from './replicator.js';
 import { waitAtMost } from './retry-loop.js';
 import { SealChecker } from './seal.js';
-import { ACCESS_ACTION, toFoundEntry } from './verify-log.js';
+import { ACCESS_ACTIONS, toFoundEntry } from './verify-log.js';
 import { findHeadSigners, nodeOfLog } from './verify-proof.js';
 
 export interface AuditLogOptions {
@@ -182,8 +182,8 @@ export class AuditLog implements AuditPort {
     const report =
       (await waitAtMost(this.#options.clock, LOOKUP_WAIT_MS, this.#auditor.verify('new'))) ?? null;
     // The search adds the accesses that follow a problem in their log.
-    const found = await this.search({ action: ACCESS_ACTION, subject: callId, limit: ACCESSES_MAX });
-    const all = [...found, ...this.#auditor.findAccesses(callId)];
+    const found = await Promise.all(ACCESS_ACTIONS.map((action) => this.search({ action, subject: callId, limit: ACCESSES_MAX })));
+    const all = [...found.flat(), ...this.#auditor.findAccesses(callId)];
     const unique = new Map(all.map((entry) => [`${entry.logId} ${String(entry.index)}`, entry]));
     return { accesses: [...unique.values()].toSorted((a, b) => b.wallMs - a.wallMs), report };
   }

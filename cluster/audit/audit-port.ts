@@ -70,7 +70,7 @@ export interface VerificationState {
 }
 
 export interface AccessReport {
-  /** The `recordingAccessed` entries, newest first. */
+  /** The `recordingAccessed` and `callMonitored` entries, newest first. */
   readonly accesses: readonly FoundEntry[];
   /** Null while the logs are still being read. An empty list proves nothing unless the report is complete. */
   readonly report: AuditReport | null;
@@ -97,7 +97,7 @@ export interface AuditPort {
    */
   search(filter: AuditFilter): Promise<readonly FoundEntry[]>;
   /**
-   * Lists the accesses to a recording, after verifying the entries that are new since the last verification.
+   * Lists who has played a call's recording or monitored it live, after verifying the entries that are new since the last verification.
    * @throws STORE_..., PKI_UNREADABLE
    */
   findAccesses(callId: string): Promise<AccessReport>;

@@ -8,7 +8,7 @@ import type { AuditReport, FoundEntry, LogReport, VerificationState } from './au
 import type { SignedHead, StoredEntry } from './audit-types.js';
 import { collectEvidence, type CollectedLog, type EvidenceSources } from './collect-evidence.js';
 import {
-  ACCESS_ACTION,
+  ACCESS_ACTIONS,
   isVerified,
   LogVerifier,
   summarise,
@@ -103,7 +103,7 @@ export class Auditor {
   }
 
   findAccesses(callId: string): readonly FoundEntry[] {
-    return this.#findKept(ACCESS_ACTION, callId);
+    return ACCESS_ACTIONS.flatMap((action) => this.#findKept(action, callId));
   }
 
   #findKept(action: string, subject: string): readonly FoundEntry[] {
@@ -163,7 +163,7 @@ export class Auditor {
     for await (const page of store.readEntries(logId, verifier.frontier.size, end)) {
       for (const entry of page) verifier.add(entry);
       kept.push(
-        ...page.filter(({ text }) => hasAction(text, ACCESS_ACTION) || hasAction(text, ACKNOWLEDGE_ACTION)),
+        ...page.filter(({ text }) => ACCESS_ACTIONS.some((action) => hasAction(text, action)) || hasAction(text, ACKNOWLEDGE_ACTION)),
       );
       this.#progress.done += page.length;
       if (verifier.isDone) break;

@@ -6,7 +6,7 @@ import type { AuditReport, FoundEntry, LogReport } from './audit-port.js';
 import type { LogEvidence, StoredEntry } from './audit-types.js';
 import { auditErrors } from './errors.js';
 import { MANIFEST_PURPOSE, readExportEntries, readExportHeader, type ExportHeader } from './export-file.js';
-import { ACCESS_ACTION, isVerified, LogVerifier, summarise, toFoundEntry } from './verify-log.js';
+import { ACCESS_ACTIONS, isVerified, LogVerifier, summarise, toFoundEntry } from './verify-log.js';
 
 export interface VerifyExportOptions {
   /** The SHA-256 fingerprint of the trusted CA certificate, in lower-case hexadecimal. */
@@ -96,8 +96,8 @@ async function verifyEntries(
   for await (const stored of readExportEntries(path)) {
     verifierOf(stored.logId).add(stored);
     const entry =
-      subject !== undefined && stored.text.includes(ACCESS_ACTION) ? toFoundEntry(stored, false) : undefined;
-    if (entry?.action === ACCESS_ACTION && entry.subject === subject) accesses.push(entry);
+      subject !== undefined && ACCESS_ACTIONS.some((action) => stored.text.includes(action)) ? toFoundEntry(stored, false) : undefined;
+    if (entry !== undefined && ACCESS_ACTIONS.includes(entry.action) && entry.subject === subject) accesses.push(entry);
   }
   return { logs: [...verifiers.values()].map((verifier) => verifier.finish()), accesses };
 }

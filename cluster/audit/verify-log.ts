@@ -7,8 +7,11 @@ import { Frontier, hashLeaf } from './merkle.js';
 import { SealChecker } from './seal.js';
 import { entrySchema, findHeadSigners, nodeOfLog, type HeadSigners } from './verify-proof.js';
 
-/** The action of the entry without which a vault releases no key. Its subject is the call ID. */
-export const ACCESS_ACTION = 'recordingAccessed';
+/**
+ * The actions that say who has heard a call, whose ID is their subject. A vault releases no key without the first, and a
+ * panel connects no supervisor without the second.
+ */
+export const ACCESS_ACTIONS: readonly string[] = ['recordingAccessed', 'callMonitored'];
 
 /** Seals are slow to check, so they are checked only where no head matches. The store keeps a head well within this. */
 const UNCOVERED_MAX = 10_000;

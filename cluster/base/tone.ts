@@ -90,10 +90,7 @@ const SILENCE = 200;
  * @returns The strongest multiple of 50 Hz above 250 Hz, or 0 for silence.
  */
 export function findTone(payload: Uint8Array, codec: Codec): number {
-  const table = DECODED[codec];
-  const count = Math.min(payload.length, SAMPLES);
-  for (let n = 0; n < count; n += 1) SCRATCH[n] = table[payload[n] ?? 0] ?? 0;
-  SCRATCH.fill(0, count);
+  decodeFrame(payload, codec);
   let best = 0;
   let power = (SILENCE * SAMPLES) ** 2 / 4;
   for (let bin = BIN_MIN; bin < BINS; bin += 1) {
@@ -101,6 +98,22 @@ export function findTone(payload: Uint8Array, codec: Codec): number {
     if (found > power) [best, power] = [bin * STEP_HZ, found];
   }
   return best;
+}
+
+/** Returns every tone in a 20 ms frame that has at least a quarter of the generated amplitude, lowest first. */
+export function findTones(payload: Uint8Array, codec: Codec): readonly number[] {
+  decodeFrame(payload, codec);
+  const tones: number[] = [];
+  for (let bin = BIN_MIN; bin < BINS; bin += 1)
+    if (powerOf(bin) > ((AMPLITUDE / 4) * SAMPLES) ** 2 / 4) tones.push(bin * STEP_HZ);
+  return tones;
+}
+
+function decodeFrame(payload: Uint8Array, codec: Codec): void {
+  const table = DECODED[codec];
+  const count = Math.min(payload.length, SAMPLES);
+  for (let n = 0; n < count; n += 1) SCRATCH[n] = table[payload[n] ?? 0] ?? 0;
+  SCRATCH.fill(0, count);
 }
 
 /** Computes the power of one DFT bin of the scratch frame with the Goertzel algorithm. */

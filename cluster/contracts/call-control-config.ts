@@ -38,6 +38,8 @@ export interface ControlDirectory {
     readonly id: string;
     readonly names: Names;
     readonly isEmergency: boolean;
+    /** Absent in older releases. */
+    readonly hasOnCall?: boolean;
   }[];
   readonly seats: readonly (SeatDuties & Pick<TelephonySeat, 'extension'> & Revised)[];
   readonly agents: readonly (Omit<TelephonyAgent, 'pinHash'> & Revised)[];

@@ -3,6 +3,7 @@
  * release: it ignores unknown fields, and fields that older releases lack are optional.
  */
 import type { LiveRecordsStatus } from '../live-state/live-records-port.js';
+import type { ControlConference } from './call-control-conference.js';
 import type { ServiceAlarm } from './recorder.js';
 import type { SpeechStatus } from './speech.js';
 
@@ -62,6 +63,8 @@ export interface ControlCall {
     readonly departmentId?: string;
     readonly disposition?: string;
   };
+  /** Present once the call has had a guest. */
+  readonly conference?: ControlConference;
 }
 
 export interface ControlSeat {

@@ -16,6 +16,7 @@ import type {
   ControlTest,
   ControlTrunk,
 } from './call-control-status.js';
+import { CONFERENCE_METHODS } from './call-control-conference.js';
 import { DEVICE_METHODS } from './call-control-devices.js';
 import { method } from './contract.js';
 import {
@@ -167,6 +168,7 @@ export const CALL_CONTROL_CONTRACT = {
   changeStaff: method({ change: staffChange, by }).returns<{ readonly done: true }>(),
 
   ...DEVICE_METHODS,
+  ...CONFERENCE_METHODS,
 };
 
 export type CallControlContract = typeof CALL_CONTROL_CONTRACT;

@@ -63,6 +63,9 @@ export type CaptureAlarmCode =
 
 export type RecorderAlarmCode = ArchiveAlarmCode | CaptureAlarmCode;
 
+/** `guests` is the mix of a conference's other parties. It is stored added to `callee`. */
+export const channel = oneOf('caller', 'callee', 'guests');
+
 const recordedCall = object({
   callId: text(64),
   /** The generation of the call, which increases with each takeover. */
@@ -71,7 +74,7 @@ const recordedCall = object({
   /** While a call is paused, the recorder discards its packets. */
   state: oneOf('recording', 'paused'),
   /** The sources of the RTP copies, which carry PCMA or PCMU. They change whenever the tap is attached again. */
-  streams: array(object({ channel: oneOf('caller', 'callee'), address: text(15), port: integer(1) })),
+  streams: array(object({ channel, address: text(15), port: integer(1) })),
 });
 
 export type RecordedCall = typeof recordedCall extends Schema<infer Call> ? Call : never;

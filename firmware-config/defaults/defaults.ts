@@ -58,6 +58,8 @@ export const DEFAULTS = {
     recorder: 7445,
     /** Loopback UDP port at which the recorder receives RTP copies. */
     recorderRtp: 7000,
+    /** Loopback UDP port at which the mixer exchanges RTP with rtpengine. */
+    mixerRtp: 7010,
     /** mTLS port of the key vault. */
     vault: 7446,
     /** mTLS port of the host service, for the site's membership. */

@@ -60,6 +60,7 @@ function wantedPorts(site: Site, node: NodeConfig): readonly WantedPort[] {
     wanted('nodeLink', lan),
     wanted('recorder', lan),
     wanted('recorderRtp', [], 'udp'),
+    wanted('mixerRtp', [LOOPBACK], 'udp'),
     ...vault,
     wanted('panel', [LOOPBACK, ...service, ...lan]),
     { ...media, addresses: service },

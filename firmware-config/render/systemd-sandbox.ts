@@ -86,6 +86,10 @@ const NEEDS: Readonly<Record<SandboxNeed, Relaxation>> = {
     reason: 'A drill must not reach a patient, a carrier or the production services.',
     lines: ['PrivateNetwork=yes'],
   },
+  loopbackOnly: {
+    reason: 'The service handles unencrypted audio, which must not leave this machine.',
+    lines: ['IPAddressDeny=any', 'IPAddressAllow=localhost'],
+  },
   sharedFiles: {
     reason: "Other users' processes read the files that this service writes.",
     lines: ['UMask=0022'],

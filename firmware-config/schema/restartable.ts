@@ -11,6 +11,7 @@ export const RESTARTABLE = [
   'redis-partner',
   'rqlited',
   'recorder',
+  'mixer',
   'business',
   'admin',
 ] as const;

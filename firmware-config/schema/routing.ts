@@ -108,6 +108,12 @@ export const DepartmentSchema = Type.Object(
       ),
     ),
     closedTo: Type.Optional(id('the department')),
+    onCallNumber: Type.Optional(
+      Type.String({
+        pattern: '^\\+?\\d{2,20}$',
+        description: "Enter the on-call doctor's extension or phone number, such as 8012 or 13800138000.",
+      }),
+    ),
     recording: recordingPolicy,
   },
   strict,

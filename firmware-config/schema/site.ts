@@ -137,6 +137,7 @@ export const SiteConfigSchema = Type.Object(
         panel: port(DEFAULTS.ports.panel),
         recorder: port(DEFAULTS.ports.recorder),
         recorderRtp: port(DEFAULTS.ports.recorderRtp),
+        mixerRtp: port(DEFAULTS.ports.mixerRtp),
         vault: port(DEFAULTS.ports.vault),
         host: port(DEFAULTS.ports.host),
       },

@@ -32,6 +32,7 @@ export const NICENESS = {
   relay: -15,
   liveState: -15,
   node: -15,
+  mixer: -15,
   calls: -10,
   recorder: -5,
   store: -5,
@@ -116,7 +117,7 @@ export const NODE_FLAGS = [...YOUNG_GENERATION, ONE_HELPER_THREAD];
  */
 export function ourProgram(
   node: NodeConfig,
-  name: 'admin' | 'business' | 'calls' | 'host' | 'node' | 'recorder' | 'shadow' | 'sip-engine' | 'speech' | 'vault',
+  name: 'admin' | 'business' | 'calls' | 'host' | 'mixer' | 'node' | 'recorder' | 'shadow' | 'sip-engine' | 'speech' | 'vault',
   flags: readonly string[] = NODE_FLAGS,
 ): Command {
   return [node.paths.node, ...flags, `${node.paths.wardline}/artefacts/programs/${name}.js`];

@@ -21,6 +21,7 @@ export interface DirectorySpec {
  * - arping: runs arping, which drops its other privileges at start.
  * - otherProcesses: checks whether other users' processes are running.
  * - privateNetwork: must have no network but its own loopback interface. The lab enforces this too.
+ * - loopbackOnly: must exchange packets only with this machine's loopback addresses.
  * - sharedFiles: writes files that other users' processes read.
  * - machineStatistics: reads the CPU, memory and network counters in /proc.
  */
@@ -31,6 +32,7 @@ export type SandboxNeed =
   | 'arping'
   | 'otherProcesses'
   | 'privateNetwork'
+  | 'loopbackOnly'
   | 'sharedFiles'
   | 'machineStatistics';
 

@@ -2,6 +2,7 @@
  * Checks on the telephony config that a schema cannot express: duplicate names, and consistency with the routing and
  * site configs. This file does not import the schema validator, which takes half a second of CPU to load. Pure.
  */
+import { matchesNumber, normaliseNumber } from '../../cluster/base/telephone-number.js';
 import { checkDuplicates, isInCycle } from './check-lists.js';
 import { TELEPHONY_DEFAULTS } from '../defaults/telephony-defaults.js';
 import type { Problem } from './problems.js';
@@ -185,6 +186,22 @@ function checkExtensions({ seats }: Telephony, { numbers, numberPlan }: Routing)
   });
 }
 
+/** Reports on-call numbers that cannot be dialled, which an agent would otherwise discover during an emergency. */
+function checkOnCallNumbers({ seats }: Telephony, { departments, numbers, outbound, numberPlan }: Routing): Problem[] {
+  return departments.flatMap(({ onCallNumber }, index) => {
+    if (onCallNumber === undefined || seats.some(({ extension }) => extension === onCallNumber)) return [];
+    const number = normaliseNumber(onCallNumber, numberPlan) ?? '';
+    const matches = (rule: { readonly number: string }): boolean => matchesNumber(rule.number, number);
+    const [rule] = outbound.filter(matches).toSorted((one, other) => other.number.length - one.number.length);
+    if (rule !== undefined && rule.trunkIds.length > 0 && !numbers.some(matches)) return [];
+    return {
+      path: `routing.${at('departments', index, 'onCallNumber')}`,
+      problem: `${onCallNumber} is neither an extension nor an external number that an outbound rule allows`,
+      fix: "Enter a phone's extension or an allowed external number, or leave it empty.",
+    };
+  });
+}
+
 /**
  * Reports emergency numbers that no seat may answer, since those calls would always go to the external line. A new site
  * without phones is exempt.
@@ -289,6 +306,7 @@ export function checkTelephony(telephony: Telephony, context: TelephonyContext):
     ...checkReferences(telephony, context),
     ...checkCycles(telephony),
     ...checkExtensions(telephony, context.routing),
+    ...checkOnCallNumbers(telephony, context.routing),
     ...checkEmergencies(telephony, context.routing),
     ...telephony.trunks.flatMap(checkTrunk),
     ...checkEncryption(telephony),

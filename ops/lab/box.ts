@@ -83,7 +83,9 @@ const runStep: StepRunner = async (work) => {
 };
 
 function demonstrationHospital({ site, hasDemoLogin = false, guestNetwork }: BoxOptions): CallConfigs {
-  const routing = parseRouting(exampleRouting);
+  // The simulated carrier answers this number.
+  const departments = exampleRouting.departments.map((one) => ({ ...one, onCallNumber: '13900001200' }));
+  const routing = parseRouting({ ...exampleRouting, departments });
   const example = parseTelephony(exampleTelephony(site.layout), { routing, site });
   const telephony =
     guestNetwork === undefined

@@ -7,7 +7,7 @@ import { RtcpStream, type RemoteReception } from './rtcp-stream.js';
 import { SequenceLedger } from './sequence-ledger.js';
 import { isSameKey, SrtpReceiver, SrtpSender } from './srtp.js';
 import { DtmfDetector, dtmfEventPackets, dtmfTonePackets } from './telephone-event.js';
-import { decodeMuLaw, encodeALaw, findTone, SAMPLES, toneFrame, type Codec } from '../../cluster/base/tone.js';
+import { decodeMuLaw, encodeALaw, findTone, findTones, SAMPLES, toneFrame, type Codec } from '../../cluster/base/tone.js';
 
 export interface HeardTone {
   readonly atMs: number;
@@ -33,6 +33,8 @@ export interface RtpReport {
   readonly payloadTypes: readonly number[];
   /** Tones received since the last reset: one sample per 200 ms in which audio arrived. */
   readonly heard: readonly HeardTone[];
+  /** All tones in the newest of those samples, such as the other parties of a conference. */
+  readonly tones: readonly number[];
   readonly keys: string;
   /** The peer's RTCP report on the local stream. */
   readonly remoteReception: RemoteReception | undefined;
@@ -126,6 +128,7 @@ export class RtpStream {
   #lastMs: number | undefined;
   #heardMs = -Infinity;
   #heard: HeardTone[] = [];
+  #sampled: readonly [payload: Uint8Array, codec: Codec] | undefined;
   readonly #ledgers = new Map<number, SequenceLedger>();
   readonly #payloadTypes = new Set<number>();
   readonly #dtmfDetector = new DtmfDetector();
@@ -236,6 +239,7 @@ export class RtpStream {
       ssrcs: [...this.#ledgers.keys()],
       payloadTypes: [...this.#payloadTypes],
       heard: this.#heard,
+      tones: this.#sampled === undefined ? [] : findTones(...this.#sampled),
       keys: this.#keys,
       remoteReception: this.#rtcp?.remoteReception,
     };
@@ -244,6 +248,7 @@ export class RtpStream {
   /** Clears the received tones and gap measurements. The counters are kept. */
   reset(): void {
     this.#heard = [];
+    this.#sampled = undefined;
     this.#longestGapMs = 0;
     this.#lastMs = undefined;
   }
@@ -334,6 +339,7 @@ export class RtpStream {
   #sampleTone(packet: Buffer, codec: Codec, nowMs: number): void {
     if (nowMs - this.#heardMs < TONE_SAMPLE_INTERVAL_MS) return;
     this.#heardMs = nowMs;
+    this.#sampled = [Uint8Array.from(packet.subarray(HEADER_BYTES)), codec];
     if (this.#heard.length < HEARD_MAX)
       this.#heard.push({ atMs: nowMs, hz: findTone(packet.subarray(HEADER_BYTES), codec) });
   }

@@ -7,6 +7,7 @@ import { METRICS_API } from '../features/metrics/api.js';
 import { AUDIT_API } from '../features/audit/api.js';
 import { BACKUPS_API } from '../features/backups/api.js';
 import { CALLS_API } from '../features/calls/api.js';
+import { CONFERENCE_API } from '../features/conference/api.js';
 import type { PartOf } from './endpoint.js';
 import { STAFF_API } from '../features/agents/api.js';
 import { CONFIG_FILE_API } from '../features/config-file/api.js';
@@ -45,6 +46,7 @@ export const CONTRACT = {
   ...BACKUPS_API,
   ...SITE_API,
   ...CALLS_API,
+  ...CONFERENCE_API,
   ...DRILLS_API,
   ...FLOWS_API,
   ...KEYS_API,

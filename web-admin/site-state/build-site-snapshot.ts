@@ -1,4 +1,5 @@
 /** Builds the site snapshot from the snapshots that the nodes report. Pure. */
+import { mapGuestParties } from '../features/conference/model/conference-rules.js';
 import type {
   ControlCall,
   ControlEntry,
@@ -251,6 +252,7 @@ function callOf(node: string, call: ControlCall, queued: Queued | undefined): Sn
     ...(call.intent === undefined ? {} : { intent: call.intent }),
     ...(call.holdingSeatIds?.length ? { holdingSeatIds: call.holdingSeatIds } : {}),
     ...(call.consultationCallId === undefined ? {} : { consultationCallId: call.consultationCallId }),
+    ...(call.conference === undefined ? {} : { conference: mapGuestParties(call.conference, partyOf) }),
     isMoved: queuePosition?.movedFrom !== undefined,
     emergency:
       mark !== undefined

@@ -18,6 +18,7 @@ export const DirectoryView = frozen(
       Type.Object({
         id: Type.String(),
         names,
+        hasOnCall: Type.Optional(Type.Boolean({ description: 'The department has an on-call doctor.' })),
         isEmergency: Type.Optional(
           Type.Boolean({ description: 'The department is the destination of an emergency number.' }),
         ),

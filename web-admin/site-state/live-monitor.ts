@@ -10,6 +10,7 @@ import type { AccountRecord } from '../../cluster/store/identity/identity-port.j
 import { callerScopeOf, isWallBoard, AGENT_ROLES } from '../auth/model/roles.js';
 import type { IdentityCache } from '../auth/identity-cache.js';
 import { maskLiveCalls, seesFullNumbers } from '../features/calls/model/mask-numbers.js';
+import { mayMonitor, withoutListeners } from '../features/conference/model/conference-rules.js';
 import type { PromptsPort } from '../features/prompts/prompt-port.js';
 import { HelpRequests } from '../features/supervision/help-requests.js';
 import { supervises } from '../features/supervision/model/supervised.js';
@@ -150,9 +151,10 @@ export class LiveMonitor {
     const maySit = AGENT_ROLES.some((role) => account.roles.includes(role));
     const seat = maySit ? findOwnSeat(this.#directory, snapshot, account.name) : undefined;
     const inScope = snapshotFor(snapshot, callerScopeOf(account), this.#directory, seat?.seatId);
-    const seen = seesFullNumbers(account.roles)
+    const masked = seesFullNumbers(account.roles)
       ? inScope
       : { ...inScope, calls: maskLiveCalls(inScope.calls, account.roles) };
+    const seen = mayMonitor(account.roles) ? masked : { ...masked, calls: masked.calls.map(withoutListeners) };
     if (isWallBoard(account.roles)) return withoutStaff(seen);
     const approvals = approvalsFor(snapshot, account);
     const { helpRequests: allRequests = [] } = snapshot;

@@ -139,6 +139,26 @@ const PartyView = Type.Object({
   seatId: Type.String(),
 });
 
+const GuestView = Type.Object({
+  guestId: Type.String(),
+  role: Type.String({ description: '`participant`, or the mode of a supervisor: `listen`, `whisper` or `barge`.' }),
+  party: PartyView,
+  isAnswered: Type.Boolean(),
+  isOnCall: flag("The guest is a department's on-call doctor."),
+  accountId: Type.Optional(id("The supervisor's account.")),
+});
+
+const ConferenceView = Type.Object({
+  guests: Type.Array(GuestView, { description: 'Only supervisors and duty managers see who listens.' }),
+  isMixerDown: flag('The guests hear nothing and are not heard until the mixer is back.'),
+  failure: Type.Optional(
+    Type.Object(
+      { guest: GuestView, status: Type.Number() },
+      { description: 'The last participant that did not answer, and its SIP status.' },
+    ),
+  ),
+});
+
 const CallView = Type.Object({
   callId: Type.String(),
   node: id('Node that is handling the call.'),
@@ -168,6 +188,7 @@ const CallView = Type.Object({
     id('Home node of the service address that received the call. The call moves with that address.'),
   ),
   recording: Type.Optional(text('`never`, `off`, `notice`, `declined`, `recording`, `paused` or `failed`.')),
+  conference: Type.Optional(ConferenceView),
   ringingSeatIds: Type.Array(Type.String()),
   keywordAlert: Type.Optional(
     Type.Object(

@@ -20,6 +20,8 @@ import { en as backupsEn } from '../features/backups/messages.en.js';
 import { zh as backupsZh } from '../features/backups/messages.zh.js';
 import { en as callsEn } from '../features/calls/messages.en.js';
 import { zh as callsZh } from '../features/calls/messages.zh.js';
+import { en as conferenceEn } from '../features/conference/messages.en.js';
+import { zh as conferenceZh } from '../features/conference/messages.zh.js';
 import { en as configVersionsEn } from '../features/config-versions/messages.en.js';
 import { zh as configVersionsZh } from '../features/config-versions/messages.zh.js';
 import { en as drillsEn } from '../features/drills/messages.en.js';
@@ -89,6 +91,7 @@ export const zh = {
   ...auditZh,
   ...backupsZh,
   ...callsZh,
+  ...conferenceZh,
   ...configVersionsZh,
   ...drillsZh,
   ...flowsZh,
@@ -131,6 +134,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...auditEn,
   ...backupsEn,
   ...callsEn,
+  ...conferenceEn,
   ...configVersionsEn,
   ...drillsEn,
   ...flowsEn,

@@ -5,6 +5,8 @@ import type { PhoneRequests } from '../agents/phone-requests.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallbackService } from '../callbacks/callback-service.js';
 import type { CallRegistry } from '../calls/call-registry.js';
+import type { ConferenceCommands } from '../conference/conference-commands.js';
+import type { Conferences } from '../conference/conferences.js';
 import type { TestCalls } from '../diagnostics/test-calls.js';
 import type { Admission } from '../inbound/admission.js';
 import type { OverloadControl } from '../inbound/overload-control.js';
@@ -24,6 +26,8 @@ export interface AdminControl {
   readonly admission: Pick<Admission, 'drain' | 'isDraining' | 'isDrServing'>;
   readonly callbacks: Pick<CallbackService, 'giveUp'>;
   readonly calls: Pick<CallRegistry, 'opened' | 'states'>;
+  readonly conferenceCommands: ConferenceCommands;
+  readonly conferences: Pick<Conferences, 'alarms' | 'describe'>;
   readonly dialPlan: Pick<DialPlan, 'routing'>;
   readonly engine: Pick<EngineStatus, 'isConnected'>;
   readonly hasPartner: boolean;

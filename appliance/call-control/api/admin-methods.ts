@@ -107,9 +107,10 @@ function directoryOf(
   const { seats, agents, trunks, notReadyReasons, dispositions, hospital } = telephony;
   const oneSided = findOneSided(nodes, { telephony, routing });
   return {
-    departments: routing.departments.map(({ id, names }) => ({
+    departments: routing.departments.map(({ id, names, onCallNumber }) => ({
       id,
       names,
+      hasOnCall: onCallNumber !== undefined,
       isEmergency: routing.numbers.some((rule) => rule.isEmergency && rule.departmentId === id),
     })),
     seats: seats.map(({ id, extension, departments, skills, takesEmergencies }) => ({
@@ -208,6 +209,7 @@ function statusOf(parts: AdminParts): Unserialised<ControlStatus> {
       ...control.rejectedEmergencies.alarms,
       ...control.recording.alarms,
       ...deviceAlarms(parts),
+      ...control.conferences.alarms,
       ...flowAlarms(parts),
     ],
     speech: control.speech.report,
@@ -261,7 +263,8 @@ function describeKeywords(
 }
 
 /** Describes a call for the panel, which shows the same caller number as the phones do. */
-function describeCall(call: CallState, { recording, dialPlan }: AdminControl): Unserialised<ControlCall> {
+function describeCall(call: CallState, control: AdminControl): Unserialised<ControlCall> {
+  const { recording, dialPlan } = control;
   const { callId, homeNodeId, name, direction, queuePosition, dialled, openedWallMs, departmentId } = call;
   const shown = (party: Party): Party =>
     party.kind === 'trunk'
@@ -292,6 +295,7 @@ function describeCall(call: CallState, { recording, dialPlan }: AdminControl): U
     consultationCallId,
     recording: recording.statusOf(call),
     ...describeKeywords(call, dialPlan.routing),
+    conference: control.conferences.describe(call),
     ringingSeatIds: Object.values(call.ringing).flatMap(({ target }) =>
       target.kind === 'seat' ? [target.seatId] : [],
     ),
@@ -342,6 +346,9 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     ...flowMethods(parts),
     commandSeat: (params) => commandSeat(control, params.seat, commandOf(params)),
     controlPhone: (params) => commandSeat(control, params.seat, phoneCommandOf(params)),
+    addGuest: (params) => control.conferenceCommands.addGuest(params),
+    monitorCall: (params) => control.conferenceCommands.monitorCall(params),
+    removeGuest: (params) => control.conferenceCommands.removeGuest(params),
     directory: () => directoryOf(telephony, control.dialPlan.routing, control.seats.nodes),
     trigger: (params) => {
       const { callId, queuePosition } = callOf(params);

@@ -22,6 +22,8 @@ export interface CallContext {
   readonly isHere: (legId: string) => boolean;
   /** Reports that rtpengine now receives another codec from the leg. */
   readonly onCodecChanged: (legId: string) => void;
+  /** Reports that rtpengine has negotiated the bridge between the two parties again. */
+  readonly onBridged: () => void;
   /** Runs `act` and logs a failure. Never rejects. */
   readonly logOnError: (act: () => Promise<void>) => Promise<void>;
   readonly log: Log;

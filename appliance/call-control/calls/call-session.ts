@@ -16,12 +16,14 @@ import { withAgreedCodec } from '../media/sdp.js';
 import type { OutgoingCall, SignallingPort } from '../ports/signalling-port.js';
 import { CallBridge } from './call-bridge.js';
 import type { CallContext } from './call-context.js';
+import { MediaMixing, type CallMixing } from './call-mixing.js';
 import type { CallServices } from './call-services.js';
 import { DtmfRelay, type Digit } from './dtmf-relay.js';
 import { MediaRecovery } from './media-recovery.js';
 import { MediaTaps, type CallTaps } from './media-taps.js';
 import { PromptPlayer } from './prompt-player.js';
 import { shiftTimestamps } from './model/clock-offset.js';
+import { guestLegsOf } from './model/call-guests.js';
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
 
 /** How to reach a target, and the media profile to offer it. */
@@ -49,6 +51,7 @@ export class CallSession {
   readonly #player: PromptPlayer;
   readonly #recovery: MediaRecovery;
   readonly #taps: MediaTaps;
+  readonly #mixing: MediaMixing;
   readonly #dtmf: DtmfRelay;
   readonly #events: CallEvent[] = [];
   #state: CallState;
@@ -160,12 +163,16 @@ export class CallSession {
       onCodecChanged: (legId) => {
         this.#taps.onCodecChanged(legId);
       },
+      onBridged: () => {
+        this.#mixing.onBridged();
+      },
       logOnError: (act) => this.#logOnError(act),
       log: this.#log,
     };
     this.#player = new PromptPlayer(call, options);
     this.#recovery = new MediaRecovery(call, options, this.#player);
     this.#taps = new MediaTaps(call, options, this.#recovery);
+    this.#mixing = new MediaMixing(call, options, this.#recovery);
     this.#dtmf = new DtmfRelay(call, options, this.#recovery);
     this.#bridge = new CallBridge(call, options, {
       dtmf: this.#dtmf,
@@ -183,6 +190,10 @@ export class CallSession {
 
   get taps(): CallTaps {
     return this.#taps;
+  }
+
+  get mixing(): CallMixing {
+    return this.#mixing;
   }
 
   apply(event: CallEvent): void {
@@ -238,6 +249,7 @@ export class CallSession {
     try {
       this.#taps.onRestored();
       this.#taps.update();
+      this.#mixing.update();
       for (const effect of effects) this.#run(effect);
       this.#dtmf.onRestored();
     } catch (error) {
@@ -271,7 +283,7 @@ export class CallSession {
     this.#bridge.forgetOffers();
     // Clear the ringing legs so that an offer still being prepared sends no INVITE.
     this.#state = { ...this.#state, name: 'ended', ringing: {} };
-    const legs = [caller, other, joining?.leg, ...Object.values(ringing)];
+    const legs = [caller, other, joining?.leg, ...Object.values(ringing), ...guestLegsOf(this.#state)];
     return legs.flatMap((leg) => (leg === undefined ? [] : [leg.legId]));
   }
 
@@ -309,7 +321,7 @@ export class CallSession {
 
   /** Plays a notice that takes precedence over other playback; see {@link PromptPlayer.playNotice}. */
   playNotice(files: readonly string[], stopped: AbortSignal): Promise<void> {
-    return this.#player.playNotice(files, stopped);
+    return this.#mixing.suspendDuring(() => this.#player.playNotice(files, stopped));
   }
 
   /** Restores playback and checks the taps after an rtpengine restart; see {@link PromptPlayer.restorePlayback}. */
@@ -325,6 +337,7 @@ export class CallSession {
     this.#state = state;
     services.onState(state);
     this.#taps.update();
+    this.#mixing.update();
     for (const effect of effects) this.#run(effect);
     this.#dtmf.update();
     this.#player.forgetDepartedLegs();

@@ -9,10 +9,17 @@ import type { CallEventEmitter } from './call-events.js';
 import type { CallRegistry } from './call-registry.js';
 import type { CallSession } from './call-session.js';
 import type { Digit } from './dtmf-relay.js';
+import { guestLegsOf } from './model/call-guests.js';
 import type { CallEvent, CallState, RingingLeg } from './model/call-types.js';
 
 export interface LegOwner {
   onLeg(event: LegEvent): void;
+  /**
+   * Handles an SDP offer in a re-INVITE or UPDATE. Without this method the offer is rejected.
+   * @param ours The SDP last sent on this leg.
+   * @returns The SDP answer, or undefined if the party must try again.
+   */
+  renew?(legId: string, sdp: string, ours: string): Promise<string | undefined>;
 }
 
 /** The extension point for features that own a leg outside an ordinary call. */
@@ -108,10 +115,11 @@ export class LegRouter implements LegClaims {
     sdp: string,
     ours: string,
   ): Promise<{ sdp: string } | { status: number }> {
-    const call = this.#legs.get(legId);
-    if (call === undefined) return { status: 481 };
+    const owner = this.#owners.get(legId);
+    const handler = owner?.renew === undefined ? this.#legs.get(legId) : owner;
+    if (handler?.renew === undefined) return { status: 481 };
     try {
-      const answer = await call.renew(legId, sdp, ours);
+      const answer = await handler.renew(legId, sdp, ours);
       // 491 Request Pending: the phone retries shortly (RFC 3261 14.1).
       return answer === undefined ? { status: 491 } : { sdp: answer };
     } catch (error) {
@@ -121,8 +129,9 @@ export class LegRouter implements LegClaims {
   }
 
   credentialsFor(legId: string): Credentials | undefined {
-    const { caller, other, joining } = this.#legs.get(legId)?.state ?? {};
-    const party = [caller, other, joining?.leg].find((leg) => leg?.legId === legId)?.party;
+    const call = this.#legs.get(legId)?.state;
+    const legs = call === undefined ? [] : [call.caller, call.other, call.joining?.leg, ...guestLegsOf(call)];
+    const party = legs.find((leg) => leg?.legId === legId)?.party;
     return party?.kind === 'trunk' ? this.#options.credentialsOf(party.trunkId) : undefined;
   }
 

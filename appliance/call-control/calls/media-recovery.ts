@@ -113,6 +113,7 @@ export class MediaRecovery {
       const counterpart = legId === caller.legId ? other : caller;
       const party = isTalking && counterpart ? this.#asJoined(counterpart) : undefined;
       const answer = await this.#options.media.renew(this.#call.mediaLeg(legId), sdp, party);
+      this.#call.onBridged();
       this.#reinvitePending.delete(legId);
       this.#call.apply({ kind: 'legRenegotiated', legId, sdp, isHold: isHold(sdp) });
       if (codecOf(answer) !== previousCodec) {
@@ -160,6 +161,11 @@ export class MediaRecovery {
   /** Restores the bridge between the two parties once earlier renewals have finished. */
   restoreBridge(): void {
     void this.#renew(() => this.#restoreBridge());
+  }
+
+  /** Like `restoreBridge`, but ahead of the rtpengine commands that the current transition is about to queue. */
+  bridgeNow(): Promise<void> {
+    return this.#restoreBridge();
   }
 
   /**
@@ -228,6 +234,7 @@ export class MediaRecovery {
     const answer = await this.#call.inOrder(() =>
       media.renew(own, sdp, { ...this.#asJoined(answerer), isConverted }),
     );
+    this.#call.onBridged();
     if (wasSilenced && isTwoWayAudio(this.#call.state())) await this.#player.unblock();
     // A caller on hold was unblocked so that its tones are detected. Playing the music blocks it again.
     else if (!hasOneEventType(this.#call.agreed(caller))) await this.#player.playMusic(caller.legId);

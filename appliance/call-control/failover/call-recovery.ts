@@ -14,6 +14,7 @@ import type { CallRegistry } from '../calls/call-registry.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { LegOwner, LegRouter } from '../calls/leg-router.js';
 import { adoptCall } from '../calls/model/adopt-call.js';
+import { guestLegsOf, guestsOf } from '../calls/model/call-guests.js';
 import type { CallState } from '../calls/model/call-types.js';
 import { shiftTimestamps } from '../calls/model/clock-offset.js';
 import { isUrgent } from '../calls/model/shown-number.js';
@@ -239,7 +240,7 @@ export class CallRecovery {
       call.resume(adoptCall(state, new Set(), clock.wallMs()));
       return;
     }
-    for (const leg of [caller, other, joining?.leg])
+    for (const leg of [caller, other, joining?.leg, ...guestLegsOf(state)])
       if (leg !== undefined) this.#options.legs.attach(leg.legId, call);
     if (entry !== undefined) this.#adoptedQueueEntries.set(callId, entry);
     if (caller.isAnswered) this.#expected.add(callId);
@@ -553,19 +554,21 @@ export class CallRecovery {
 
   async #cleanUpHandedOff(left: CallState): Promise<void> {
     const { liveRecords, media } = this.#options;
-    const { callId, mediaCallId } = left;
+    const { callId } = left;
     // The call may have returned and been handed off again in the meantime.
     if (this.#handedOff.get(callId) !== left) return;
     this.#handedOff.delete(callId);
     for (const kind of ['call', 'queueEntry'] as const) liveRecords.remove(kind, callId);
     // The partner published this call while the local rtpengine still owned it, so the update was ignored.
-    if (!(await media.giveBack(mediaCallId)))
-      this.#options.partner.send({ kind: 'replicasWanted', mediaCallIds: [mediaCallId] });
+    for (const { mediaCallId } of [left, ...guestsOf(left)])
+      if (!(await media.giveBack(mediaCallId)))
+        this.#options.partner.send({ kind: 'replicasWanted', mediaCallIds: [mediaCallId] });
   }
 }
 
 function answeredLegsOf(state: CallState | undefined): readonly string[] {
-  const legs = [state?.caller, state?.other, state?.joining?.leg];
+  if (state === undefined) return [];
+  const legs = [state.caller, state.other, state.joining?.leg, ...guestLegsOf(state)];
   return legs.flatMap((leg) => (leg?.isAnswered === true ? [leg.legId] : []));
 }
 

@@ -13,10 +13,11 @@ import type {
   MediaPort,
   MediaProfile,
   MediaStatistics,
+  MixedLeg,
   PlayOptions,
   Playing,
 } from '../ports/media-port.js';
-import type { TapPort } from '../ports/tap-port.js';
+import type { RtpEndpoint, TapPort } from '../ports/tap-port.js';
 import { mediaErrors } from './errors.js';
 import { openDtmfListener, type DtmfListener } from './dtmf-listener.js';
 import type { NgAnswer } from './ng-connection.js';
@@ -35,6 +36,9 @@ import {
   type CodecName,
   codecOf,
   completeAnswer,
+  endpointOf,
+  receiverAnswer,
+  withSendRecv,
   findEndpoint,
   withDiscardPort,
   PLACEHOLDER_OFFER,
@@ -401,6 +405,37 @@ export class RtpengineMedia implements MediaPort {
       flags: isConverted ? CONVERSION_FLAGS : [],
     });
     return completeAnswer(sdpOf(answer), sdp);
+  }
+
+  /** The party is the offerer, because an answer keeps its port and SRTP key (docs/developer/media-relay.md, trap Z). */
+  async joinMixer(leg: MediaLeg, sdp: string, mixer: RtpEndpoint): Promise<MixedLeg> {
+    const { interfaceOf, loopbackOf } = this.#options;
+    const { mediaCallId, legTag, homeNodeId = '' } = leg;
+    const own = await this.#chooseCodec(leg, sdp);
+    const mixerTag = `${legTag}-mixer`;
+    const dialogue = {
+      ...COMMON,
+      'call-id': mediaCallId,
+      'from-tag': legTag,
+      'to-tag': mixerTag,
+      // Without a branch, the mixer would be mistaken for the next party that gets an offer (trap S).
+      'via-branch': mixerTag,
+    };
+    const request = {
+      ...dialogue,
+      direction: [interfaceOf(homeNodeId), loopbackOf(homeNodeId)],
+      sdp: own,
+      'transport-protocol': TRANSPORTS.rtp,
+      ...(codecOf(own) === 'PCMA' ? {} : { codec: { transcode: ['PCMA'] } }),
+    };
+    const offer = withAgreedCodec(await this.#offer(mediaCallId, request, rankOf(leg)), 'm=audio 9 RTP/AVP 8');
+    const answered = { ...dialogue, sdp: withSendRecv(receiverAnswer(offer, mixer)) };
+    const answer = await this.#negotiate('answer', answered, rankOf(leg));
+    return { source: endpointOf(offer), answer: completeAnswer(sdpOf(answer), sdp) };
+  }
+
+  async leaveMixer(leg: MediaLeg): Promise<void> {
+    await this.#ng.send('unsubscribe', { 'call-id': leg.mediaCallId, 'to-tag': leg.legTag }, 'silentCall');
   }
 
   /**

@@ -13,7 +13,7 @@
  * Every method has a deadline, rejects with an operating error (MEDIA_UNREACHABLE, MEDIA_TIMEOUT, MEDIA_REFUSED, or
  * MEDIA_NO_CODEC if there is no common codec) and is safe to retry with the same arguments.
  */
-import type { TapPort } from './tap-port.js';
+import type { RtpEndpoint, TapPort } from './tap-port.js';
 
 /** The RTP profile of a leg. `srtp` means SDES (RFC 4568), without NULL suites or DTLS. */
 export type MediaProfile = 'rtp' | 'srtp';
@@ -85,6 +85,13 @@ export interface JoinedLeg {
 export interface Playing {
   /** Duration of one repetition. */
   readonly lengthMs: number;
+}
+
+export interface MixedLeg {
+  /** Where rtpengine sends the leg's audio from, and accepts the leg's mix. */
+  readonly source: RtpEndpoint;
+  /** The SDP answer for the leg. Its port and key change only if rtpengine had lost the media call. */
+  readonly answer: string;
 }
 
 export interface MediaPort {
@@ -160,6 +167,13 @@ export interface MediaPort {
    * @returns The answer for `leg`.
    */
   renew(leg: MediaLeg, sdp: string, other: JoinedLeg | undefined): Promise<string>;
+  /**
+   * Makes the mixer the leg's peer, in PCMA. The previous peer no longer hears the leg; `renew` bridges the two again.
+   * @param sdp The leg's last offer or answer.
+   */
+  joinMixer(leg: MediaLeg, sdp: string, mixer: RtpEndpoint): Promise<MixedLeg>;
+  /** Stops the mixer's audio to the leg, which then hears nothing until it gets another peer. */
+  leaveMixer(leg: MediaLeg): Promise<void>;
   /**
    * Plays an audio file.
    * @param leg The leg that hears it.

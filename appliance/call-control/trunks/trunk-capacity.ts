@@ -5,6 +5,7 @@
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { TelephonyTrunk } from '../../../firmware-config/schema/telephony.js';
+import { guestLegsOf } from '../calls/model/call-guests.js';
 import type { CallState } from '../calls/model/call-types.js';
 import type { TrunkMonitor } from './trunk-monitor.js';
 
@@ -110,8 +111,9 @@ export class TrunkCapacity {
 }
 
 function* trunksOf(calls: readonly CallState[]): Generator<string> {
-  for (const { caller, other, joining, ringing } of calls) {
-    for (const leg of [caller, other, joining?.leg]) if (leg?.party.kind === 'trunk') yield leg.party.trunkId;
+  for (const call of calls) {
+    const { caller, other, joining, ringing } = call;
+    for (const leg of [caller, other, joining?.leg, ...guestLegsOf(call)]) if (leg?.party.kind === 'trunk') yield leg.party.trunkId;
     for (const { target } of Object.values(ringing))
       if (target.kind === 'trunk') yield target.trunkIds[0] ?? '';
   }

@@ -23,6 +23,8 @@ import type { CallEventEmitter } from '../calls/call-events.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { LegRouter } from '../calls/leg-router.js';
 import type { CallObserver } from '../cdr/call-observer.js';
+import type { ConferenceCommands } from '../conference/conference-commands.js';
+import type { Conferences, MixerAccess } from '../conference/conferences.js';
 import type { FlowSource } from '../config/flow-config.js';
 import type { TestCalls, TonePartyPort } from '../diagnostics/test-calls.js';
 import type { CallRecovery } from '../failover/call-recovery.js';
@@ -71,6 +73,7 @@ export interface CallControlOptions {
   readonly prompts: PromptResolver;
   /** The readings by which phrases match their homophones. */
   readonly readings: Readings;
+  readonly mixer: MixerAccess;
   readonly recorder: RecorderAccess;
   /** Undefined if this process cannot have speech recognition. */
   readonly speech?: SpeechAccess;
@@ -111,6 +114,8 @@ export interface Parts {
   readonly callbackCalls: CallbackCalls;
   readonly callbacks: CallbackService;
   readonly calls: CallRegistry;
+  readonly conferenceCommands: ConferenceCommands;
+  readonly conferences: Conferences;
   readonly destinations: DestinationResolver;
   readonly dialPlan: DialPlan;
   readonly engine: EngineStatus;

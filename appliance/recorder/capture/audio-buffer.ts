@@ -1,4 +1,5 @@
 /** Collects the audio of one call and cuts it into segments. Pure. A position counts samples since the Unix epoch. */
+import { decodeALaw, encodeALaw } from '../../../cluster/base/tone.js';
 import type { GapReason, RecordedCall } from '../../../cluster/contracts/recorder.js';
 import { ALAW_SILENCE, SAMPLES_PER_MS } from '../../../cluster/openpgp/open-segment.js';
 
@@ -7,6 +8,8 @@ const SEGMENT_MS = 2000;
 const HOLE_MS_MAX = 200;
 
 export type Channel = RecordedCall['streams'][number]['channel'];
+
+const CHANNEL_ORDER: Readonly<Record<Channel, number>> = { caller: 0, callee: 1, guests: 2 };
 
 export interface Chunk {
   readonly channel: Channel;
@@ -34,14 +37,20 @@ export function endMsOf({ position, samples }: Chunk): number {
 
 function render(chunks: readonly Chunk[], startMs: number, endMs: number): Buffer {
   const length = (endMs - startMs) * SAMPLES_PER_MS;
-  const audio = Buffer.alloc(2 * length, ALAW_SILENCE);
+  const hasGuests = chunks.some(({ channel }) => channel === 'guests');
+  const audio = Buffer.alloc((hasGuests ? 3 : 2) * length, ALAW_SILENCE);
   for (const { channel, position, samples } of chunks) {
     const offset = position - startMs * SAMPLES_PER_MS;
     if (offset >= length) continue;
     const inside = samples.subarray(Math.max(0, -offset), length - offset);
-    audio.set(inside, (channel === 'caller' ? 0 : length) + Math.max(0, offset));
+    audio.set(inside, CHANNEL_ORDER[channel] * length + Math.max(0, offset));
   }
-  return audio;
+  if (!hasGuests) return audio;
+  for (let at = length; at < 2 * length; at += 1) {
+    const guests = audio.readUInt8(at + length);
+    if (guests !== ALAW_SILENCE) audio[at] = encodeALaw(decodeALaw(audio.readUInt8(at)) + decodeALaw(guests));
+  }
+  return Buffer.from(audio.subarray(0, 2 * length));
 }
 
 export class AudioBuffer {

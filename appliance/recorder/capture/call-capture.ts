@@ -49,11 +49,12 @@ export class CallCapture {
   readonly #offsetMs: number;
   readonly #streams = new Map<string, { readonly stream: Stream; readonly placer: StreamPlacer }>();
   readonly #buffer: AudioBuffer;
-  readonly #latestMs: Record<Channel, number> = { caller: 0, callee: 0 };
+  readonly #latestMs: Record<Channel, number> = { caller: 0, callee: 0, guests: 0 };
   /** Consecutive packets are joined, because fewer objects cost much less garbage collection. */
   readonly #runs: Record<Channel, { readonly packets: Uint8Array[]; end: number }> = {
     caller: { packets: [], end: 0 },
     callee: { packets: [], end: 0 },
+    guests: { packets: [], end: 0 },
   };
   #call: RecordedCall;
   #pauses: number;
@@ -100,7 +101,7 @@ export class CallCapture {
     const previous = this.#call;
     if (call.state === 'paused' && previous.state !== 'paused') {
       for (const { placer } of this.#streams.values()) this.#release(placer, true);
-      this.#flushBoth();
+      this.#flushAll();
       this.#pauses += 1;
     }
     this.#call = { ...call, generation: Math.max(call.generation, previous.generation) };
@@ -130,7 +131,7 @@ export class CallCapture {
       this.#release(placer, false);
       heldSinceMs = Math.min(heldSinceMs, placer.heldSinceMs);
     }
-    this.#flushBoth();
+    this.#flushAll();
     const { caller, callee } = this.#latestMs;
     const untilMs = Math.max(Math.min(caller, callee) - REORDER_MS, this.#nowMs() - SILENT_PARTY_MS);
     this.#part.add(this.#buffer.cut(Math.min(untilMs, heldSinceMs - SILENT_PARTY_MS)));
@@ -142,7 +143,7 @@ export class CallCapture {
   }
 
   takeUpdate(): CallUpdate {
-    this.#flushBoth();
+    this.#flushAll();
     const streams = [...this.#streams.values()].map(({ stream, placer: { anchor } }) =>
       anchor === undefined ? stream : { ...stream, anchor },
     );
@@ -177,9 +178,10 @@ export class CallCapture {
     this.#unmirrored.push(chunk);
   }
 
-  #flushBoth(): void {
+  #flushAll(): void {
     this.#flush('caller');
     this.#flush('callee');
+    this.#flush('guests');
   }
 
   #release(placer: StreamPlacer, isFinal: boolean): void {
@@ -195,7 +197,7 @@ export class CallCapture {
   }
 
   #closePart(reason: EndReason): void {
-    this.#flushBoth();
+    this.#flushAll();
     this.#part.add(this.#buffer.cut(Infinity));
     this.#part.close(reason);
   }

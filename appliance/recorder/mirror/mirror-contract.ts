@@ -1,9 +1,8 @@
 /** The method by which a recorder mirrors its calls into the memory of its partner (continuity rule 18). */
 import { method } from '../../../cluster/contracts/contract.js';
 import { array, integer, number, object, oneOf, optional, text } from '../../../cluster/contracts/params.js';
-import { retentionClass } from '../../../cluster/contracts/recorder.js';
+import { channel, retentionClass } from '../../../cluster/contracts/recorder.js';
 
-const channel = oneOf('caller', 'callee');
 const anchor = object({ ssrc: integer(0), timestamp: integer(0), position: integer(0) });
 
 export const MIRROR_CONTRACT = {

@@ -38,3 +38,17 @@ export async function untilHeard(farm: UaFarm, call: string, sound: Sound, who =
     { deadlineMs: AUDIO_TIMEOUT_MS, intervalMs: POLL_INTERVAL_MS },
   );
 }
+
+/** Waits until a party of a conference receives exactly these tones at once. */
+export async function untilHeardTogether(farm: UaFarm, call: string, tones: readonly number[]): Promise<void> {
+  const wanted = tones.toSorted((one, other) => one - other).join('+');
+  await farm.command({ do: 'reset', call });
+  await waitFor(
+    `${call} hears ${wanted}`,
+    async () => {
+      const { audio } = await farm.report(call);
+      return (audio.heard.length >= 3 && audio.tones.join('+') === wanted) || notYet(audio.tones);
+    },
+    { deadlineMs: 2 * AUDIO_TIMEOUT_MS, intervalMs: POLL_INTERVAL_MS },
+  );
+}

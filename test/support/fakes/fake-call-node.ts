@@ -23,8 +23,8 @@ import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
 import { dispatchSettingsOf } from '../../../firmware-config/derive/dispatch-settings.js';
 import { parseSite } from '../../../firmware-config/load/parse-site.js';
 import { parseExampleCalls } from '../example-calls.js';
-import { noIvr, noopRecorder, noopTaps } from './fake-call-services.js';
 import { readings } from '../readings.js';
+import { noIvr, noopRecorder, noopMixing, noopTaps } from './fake-call-services.js';
 import { FakeLiveRecords } from './fake-live-records.js';
 
 const configs = parseExampleCalls(parseSite(exampleSite()), true);
@@ -73,6 +73,7 @@ export class FakeCallNode {
   /** The response time that the fake rtpengine reports. */
   relayMs = 0;
   recorderClient = noopRecorder.client;
+  mixerClient = noIvr.mixer.client;
   flows = noIvr.flows;
   selfService = noIvr.selfService;
   /** The names of the prompts played, and `stop` for each stopped playback. */
@@ -117,6 +118,7 @@ export class FakeCallNode {
       },
       selfService: (name, ...params) => this.selfService(name, ...params),
       readings,
+      mixer: { ...noIvr.mixer, client: (name, ...params) => this.mixerClient(name, ...params) },
       node: id,
       isDrSite: id === 'd',
       isStandby: () => this.isStandby,
@@ -331,6 +333,7 @@ export class FakeCallNode {
     const done = (): Promise<void> => Promise.resolve();
     return {
       taps: noopTaps,
+...noopMixing,
       isHung: false,
       readSlownessMs: () => this.relayMs,
       adopt: () => undefined,

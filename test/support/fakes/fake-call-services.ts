@@ -1,5 +1,6 @@
 /** No-op implementations of the interfaces that a call session depends on. Tests override only what they need. */
 import type { CallControlOptions } from '../../../appliance/call-control/wiring/parts.js';
+import type { MediaPort } from '../../../appliance/call-control/ports/media-port.js';
 import type { SignallingPort } from '../../../appliance/call-control/ports/signalling-port.js';
 import type { CallServices } from '../../../appliance/call-control/calls/call-services.js';
 import type { TapPort } from '../../../appliance/call-control/ports/tap-port.js';
@@ -63,20 +64,26 @@ export const noopServices: CallServices = {
   onClosed: () => undefined,
 };
 
+export const noopMixing: Pick<MediaPort, 'joinMixer' | 'leaveMixer'> = {
+  joinMixer: () => Promise.resolve({ source: { address: '127.0.0.21', port: 30_002 }, answer: '' }),
+  leaveMixer: () => Promise.resolve(),
+};
+
 export const noopTaps: TapPort = {
   prepare: () =>
     Promise.resolve({ source: { address: '127.0.0.21', port: 30_000 }, start: () => Promise.resolve() }),
   removeExcept: (_mediaCallId, tapIds) => Promise.resolve(tapIds),
 };
 
-/** A recorder that reports a fresh segment for every call. */
-/** For a node that has no IVR flows and no business process. */
-export const noIvr: Pick<CallControlOptions, 'flows' | 'readings' | 'selfService'> = {
+/** For a node that has no IVR flows, no business process and no mixer. */
+export const noIvr: Pick<CallControlOptions, 'flows' | 'mixer' | 'readings' | 'selfService'> = {
   readings: () => undefined,
+  mixer: { client: () => Promise.reject(new Error('there is no mixer')), endpoint: { address: '127.0.0.1', port: 7010 } },
   flows: { findActive: () => undefined, findRevision: () => undefined },
   selfService: () => Promise.reject(new Error('there is no business process')),
 };
 
+/** A recorder that reports a fresh segment for every call. */
 export const noopRecorder: RecorderAccess = {
   client: createClient<RecorderContract>((_name, params) => {
     const calls = params['calls'] as readonly RecordedCall[];

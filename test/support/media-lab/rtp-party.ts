@@ -5,9 +5,10 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { decodeALaw, decodeMuLaw, encodeALaw, findTone, SAMPLES, toneFrame } from '../../../cluster/base/tone.js';
+import { decodeMuLaw, encodeALaw, findTone, SAMPLES, toneFrame } from '../../../cluster/base/tone.js';
 import { MASTER_BYTES, SrtpReceiver, SrtpSender, SUITE } from '../../../ops/softphone/srtp.js';
 import { DtmfDetector, dtmfEventPackets, dtmfTonePackets } from '../../../ops/softphone/telephone-event.js';
+import { levelOf, samplesOf } from './heard-tones.js';
 import { ADDRESS } from './local-rtpengine.js';
 
 export interface RtpPartyOptions {
@@ -31,12 +32,7 @@ const TONE_PACKETS = 3;
 
 /** Returns the index of the frequency that is clearly present (Goertzel); -1 if there is none. */
 function findPresent(samples: readonly number[], frequencies: readonly number[]): number {
-  const levels = frequencies.map((hz) => {
-    const factor = 2 * Math.cos((2 * Math.PI * hz) / 8000);
-    let [last, before] = [0, 0];
-    for (const sample of samples) [last, before] = [sample + factor * last - before, last];
-    return (2 * Math.sqrt(last * last + before * before - factor * last * before)) / samples.length;
-  });
+  const levels = frequencies.map((hz) => levelOf(samples, hz));
   return Math.max(...levels) > 1200 ? levels.indexOf(Math.max(...levels)) : -1;
 }
 
@@ -46,6 +42,8 @@ export class RtpParty {
   readonly options: RtpPartyOptions;
   /** The newest audio packet since it was last cleared. */
   lastAudio: Buffer | undefined;
+  /** Collects every audio packet while it is set. */
+  audio: Buffer[] | undefined;
   /** The peer's payload type for telephone events. */
   remoteEvents: number | undefined;
   readonly #socket = createSocket('udp4');
@@ -165,7 +163,8 @@ export class RtpParty {
       return;
     }
     this.lastAudio = packet;
-    const samples = [...packet.subarray(HEADER_BYTES)].map(type === 0 ? decodeMuLaw : decodeALaw);
+    this.audio?.push(Buffer.from(packet));
+    const samples = samplesOf(packet);
     const key = PAD[findPresent(samples, ROWS_HZ)]?.[findPresent(samples, COLUMNS_HZ)] ?? '';
     this.#tone = { key, packets: key === this.#tone.key ? this.#tone.packets + 1 : 1 };
     if (key !== '' && this.#tone.packets === TONE_PACKETS) this.digits.push(`${key} as tone`);

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { CallState } from '../../../appliance/call-control/calls/model/call-types.js';
 import { composeCallControl, type CallControlParts } from '../../../appliance/call-control/compose.js';
+import type { MixerAccess } from '../../../appliance/call-control/conference/conferences.js';
 import { recoverAfterRestart } from '../../../appliance/call-control/failover/restart-recovery.js';
 import { RtpengineMedia } from '../../../appliance/call-control/media/rtpengine-media.js';
 import { PromptResolver } from '../../../appliance/call-control/prompts/prompt-resolver.js';
@@ -66,6 +67,7 @@ export interface SipLabOptions {
   readonly carrierPort?: number;
   /** The flow that answers `IVR_NUMBER`. */
   readonly flow?: Flow;
+  readonly mixer?: MixerAccess;
   /** The files of prompts such as `zh-CN/greeting`. Any other prompt is the music. */
   readonly recordings?: ReadonlyMap<string, string>;
   readonly speech?: SpeechAccess;
@@ -298,6 +300,7 @@ export class SipLab {
     const ignore = (): void => undefined;
     const control: CallControlParts = composeCallControl({
       ...noIvr,
+      mixer: this.#options.mixer ?? noIvr.mixer,
       flows: { findActive: () => flow && { flow, revision: '1' }, findRevision: () => flow },
       node: 'a',
       isDrSite: false,

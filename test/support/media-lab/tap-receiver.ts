@@ -34,6 +34,10 @@ export class TapReceiver {
     this.#packets.clear();
   }
 
+  newestFrom(source: RtpEndpoint | undefined): Buffer | undefined {
+    return this.#packets.get(source?.port ?? 0);
+  }
+
   /** Describes the audio from a source, such as `450 Hz`. */
   heard(source: RtpEndpoint | undefined): string {
     const packet = this.#packets.get(source?.port ?? 0);

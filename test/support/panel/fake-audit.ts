@@ -1,5 +1,6 @@
 /** An audit log for route tests: a plain list, whose proofs no vault accepts. test/support/audit has the real one. */
 import type { AuditFilter, AuditPort, FoundEntry } from '../../../cluster/audit/audit-port.js';
+import { ACCESS_ACTIONS } from '../../../cluster/audit/verify-log.js';
 import type { FakeIdentityStore } from './fake-identity-store.js';
 
 const LOG_ID = 'a-fake';
@@ -33,7 +34,7 @@ export function createFakeAudit({ entries }: FakeIdentityStore): AuditPort {
     }),
     search: async (filter) => find(filter),
     findAccesses: async (subject) => ({
-      accesses: find({ action: 'recordingAccessed', subject }),
+      accesses: find({ subject }).filter(({ action }) => ACCESS_ACTIONS.includes(action)),
       report: null,
     }),
     verification: { progress: null, report: null, acknowledged: [], failure: null },

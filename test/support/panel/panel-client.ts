@@ -40,6 +40,13 @@ export class PanelClient {
     return panel;
   }
 
+  /** Logs in to a demo account. All clients of a site share one session, so this replaces the previous login. */
+  static async logInDemo(box: Box, node: SiteNodeId, role: string): Promise<PanelClient> {
+    const panel = new PanelClient(box, node);
+    await panel.post('session/demo', { role });
+    return panel;
+  }
+
   put(path: string, body: object): Promise<string> {
     return this.#send(path, JSON_TYPE, JSON.stringify(body), 'PUT');
   }

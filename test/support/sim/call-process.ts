@@ -26,7 +26,7 @@ import type { CallObserver } from '../../../appliance/call-control/cdr/call-obse
 const log = openLog({ name: 'simulation', level: 'silent' });
 const POLL_INTERVAL_MS = 50;
 const RING_MS = 3000;
-import { noIvr, noopRecorder, noopTaps } from '../fakes/fake-call-services.js';
+import { noIvr, noopRecorder, noopMixing, noopTaps } from '../fakes/fake-call-services.js';
 
 export interface CallProcessOptions {
   readonly node: string;
@@ -68,6 +68,7 @@ function mediaOf({ clock, relay, onJoined }: CallProcessOptions, open: Set<strin
   };
   return {
     taps: noopTaps,
+...noopMixing,
     isHung: false,
     readSlownessMs: () => 0,
     adopt: (mediaCallId) => {

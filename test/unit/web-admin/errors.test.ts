@@ -12,6 +12,7 @@ import { assert, spec } from '../../support/spec.js';
  * conflicts and are listed in `HTTP_STATUS`.
  */
 const UNAVAILABLE_CODES = [
+  'CONFERENCE_MIXER_DOWN',
   'LIVE_STATE_UNAVAILABLE',
   'NODE_MOVE_FAILED',
   'NODE_RESTART_FAILED',

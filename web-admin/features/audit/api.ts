@@ -119,7 +119,7 @@ export const AUDIT_API = {
   },
   'GET /api/audit/accesses/:callId': {
     summary:
-      "List the accesses to a call's recording; an empty list is proven only if the report is complete",
+      "List who has accessed a call's recording or monitored it live; an empty list is proven only if the report is complete",
     access: AUDIT_READERS,
     params: Type.Object({ callId: text(64, 'Enter a call ID.') }, strict),
     response: frozen(

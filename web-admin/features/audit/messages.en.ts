@@ -21,9 +21,9 @@ export const en = {
   'auditPage.callId': 'Call ID',
   'auditPage.lookUp': 'Look up',
   'auditPage.accessHelp':
-    'Enter a call ID to see who has accessed its recording. The key vault releases a key only after the access has been logged.',
+    'Enter a call ID to see who has accessed its recording or monitored it live. The key vault releases a key only after the access has been logged.',
   'auditPage.never': 'Never accessed',
-  'auditPage.neverHelp': 'As of {time}, the verified logs below contain no access to this recording.',
+  'auditPage.neverHelp': 'As of {time}, the verified logs below contain no access to this recording and no live monitoring.',
   'auditPage.accessed': 'Accesses: {count}',
   'auditPage.accessedHelp': 'As of {time}, this list is complete according to the verified logs below.',
   'auditPage.unproven': 'No access was found, but this cannot be proven',

@@ -20,9 +20,9 @@ export const zh = {
   'auditPage.callId': '通话编号',
   'auditPage.lookUp': '查询',
   'auditPage.accessHelp':
-    '输入通话编号，查看谁访问过该通话的录音。访问写入审计日志之后，密钥库才会发放密钥。',
+    '输入通话编号，查看谁访问过该通话的录音或实时监听过该通话。访问写入审计日志之后，密钥库才会发放密钥。',
   'auditPage.never': '从未被访问',
-  'auditPage.neverHelp': '截至 {time}，以下已通过校验的日志中没有该录音的访问记录。',
+  'auditPage.neverHelp': '截至 {time}，以下已通过校验的日志中没有该录音的访问记录，也没有实时监听记录。',
   'auditPage.accessed': '共访问 {count} 次',
   'auditPage.accessedHelp': '截至 {time}，根据以下已通过校验的日志，该列表是完整的。',
   'auditPage.unproven': '未发现访问记录，但目前无法证实',

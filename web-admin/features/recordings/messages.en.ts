@@ -19,7 +19,7 @@ export const en: Record<keyof typeof zh, string> = {
   'callAudio.open': 'Open recording',
   'callAudio.details': 'Call',
   'callAudio.consent': 'Consent and recording events',
-  'callAudio.heardBy': 'Who has heard this recording',
+  'callAudio.heardBy': 'Who has heard this call',
   'callAudio.parts': 'Parts',
   'callAudio.size': 'Size',
   'callAudio.request': 'Request',

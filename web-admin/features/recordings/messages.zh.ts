@@ -17,7 +17,7 @@ export const zh = {
   'callAudio.open': '查看录音',
   'callAudio.details': '通话信息',
   'callAudio.consent': '告知同意与录音过程',
-  'callAudio.heardBy': '谁听过此录音',
+  'callAudio.heardBy': '谁听过此通话',
   'callAudio.parts': '录音分段',
   'callAudio.size': '大小',
   'callAudio.request': '申请调阅',

@@ -6,6 +6,7 @@
  * - An unanswered call resumes when the SIP engine redelivers its INVITE (`callerBack`).
  */
 import { CallDraft } from './call-draft.js';
+import { dropLostGuests } from './call-guests.js';
 import type { CallState, CallTransition, Leg } from './call-types.js';
 import { nextCallState } from './next-call-state.js';
 import { resume } from './resume-call.js';
@@ -23,6 +24,7 @@ export function adoptCall(state: CallState, alive: ReadonlySet<string>, nowWallM
     return { state, effects: [{ kind: 'close', reason: state.endReason ?? 'completed' }] };
   const draft = new CallDraft(state, nowWallMs);
   draft.note('adopted');
+  dropLostGuests(draft, alive);
   for (const { party } of legsOf(state)) draft.occupySeat(party);
   let { state: now, effects } = draft.toTransition();
   for (const { legId, isAnswered } of legsOf(state)) {
@@ -31,6 +33,8 @@ export function adoptCall(state: CallState, alive: ReadonlySet<string>, nowWallM
     now = next.state;
     effects = [...effects, ...next.effects];
   }
+  // The effects already bridge a guest that has replaced the agent.
+  if (state.name === 'talking' && now.name === 'connecting') return { state: now, effects };
   if (now.name === 'ended' || !now.caller.isAnswered) return { state: now, effects };
   const resumed = new CallDraft(now, nowWallMs);
   resume(resumed);

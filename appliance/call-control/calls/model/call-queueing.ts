@@ -202,7 +202,7 @@ function isChallengeOrRedirect(status: number): boolean {
 }
 
 /** Whether the trunk failed rather than the callee (RFC 3261 21.5; 408 means no response, 403 a barred account). */
-function isTrunkFailure(status: number): boolean {
+export function isTrunkFailure(status: number): boolean {
   return status === 403 || status === 408 || (status >= 500 && status < 600);
 }
 

@@ -2,6 +2,7 @@
  * The types of a call: its parties, the events that it handles and the effects that it requests. All are plain JSON
  * data.
  */
+import type { GuestRole } from '../../../../cluster/contracts/call-control-conference.js';
 import type { RetentionClass } from '../../../../cluster/contracts/recorder.js';
 import type { EarlyMedia } from '../../ports/signalling-port.js';
 import type { RtpEndpoint } from '../../ports/tap-port.js';
@@ -188,6 +189,37 @@ export interface CallKeywords {
   readonly handled?: readonly string[];
 }
 
+/** A party beyond the call's two: an added clinician or external number, or a supervisor (conference/). */
+export interface Guest {
+  /** Not answered, and without an SDP, while it rings. */
+  readonly leg: Leg;
+  readonly role: GuestRole;
+  /** A guest has an rtpengine session of its own, whose other party is the mixer. */
+  readonly mediaCallId: string;
+  /** The leg of the agent who added the guest, or who is being monitored. */
+  readonly agentLegId: string;
+  /** The account of a monitoring supervisor. */
+  readonly accountId?: string;
+  readonly isOnCall?: boolean;
+}
+
+export interface ConferenceState {
+  readonly guests: readonly Guest[];
+  /** The number of guests so far. */
+  readonly count: number;
+  /** The last participant that did not answer, until another guest is added. */
+  readonly failure?: { readonly guest: Guest; readonly status: number } | undefined;
+  /** From where the mixer sends the guests' audio to the recorder. */
+  readonly recordingSource?: RtpEndpoint | undefined;
+}
+
+/** Set before the two parties are connected to the mixer, and cleared after they are bridged directly again. */
+export interface MixingState {
+  readonly mediaCallId: string;
+  readonly legIds: readonly string[];
+  readonly sinceWallMs: number;
+}
+
 /** The call application that talks to the caller (calls/call-applications.ts). */
 export interface CallApplicationState {
   readonly name: string;
@@ -249,6 +281,8 @@ export interface CallState {
   readonly keywords?: CallKeywords;
   readonly tapStreams?: readonly TapStream[];
   readonly recording?: CallRecordingState;
+  readonly conference?: ConferenceState;
+  readonly mixing?: MixingState | undefined;
   /**
    * Set once the caller has started to leave a message.
    * @property queuePosition Where the callback is requested if the call ends without reaching an agent.
@@ -424,6 +458,14 @@ export type CallEvent =
   | { readonly kind: 'tapAdded'; readonly stream: TapStream }
   | { readonly kind: 'tapsRemoved'; readonly tapIds: readonly string[] }
   | { readonly kind: 'recordingChanged'; readonly recording: CallRecordingState; readonly step?: CallStep }
+  | { readonly kind: 'guestAdded'; readonly guest: Guest }
+  /** A guest has answered or sent a new offer. */
+  | { readonly kind: 'guestNegotiated'; readonly legId: string; readonly sdp: string; readonly isHold: boolean }
+  | { readonly kind: 'guestRoleChanged'; readonly legId: string; readonly role: GuestRole }
+  /** @property status The SIP status, if the guest did not answer. */
+  | { readonly kind: 'guestLeft'; readonly legId: string; readonly status?: number }
+  | { readonly kind: 'guestsRecorded'; readonly source: RtpEndpoint | undefined }
+  | { readonly kind: 'mixingChanged'; readonly mixing: MixingState | undefined }
   | { readonly kind: 'voicemailStarted'; readonly queuePosition: QueuePosition }
   | { readonly kind: 'voicemailEnded' }
   | { readonly kind: 'closeAsked'; readonly reason: EndReason };
@@ -535,6 +577,11 @@ export interface CallStep {
     | 'recordingStopped'
     | 'recordingFailed'
     | 'voicemailStarted'
+    | 'guestDialled'
+    | 'guestJoined'
+    | 'guestFailed'
+    | 'guestLeft'
+    | 'guestTookOver'
     | 'ended';
   readonly detail: Readonly<Record<string, string>>;
 }

@@ -38,6 +38,7 @@ import {
   requeue,
 } from './call-queueing.js';
 import { identityReceived } from './call-identity.js';
+import { applyToGuests, handOverToGuest } from './call-guests.js';
 import { resume } from './resume-call.js';
 import { applyTransfer, leaveTransfer } from './call-transfer.js';
 import type { CallDirection, CallEvent, CallState, CallTransition, Leg, Party } from './call-types.js';
@@ -253,6 +254,14 @@ const HANDLERS: Handlers = {
     draft.change({ recording });
     if (step !== undefined) draft.note(step.kind, step.detail);
   },
+  guestAdded: applyToGuests,
+  guestNegotiated: applyToGuests,
+  guestRoleChanged: applyToGuests,
+  guestLeft: applyToGuests,
+  guestsRecorded: applyToGuests,
+  mixingChanged: (draft, { mixing }) => {
+    draft.change({ mixing });
+  },
   voicemailStarted: applyToVoicemail,
   voicemailEnded: applyToVoicemail,
   closeAsked: (draft, { reason }) => {
@@ -296,6 +305,7 @@ function legEnded(draft: CallDraft, event: Extract<CallEvent, { kind: 'legEnded'
   const { legId } = event;
   const rings = ringing[legId];
   const leg = draft.findLeg(legId);
+  if (name === 'talking' && leg !== undefined && handOverToGuest(draft, leg)) return;
   if (event.isLost === true && name === 'talking' && leg !== undefined) onConnectedLegLost(draft, leg);
   else if (legId === caller.legId && application !== undefined) {
     draft.endApplication('callerHungUp');

@@ -3,6 +3,7 @@
  * hospital's lines from its patients. Pure.
  */
 import { normaliseNumber } from '../../../../cluster/base/telephone-number.js';
+import { guestsOf } from '../../calls/model/call-guests.js';
 import type { CallState, Party } from '../../calls/model/call-types.js';
 import { isPublicEmergencyNumber, type RoutePlan, type RouteQuery } from '../../routing/model/plan-route.js';
 
@@ -41,7 +42,11 @@ function findExternal(seatId: string, calls: readonly CallState[]): string | und
     const others = [other?.party, ...Object.values(ringing).map(({ target }) => target)];
     return isFromSeat && (direction === 'outbound' || others.some((one) => one?.kind === 'trunk'));
   };
-  return calls.filter(isExternal).length < EXTERNAL_CALLS_MAX
+  const guests = calls.flatMap((call) => {
+    const own = [call.caller, call.other].find((leg) => leg?.party.kind === 'seat' && leg.party.seatId === seatId);
+    return guestsOf(call).filter(({ leg, agentLegId }) => leg.party.kind === 'trunk' && agentLegId === own?.legId);
+  });
+  return calls.filter(isExternal).length + guests.length < EXTERNAL_CALLS_MAX
     ? undefined
     : `${seatId} already has ${String(EXTERNAL_CALLS_MAX)} external calls`;
 }

@@ -148,12 +148,16 @@ export function describeForRecorder(call: CallState): RecordedCall | undefined {
   const { state, retentionClass, generation = 0 } = call.recording ?? {};
   if (retentionClass === undefined) return undefined;
   const streams = (call.tapStreams ?? []).filter(({ name }) => name === RECORDER_TAP);
+  const guests = call.conference?.recordingSource;
   return {
     callId: call.callId,
     generation,
     retentionClass,
     // A stopped recording may start again after another transfer, so it stays open until the call ends.
     state: state === 'recording' ? 'recording' : 'paused',
-    streams: streams.map(({ legId, source }) => ({ channel: channelOf(call, legId), ...source })),
+    streams: [
+      ...streams.map(({ legId, source }) => ({ channel: channelOf(call, legId), ...source })),
+      ...(guests === undefined ? [] : [{ channel: 'guests', ...guests } as const]),
+    ],
   };
 }

@@ -19,6 +19,8 @@ export interface Department {
   readonly hours?: BusinessHours;
   /** The department that covers for this one when it is closed; if undefined, callers hear the closed announcement. */
   readonly closedTo?: string;
+  /** The extension or phone number of the doctor that an agent adds to a call with one click. */
+  readonly onCallNumber?: string;
   readonly recording?: RecordingPolicy;
 }
 

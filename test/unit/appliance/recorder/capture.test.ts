@@ -1,3 +1,4 @@
+import { AudioBuffer } from '../../../../appliance/recorder/capture/audio-buffer.js';
 import { findRtpAudio } from '../../../../cluster/base/rtp-packet.js';
 import {
   MIRROR_CONTRACT,
@@ -5,7 +6,7 @@ import {
 } from '../../../../appliance/recorder/mirror/mirror-contract.js';
 import { MirrorSender } from '../../../../appliance/recorder/mirror/mirror-sender.js';
 import { FakeClock } from '../../../../cluster/base/clock.js';
-import { findTone, toneFrame } from '../../../../cluster/base/tone.js';
+import { encodeALaw, findTone, toneFrame } from '../../../../cluster/base/tone.js';
 import { createClient, implement } from '../../../../cluster/contracts/contract.js';
 import type { RecordedCall } from '../../../../cluster/contracts/recorder.js';
 import { rtpDatagram } from '../../../support/recording/rtp-datagram.js';
@@ -357,5 +358,18 @@ spec('recording mirror', (it) => {
       .reduce((sum, one) => sum + one.durationMs, 0);
     assert.is(storedMs, 27_800);
     assert.is(pair.a.capture.activeCalls + pair.b.capture.activeCalls, 0);
+  });
+});
+
+spec('the guests of a conference', (it) => {
+  it("are added to the callee's channel", () => {
+    const buffer = new AudioBuffer();
+    const levels = { caller: 500, callee: 1000, guests: 3000 };
+    for (const channel of ['guests', 'caller', 'callee'] as const) {
+      const samples = Buffer.alloc(channel === 'guests' ? 8 : 16, encodeALaw(levels[channel]));
+      buffer.add({ channel, pauses: 0, position: 8000, samples });
+    }
+    const expected = [500, 500, 4000, 1000].map((level) => Buffer.alloc(8, encodeALaw(level)));
+    assert.equal(buffer.cut(Infinity)[0]?.audio, Buffer.concat(expected));
   });
 });

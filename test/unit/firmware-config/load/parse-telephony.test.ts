@@ -183,6 +183,15 @@ spec('a telephony config', (it) => {
     assert.equal(problemsOf({ version, realm, sharedSecret }, { ...routing, outbound: [] }), []);
   });
 
+  it('rejects an on-call number that cannot be dialled', () => {
+    const isRejected = (onCallNumber: string): boolean => {
+      const departments = routing.departments.map((one) => ({ ...one, onCallNumber }));
+      return problemsOf(example, { ...routing, departments }).length > 0;
+    };
+    const numbers = ['8001', '13900001200', '8099', '0088213000000', '120'];
+    assert.equal(numbers.filter(isRejected), numbers.slice(2));
+  });
+
   it('has all its problems reported at once', () => {
     const input = changed((all) => {
       all.seats[1]!['user'] = '8001';

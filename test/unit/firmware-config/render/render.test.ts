@@ -102,7 +102,7 @@ spec('rendered configuration', (it) => {
       'recorder',
       'keepalived',
     ];
-    assert.equal(names('a'), [...engines, 'host', 'node', 'vault', 'speech', 'business', 'admin']);
+    assert.equal(names('a'), [...engines, 'host', 'node', 'vault', 'speech', 'mixer', 'business', 'admin']);
     assert.equal(names('d'), [
       'redis-own',
       'raft-guard',
@@ -116,6 +116,7 @@ spec('rendered configuration', (it) => {
       'vault',
       'shadow',
       'speech',
+      'mixer',
       'business',
       'admin',
     ]);

@@ -7,6 +7,7 @@ import { useTexts } from '../../../ui/i18n.tsx';
 import { useLivePart } from '../../../ui/live.ts';
 import { ShortcutHelp } from '../../../ui/shortcuts.tsx';
 import { useSite } from '../../../ui/site-context.ts';
+import { ConferenceControls } from '../../conference/ui/conference-controls.tsx';
 import { ScreenPop } from '../../screen-pop/ui/screen-pop.tsx';
 import { ContactTickets } from '../../tickets/ui/contact-tickets.tsx';
 import { CallTools } from './call-tools.tsx';
@@ -44,7 +45,7 @@ function Workspace(): ReactNode {
       <PhoneBar />
       <div className="workspace-tools">
         <CallTools />
-        {/* Conference controls. */}
+        <ConferenceControls />
 
         <HelpButton />
 

@@ -3,6 +3,7 @@ import type { CallHistory, Cdr } from '../../../../cluster/store/cdr/cdr-read-po
 import type { Role } from '../../../../firmware-config/schema/roles.js';
 import { AGENT_ROLES } from '../../../auth/model/roles.js';
 import type { SnapshotCall, SnapshotParty } from '../../../site-state/site-snapshot.js';
+import { mapGuestParties } from '../../conference/model/conference-rules.js';
 
 /** Roles that see full numbers in lists and exports. */
 const UNMASKED_ROLES: readonly Role[] = ['dutyManager', 'complianceOfficer'];
@@ -98,6 +99,7 @@ export function maskLiveCalls(
       ...call,
       caller: maskParty(caller),
       other: other === null ? null : maskParty(other),
+      ...(call.conference === undefined ? {} : { conference: mapGuestParties(call.conference, maskParty) }),
       dialled: maskDialled(direction, dialled),
       ...(divertedFrom === undefined ? {} : { divertedFrom: maskNumber(divertedFrom) }),
     };

@@ -145,6 +145,14 @@ export function DepartmentFields({ routing }: { readonly routing: Routing }): Re
         />
       </Form.Item>
       <Form.Item
+        name="onCallNumber"
+        label={t('rule.onCallNumber')}
+        extra={t('rule.onCallNumberHelp')}
+        normalize={(text: string) => (text.trim() === '' ? undefined : text.replaceAll(/[\s-]/g, ''))}
+      >
+        <Input maxLength={21} inputMode="tel" />
+      </Form.Item>
+      <Form.Item
         name={['recording', 'mode']}
         label={t('rule.recording')}
         extra={t('rule.recordingHelp')}

@@ -33,5 +33,7 @@ export function findServedCall(calls: readonly SnapshotCall[], seat: SnapshotSea
   // The call continues elsewhere if the agent has transferred it.
   const transferred = calls.find((call) => call.callId === callId);
   if (transferred !== undefined && !hasPatient(transferred)) return undefined;
+  // A conference guest's seat is busy with the call, but does not serve the patient.
+  if (transferred?.conference?.guests.some(({ party }) => party.seatId === seatId) === true) return undefined;
   return { callId, isAnswered: true, live: transferred };
 }

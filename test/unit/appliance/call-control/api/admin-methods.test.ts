@@ -22,6 +22,7 @@ function directoryWith(change: (seat: TelephonySeat) => Partial<TelephonySeat> =
 }
 
 const recording = { statusOf: () => 'off' };
+const conferences = { describe: () => undefined };
 
 spec('admin method: calls', (it) => {
   it('hides a withheld number except for emergencies', () => {
@@ -41,7 +42,7 @@ spec('admin method: calls', (it) => {
     );
     const calls = [call, { ...call, isEmergency: true }];
     const parts = {
-      control: { recording, dialPlan: { routing }, calls: { states: calls } },
+      control: { recording, conferences, dialPlan: { routing }, calls: { states: calls } },
       runtimeConfig: {},
     } as unknown as AdminParts;
     const reported = adminMethods(parts)['calls']!({}) as readonly { readonly caller: object }[];
@@ -82,7 +83,7 @@ spec('admin method: calls', (it) => {
       attempts: 1,
     } as const;
     const parts = {
-      control: { recording, dialPlan: { routing }, calls: { states: [{ ...call, callback }] } },
+      control: { recording, conferences, dialPlan: { routing }, calls: { states: [{ ...call, callback }] } },
       runtimeConfig: {},
     } as unknown as AdminParts;
     const [reported] = adminMethods(parts)['calls']!({}) as readonly { readonly isEmergency: boolean }[];

@@ -503,8 +503,8 @@ const leg: Leg = {
   isHolding: false,
 };
 
-/** One event of each kind; any of them may arrive in any state. */
-const EVENTS: { readonly [K in CallEvent['kind']]: Extract<CallEvent, { kind: K }> } = {
+/** One event of each kind, except those of conferences, which change no state name. Any may arrive in any state. */
+const EVENTS: { readonly [K in Exclude<CallEvent['kind'], `guest${string}` | 'mixingChanged'>]: Extract<CallEvent, { kind: K }> } = {
   queued: { kind: 'queued', queuePosition: queuePosition() },
   dialled: { kind: 'dialled', target: external },
   externalRequested: { kind: 'externalRequested', target: external },
