@@ -1,6 +1,6 @@
 /** Every codec that the installed rtpengine can transcode carries a call, and an emergency that cannot is followed up. */
 import { execFileSync } from 'node:child_process';
-import { withAgreedCodec } from '../../appliance/call-control/media/sdp.js';
+import { gatewayOf, only, withCodec } from '../support/media-lab/codec-gateway.js';
 import { MUSIC_HZ } from '../support/media-lab/media-lab.js';
 import { EMERGENCY_NUMBER, forAll, SipLab } from '../support/media-lab/sip-lab.js';
 import type { SipParty } from '../support/media-lab/sip-party.js';
@@ -18,24 +18,6 @@ const CODECS = {
 };
 /** Debian's rtpengine only decodes these, unless other FFmpeg libraries are installed. */
 const OPTIONAL_CODECS = { iLBC: '97 iLBC/8000', AMR: '98 AMR/8000', 'AMR-WB': '99 AMR-WB/16000' };
-
-function withCodec(sdp: string, codec: string): string {
-  return sdp.replace(/AVP 8.*/, `AVP ${codec.split(' ', 1)[0] ?? ''}\r\na=rtpmap:${codec}`);
-}
-
-function only(sdp: string, codec: string): string {
-  return withAgreedCodec(sdp, withCodec('m=audio 9 RTP/AVP 8', codec));
-}
-
-/** The test parties have only G.711, so another rtpengine call converts their audio, like a carrier's gateway. */
-function gatewayOf(lab: SipLab, name: string) {
-  const leg = { mediaCallId: `gateway-${name}`, legTag: 'offerer' };
-  let offered = '';
-  return {
-    offer: (sdp: string) => lab.media.offerFrom(leg, (offered = sdp), 'answerer', 'rtp'),
-    answer: (sdp: string) => lab.media.joinTo(leg, offered, { ...leg, legTag: 'answerer' }, sdp, undefined),
-  };
-}
 
 async function checkDigits(one: SipParty, other: SipParty): Promise<void> {
   for (const [from, { rtp }] of [

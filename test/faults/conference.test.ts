@@ -6,6 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { CallState } from '../../appliance/call-control/calls/model/call-types.js';
 import type { MonitorMode } from '../../cluster/contracts/call-control-conference.js';
 import type { PhoneCommand } from '../../cluster/contracts/phone-control.js';
+import { gatewayOf, only } from '../support/media-lab/codec-gateway.js';
 import { describeTones, levelOf, samplesOf } from '../support/media-lab/heard-tones.js';
 import { LocalMixer } from '../support/media-lab/local-mixer.js';
 import { MUSIC_HZ } from '../support/media-lab/media-lab.js';
@@ -41,12 +42,13 @@ class Scene {
   readonly agent: SipParty;
   readonly #seat: string;
 
-  private constructor(lab: SipLab, mixer: LocalMixer, [caller, agent]: readonly [SipParty, SipParty]) {
+  constructor(lab: SipLab, mixer: LocalMixer, [caller, agent]: readonly [SipParty, SipParty]) {
     this.lab = lab;
     this.mixer = mixer;
     this.caller = caller;
     this.agent = agent;
-    const party = this.state.other?.party;
+    // Audio may flow a moment before the call counts as connected.
+    const party = (this.state.other ?? this.state.joining?.leg)?.party;
     this.#seat = party?.kind === 'seat' ? party.seatId : '';
   }
 
@@ -100,6 +102,7 @@ class Scene {
   }
 
   async record(): Promise<void> {
+    await waitFor('the call is connected', () => this.state.name === 'talking', WAIT);
     this.lab.control.recording.command(this.#seat, 'record');
     await waitFor(
       'recording',
@@ -177,6 +180,37 @@ spec('a conference', { deadlineMs: 150_000 }, (it) => {
       await scene.untilDirect('guest left');
       await scene.untilRecorded('');
       assert.not.ok(lab.daemons.relay.hasFailed, lab.daemons.relay.outputTail);
+    });
+
+  for (const codec of ['9 G722/8000', '111 opus/48000/2'])
+    it(`mixes and records parties that use ${codec}`, async (t) => {
+      const mixer = await LocalMixer.start(t);
+      const lab = await SipLab.open(t, { mixer: mixer.access });
+      const answer = async (party: SipParty, name: string): Promise<void> => {
+        const gateway = gatewayOf(lab, name);
+        const offer = await gateway.offer(only(party.invite?.body ?? '', codec));
+        const sdp = await gateway.answer(party.accept(offer));
+        assert.not.match(sdp, /PCMA/);
+        party.reply(200, [], sdp);
+      };
+      const gateway = gatewayOf(lab, 'caller');
+      const rtp = await lab.openRtp({ ...PLAIN, hz: CALLER });
+      const caller = lab.callIn(rtp, undefined, only(await gateway.offer(rtp.sdp()), codec));
+      await caller.until(200, gateway.answer);
+      const agent = await lab.offerTo(await lab.openRtp({ ...PLAIN, hz: AGENT }));
+      await answer(agent, 'agent');
+      await lab.untilTalking(caller, agent);
+      const scene = new Scene(lab, mixer, [caller, agent]);
+      await scene.record();
+      const guest = await scene.ring(PLAIN);
+      await answer(guest, 'guest');
+      await scene.untilConference('conference', guest);
+      await scene.untilRecorded(String(GUEST));
+      await mixer.kill();
+      await scene.untilDirect('mixer killed');
+      await scene.untilRecorded('');
+      mixer.run();
+      await scene.untilConference('mixer restarted', guest);
     });
 
   it('bypasses a stalled mixer, and a missing one after a takeover, without a re-INVITE', async (t) => {

@@ -198,6 +198,7 @@ spec('node units under systemd', { deadlineMs: 60_000 }, (it, before) => {
     assert.equal(await Promise.all(users.map((user) => reach(user, 'business'))), [true, false]);
     assert.equal(await Promise.all(users.map((user) => reach(user, 'business-calls'))), [false, true]);
     assert.equal(await Promise.all(users.map((user) => reach(user, 'speech'))), [false, true]);
+    assert.equal(await Promise.all(users.map((user) => reach(user, 'mixer'))), [false, true]);
   });
 
   it('run keepalived and rtpengine at their real-time priorities', async () => {

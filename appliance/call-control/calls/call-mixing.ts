@@ -150,11 +150,18 @@ export class MediaMixing implements CallMixing {
       this.#call.apply({ kind: 'mixingChanged', mixing: undefined });
       const call = this.#call.state();
       const isLongGap = clock.wallMs() - sinceWallMs > SRTP_GAP_MS_MAX;
-      if (isLongGap && connectedLegs(call).length > 0 && srtpLegTags(call).length > 0) this.#recovery.rebuild();
+      if (isLongGap && connectedLegs(call).length > 0 && srtpLegTags(call).length > 0)
+        this.#recovery.rebuild();
     } else {
-      this.#call.log.warn({ err: failure.reason }, 'failed to bridge the parties without the mixer; retrying');
+      this.#call.log.warn(
+        { err: failure.reason },
+        'failed to bridge the parties without the mixer; retrying',
+      );
       if (isOperatingError(failure.reason, 'MEDIA_REFUSED')) this.#recovery.rebuild();
       await clock.sleep(RETRY_MS);
+      // A transfer has given the caller another peer meanwhile, which a retry would disconnect.
+      if (connectedLegs(this.#call.state()).length === 0)
+        this.#call.apply({ kind: 'mixingChanged', mixing: undefined });
     }
     this.#isUnmixing = false;
     this.update();

@@ -164,7 +164,8 @@ export class LegRouter implements LegClaims {
 
   #onDigit(digit: Digit): void {
     const { legId, key } = digit;
-    const call = this.#legs.get(legId);
+    // The keys of a conference guest must not act on the call.
+    const call = this.#owners.has(legId) ? undefined : this.#legs.get(legId);
     if (call?.onDigit(digit) === true)
       this.#options.events.emit('dtmf', { call: call.state, legId, digit: key });
   }
