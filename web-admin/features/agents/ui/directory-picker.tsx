@@ -1,6 +1,14 @@
 /** A searchable list of departments and colleagues with their presence, which also accepts a number. */
-import { Input } from 'antd';
-import { useEffect, useId, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { Input, type InputRef } from 'antd';
+import {
+  useEffect,
+  useId,
+  useRef,
+  useState,
+  type KeyboardEvent,
+  type ReactNode,
+  type RefObject,
+} from 'react';
 import type { PhoneDestination } from '../../../../cluster/contracts/phone-control.ts';
 import { codeText, useI18n } from '../../../ui/i18n.tsx';
 import { agentName, departmentName, useSite } from '../../../ui/site-context.ts';
@@ -56,6 +64,22 @@ function useEntries(hasDepartments: boolean): readonly Entry[] {
   return [...departments, ...colleagues.sort((a, b) => TONES.indexOf(a.tone) - TONES.indexOf(b.tone))];
 }
 
+/** Focuses a field as soon as its dialog is visible, which `autoFocus` is too early for, and gives the focus back later. */
+function useDialogFocus(): RefObject<InputRef | null> {
+  const field = useRef<InputRef>(null);
+  useEffect(() => {
+    const before = document.activeElement;
+    const input = field.current?.input;
+    const observer = new ResizeObserver(() => input?.focus());
+    if (input) observer.observe(input);
+    return () => {
+      observer.disconnect();
+      if (before instanceof HTMLElement) before.focus();
+    };
+  }, []);
+  return field;
+}
+
 interface DirectoryPickerProps {
   /** Called on Enter and on a double click. */
   readonly onPick: (to: PhoneDestination, hasShift: boolean) => void;
@@ -68,6 +92,7 @@ export function DirectoryPicker({ onPick, actions, hasDepartments = true }: Dire
   const { t } = useI18n();
   const id = useId();
   const list = useRef<HTMLUListElement>(null);
+  const input = useDialogFocus();
   const [text, setText] = useState('');
   // Presence changes reorder the list, so the selection is kept by key.
   const [selectedKey, setSelectedKey] = useState<string>();
@@ -108,7 +133,7 @@ export function DirectoryPicker({ onPick, actions, hasDepartments = true }: Dire
   return (
     <div className="directory">
       <Input
-        autoFocus
+        ref={input}
         role="combobox"
         aria-expanded
         aria-controls={id}
