@@ -100,7 +100,9 @@ const PACKAGE_ROOMS = [
   },
   { package: 'xml', names: '@xmldom/xmldom|xpath', room: '^appliance/business/his/soap/' },
   { package: 'csv-parse', names: 'csv-parse', room: '^web-admin/features/phones/read-csv[.]ts$' },
-  { package: 'pinyin-pro', names: 'pinyin-pro', room: '^ops/prompts/dictionary[.]ts$' },
+  { package: 'pinyin-pro', names: 'pinyin-pro', room: '^(ops/prompts/dictionary|web-admin/features/knowledge/article-store)[.]ts$' },
+  { package: 'sanitize-html', names: 'sanitize-html', room: '^web-admin/features/knowledge/sanitise[.]ts$' },
+  { package: 'document-converters', names: 'mammoth|marked', room: '^web-admin/features/knowledge/convert-article-main[.]ts$' },
   { package: 'nodemailer', names: 'nodemailer', room: '^web-admin/features/alerts/send-message[.]ts$' },
   { package: 'fastify', names: 'fastify|fastify-plugin|@fastify/[^/]+', room: '^web-admin/' },
   { package: 'argon2', names: '@node-rs/argon2', room: '^web-admin/auth/passwords[.]ts$' },
@@ -117,7 +119,7 @@ const PACKAGE_ROOMS = [
   {
     package: 'browser-libraries',
     names:
-      'react|react-dom|antd|dayjs|@ant-design/[^/]+|echarts|@xyflow/[^/]+|@dagrejs/[^/]+|@simplewebauthn/browser|@tanstack/[^/]+|wouter',
+      'react|react-dom|antd|dayjs|@ant-design/[^/]+|echarts|@xyflow/[^/]+|@dagrejs/[^/]+|@simplewebauthn/browser|@tanstack/[^/]+|@tiptap/[^/]+|wouter',
     room: BROWSER,
   },
   {

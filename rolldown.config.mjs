@@ -23,6 +23,7 @@ const PROGRAMS = {
   host: 'ops/host/main',
   shadow: 'ops/shadow/main',
   admin: 'web-admin/main',
+  'convert-article-main': 'web-admin/features/knowledge/convert-article-main',
   wardline: 'ops/cli/main',
   'reset-account': 'web-admin/reset-account-main',
 };

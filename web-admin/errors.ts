@@ -263,6 +263,10 @@ export const HTTP_STATUS: Readonly<Record<string, number>> = {
   PANEL_TOO_MANY_PROMPTS: 409,
   RECORDING_S3_IN_USE: 409,
   CONFIG_CONFLICT: 409,
+  ARTICLE_NOT_FOUND: 404,
+  ARTICLE_CONFLICT: 409,
+  ARTICLE_OWN_VERSION: 403,
+  ARTICLE_NEEDS_PHARMACIST: 403,
   DEVICE_NOT_FOUND: 404,
   DEVICE_NOT_PROVISIONED: 409,
   PROVISIONING_NO_FILE: 404,
@@ -310,6 +314,8 @@ export const HTTP_STATUS: Readonly<Record<string, number>> = {
 
 /** The form field on which each error is shown. Unlisted errors apply to the whole form. */
 export const FIELD_OF_ERROR: Readonly<Record<string, string>> = {
+  ARTICLE_BAD_TEXT: 'html',
+  ARTICLE_EXPIRED: 'expiresOn',
   DRILL_BAD_DAY: 'day',
   KIT_DAMAGED: 'kit',
   KIT_WEAK_PASSPHRASE: 'passphrase',

@@ -41,6 +41,7 @@ import { addMembershipRoutes } from './features/membership/routes.js';
 import { addMachineRoutes } from './features/machines/routes.js';
 import { addUpgradeRoutes } from './features/upgrade/routes.js';
 import { addKeyRoutes } from './features/keys/routes.js';
+import { addKnowledgeRoutes } from './features/knowledge/routes.js';
 import { addOperationRoutes } from './features/operations/routes.js';
 import { addQualityRoutes } from './features/quality/routes.js';
 import { addQueueMetricsRoutes } from './features/queue-metrics/routes.js';
@@ -264,6 +265,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addDrillRoutes(routes, parts);
     addFlowRoutes(routes, parts);
     addKeyRoutes(routes, parts);
+    addKnowledgeRoutes(routes, parts);
     addMembershipRoutes(routes, parts);
     addMachineRoutes(routes, parts);
     addUpgradeRoutes(routes, parts);

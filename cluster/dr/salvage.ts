@@ -28,7 +28,8 @@ export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
   },
   call_steps: { since: 'wall_ms >= ?' },
   call_patients: { since: 'wall_ms >= ?', version: ['wall_ms'] },
-  call_notes: { since: 'wall_ms >= ?' },
+  call_notes: { since: 'wall_ms >= ?', version: ['wall_ms'] },
+  article_versions: { since: 'changed_wall_ms >= ?', version: ['revision', 'changed_wall_ms'] },
   trigger_log: { since: 'wall_ms >= ?', separate: ['undone_wall_ms'] },
   queue_entries: { since: 'changed_wall_ms >= ?', version: ['generation', 'revision'] },
   quality_reviews: { since: 'changed_wall_ms >= ?', version: ['revision', 'changed_wall_ms'] },
@@ -89,9 +90,11 @@ const listOf = (columns: readonly string[], prefix = ''): string =>
   columns.map((column) => `${prefix}"${column}"`).join(', ');
 const marksOf = (columns: readonly string[]): string => `(${columns.map(() => '?').join(', ')})`;
 
+/** Leaves out full-text indexes and their shadow tables, which triggers derive from the other tables. */
 export async function readTables(store: StorePort): Promise<readonly Table[]> {
   const sql = `SELECT t.name AS tab, c.name, c.pk FROM sqlite_master t, pragma_table_info(t.name) c
-    WHERE t.type = 'table' AND t.name NOT LIKE 'sqlite_%' ORDER BY c.pk`;
+    WHERE t.name IN (SELECT name FROM pragma_table_list WHERE type = 'table') AND t.name NOT LIKE 'sqlite_%'
+    ORDER BY c.pk`;
   const rows = await store.query([sql], 'weak', DEADLINE_MS);
   const found = new Set(rows.map((row) => String(row['tab'])));
   const names = new Set([...Object.keys(MERGE_RULES).filter((name) => found.has(name)), ...found]);

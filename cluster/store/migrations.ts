@@ -8,6 +8,7 @@
  */
 import { isOperatingError } from '../base/errors.js';
 import { HIS_TABLES } from './his-tables.js';
+import { KNOWLEDGE_TABLES } from './knowledge-tables.js';
 import type { Statement, StorePort } from './store-port.js';
 import { SUPERVISION_TABLES } from './supervision-tables.js';
 import { TICKET_TABLES } from './ticket-tables.js';
@@ -396,6 +397,12 @@ const SCREEN_POP = [
   'CREATE INDEX call_notes_patient ON call_notes (patient_ref)',
 ];
 
+/** A note is open while it is in its author's notes box (web-admin/features/screen-pop/note-drafts.ts). */
+const NOTE_DRAFTS = [
+  'ALTER TABLE call_notes ADD COLUMN is_open INTEGER NOT NULL DEFAULT 0',
+  'CREATE INDEX call_notes_open ON call_notes (author, wall_ms) WHERE is_open = 1',
+];
+
 export const MIGRATIONS: readonly Migration[] = [
   {
     version: 1,
@@ -460,6 +467,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 19, statements: SCREEN_POP },
   { version: 20, statements: SUPERVISION_TABLES },
   { version: 21, statements: TICKET_TABLES },
+  { version: 22, statements: [...KNOWLEDGE_TABLES, ...NOTE_DRAFTS] },
 ];
 
 const SCHEMA_VERSION =

@@ -6,6 +6,7 @@ export const ROLES = [
   'supervisor',
   'complianceOfficer',
   'agent',
+  'pharmacist',
   'auditor',
   'wallBoard',
   'integration',

@@ -43,6 +43,7 @@ const ROUTES = [
   'trunks',
   'prompts',
   'voicemail',
+  'knowledge',
   'backups',
   'upgrade',
   'approvals',

@@ -122,11 +122,11 @@ spec('screen pop in a browser', { deadlineMs: 120_000 }, (it, before) => {
     await page.locator('.ant-modal .patient-text').waitFor();
     await page.keyboard.press('Escape');
     await page.getByText('录音中').waitFor();
-    await page.getByLabel('通话小结').fill(NOTE);
+    await page.getByRole('textbox', { name: '通话小结' }).fill(NOTE);
     assert.equal(await agent.findViolations(), []);
     await site.lab.trunk.command({ do: 'hangUp', call: call.callerLeg });
     await page.locator('.seat-wrapUp').waitFor();
-    await button(agent, '提交小结').click();
+    await button(agent, '回写').click();
     await page.getByText('已回写 HIS').waitFor();
     await agent.screenshot('screen-pop-wrap-up');
     const notes = (await his.ask('received')).filter(({ type }) => type === 'MDM^T02');

@@ -24,6 +24,7 @@ const DEMO_ACCOUNTS: Readonly<Record<DemoRole, DemoAccount>> = {
     departments: ['emergency', 'reception', 'appointments', 'fever-clinic', 'complaints', 'pharmacy'],
   },
   agent: { name: DEMO_AGENT.account, displayName: '坐席 Agent', departments: ['emergency', 'reception'] },
+  pharmacist: { name: 'demo.pharmacist', displayName: '药师 Pharmacist' },
   wallBoard: { name: 'demo.wallboard', displayName: '监控大屏 Wallboard' },
   complianceOfficer: { name: 'demo.compliance', displayName: '合规专员 Compliance' },
   auditor: { name: 'demo.auditor', displayName: '审计员 Auditor' },

@@ -15,6 +15,7 @@ import { DEVICES_API } from '../features/phones/api.js';
 import { DRILLS_API } from '../features/drills/api.js';
 import { FLOWS_API } from '../features/flows/api.js';
 import { KEYS_API } from '../features/keys/api.js';
+import { KNOWLEDGE_API } from '../features/knowledge/api.js';
 import { MACHINES_API } from '../features/machines/api.js';
 import { UPGRADE_API } from '../features/upgrade/api.js';
 import { OPERATIONS_API } from '../features/operations/api.js';
@@ -50,6 +51,7 @@ export const CONTRACT = {
   ...DRILLS_API,
   ...FLOWS_API,
   ...KEYS_API,
+  ...KNOWLEDGE_API,
   ...MACHINES_API,
   ...UPGRADE_API,
   ...OPERATIONS_API,

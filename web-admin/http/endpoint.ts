@@ -53,6 +53,7 @@ export const VIEWERS = [
   'supervisor',
   'complianceOfficer',
   'agent',
+  'pharmacist',
   'auditor',
   'systemAdministrator',
   'securityAdministrator',

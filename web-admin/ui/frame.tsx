@@ -25,6 +25,7 @@ import {
   PhoneOutlined,
   PlayCircleOutlined,
   ProfileOutlined,
+  ReadOutlined,
   SaveOutlined,
   SettingOutlined,
   SoundOutlined,
@@ -60,6 +61,7 @@ import { DEVICE_READERS } from '../features/phones/model/roles.ts';
 import { FLOW_READERS } from '../features/flows/model/roles.ts';
 import { INTERFACE_VIEWERS } from '../features/his/model/roles.ts';
 import { KEY_READER_ROLES } from '../features/keys/model/key-roles.ts';
+import { ARTICLE_READERS } from '../features/knowledge/model/articles.ts';
 import { RETENTION_READER_ROLES } from '../features/retention/model/retention-rules.ts';
 import { TICKET_READERS } from '../features/tickets/model/ticket-rules.ts';
 import { VOICEMAIL_VIEWERS } from '../features/voicemail/model/roles.ts';
@@ -150,6 +152,14 @@ const PAGES: readonly Page[] = [
     icon: <InboxOutlined />,
     component: lazyPage(() => import('../features/voicemail/ui/voicemail-page.tsx')),
     roles: VOICEMAIL_VIEWERS,
+  },
+  {
+    route: 'knowledge',
+    group: 'workspace',
+    title: 'nav.knowledge',
+    icon: <ReadOutlined />,
+    component: lazyPage(() => import('../features/knowledge/ui/knowledge-page.tsx')),
+    roles: ARTICLE_READERS,
   },
   {
     route: 'agents',

@@ -30,6 +30,8 @@ import { en as flowsEn } from '../features/flows/messages.en.js';
 import { zh as flowsZh } from '../features/flows/messages.zh.js';
 import { en as keysEn } from '../features/keys/messages.en.js';
 import { zh as keysZh } from '../features/keys/messages.zh.js';
+import { en as knowledgeEn } from '../features/knowledge/messages.en.js';
+import { zh as knowledgeZh } from '../features/knowledge/messages.zh.js';
 import { en as loginEn } from '../features/login/messages.en.js';
 import { zh as loginZh } from '../features/login/messages.zh.js';
 import { en as membershipEn } from '../features/membership/messages.en.js';
@@ -96,6 +98,7 @@ export const zh = {
   ...drillsZh,
   ...flowsZh,
   ...keysZh,
+  ...knowledgeZh,
   ...loginZh,
   ...membershipZh,
   ...upgradeZh,
@@ -139,6 +142,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...drillsEn,
   ...flowsEn,
   ...keysEn,
+  ...knowledgeEn,
   ...loginEn,
   ...membershipEn,
   ...upgradeEn,

@@ -24,6 +24,7 @@ export const DEMO_ROLES = [
   'operations',
   'supervisor',
   'agent',
+  'pharmacist',
   'wallBoard',
   'complianceOfficer',
   'auditor',

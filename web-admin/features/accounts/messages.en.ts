@@ -33,6 +33,7 @@ export const en: Record<keyof typeof zh, string> = {
   'role.supervisor': 'Supervisor',
   'role.complianceOfficer': 'Compliance officer',
   'role.agent': 'Agent',
+  'role.pharmacist': 'Pharmacist',
   'role.auditor': 'Auditor',
   'role.wallBoard': 'Wallboard',
   'role.integration': 'Integration',

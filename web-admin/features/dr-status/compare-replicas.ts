@@ -89,9 +89,11 @@ class Comparison {
     }
   }
 
+  /** Leaves out full-text indexes, whose layout may differ between replicas with the same content. */
   async #listTables(): Promise<readonly Table[]> {
     const sql = `SELECT t.name AS tbl, c.name AS col, c.pk AS pk FROM sqlite_master t, pragma_table_info(t.name) c
-      WHERE t.type = 'table' AND t.name NOT LIKE 'sqlite%' AND t.name != 'replica_samples' ORDER BY t.name, c.pk, c.cid`;
+      WHERE t.name IN (SELECT name FROM pragma_table_list WHERE type = 'table')
+        AND t.name NOT LIKE 'sqlite%' AND t.name != 'replica_samples' ORDER BY t.name, c.pk, c.cid`;
     const columns = await this.#options.store.query([sql], 'weak', TIMEOUT_MS);
     return [...new Set(columns.map(({ tbl }) => String(tbl)))].map((name) => {
       const own = columns.filter(({ tbl }) => tbl === name);

@@ -1,7 +1,7 @@
 /** API contract for the screen pop. Every route is limited to the call that the logged-in agent is serving. */
 import Type, { type Static } from 'typebox';
 import { AGENT_ROLES } from '../../auth/model/roles.js';
-import { frozen, nullable, strict, text, type Endpoint, type Frozen } from '../../http/endpoint.js';
+import { Done, frozen, nullable, strict, text, type Endpoint, type Frozen } from '../../http/endpoint.js';
 import { callParams } from '../calls/api.js';
 import { ACCESS_STATES, PURPOSES } from './model/record-grants.js';
 
@@ -69,11 +69,20 @@ const NoteView = Type.Object({
   delivery: nullable(
     Type.String({
       description:
-        'State in the write-back outbox, or noInterface if no HIS takes call notes; null for earlier calls and if unknown.',
+        'State in the write-back outbox, unsent, or noInterface if no HIS takes call notes; null for earlier calls and if unknown.',
     }),
   ),
 });
 export type NoteView = Frozen<Static<typeof NoteView>>;
+
+const NoteDraft = Type.Object({
+  draftId: Type.String(),
+  callId: Type.String(),
+  patientRef: Type.String({ description: 'Empty if the caller is unidentified.' }),
+  maskedName: Type.String(),
+  text: Type.String(),
+});
+export type NoteDraft = Frozen<Static<typeof NoteDraft>>;
 
 const ContactView = Type.Object({
   callId: Type.String(),
@@ -119,6 +128,31 @@ export const SCREEN_POP_API = {
     access: AGENT_ROLES,
     params: callParams,
     response: frozen(Type.Object({ notes: Type.Array(NoteView), earlier: Type.Array(ContactView) })),
+  },
+  'GET /api/note-drafts': {
+    summary: 'List the open notes that the agent has typed in the last hour',
+    access: AGENT_ROLES,
+    response: frozen(Type.Object({ drafts: Type.Array(NoteDraft) })),
+  },
+  'PUT /api/calls/:callId/note-drafts/:draftId': {
+    summary: 'Save the note that the agent is typing, up to an hour after the call',
+    access: AGENT_ROLES,
+    params: Type.Object(
+      {
+        ...callParams.properties,
+        draftId: Type.String({ pattern: '^[a-f0-9-]{1,36}$', description: 'Use a new UUID for each note.' }),
+      },
+      strict,
+    ),
+    body: Type.Object(
+      {
+        patientRef: text(64, 'Enter a reference from the patient card.', 0),
+        text: text(4000, 'Enter a note of at most 4000 characters.', 0),
+        isOpen: flag,
+      },
+      strict,
+    ),
+    response: Done,
   },
   'POST /api/calls/:callId/patients/:patientRef/notes': {
     summary: 'Save a call note and queue it for the HIS, up to an hour after the call; safe to repeat',

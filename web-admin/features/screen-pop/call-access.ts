@@ -8,7 +8,7 @@ import { screenPopErrors } from './errors.js';
 import { findServedCall } from './model/served-call.js';
 
 /** An agent who is still typing when wrap-up ends can send the note for this long after the call. */
-const LATE_NOTE_MS = 3_600_000;
+export const LATE_NOTE_MS = 3_600_000;
 
 export interface AgentCall {
   readonly account: AccountRecord;

@@ -6,6 +6,7 @@ import type { RouteParts } from '../../http/route-registry.js';
 import { digitsOfNumber } from '../calls/number-search.js';
 import type { ContactView, NoteView } from './api.js';
 import type { AgentCall } from './call-access.js';
+import { DRAFT_PREFIX } from './note-drafts.js';
 
 const STORE_TIMEOUT_MS = 5000;
 const CONTACTS_MAX = 5;
@@ -17,7 +18,9 @@ const NUMBER_DIGITS_MIN = 7;
 const LISTED = '(SELECT value FROM json_each(?))';
 const ADD_NOTE = `INSERT INTO call_notes (note_id, call_id, patient_ref, author, wall_ms, text, outbox_id)
   VALUES (?, ?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING`;
-const NOTES = `SELECT * FROM call_notes WHERE call_id IN ${LISTED} AND patient_ref IN ${LISTED} ORDER BY wall_ms`;
+/** Notes about the patient or about no patient, except those in the agent's own notes box. */
+const NOTES = `SELECT * FROM call_notes WHERE call_id IN ${LISTED} AND (patient_ref = '' OR patient_ref IN ${LISTED})
+  AND NOT (is_open = 1 AND call_id = ? AND author = ?) ORDER BY wall_ms`;
 /** Calls that are linked to the patient or have a note about the patient, and those of the number with no other patient. */
 const CONTACTS = `SELECT call_id, opened_wall_ms, direction, department, agent, disposition FROM calls
   WHERE revision > 0 AND call_id <> ? AND call_id IN (
@@ -80,12 +83,12 @@ async function findCallsOfNumber(parts: RouteParts, number: string): Promise<rea
 
 /**
  * Returns the notes of a call and the contacts before it, newest first.
- * @param card Undefined for an unidentified caller, whose contacts are the calls of the number, without notes.
+ * @param card Undefined for an unidentified caller, whose contacts are the calls of the number that have no patient.
  * @throws The store's error.
  */
 export async function findContacts(
   parts: RouteParts,
-  { callId, number }: AgentCall,
+  { account, callId, number }: AgentCall,
   card: PatientCard | undefined,
 ): Promise<{ readonly notes: readonly NoteView[]; readonly earlier: readonly ContactView[] }> {
   const { store, dataKey, identity, commands } = parts;
@@ -94,9 +97,15 @@ export async function findContacts(
   const refs = JSON.stringify(card === undefined ? [] : [card.ref, ...card.mergedRefs]);
   const ofNumber = JSON.stringify(await findCallsOfNumber(parts, number));
   const calls = await query([CONTACTS, callId, refs, refs, ofNumber, CONTACTS_MAX]);
-  const notes = await query([NOTES, JSON.stringify([callId, ...calls.map((row) => row['call_id'])]), refs]);
-  const hasOwnNotes = notes.some((row) => row['call_id'] === callId);
+  const callIds = JSON.stringify([callId, ...calls.map((row) => row['call_id'])]);
+  const notes = await query([NOTES, callIds, refs, callId, account.accountId]);
+  const hasOwnNotes = notes.some((row) => row['call_id'] === callId && row['outbox_id'] !== null);
   const entries = hasOwnNotes ? (await commands.ask('business', 'outbox', { callId })).entries : [];
+  const deliveryOf = (row: Row): string | null => {
+    if (String(row['note_id']).startsWith(DRAFT_PREFIX)) return row['patient_ref'] === '' ? null : 'unsent';
+    if (row['call_id'] === callId && row['outbox_id'] === null) return 'noInterface';
+    return entries.find((entry) => entry.id === row['outbox_id'])?.state ?? null;
+  };
   const notesOf = (id: unknown): readonly NoteView[] =>
     notes
       .filter((row) => row['call_id'] === id)
@@ -105,11 +114,9 @@ export async function findContacts(
         author: identity.options.cache.nameOf(String(row['author'])),
         wallMs: Number(row['wall_ms']),
         text: dataKey.decrypt('call_notes.text', String(row['text'])),
-        delivery:
-          id === callId && row['outbox_id'] === null
-            ? 'noInterface'
-            : (entries.find((entry) => entry.id === row['outbox_id'])?.state ?? null),
-      }));
+        delivery: deliveryOf(row),
+      }))
+      .filter(({ text }) => text !== '');
   return {
     notes: notesOf(callId),
     earlier: calls.map((row) => ({

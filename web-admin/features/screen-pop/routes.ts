@@ -7,6 +7,7 @@ import { CallPatients } from './call-patients.js';
 import { findContacts, saveNote } from './contacts.js';
 import { screenPopErrors } from './errors.js';
 import { summaryOf } from './model/mask-patient.js';
+import { addNoteDraftRoutes } from './note-drafts.js';
 import { accessOf, addRecordRoutes } from './record-routes.js';
 
 const HOUR_MS = 3_600_000;
@@ -105,8 +106,8 @@ export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): vo
     const call = await getServedCall(parts, account, callId);
     const { selected } = await patients.find(call);
     const contacts = await findContacts(parts, call, selected);
-    if (selected !== undefined && [contacts, ...contacts.earlier].some(({ notes }) => notes.length > 0))
-      identity.audit(account.accountId, 'callNotesViewed', callId, 'done', { patient: selected.ref });
+    if ([contacts, ...contacts.earlier].some(({ notes }) => notes.length > 0))
+      identity.audit(account.accountId, 'callNotesViewed', callId, 'done', selected === undefined ? {} : { patient: selected.ref });
     return contacts;
   });
   routes.add(
@@ -124,5 +125,6 @@ export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): vo
       return note;
     },
   );
+  addNoteDraftRoutes(routes, parts, patients);
   addRecordRoutes(routes, parts, patients);
 }

@@ -8,6 +8,9 @@ import { useLivePart } from '../../../ui/live.ts';
 import { ShortcutHelp } from '../../../ui/shortcuts.tsx';
 import { useSite } from '../../../ui/site-context.ts';
 import { ConferenceControls } from '../../conference/ui/conference-controls.tsx';
+import { KnowledgePanel } from '../../knowledge/ui/knowledge-panel.tsx';
+import { HistoryPanel } from '../../screen-pop/ui/history-panel.tsx';
+import { NotesPanel } from '../../screen-pop/ui/notes-panel.tsx';
 import { ScreenPop } from '../../screen-pop/ui/screen-pop.tsx';
 import { ContactTickets } from '../../tickets/ui/contact-tickets.tsx';
 import { CallTools } from './call-tools.tsx';
@@ -57,17 +60,17 @@ function Workspace(): ReactNode {
           callId={contact?.callId}
           isAnswered={contact !== undefined && contact.phase !== 'ringing'}
         />
-        {/* Contact history. */}
+        <HistoryPanel />
       </div>
       <div className="workspace-column">
         {/* Transcript. */}
 
-        {/* Notes. */}
+        <NotesPanel />
 
         <WrapUpPanel />
       </div>
       <div className="workspace-column">
-        {/* Knowledge search. */}
+        <KnowledgePanel />
 
         <ContactTickets />
       </div>

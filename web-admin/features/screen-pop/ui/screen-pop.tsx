@@ -1,5 +1,4 @@
-/** The screen pop: the patient of the call that the agent's seat is serving, and the agent's note about it. */
-import { useQueryClient } from '@tanstack/react-query';
+/** The screen pop: the patient of the call that the agent's seat is serving. */
 import { Alert, Button, Card, Input } from 'antd';
 import { memo, useState, type ReactNode } from 'react';
 import { callApi } from '../../../ui/api.ts';
@@ -9,8 +8,6 @@ import { useTexts } from '../../../ui/i18n.tsx';
 import { ErrorNotice } from '../../../ui/notice.tsx';
 import { useQueryError } from '../../../ui/queries.tsx';
 import type { CardView, PopView } from '../api.ts';
-import { maskName } from '../model/mask-patient.ts';
-import { Contacts, isSameSubject, NoteForm, useDrafts, type Draft } from './call-notes.tsx';
 import { PatientCard, PatientName } from './patient-card.tsx';
 import { AccessDialog, AccessState, RecordDialog, ReportDialog } from './record-access.tsx';
 import { usePop, type Pop } from './use-pop.ts';
@@ -141,16 +138,9 @@ function SelectedPatient({
 
 function CallPatient(props: CallProps): ReactNode {
   const t = useTexts();
-  const { callId, pop, view } = props;
+  const { pop, view } = props;
   const { candidates, card } = view;
-  const contacts = <Contacts callId={callId} patientRef={card?.patient.ref ?? ''} />;
-  if (!view.hasInterface)
-    return (
-      <>
-        <p className="hint">{t('patient.noInterface')}</p>
-        {contacts}
-      </>
-    );
+  if (!view.hasInterface) return <p className="hint">{t('patient.noInterface')}</p>;
   return (
     <>
       {pop.his === 'down' ? (
@@ -174,32 +164,21 @@ function CallPatient(props: CallProps): ReactNode {
       {candidates.length > 1 ? <Candidates {...props} /> : null}
       {card === null ? null : <SelectedPatient key={card.patient.ref} {...props} card={card} />}
       <Search {...props} />
-      {contacts}
     </>
   );
 }
 
 interface ScreenPopProps {
-  /** The call that the seat is serving (`findServedCall`). Without one, only unsent notes are shown. */
+  /** The call that the seat is serving (`findServedCall`). */
   readonly callId: string | undefined;
   readonly isAnswered: boolean;
 }
 
 export const ScreenPop = memo(function ScreenPop({ callId, isAnswered }: ScreenPopProps): ReactNode {
   const t = useTexts();
-  const client = useQueryClient();
   const pop = usePop(callId);
   const error = useQueryError(pop.query);
-  const [drafts, keep] = useDrafts();
   const view = pop.query.data;
-  const patient = isAnswered ? view?.card?.patient : undefined;
-  const blank: Draft | undefined =
-    callId === undefined || patient === undefined
-      ? undefined
-      : { callId, patientRef: patient.ref, maskedName: maskName(patient.name), text: '' };
-  const isCurrent = (draft: Draft): boolean => blank !== undefined && isSameSubject(draft, blank);
-  // The forms share one list, so that the one being typed in keeps its focus when wrap-up ends.
-  const forms = blank === undefined || drafts.some(isCurrent) ? drafts : [...drafts, blank];
   return (
     <div className="screen-pop">
       {callId === undefined ? null : (
@@ -220,15 +199,6 @@ export const ScreenPop = memo(function ScreenPop({ callId, isAnswered }: ScreenP
           )}
         </Card>
       )}
-      {forms.map((draft) => (
-        <NoteForm
-          key={`${draft.callId} ${draft.patientRef}`}
-          draft={draft}
-          isCurrent={isCurrent(draft)}
-          keep={keep}
-          onSaved={() => void client.invalidateQueries({ queryKey: ['contacts', draft.callId] })}
-        />
-      ))}
     </div>
   );
 });
