@@ -71,8 +71,8 @@ spec('a conference in the lab', { deadlineMs: 270_000 }, (it) => {
     await box.killService('a', 'calls');
     await waitFor('call control is back', () => lab.request('a', 'calls').catch(notYet), SLOW);
     await untilWhispering();
-    for (const owner of ['b', 'a']) {
-      await waitFor(`the address moves to ${owner}`, () => box.move('a', owner).then(() => true, notYet), SLOW);
+    for (const owner of ['a', 'b']) {
+      await waitFor(`the address leaves ${owner}`, () => box.move('a', owner).then(() => true, notYet), SLOW);
       await untilWhispering();
     }
     await waitFor('everything is in sync', () => isEverythingInSync(box), SLOW);
