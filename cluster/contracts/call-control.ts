@@ -80,6 +80,11 @@ export interface MediaFlow {
 
 const mediaFlow: Schema<MediaFlow> = object({ source: string, target: string, isAdmitted: boolean });
 
+export interface WaitingVoicemail {
+  readonly callId: string;
+  readonly departmentId: string;
+}
+
 export const CALL_CONTROL_CONTRACT = {
   status: method({}).returns<ControlStatus>(),
   calls: method({}).returns<readonly ControlCall[]>(),
@@ -120,6 +125,12 @@ export const CALL_CONTROL_CONTRACT = {
   }>(),
   undoEmergency: method({ call: shortText }).returns<{ readonly isUndone: boolean }>(),
   endCallback: method({ call: shortText }).returns<{ readonly isEnded: boolean }>(),
+  /** Lists the unhandled messages, which light the phones' message lamps. The panel repeats it after a restart. */
+  setVoicemails: method({
+    voicemails: array(object({ callId: shortText, departmentId: shortText })),
+  }).returns<{
+    readonly done: true;
+  }>(),
   /** Starts or stops draining. Returns the number of calls that remain. */
   drain: method({ isDraining: boolean }).returns<{ readonly isDraining: boolean; readonly calls: number }>(),
 

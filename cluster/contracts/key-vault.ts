@@ -21,9 +21,15 @@ type ValueOf<S> = S extends Schema<infer T> ? T : never;
 /** The longest time from a grant's `notBeforeWallMs` to its `expiresWallMs`. */
 export const GRANT_LIFETIME_MS_MAX = 30 * 24 * 3_600_000;
 export const BREAK_GLASS_LIFETIME_MS_MAX = 3_600_000;
+export const VOICEMAIL_GRANT_LIFETIME_MS_MAX = 366 * 24 * 3_600_000;
 
 const grant = object({
-  kind: oneOf('grant'),
+  /**
+   * `voicemail` is a department's standing grant. Its requester signs it for other users, and it releases only the
+   * segments that the recorder has marked with `mailbox`.
+   */
+  kind: oneOf('grant', 'voicemail'),
+  mailbox: optional(text(64)),
   grantId: text(64),
   siteId: text(32),
   /** An account ID. */
@@ -174,8 +180,9 @@ export const KEY_VAULT_CONTRACT = {
   auditSize: method({ logId: text(64) }).returns<{ readonly size: number }>(),
   /**
    * Opens access to one recording for at most 30 minutes. The proof is for an audit entry with action
-   * `recordingAccessed`, actor `grant.requesterId`, subject `callId` and detail `{ grantId, action, vaultId }`. Each
-   * entry is accepted once, within 10 minutes. Only the peer that opened an access can use it.
+   * `recordingAccessed`, actor `grant.requesterId` (for voicemail, the listener), subject `callId` and detail
+   * `{ grantId, action, vaultId }`. Each entry is accepted once, within 10 minutes. Only the peer that opened an access
+   * can use it.
    * @throws VAULT_AUDIT_STALE if another access has advanced `auditSize` meanwhile; prove again and retry.
    * @throws VAULT_REFUSED, VAULT_SEALED
    */

@@ -71,6 +71,8 @@ const recordedCall = object({
   /** The generation of the call, which increases with each takeover. */
   generation: integer(0),
   retentionClass,
+  /** The department for which the caller is leaving a message. Absent at any other time. */
+  mailbox: optional(text(64)),
   /** While a call is paused, the recorder discards its packets. */
   state: oneOf('recording', 'paused'),
   /** The sources of the RTP copies, which carry PCMA or PCMU. They change whenever the tap is attached again. */
@@ -127,6 +129,8 @@ export interface PartManifest {
   readonly generation: number;
   /** True if the partner sealed this audio from its in-memory mirror. It yields to other parts of its generation. */
   readonly isMirrored?: boolean;
+  /** The department, if the part holds nothing but a voicemail message. Each segment repeats it for the vault. */
+  readonly mailbox?: string | undefined;
   readonly retentionClass: RetentionClass;
   /** `seq` skips the segments that were lost to a full disk. Empty if all of them were. */
   readonly segments: readonly SegmentEntry[];

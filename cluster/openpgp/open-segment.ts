@@ -13,6 +13,8 @@ export const ALAW_SILENCE = 0xd5;
 export interface SegmentHeader {
   readonly callId: string;
   readonly partId: string;
+  /** The department, if the segment holds nothing but a voicemail message. */
+  readonly mailbox?: string | undefined;
   readonly seq: number;
   readonly startWallMs: number;
   /** Per channel. */
@@ -44,19 +46,22 @@ const KEY_BYTES = 32;
 const SEGMENT_KEY_BYTES = 36;
 const AUTH_TAG_BYTES = 16;
 const LITERAL_DATE_BYTES = 4;
-const HEADER_PATTERN = /^v1;c=([^;]+);p=([^;]+);s=(\d{1,9});t=(\d{1,15});n=(\d{1,9});k=PCMA$/;
+/** The mailbox is a suffix of the part ID, so that earlier releases can still read such a segment. */
+const HEADER_PATTERN = /^v1;c=([^;]+);p=([^;@]+)(?:@([^;]+))?;s=(\d{1,9});t=(\d{1,15});n=(\d{1,9});k=PCMA$/;
 
 export function formatSegmentHeader(header: SegmentHeader): string {
-  const { callId, partId, seq, startWallMs, samples, codec } = header;
-  return `v1;c=${callId};p=${partId};s=${String(seq)};t=${String(startWallMs)};n=${String(samples)};k=${codec}`;
+  const { callId, partId, mailbox, seq, startWallMs, samples, codec } = header;
+  const part = mailbox === undefined ? partId : `${partId}@${mailbox}`;
+  return `v1;c=${callId};p=${part};s=${String(seq)};t=${String(startWallMs)};n=${String(samples)};k=${codec}`;
 }
 
 export function parseSegmentHeader(text: string): SegmentHeader {
-  const [, callId, partId, seq, startWallMs, samples] = HEADER_PATTERN.exec(text) ?? [];
+  const [, callId, partId, mailbox, seq, startWallMs, samples] = HEADER_PATTERN.exec(text) ?? [];
   if (callId === undefined || partId === undefined) throw new RangeError('the header is malformed');
   return {
     callId,
     partId,
+    ...(mailbox === undefined ? {} : { mailbox }),
     seq: Number(seq),
     startWallMs: Number(startWallMs),
     samples: Number(samples),

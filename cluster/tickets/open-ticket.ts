@@ -30,15 +30,15 @@ export interface NewTicket {
 /** Ticket numbers have six digits, which tells them apart from extensions and phone numbers. */
 const NEXT_NUMBER = '(SELECT COALESCE(MAX(number), 100000) + 1 FROM tickets)';
 
-export function voicemailTicketId(callId: string): string {
-  return `voicemail-${callId}`;
-}
-
 /**
  * Returns a statement that does nothing if the ticket exists.
  * @throws DATA_KEY_MISSING
  */
-export function planOpenTicket(dataKey: DataKeyPort, findDueTimes: FindDueTimes, ticket: NewTicket): Statement {
+export function planOpenTicket(
+  dataKey: DataKeyPort,
+  findDueTimes: FindDueTimes,
+  ticket: NewTicket,
+): Statement {
   const createdWallMs = Math.floor(ticket.createdWallMs);
   const due = findDueTimes(ticket.department, ticket.priority, createdWallMs);
   const row = {

@@ -124,6 +124,16 @@ function checkHours(routing: Routing): Problem[] {
   });
 }
 
+/** A message is a recording, so a department that is never recorded cannot take one. */
+function checkVoicemail({ departments }: Routing): Problem[] {
+  return departments.flatMap(({ voicemail, recording }, index) => {
+    if (voicemail === undefined || recording?.mode !== 'never') return [];
+    const problem = 'is set for a department that is never recorded';
+    const fix = 'Allow recording in this department, or turn its voicemail off.';
+    return [{ path: `departments[${String(index)}].voicemail`, problem, fix }];
+  });
+}
+
 /** Reports `closedTo` cycles, which would leave after-hours callers without a destination. */
 function checkCycles(routing: Routing): Problem[] {
   const next = new Map(routing.departments.map(({ id, closedTo }) => [id, closedTo]));
@@ -172,6 +182,7 @@ export function parseRouting(input: unknown): Routing {
     ...checkFlowKeys(routing),
     ...checkHours(routing),
     ...checkCycles(routing),
+    ...checkVoicemail(routing),
   ];
   if (found.length > 0) throw invalidConfig('routing', found);
   return deepFreeze(routing);

@@ -114,6 +114,11 @@ export const DepartmentSchema = Type.Object(
         description: "Enter the on-call doctor's extension or phone number, such as 8012 or 13800138000.",
       }),
     ),
+    voicemail: Type.Optional(
+      Type.Enum(['afterHours', 'overflow', 'both'], {
+        description: 'Use "afterHours", "overflow" or "both".',
+      }),
+    ),
     recording: recordingPolicy,
   },
   strict,

@@ -36,3 +36,7 @@ export const DEFAULT_SLA_TARGETS: Readonly<Record<TicketPriority, Omit<SlaTarget
   normal: { responseMinutes: 4 * 60, resolutionMinutes: 24 * 60 },
   low: { responseMinutes: 8 * 60, resolutionMinutes: 40 * 60 },
 };
+
+export function voicemailTicketId(callId: string): string {
+  return `voicemail-${callId}`;
+}

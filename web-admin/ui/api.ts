@@ -103,12 +103,19 @@ export async function callApi<K extends ContractKey>(
 }
 
 /**
+ * Sends a request and returns the response's content.
+ * @throws ApiError
+ */
+export async function fetchBlob<K extends ContractKey>(key: K, input: Input<K>): Promise<Blob> {
+  return (await send(key, input as AnyInput)).blob();
+}
+
+/**
  * Sends a request and downloads the response as a file.
  * @throws ApiError
  */
 export async function download<K extends ContractKey>(key: K, input: Input<K>, name: string): Promise<void> {
-  const response = await send(key, input as AnyInput);
-  saveFile(await response.blob(), name);
+  saveFile(await fetchBlob(key, input), name);
 }
 
 export function saveFile(content: Blob, name: string): void {

@@ -26,6 +26,7 @@ import {
   PlayCircleOutlined,
   ProfileOutlined,
   ReadOutlined,
+  RollbackOutlined,
   SaveOutlined,
   SettingOutlined,
   SoundOutlined,
@@ -151,6 +152,14 @@ const PAGES: readonly Page[] = [
     title: 'nav.voicemail',
     icon: <InboxOutlined />,
     component: lazyPage(() => import('../features/voicemail/ui/voicemail-page.tsx')),
+    roles: VOICEMAIL_VIEWERS,
+  },
+  {
+    route: 'missed-calls',
+    group: 'workspace',
+    title: 'nav.missedCalls',
+    icon: <RollbackOutlined />,
+    component: lazyPage(() => import('../features/voicemail/ui/missed-calls-page.tsx')),
     roles: VOICEMAIL_VIEWERS,
   },
   {

@@ -4,8 +4,9 @@
  */
 import { showNumber } from '../../../cluster/store/cdr/call-numbers.js';
 import type { Statement } from '../../../cluster/store/store-port.js';
-import { planOpenTicket, voicemailTicketId } from '../../../cluster/tickets/open-ticket.js';
+import { planOpenTicket } from '../../../cluster/tickets/open-ticket.js';
 import { loadSla } from '../../../cluster/tickets/sla.js';
+import { voicemailTicketId } from '../../../firmware-config/schema/tickets.js';
 import type { Feature, FeatureContext } from '../base/feature.js';
 
 /** Kept small because a write blocks all others. The rest follows in the next tick. */
@@ -75,22 +76,21 @@ export class TicketsFeature implements Feature {
     ]);
     if (messages.length === 0) return;
     const findDueTimes = await loadSla((statement) => store.readReplica(statement), timeZone);
-    const statements = messages.map(
-      (row): Statement =>
-        planOpenTicket(dataKey, findDueTimes, {
-          ticketId: voicemailTicketId(String(row['call_id'])),
-          type: 'voicemail',
-          priority: 'normal',
-          department: String(row['department']),
-          channel: 'voicemail',
-          contactId: String(row['call_id']),
-          patientRef: typeof row['patient_ref'] === 'string' ? row['patient_ref'] : undefined,
-          phone: showNumber(dataKey, 'calls.caller', String(row['caller'])),
-          subject: '',
-          description: '',
-          createdBy: '',
-          createdWallMs: Number(row['wall_ms']),
-        }),
+    const statements = messages.map((row): Statement =>
+      planOpenTicket(dataKey, findDueTimes, {
+        ticketId: voicemailTicketId(String(row['call_id'])),
+        type: 'voicemail',
+        priority: 'normal',
+        department: String(row['department']),
+        channel: 'voicemail',
+        contactId: String(row['call_id']),
+        patientRef: typeof row['patient_ref'] === 'string' ? row['patient_ref'] : undefined,
+        phone: showNumber(dataKey, 'calls.caller', String(row['caller'])),
+        subject: '',
+        description: '',
+        createdBy: '',
+        createdWallMs: Number(row['wall_ms']),
+      }),
     );
     await store.write(statements);
   }

@@ -7,7 +7,7 @@ import type { CallEvent, CallState, QueuePosition, RingingLeg, Target } from '..
 import type { PromptResolver } from '../prompts/prompt-resolver.js';
 import type { DialPlan } from '../routing/dial-plan.js';
 import { localTimeOf } from '../routing/local-time.js';
-import { planOverflow } from '../routing/model/plan-route.js';
+import { planOverflow, planUnserved } from '../routing/model/plan-route.js';
 import type { Triggers } from '../routing/triggers.js';
 import type { Acd } from './acd.js';
 import type { DispatchEffect } from './model/dispatch-types.js';
@@ -152,7 +152,7 @@ export class AcdBridge implements QueueServices {
         call.apply(event);
       return;
     }
-    const event = this.#eventOfDispatch(effect);
+    const event = this.#eventOfDispatch(call.state, effect);
     if (event !== undefined) call.apply(event);
     else if (effect.kind === 'announce')
       call.announce(prompts.positionAnnouncement(effect.position, effect.estimateMs), 'skip');
@@ -167,6 +167,7 @@ export class AcdBridge implements QueueServices {
   }
 
   #eventOfDispatch(
+    { departmentId }: CallState,
     effect: Exclude<
       DispatchEffect,
       {
@@ -192,7 +193,7 @@ export class AcdBridge implements QueueServices {
         };
       }
       case 'expired':
-        return { kind: 'waitedTooLong' };
+        return planUnserved(this.#options.dialPlan.routing, 'waitedTooLong', departmentId);
       case 'announce':
       case 'offerCallback':
         return undefined;

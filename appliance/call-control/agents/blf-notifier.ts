@@ -1,8 +1,10 @@
 /**
- * Notifies subscribed phones: BLF for colleagues' seats (RFC 4235) and MWI for pending callbacks in the seat's
- * departments (RFC 3842). The last state sent on each subscription is remembered so that only changes are notified.
+ * Notifies subscribed phones: BLF for colleagues' seats (RFC 4235) and MWI for the voicemail and pending callbacks of
+ * the seat's departments (RFC 3842). The last state sent on each subscription is remembered so that only changes are
+ * notified.
  */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
+import type { WaitingVoicemail } from '../../../cluster/contracts/call-control.js';
 import type { CallState } from '../calls/model/call-types.js';
 import type { Notice, SignallingPort } from '../ports/signalling-port.js';
 import { dialogInfo, messageSummary, type BlfState } from './model/blf-notifications.js';
@@ -16,8 +18,8 @@ export interface BlfNotifierOptions {
   readonly ringingForCallbacks: () => readonly string[];
   /** Whether the seat is in a call on the partner. */
   readonly isBusyElsewhere: (seatId: string) => boolean;
-  /** Returns the number of pending callbacks in the seat's departments. */
-  readonly callbacksFor: (seatId: string) => number;
+  /** Returns the number of messages and pending callbacks in the seat's departments. */
+  readonly countWaiting: (seatId: string, voicemails: readonly WaitingVoicemail[]) => number;
   /** Called when the set of seats ringing for local calls changes, because the partner has BLF subscribers too. */
   readonly onRinging: (seatIds: readonly string[]) => void;
   readonly clock: Clock;
@@ -44,6 +46,7 @@ export class BlfNotifier {
   /** Seats that are ringing for the partner's calls. */
   #ringElsewhere: ReadonlySet<string> = new Set();
   #ringing: readonly string[] = [];
+  #voicemails: readonly WaitingVoicemail[] = [];
   #timer: Timer | undefined;
 
   constructor(options: BlfNotifierOptions) {
@@ -109,6 +112,11 @@ export class BlfNotifier {
     return this.#ringing;
   }
 
+  setVoicemails(voicemails: readonly WaitingVoicemail[]): void {
+    if (JSON.stringify(voicemails) !== JSON.stringify(this.#voicemails)) this.scheduleUpdate();
+    this.#voicemails = voicemails;
+  }
+
   onPartnerRinging(seatIds: readonly string[]): void {
     this.#ringElsewhere = new Set(seatIds);
     this.scheduleUpdate();
@@ -123,8 +131,9 @@ export class BlfNotifier {
 
   #notify(watcher: Watcher, isForced: boolean, states = this.#blfStates()): void {
     const { event, seatId } = watcher;
-    const { callbacksFor, signalling } = this.#options;
-    const state = event === 'dialog' ? this.#blfStateOf(seatId, states) : String(callbacksFor(seatId));
+    const { countWaiting, signalling } = this.#options;
+    const state =
+      event === 'dialog' ? this.#blfStateOf(seatId, states) : String(countWaiting(seatId, this.#voicemails));
     if (!isForced && state === watcher.lastSentState) return;
     watcher.lastSentState = state;
     const notice: Notice =

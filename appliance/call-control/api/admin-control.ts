@@ -1,6 +1,7 @@
 /** The parts of call control that the admin socket reads and commands. */
 import type { AcdBridge } from '../acd/acd-bridge.js';
 import type { Acd } from '../acd/acd.js';
+import type { BlfNotifier } from '../agents/blf-notifier.js';
 import type { PhoneRequests } from '../agents/phone-requests.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallbackService } from '../callbacks/callback-service.js';
@@ -24,6 +25,7 @@ import type { TrunkRegistrar } from '../trunks/trunk-registration.js';
 export interface AdminControl {
   readonly acd: Pick<Acd, 'state'>;
   readonly admission: Pick<Admission, 'drain' | 'isDraining' | 'isDrServing'>;
+  readonly blf: Pick<BlfNotifier, 'setVoicemails'>;
   readonly callbacks: Pick<CallbackService, 'giveUp'>;
   readonly calls: Pick<CallRegistry, 'opened' | 'states'>;
   readonly conferenceCommands: ConferenceCommands;

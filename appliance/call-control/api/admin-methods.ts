@@ -395,6 +395,10 @@ export function adminMethods(parts: AdminParts): RpcMethods {
       isDismissed: control.triggers.dismissAlert(callOf(params).callId, params.isFalseAlarm),
     }),
     undoEmergency: (params) => ({ isUndone: control.triggers.undo(callOf(params).callId) }),
+    setVoicemails: ({ voicemails }) => {
+      control.blf.setVoicemails(voicemails);
+      return { done: true };
+    },
     endCallback: (params) => ({ isEnded: control.callbacks.giveUp(params.call) }),
   };
   return implement(CALL_CONTROL_CONTRACT, handlers, invalidParamError);

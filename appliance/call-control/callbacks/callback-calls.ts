@@ -3,6 +3,7 @@
  * calls, and merges a callback with a new call from the same number.
  */
 import type { Log } from '../../../cluster/base/log.js';
+import type { WaitingVoicemail } from '../../../cluster/contracts/call-control.js';
 import type { Acd } from '../acd/acd.js';
 import type { QueueEntry } from '../acd/model/queue-entry.js';
 import type { CallRegistry } from '../calls/call-registry.js';
@@ -64,12 +65,16 @@ export class CallbackCalls {
     return number !== '' && this.#findCaller(number) !== undefined;
   }
 
-  /** Counts the callback requests of these departments on both nodes. */
-  countWaiting(departments: readonly string[]): number {
-    const waiting = Object.values(this.#options.acd.state.entries).filter(
-      ({ callback }) => callback !== undefined,
+  /** Counts the callers whom these departments owe a call: unhandled messages, and other callback requests on both nodes. */
+  countWaiting(departments: readonly string[], voicemails: readonly WaitingVoicemail[]): number {
+    const messages = voicemails.filter(({ departmentId }) => departments.includes(departmentId));
+    const callbacks = Object.values(this.#options.acd.state.entries).filter(
+      ({ callback, departmentId }) =>
+        callback !== undefined &&
+        departments.includes(departmentId) &&
+        messages.every(({ callId }) => callId !== callback.ofCallId),
     );
-    return waiting.filter(({ departmentId }) => departments.includes(departmentId)).length;
+    return messages.length + callbacks.length;
   }
 
   /** Requests a callback if the call was dropped or is an unanswered emergency. */

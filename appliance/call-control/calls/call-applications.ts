@@ -54,6 +54,7 @@ export interface CallApplicationsOptions {
 }
 
 interface Run {
+  readonly name: string;
   dispatch(event: ApplicationEvent<never>): void;
   stop(): void;
 }
@@ -85,6 +86,10 @@ class ApplicationRun<State extends object, Action, Result> implements Run {
     this.#call = call;
     this.#state = state;
     this.#log = log;
+  }
+
+  get name(): string {
+    return this.#application.name;
   }
 
   dispatch(event: ApplicationEvent<Result>): void {
@@ -131,7 +136,7 @@ export class CallApplications {
       this.#runs.get(call.callId)?.dispatch({ kind: 'key', key: digit });
     });
     events.on('stateChanged', ({ call }) => {
-      if (call.application === undefined) this.#stop(call.callId);
+      if (call.application?.name !== this.#runs.get(call.callId)?.name) this.#stop(call.callId);
     });
     for (const name of ['ended', 'released'] as const)
       events.on(name, ({ call }) => {

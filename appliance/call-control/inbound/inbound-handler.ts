@@ -19,7 +19,7 @@ import type { ServiceAddresses } from '../routing/destination-resolver.js';
 import type { CallPlan, DialPlan } from '../routing/dial-plan.js';
 import { withoutPin, type FeatureCommand } from '../routing/model/feature-codes.js';
 import type { Peer } from '../routing/model/peer.js';
-import type { RoutePlan } from '../routing/model/plan-route.js';
+import { planUnserved, type RoutePlan } from '../routing/model/plan-route.js';
 import type { CallPickup } from '../transfers/call-pickup.js';
 import type { TrunkSelector } from '../trunks/trunk-selector.js';
 import type { Admission } from './admission.js';
@@ -33,7 +33,7 @@ export interface InboundHandlerOptions {
   readonly serviceAddresses: ServiceAddresses;
   readonly telephony: Telephony;
   readonly peers: Pick<Peers, 'find'>;
-  readonly dialPlan: Pick<DialPlan, 'normalise' | 'planCall'>;
+  readonly dialPlan: Pick<DialPlan, 'normalise' | 'planCall' | 'routing'>;
   readonly admission: Pick<Admission, 'check'>;
   readonly calls: Pick<CallRegistry, 'countRejected' | 'newMediaCallId' | 'open'>;
   readonly legs: Pick<LegRouter, 'attach'>;
@@ -283,15 +283,16 @@ export class InboundHandler {
   }
 
   #applyQueuePlan(call: CallSession, plan: Extract<RoutePlan, { kind: 'queue' | 'closed' }>): void {
-    const event = firstEventOf(
-      plan.kind === 'queue'
-        ? {
-            ...plan,
-            queuePosition: this.#options.callbackCalls.inheritPosition(call.state, plan.queuePosition),
-          }
-        : plan,
-    );
-    if (plan.kind !== 'queue' || plan.queuePosition.trigger === undefined) {
+    const { dialPlan, callbackCalls } = this.#options;
+    if (plan.kind === 'closed') {
+      const { departmentId } = plan;
+      call.apply({ ...planUnserved(dialPlan.routing, 'departmentClosed', departmentId), departmentId });
+      return;
+    }
+    const { ruleId: rule } = plan.reason;
+    const queuePosition = callbackCalls.inheritPosition(call.state, plan.queuePosition);
+    const event: CallEvent = { kind: 'queued', queuePosition, ...(rule === undefined ? {} : { rule }) };
+    if (plan.queuePosition.trigger === undefined) {
       call.apply(event);
       return;
     }
@@ -340,10 +341,4 @@ export class InboundHandler {
       signalling.end(legId);
     }
   }
-}
-
-function firstEventOf(plan: Extract<RoutePlan, { kind: 'queue' | 'closed' }>): CallEvent {
-  if (plan.kind === 'closed') return { kind: 'departmentClosed' };
-  const { ruleId: rule } = plan.reason;
-  return { kind: 'queued', queuePosition: plan.queuePosition, ...(rule === undefined ? {} : { rule }) };
 }

@@ -7,6 +7,7 @@ import { CallbackService } from '../callbacks/callback-service.js';
 import { TestCalls } from '../diagnostics/test-calls.js';
 import { FlowDestinations } from '../ivr/flow-destinations.js';
 import { IvrApplication } from '../ivr/ivr-application.js';
+import { MailboxApplication } from '../ivr/mailbox-application.js';
 import { SelfService } from '../ivr/self-service.js';
 import { CallRecording } from '../recording/call-recording.js';
 import { VoicemailRecorder } from '../recording/voicemail-recorder.js';
@@ -110,7 +111,8 @@ export function wireBlf(
     onRinging: (seatIds) => {
       later().partner.send({ kind: 'ringing', seatIds });
     },
-    callbacksFor: (seatId) => callbackCalls.countWaiting(seats.findSeat(seatId)?.departments ?? []),
+    countWaiting: (seatId, voicemails) =>
+      callbackCalls.countWaiting(seats.findSeat(seatId)?.departments ?? [], voicemails),
   });
   return { blf };
 }
@@ -183,7 +185,7 @@ export function wireConnectedIdentity(
   return { identity: new ConnectedIdentity({ events, calls, destinations, signalling, clock, log }) };
 }
 
-/** Creates the IVR. */
+/** Creates the IVR and voicemail. */
 export function wireIvr(
   options: CallControlOptions,
   parts: Pick<
@@ -201,12 +203,15 @@ export function wireIvr(
   const { applications, callbackCalls, callbacks, dialPlan, events, inbound, recording, triggers } = parts;
   const { flows, prompts, clock, log } = options;
   const applyPlan = inbound.applyPlan.bind(inbound);
+  const destinations = new FlowDestinations({ dialPlan, triggers, callbackCalls, applyPlan, clock });
+  const voicemail = new VoicemailRecorder({ events, recording, prompts, clock });
+  applications.register(new MailboxApplication({ voicemail, destinations, prompts }));
   const ivr = new IvrApplication({
     applications,
     flows,
     selfService: new SelfService(options.selfService, log),
-    destinations: new FlowDestinations({ dialPlan, triggers, callbackCalls, applyPlan, clock }),
-    voicemail: new VoicemailRecorder({ events, recording, prompts, clock }),
+    destinations,
+    voicemail,
     dialPlan,
     callbacks,
     prompts,

@@ -65,6 +65,8 @@ function readSegment(sessionKey: Buffer, base64: string): { key: Buffer; header:
 function releaseSegmentKey({ grant, callId }: Access, sessionKey: Buffer, segment: string): string {
   const { key, header } = readSegment(sessionKey, segment);
   if (header.callId !== callId) throw refusal('a segment belongs to another call');
+  if (grant.kind === 'voicemail' && header.mailbox !== grant.mailbox)
+    throw refusal("a segment is not part of the department's voicemail");
   const endWallMs = header.startWallMs + header.samples / SAMPLES_PER_MS;
   if (header.startWallMs >= grant.toWallMs || endWallMs <= grant.fromWallMs)
     throw refusal('a segment is outside the granted time range');
@@ -97,7 +99,7 @@ export class Accesses {
   open(peer: string, request: Request<'openAccess'>): { accessId: string; expiresWallMs: number } {
     const { siteId, vaultId, approvers, witness, journal, clock } = this.#options;
     const { grant, approval, callId, action, audit } = request;
-    const { grantId, requesterId, isBreakGlass } = grant;
+    const { grantId, isBreakGlass } = grant;
     const { credentialId } = approval;
     if (approvers.findPinned(credentialId) === undefined)
       throw refusal("the signer's credential is not pinned in this vault");
@@ -127,7 +129,7 @@ export class Accesses {
       peer,
       grantId,
       grantSha256: sha256(canonicalize(grant)),
-      requesterId,
+      requesterId: audit.entry.actor,
       approverId: signer.accountId,
       isBreakGlass,
       callId,

@@ -3,6 +3,7 @@ import type { AuditProof } from '../../../cluster/audit/audit-types.js';
 import {
   BREAK_GLASS_LIFETIME_MS_MAX,
   GRANT_LIFETIME_MS_MAX,
+  VOICEMAIL_GRANT_LIFETIME_MS_MAX,
   type Grant,
 } from '../../../cluster/contracts/key-vault.js';
 
@@ -30,6 +31,14 @@ function findBroken(rules: readonly Rule[]): string | undefined {
 
 function signerRules({ grant, signerId }: GrantUse): readonly Rule[] {
   const lifetimeMs = grant.expiresWallMs - grant.notBeforeWallMs;
+  if (grant.kind === 'voicemail') {
+    return [
+      [grant.mailbox !== undefined, 'a voicemail grant must name a department'],
+      [signerId === grant.requesterId, 'a voicemail grant must be signed by its requester'],
+      [grant.actions.every((action) => action === 'play'), 'a voicemail grant allows only playback'],
+      [lifetimeMs <= VOICEMAIL_GRANT_LIFETIME_MS_MAX, 'the voicemail grant is valid for more than a year'],
+    ];
+  }
   if (!grant.isBreakGlass) {
     return [
       [signerId !== grant.requesterId, 'the requester cannot approve their own grant'],
@@ -61,16 +70,18 @@ export function findGrantProblem(use: GrantUse): string | undefined {
 /** Returns why the audit entry does not record this use. */
 export function findEntryProblem(use: GrantUse, entry: AuditProof['entry']): string | undefined {
   const { grant } = use;
+  const isStanding = grant.kind === 'voicemail';
   const isMatch =
     entry.action === 'recordingAccessed' &&
     entry.outcome === 'done' &&
-    entry.actor === grant.requesterId &&
+    (isStanding || entry.actor === grant.requesterId) &&
     entry.subject === use.callId &&
     entry.detail['grantId'] === grant.grantId &&
     entry.detail['action'] === use.action &&
     entry.detail['vaultId'] === use.vaultId;
   return findBroken([
     [isMatch, 'the audit entry does not describe this access'],
+    [!isStanding || entry.actor !== use.signerId, 'the signer of a voicemail grant cannot use it'],
     [
       Math.abs(use.nowWallMs - entry.wallMs) <= ENTRY_AGE_MS_MAX,
       "the audit entry's time differs from the vault's clock by more than 10 minutes",

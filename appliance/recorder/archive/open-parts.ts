@@ -26,8 +26,16 @@ export interface OpenPart {
 export type Ending = Pick<PartManifest, 'endReason' | 'lostTail'>;
 
 export function manifestOf({ header, segments }: OpenPart): PartManifest {
-  const { partId, callId, nodeId, generation, retentionClass, isMirrored } = header;
-  const manifest = { partId, callId, nodeId, generation, retentionClass, segments: [...segments] };
+  const { partId, callId, nodeId, generation, retentionClass, isMirrored, mailbox } = header;
+  const manifest = {
+    partId,
+    callId,
+    nodeId,
+    generation,
+    retentionClass,
+    ...(mailbox === undefined ? {} : { mailbox }),
+    segments: [...segments],
+  };
   return isMirrored === undefined ? manifest : { ...manifest, isMirrored };
 }
 

@@ -105,7 +105,9 @@ export class CallCapture {
       this.#pauses += 1;
     }
     this.#call = { ...call, generation: Math.max(call.generation, previous.generation) };
-    if (call.generation > previous.generation || call.retentionClass !== previous.retentionClass) {
+    const isReclassified =
+      call.retentionClass !== previous.retentionClass || call.mailbox !== previous.mailbox;
+    if (call.generation > previous.generation || isReclassified) {
       this.#storedAtMs = this.storedAtMs;
       this.#closePart('released');
       this.#part = this.#openPart();
@@ -192,8 +194,8 @@ export class CallCapture {
   }
 
   #openPart(): OpenPart {
-    const { callId, generation, retentionClass } = this.#call;
-    return this.#context.sealer.open({ callId, generation, retentionClass });
+    const { callId, generation, retentionClass, mailbox } = this.#call;
+    return this.#context.sealer.open({ callId, generation, retentionClass, mailbox });
   }
 
   #closePart(reason: EndReason): void {

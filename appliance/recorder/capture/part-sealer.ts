@@ -94,6 +94,7 @@ export class PartSealer {
     const header = {
       callId: identity.callId,
       partId,
+      mailbox: identity.mailbox,
       seq,
       startWallMs: entry.startWallMs,
       samples: entry.durationMs * SAMPLES_PER_MS,

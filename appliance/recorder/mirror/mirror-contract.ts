@@ -15,6 +15,7 @@ export const MIRROR_CONTRACT = {
           callId: text(64),
           generation: integer(0),
           retentionClass,
+          mailbox: optional(text(64)),
           state: oneOf('recording', 'paused'),
           streams: array(object({ channel, address: text(15), port: integer(1), anchor: optional(anchor) })),
           pauses: integer(0),

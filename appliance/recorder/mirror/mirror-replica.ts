@@ -24,6 +24,8 @@ interface MirroredCall {
   updatedAtMs: number;
   /** Undefined once it has been sealed. */
   tail: AudioBuffer | undefined;
+  /** Set only if all audio in the tail belongs to a message for this department. */
+  readonly mailbox: string | undefined;
 }
 
 export interface MirrorReplicaOptions extends CaptureContext {
@@ -59,7 +61,8 @@ export class MirrorReplica implements PartnerCalls {
       const offsetMs = Math.max(call.nowMs - nowMs, (known?.offsetMs ?? -Infinity) - OFFSET_DECAY_MS);
       const tail = known?.tail ?? new AudioBuffer(chunks[0]?.pauses ?? call.pauses);
       for (const chunk of chunks) tail.add({ ...chunk, samples: Buffer.from(chunk.samples, 'base64') });
-      this.#calls.set(call.callId, { call, offsetMs, updatedAtMs: nowMs, tail });
+      const mailbox = known === undefined || known.mailbox === call.mailbox ? call.mailbox : undefined;
+      this.#calls.set(call.callId, { call, offsetMs, updatedAtMs: nowMs, tail, mailbox });
     }
     if (nowMs - this.#discardedAtMs >= DISCARD_INTERVAL_MS) this.#discardOldAudio(nowMs);
   }
@@ -74,7 +77,7 @@ export class MirrorReplica implements PartnerCalls {
   async sealTails(): Promise<void> {
     const sealing: Promise<void>[] = [];
     for (const mirrored of this.#calls.values()) {
-      if (mirrored.tail?.isEmpty === false) sealing.push(this.#seal(mirrored.call, mirrored.tail));
+      if (mirrored.tail?.isEmpty === false) sealing.push(this.#seal(mirrored, mirrored.tail));
       mirrored.tail = undefined;
     }
     if (sealing.length > 0)
@@ -113,7 +116,8 @@ export class MirrorReplica implements PartnerCalls {
     }
   }
 
-  async #seal({ callId, generation, retentionClass }: CallSnapshot, tail: AudioBuffer): Promise<void> {
+  async #seal({ call, mailbox }: MirroredCall, tail: AudioBuffer): Promise<void> {
+    const { callId, generation, retentionClass } = call;
     const { readParts, sealer, log } = this.#options;
     try {
       const parts = await readParts(callId);
@@ -121,7 +125,7 @@ export class MirrorReplica implements PartnerCalls {
     } catch (error) {
       log.warn({ err: error, callId }, 'cannot read the stored parts of a call; sealing all mirrored audio');
     }
-    const part = sealer.open({ callId, generation, retentionClass, isMirrored: true });
+    const part = sealer.open({ callId, generation, retentionClass, mailbox, isMirrored: true });
     part.add(tail.cut(Infinity));
     part.close('interrupted');
   }

@@ -23,7 +23,7 @@ import type { Keep, OutboxPort } from '../outbox-port.js';
 import type { LoginRecord } from './site-recovery-port.js';
 import type { CallEntries, CallEntryKind, CallRow, StepRow } from './plan-call-statements.js';
 import type { DataKeyPort } from '../data-key-port.js';
-import { encryptCallNumbers, encryptNumber } from './call-numbers.js';
+import { encryptCallNumbers, encryptNumber, partyHashes } from './call-numbers.js';
 
 export interface OutboxCdrsOptions {
   readonly outbox: OutboxPort;
@@ -74,6 +74,7 @@ export class OutboxCdrs implements CdrPort {
       node: this.#options.node,
       direction,
       ...encryptCallNumbers(this.#options.dataKey, caller, dialled),
+      party_hash: partyHashes(this.#options.dataKey, direction === 'inbound' ? caller : dialled)[0] ?? null,
       generation: Math.max(generation, known?.generation ?? 0),
       revision: this.#stamp(),
       opened_wall_ms: Math.floor(openedWallMs),

@@ -19,6 +19,8 @@ export interface CallRow extends NumberColumns {
   readonly generation: number;
   readonly revision: number;
   readonly direction: string;
+  /** Identifies the external party's number (`partyHashes`). Absent in an older journal. */
+  readonly party_hash?: string | null;
   readonly department: string | null;
   readonly priority: number;
   readonly is_emergency: number;

@@ -66,6 +66,8 @@ export const PROMPTS: Readonly<Record<string, PromptText>> = {
     en: 'Self-service is not available at the moment. We are connecting you to an agent.',
   },
   ...HOSPITAL_FLOW_PROMPTS,
+  voicemailClosed: { zh: '您好，该科室现在不在服务时间。', en: 'This department is closed.' },
+  voicemailBusy: { zh: '很抱歉，目前所有坐席都在忙。', en: 'Sorry, all of our agents are busy.' },
   voicemail: {
     zh: '如果是急症，请按一。请在提示音后留言，留言结束，请按井号键或挂机，我们会给您回电。',
     en: 'In an emergency, press one. Please record your message after the tone, then press hash or hang up. We will call you back.',

@@ -42,7 +42,10 @@ const STREAM = `
   };
 `;
 
-export interface PagesOptions extends Pick<PanelSetup, 'prompts' | 'database' | 'hasDemoLogin'> {
+export interface PagesOptions extends Pick<
+  PanelSetup,
+  'prompts' | 'database' | 'hasDemoLogin' | 'attachmentFolder' | 'clock'
+> {
   readonly roles: readonly string[];
   readonly departments?: readonly string[];
   readonly width?: number;

@@ -10,6 +10,7 @@ import type { DemoRole } from '../../../web-admin/auth/model/roles.js';
 import type { PlaybackView, RecordingView, RequestView } from '../../../web-admin/features/recordings/api.js';
 import type { Body } from '../../../web-admin/http/contract.js';
 import { createApprover } from '../vault/test-approver.js';
+import { standingGrantOf } from '../../../web-admin/features/voicemail/model/standing-grant.js';
 
 const DEADLINE_MS = 120_000;
 const WAV_HEADER_BYTES = 44;
@@ -95,6 +96,23 @@ export class RecordingClient {
     );
     const decision = { decision: 'approve', approval: this.#approver.sign(grant) };
     return this.call('dutyManager', `recording-requests/${requestId}/decision`, decision);
+  }
+
+  /** Signs a department's standing grant for its voicemail, as the duty manager. */
+  async grantVoicemail(department: string): Promise<void> {
+    const { siteId } = await this.call<{ siteId: string }>('dutyManager', 'settings');
+    const terms = { grantId: randomUUID(), notBeforeWallMs: Date.now() };
+    const grant = standingGrantOf({ ...terms, siteId, signerId: 'demo-dutyManager', department });
+    await this.call(
+      'dutyManager',
+      `voicemail-grants/${department}`,
+      { ...terms, approval: this.#approver.sign(grant) },
+      'PUT',
+    );
+  }
+
+  async playVoicemail(role: DemoRole, callId: string): Promise<ReturnType<typeof channelsOf>> {
+    return channelsOf((await this.#send(role, `voicemails/${callId}/audio`, ['-X', 'POST'])).body);
   }
 
   /** Opens a recording that has been granted. */

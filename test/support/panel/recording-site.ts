@@ -48,7 +48,7 @@ class MemoryRecorder {
 export interface User extends TestApprover {
   readonly accountId: string;
   readonly send: (
-    method: 'GET' | 'POST' | 'DELETE',
+    method: 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE',
     path: string,
     body?: object,
     headers?: Record<string, string>,
@@ -106,6 +106,7 @@ export async function startRecordingSite(t: TestContext) {
     startWallMs: number,
     segmentCount: number,
     generation = 1,
+    mailbox?: string,
   ): Promise<string> {
     const partId = `${callId}-${String(generation)}`;
     const { sessionKey, keyPackets } = await createSessionKey(recipients);
@@ -116,7 +117,7 @@ export async function startRecordingSite(t: TestContext) {
       const audio = Uint8Array.from({ length: 2 * samples }, (_, index) =>
         byteAt(at + ((index % samples) >> 3), index < samples ? 0 : 1),
       );
-      const header = { callId, partId, seq, startWallMs: at, samples, codec: 'PCMA' } as const;
+      const header = { callId, partId, mailbox, seq, startWallMs: at, samples, codec: 'PCMA' } as const;
       const sealed = await sealSegment(sessionKey, header, audio);
       segments.push(sealed);
       entries.push({
@@ -133,6 +134,7 @@ export async function startRecordingSite(t: TestContext) {
       nodeId: 'a',
       generation,
       retentionClass: 'outpatient',
+      ...(mailbox === undefined ? {} : { mailbox }),
       segments: entries,
       endReason: 'ended',
     } as const;
@@ -189,5 +191,5 @@ export async function startRecordingSite(t: TestContext) {
     return { ...approver, accountId, send, call, renew };
   }
 
-  return { panel, vaults, recorders, audit, issue, addPart, execute, logIn };
+  return { panel, store, vaults, recorders, audit, issue, addPart, execute, logIn };
 }

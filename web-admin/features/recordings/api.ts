@@ -27,7 +27,7 @@ const Action = Type.Enum(['play', 'export']);
 
 const GrantView = Type.Object(
   {
-    kind: Type.Literal('grant'),
+    kind: Type.Enum(['grant', 'voicemail']),
     grantId: Type.String(),
     siteId: Type.String(),
     requesterId: Type.String(),

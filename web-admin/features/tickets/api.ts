@@ -15,7 +15,10 @@ const type = Type.Enum([...TICKET_TYPES], { description: FROM_LIST });
 const priority = Type.Enum([...TICKET_PRIORITIES], { description: FROM_LIST });
 const status = Type.Enum([...TICKET_STATUSES], { description: FROM_LIST });
 const department = text(64, FROM_LIST);
-const sha256 = Type.String({ pattern: '^[0-9a-f]{64}$', description: 'Enter the SHA-256 hash in hexadecimal.' });
+const sha256 = Type.String({
+  pattern: '^[0-9a-f]{64}$',
+  description: 'Enter the SHA-256 hash in hexadecimal.',
+});
 const requestKey = text(64, 'Send a random key, and the same key when you repeat the request.');
 const ticketParams = Type.Object({ ticketId: text(100, FROM_LIST) }, strict);
 const attachmentParams = Type.Object({ ...ticketParams.properties, sha256 }, strict);
@@ -82,7 +85,9 @@ const TicketView = frozen(
     respondedWallMs: nullable(Type.Number()),
     resolvedWallMs: nullable(Type.Number()),
     events: Type.Array(TicketEvent),
-    attachments: Type.Array(Type.Object({ sha256: Type.String(), name: Type.String(), bytes: Type.Integer() })),
+    attachments: Type.Array(
+      Type.Object({ sha256: Type.String(), name: Type.String(), bytes: Type.Integer() }),
+    ),
   }),
 );
 export type TicketView = Static<typeof TicketView>;
@@ -103,6 +108,10 @@ const TicketFilter = Type.Partial(
   strict,
 );
 export type TicketFilter = Static<typeof TicketFilter>;
+
+export const DialResult = Type.Object({
+  outcome: Type.String({ description: 'done, or why nothing was dialled' }),
+});
 
 const minutes = Type.Integer({ minimum: 1, maximum: 43_200, description: 'Enter 1 to 43200 minutes.' });
 const targets = Type.Array(
@@ -144,7 +153,10 @@ export const TICKETS_API = {
     params: ticketParams,
     body: Type.Object(
       {
-        revision: Type.Integer({ minimum: 1, description: 'Send the revision of the ticket that you have read.' }),
+        revision: Type.Integer({
+          minimum: 1,
+          description: 'Send the revision of the ticket that you have read.',
+        }),
         change: TicketChange,
       },
       strict,
@@ -157,6 +169,12 @@ export const TICKETS_API = {
     params: ticketParams,
     body: Type.Object({ requestKey, text: comment }, strict),
     response: Done,
+  },
+  'POST /api/tickets/:ticketId/call': {
+    summary: "Call the patient from the agent's desk phone, and note it in the history",
+    access: AGENT_ROLES,
+    params: ticketParams,
+    response: DialResult,
   },
   'POST /api/tickets/:ticketId/number': {
     summary: "Reveal the patient's phone number; audited",
@@ -204,7 +222,11 @@ export const TICKETS_API = {
       Type.Object({
         targets,
         assignees: Type.Array(
-          Type.Object({ accountId: Type.String(), name: Type.String(), departments: Type.Array(Type.String()) }),
+          Type.Object({
+            accountId: Type.String(),
+            name: Type.String(),
+            departments: Type.Array(Type.String()),
+          }),
         ),
       }),
     ),

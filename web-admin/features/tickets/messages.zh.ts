@@ -114,4 +114,7 @@ export const zh = {
   'auditDetail.ticketDepartment': '科室 {value}',
   'auditDetail.ticketFields': '字段 {value}',
   'auditDetail.attachment': '附件 {value}',
+  'tickets.call': '电话回访',
+  'tickets.dialling': '正在通过您的话机呼叫',
+  'tickets.noSeat': '请先在工作台签入话机。',
 };

@@ -9,6 +9,7 @@ import { loadSla, readSlaTargets } from '../../../cluster/tickets/sla.js';
 import { callerScopeOf, isInScope } from '../../auth/model/roles.js';
 import type { Body } from '../../http/contract.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
+import { controlOwnPhone } from '../agents/phone-routes.js';
 import { badField } from '../recordings/access-rules.js';
 import { getCallToNote, getServedCall, type AgentCall } from '../screen-pop/call-access.js';
 import { CallPatients } from '../screen-pop/call-patients.js';
@@ -17,6 +18,7 @@ import type { TicketView } from './api.js';
 import { addAttachmentRoutes, readAttachments } from './attachment-routes.js';
 import { changeTicket, checkAssignee, checkDepartment, mayBeAssigned } from './change-ticket.js';
 import { addDemoTickets } from './demo-tickets.js';
+import { ticketErrors } from './errors.js';
 import { normalisePhone, ofCaller, searchTickets } from './search-tickets.js';
 import { TicketAlarms } from './ticket-alarms.js';
 import {
@@ -222,6 +224,23 @@ export function addTicketRoutes(routes: RouteRegistry, parts: RouteParts): void 
     ]);
     identity.audit(actor, 'ticketCommented', String(ticket.number), 'done', {});
     return { done: true };
+  });
+  routes.add('POST /api/tickets/:ticketId/call', async ({ params: { ticketId }, session }) => {
+    const ticket = await getTicket(parts, session.account, ticketId);
+    const number = dataKey.decrypt('tickets.phone', ticket.phone);
+    if (number === '') throw ticketErrors.TICKET_NO_NUMBER();
+    const { outcome } = await controlOwnPhone(parts, session, { action: 'dial', to: { number } });
+    const event = {
+      eventId: identity.options.nextId(),
+      actor: session.account.accountId,
+      kind: 'called',
+    } as const;
+    // The phone is ringing already, so a failure to note it must not look like a failure to dial.
+    if (outcome === 'done')
+      await write(parts, [planEvent(parts, ticketId, event)]).catch((error: unknown) => {
+        parts.log.warn({ err: error }, "cannot add a follow-up call to a ticket's history");
+      });
+    return { outcome };
   });
   routes.add('POST /api/tickets/:ticketId/number', async ({ params, session: { account } }) => {
     const ticket = await getTicket(parts, account, params.ticketId);

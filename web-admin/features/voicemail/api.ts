@@ -1,8 +1,10 @@
-/** API contract for the messages that callers leave in IVR flows. */
+/** API contract for voicemail and missed calls. */
 import Type, { type Static } from 'typebox';
 import { AGENT_ROLES } from '../../auth/model/roles.js';
 import { Done, nullable, strict, text, type Endpoint } from '../../http/endpoint.js';
-import { VOICEMAIL_VIEWERS } from './model/roles.js';
+import { ApprovalField } from '../keys/api.js';
+import { DialResult } from '../tickets/api.js';
+import { GRANT_SIGNERS, VOICEMAIL_VIEWERS } from './model/roles.js';
 
 const VoicemailView = Type.Object({
   /** Also identifies the recording. */
@@ -19,6 +21,23 @@ const VoicemailView = Type.Object({
 });
 export type VoicemailView = Static<typeof VoicemailView>;
 
+const MissedCall = Type.Object({
+  /** The latest of the caller's missed calls. */
+  callId: Type.String(),
+  wallMs: Type.Number(),
+  department: Type.String(),
+  /** Masked according to the account's roles. */
+  caller: Type.String(),
+  endReason: Type.String(),
+  calls: Type.Integer(),
+  attempts: Type.Integer({ description: 'Unanswered calls to this number since then.' }),
+});
+export type MissedCall = Static<typeof MissedCall>;
+
+const params = Type.Object({ callId: text(64, 'Enter a call ID.') }, strict);
+const listed = text(64, 'Choose one of the listed values.');
+const SIGN_AGAIN = 'Sign the grant again, with the current time.';
+
 export const VOICEMAIL_API = {
   'GET /api/voicemails': {
     summary:
@@ -30,7 +49,63 @@ export const VOICEMAIL_API = {
     summary:
       'Mark a message as handled, resolve its ticket, and cancel its callback if that is still waiting',
     access: AGENT_ROLES,
-    params: Type.Object({ callId: text(64, 'Enter a call ID.') }, strict),
+    params,
+    response: Done,
+  },
+  'POST /api/voicemails/:callId/audio': {
+    summary: "Get a message as a WAV file, under the standing grant of the account's own department; audited",
+    access: AGENT_ROLES,
+    params,
+    produces: 'audio/wav',
+    response: Type.String({ format: 'binary' }),
+  },
+  'GET /api/voicemail-grants': {
+    summary: "List the departments' standing grants that are in force",
+    access: VOICEMAIL_VIEWERS,
+    response: Type.Array(
+      Type.Object({
+        department: Type.String(),
+        signerName: Type.String(),
+        expiresWallMs: Type.Number(),
+        mayPlay: Type.Boolean({ description: 'This account may use the grant.' }),
+      }),
+    ),
+  },
+  'PUT /api/voicemail-grants/:department': {
+    summary: "Let a department's members play its voicemail for a year, replacing its earlier grant",
+    access: GRANT_SIGNERS,
+    params: Type.Object({ department: listed }, strict),
+    body: Type.Object(
+      {
+        grantId: text(64, SIGN_AGAIN),
+        notBeforeWallMs: Type.Integer({ minimum: 0, description: SIGN_AGAIN }),
+        approval: ApprovalField,
+      },
+      strict,
+    ),
+    response: Done,
+  },
+  'DELETE /api/voicemail-grants/:department': {
+    summary: "Revoke a department's standing grant",
+    access: GRANT_SIGNERS,
+    params: Type.Object({ department: listed }, strict),
+    response: Done,
+  },
+  'GET /api/missed-calls': {
+    summary: "List the callers of the last 7 days whom the account's departments have not spoken to since",
+    access: VOICEMAIL_VIEWERS,
+    response: Type.Array(MissedCall),
+  },
+  'POST /api/missed-calls/:callId/call': {
+    summary: "Call the caller back from the agent's desk phone",
+    access: AGENT_ROLES,
+    params,
+    response: DialResult,
+  },
+  'POST /api/missed-calls/:callId/dismiss': {
+    summary: 'Remove a caller from the list without calling back',
+    access: AGENT_ROLES,
+    params,
     response: Done,
   },
 } as const satisfies Record<string, Endpoint>;

@@ -3,16 +3,12 @@ import type { zh } from './messages.zh.js';
 
 export const en: Record<keyof typeof zh, string> = {
   'nav.voicemail': 'Voicemail',
-  'voicemail.help':
-    'Each message requests a callback in the queue of its department. Playing a message needs an approval and is audited, like any other recording.',
   'voicemail.open': 'Open ({count})',
   'voicemail.handled': 'Handled',
-  'voicemail.none': 'No messages. Callers leave them in the voicemail step of an IVR flow.',
   'voicemail.time': 'Left at',
   'voicemail.callback': 'Callback',
   'voicemail.handledBy': 'Handled by',
   'voicemail.noAudio': 'No audio stored',
-  'voicemail.listen': 'Listen',
   'voicemail.mark': 'Mark as handled',
   'voicemail.markSure': 'Mark this message as handled?',
   'voicemail.markAndCancel': 'Mark this message as handled and cancel its callback?',
@@ -27,4 +23,46 @@ export const en: Record<keyof typeof zh, string> = {
   'recordingCause.voicemail': 'Voicemail',
   'recordingCause.voicemailEnded': 'End of the message',
   'audit.voicemailHandled': 'Voicemail marked as handled',
+  'voicemail.help':
+    "Each message opens a ticket, requests a callback and lights the department's message lamps. With a standing grant, its members can play the message; every playback is audited.",
+  'voicemail.none':
+    'No messages. Turn on voicemail for a department under Routing, or add a voicemail step to an IVR flow.',
+  'voicemail.listen': 'Request access',
+  'voicemail.play': 'Play message',
+  'voicemail.ticket': 'Ticket',
+  'voicemail.actions': 'Actions',
+  'voicemail.off': 'Off',
+  'voicemail.ruleHelp': 'Lets a caller leave a message instead of being disconnected after the announcement.',
+  'voicemailMode.afterHours': 'After hours',
+  'voicemailMode.overflow': 'After the maximum wait',
+  'voicemailMode.both': 'After hours and after the maximum wait',
+  'voicemail.grants': 'Standing grants',
+  'voicemail.grantsHelp':
+    "Once you sign, the department's agents and supervisors can play its voicemail for a year. The grant never covers a call recording, and you cannot use it yourself.",
+  'voicemail.noGrant': 'None',
+  'voicemail.grantedBy': 'Signed by {name}, valid until {date}',
+  'voicemail.sign': 'Sign',
+  'voicemail.renew': 'Renew',
+  'voicemail.revoke': 'Revoke',
+  'voicemail.revokeSure': 'The department will no longer be able to play its messages. Revoke the grant?',
+  'nav.missedCalls': 'Missed calls',
+  'missedCalls.help':
+    'Callers of the last 7 days who did not reach an agent. A caller leaves the list after getting through or answering a call back.',
+  'missedCalls.none': 'No caller is waiting for a call back.',
+  'missedCalls.time': 'Latest call',
+  'missedCalls.reason': 'Reason',
+  'missedCalls.calls': 'Missed calls',
+  'missedCalls.attempts': 'Attempts to call back',
+  'missedCalls.dismiss': 'Dismiss',
+  'missedCalls.dismissSure': 'Remove this caller from the list without calling back?',
+  'step.voicemailExit': 'Left the mailbox',
+  'step.missedCallDismissed': 'Dismissed from the missed calls',
+  'audit.missedCallDismissed': 'Missed call dismissed',
+  'audit.voicemailGranted': 'Standing voicemail grant signed',
+  'audit.voicemailGrantRevoked': 'Standing voicemail grant revoked',
+  'error.VOICEMAIL_NO_GRANT':
+    "No standing grant lets you play this department's voicemail. Ask a duty manager or compliance officer to sign one on the Voicemail page.",
+  'error.VOICEMAIL_NO_AUDIO':
+    'No audio is stored for this message yet. Try again shortly. A message from before the last upgrade must be requested as a recording.',
+  'missedCalls.call': 'Call back',
 };

@@ -1,7 +1,7 @@
-/** Routes for voicemail. The recordings feature plays the messages. */
+/** Routes for voicemail and missed calls, and the task that keeps the phones' message lamps up to date. */
 import { showNumber } from '../../../cluster/store/cdr/call-numbers.js';
 import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
-import { voicemailTicketId } from '../../../cluster/tickets/open-ticket.js';
+import { voicemailTicketId } from '../../../firmware-config/schema/tickets.js';
 import { callerScopeOf, isInScope } from '../../auth/model/roles.js';
 import { panelErrors } from '../../errors.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
@@ -9,8 +9,10 @@ import { maskNumber, seesFullNumbers } from '../calls/model/mask-numbers.js';
 import { changeTicket } from '../tickets/change-ticket.js';
 import { findTicket } from '../tickets/ticket-store.js';
 import type { VoicemailView } from './api.js';
+import { addGrantRoutes } from './grant-routes.js';
 import { handleVoicemail } from './handle-voicemail.js';
-import { findVoicemail, listVoicemails, type VoicemailRow } from './voicemail-store.js';
+import { addMissedCallRoutes } from './missed-call-routes.js';
+import { findVoicemail, listVoicemails, listWaiting, type VoicemailRow } from './voicemail-store.js';
 
 function viewVoicemail(
   { dataKey, identity }: RouteParts,
@@ -30,8 +32,33 @@ function viewVoicemail(
   };
 }
 
+/** Call control keeps the list only in memory, so it is sent again for as long as it is not empty. */
+function scheduleLamps({ store, commands, schedule, log }: RouteParts): void {
+  let isCleared = false;
+  const update = async (): Promise<void> => {
+    const voicemails = await listWaiting(store);
+    if (isCleared && voicemails.length === 0) return;
+    isCleared = false;
+    await commands.ask('calls', 'setVoicemails', { voicemails });
+    isCleared = voicemails.length === 0;
+  };
+  schedule({
+    name: 'message-lamps',
+    expression: '*/10 * * * * *',
+    isOurs: () => true,
+    // The store and call control have their own alarms.
+    run: () =>
+      update().catch((error: unknown) => {
+        log.debug({ err: error }, 'cannot update the message lamps');
+      }),
+  });
+}
+
 export function addVoicemailRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { store } = parts;
+  scheduleLamps(parts);
+  addGrantRoutes(routes, parts);
+  addMissedCallRoutes(routes, parts);
   routes.add('GET /api/voicemails', async ({ session: { account } }) => {
     const list = async (name: 'open' | 'handled'): Promise<VoicemailView[]> =>
       (await listVoicemails(store, callerScopeOf(account), name)).map((row) =>

@@ -2,6 +2,7 @@
  * Voicemail has no table of its own. A message is the CDR step `voicemailStarted` of its call, and handling it adds the
  * step `voicemailHandled`, so retention, backups and the DR site treat both like the rest of the call.
  */
+import type { WaitingVoicemail } from '../../../cluster/contracts/call-control.js';
 import type { SqlValue, StorePort } from '../../../cluster/store/store-port.js';
 import type { CallerScope } from '../../auth/model/roles.js';
 import type { VoicemailView } from './api.js';
@@ -67,17 +68,28 @@ export async function findVoicemail(
   return (await select(store, scope, 'message.call_id = ?2', callId))[0];
 }
 
-/** The step has no node and a fixed number, so only the first of several users is recorded. */
-export function markHandled(
+/** Adds a user's step to a CDR. It has no node and a fixed number, so only the first of several users is recorded. */
+export function markCall(
   store: StorePort,
   callId: string,
+  kind: 'voicemailHandled' | 'missedCallDismissed',
   accountId: string,
   wallMs: number,
 ): Promise<void> {
   const sql = `INSERT INTO call_steps (call_id, step_no, wall_ms, kind, node, detail)
-    VALUES (?, 0, ?, 'voicemailHandled', '', ?) ON CONFLICT DO NOTHING`;
+    VALUES (?, 0, ?, ?, '', ?) ON CONFLICT DO NOTHING`;
   return store.execute(
-    [[sql, callId, Math.floor(wallMs), JSON.stringify({ account: accountId })]],
+    [[sql, callId, Math.floor(wallMs), kind, JSON.stringify({ account: accountId })]],
     TIMEOUT_MS,
   );
+}
+
+/** Lists the messages whose ticket is not resolved. */
+export async function listWaiting(store: StorePort): Promise<readonly WaitingVoicemail[]> {
+  const sql = `SELECT department, contact_id FROM tickets INDEXED BY tickets_voicemail
+    WHERE channel = 'voicemail' AND resolved_wall_ms IS NULL LIMIT 2000`;
+  return (await store.query([sql], 'none', TIMEOUT_MS)).map((row) => ({
+    callId: String(row['contact_id']),
+    departmentId: String(row['department']),
+  }));
 }

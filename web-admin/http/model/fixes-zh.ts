@@ -16,6 +16,12 @@ const FIXES: Readonly<Record<string, string>> = {
   'Paste a certificate in PEM format, or leave it empty.': '请粘贴 PEM 格式的证书，或留空。',
   'Enter a number of days from 1 to 36500.': '请填写 1 至 36500 之间的天数。',
 
+  // Voicemail.
+  'Use "afterHours", "overflow" or "both".': '请选择下班后、排队超时，或两者。',
+  'Allow recording in this department, or turn its voicemail off.':
+    '留言也是录音：请允许该科室录音，或关闭其语音留言。',
+  'Sign the grant again, with the current time.': '请使用当前时间重新签署授权。',
+
   // Tickets.
   'Send the fields that you want to change.': '请发送要修改的字段。',
   'Choose one of the listed values.': '请从列出的选项中选择。',
@@ -50,7 +56,8 @@ const FIXES: Readonly<Record<string, string>> = {
   // Knowledge base and call notes.
   'Enter a category of at most 40 characters.': '请填写分类，不超过 40 个字。',
   "Use the ID of one of the article's versions.": '请使用该文章某个版本的编号。',
-  'Use an article ID of at most 40 characters from a-z, 0-9 and "-".': '文章编号不超过 40 位，只能用 a-z、0-9 和“-”。',
+  'Use an article ID of at most 40 characters from a-z, 0-9 and "-".':
+    '文章编号不超过 40 位，只能用 a-z、0-9 和“-”。',
   'Enter a title of at most 120 characters.': '请填写标题，不超过 120 个字。',
   'Enter keywords of at most 200 characters in total.': '关键词总共不超过 200 个字。',
   'Enter the text of the article, and split it if it is very long.': '请填写正文；内容过长时请拆分为多篇。',
@@ -59,7 +66,8 @@ const FIXES: Readonly<Record<string, string>> = {
   'Choose one of the article lists.': '请选择文章列表。',
   'Enter a page number.': '请填写页码。',
   'Enter at most 500 characters of the conversation.': '通话内容不超过 500 个字。',
-  'Choose a .md, .html, .docx or .csv file of at most 5 MB.': '请选择不超过 5 MB 且未损坏的 .md、.html、.docx 或 .csv 文件。',
+  'Choose a .md, .html, .docx or .csv file of at most 5 MB.':
+    '请选择不超过 5 MB 且未损坏的 .md、.html、.docx 或 .csv 文件。',
   'Choose submit, approve, reject, discard or withdraw.': '请选择提交、通过、退回、作废或下架。',
   'Give a reason of at most 500 characters.': '请填写原因，不超过 500 个字。',
   'Import at most 200 articles per file.': '每个文件最多导入 200 篇文章。',

@@ -24,7 +24,7 @@ export function dialogInfo(extension: string, state: BlfState, version: number):
 
 /**
  * Builds a message-summary body for MWI (RFC 3842 3.5).
- * @param waiting The number of pending callbacks.
+ * @param waiting The number of messages and pending callbacks.
  */
 export function messageSummary(waiting: number): Notice {
   return {

@@ -1,9 +1,11 @@
 /** Transitions of a call in which a call application talks to the caller (calls/call-applications.ts). */
 import type { CallDraft } from './call-draft.js';
 import { queue } from './call-queueing.js';
-import type { CallEvent } from './call-types.js';
+import type { CallEvent, MailboxState, Unserved } from './call-types.js';
 
 type ApplicationEvent = Extract<CallEvent, { readonly kind: `application${string}` }>;
+
+export const MAILBOX_APPLICATION = 'mailbox';
 
 /** Runs the application, answering the caller first if necessary. */
 export function runApplication(draft: CallDraft): void {
@@ -46,4 +48,42 @@ export function applyToVoicemail(
     draft.change({ voicemail: { queuePosition, isRecording: true } });
     draft.note('voicemailStarted', { department: queuePosition.departmentId });
   } else if (voicemail !== undefined) draft.change({ voicemail: { ...voicemail, isRecording: false } });
+}
+
+/**
+ * Takes an external caller out of the queue, to leave a message.
+ * @returns false if the call is unchanged: the department has no voicemail, or the caller will be called back anyway.
+ */
+export function sendToMailbox(
+  draft: CallDraft,
+  reason: MailboxState['reason'],
+  { hasVoicemail }: Unserved,
+): boolean {
+  const { name, caller, other, transfer, voicemail, departmentId, queuePosition: queued } = draft.state;
+  const isAlone =
+    name === 'waiting' &&
+    caller.party.kind === 'trunk' &&
+    (other ?? transfer ?? draft.state.conference) === undefined;
+  const isOwedCall = voicemail !== undefined || queued?.isPromised === true || queued?.trigger !== undefined;
+  if (hasVoicemail !== true || departmentId === undefined || !isAlone || isOwedCall) return false;
+  draft.endApplication('interrupted');
+  draft.stopRinging();
+  if (queued !== undefined) draft.do({ kind: 'leaveQueue', why: 'elsewhere' });
+  if (caller.isAnswered) draft.do({ kind: 'stopMusic', legId: caller.legId });
+  const arrived = {
+    departmentId,
+    priority: 0,
+    skills: [],
+    arrivedWallMs: draft.nowWallMs,
+    trigger: undefined,
+  };
+  const state: MailboxState = { reason, queuePosition: queued ?? arrived };
+  const exitStep = { kind: 'voicemailExit', detail: { department: departmentId } } as const;
+  draft.change({
+    queuePosition: undefined,
+    fallback: undefined,
+    application: { name: MAILBOX_APPLICATION, state, exitStep, endReason: reason },
+  });
+  runApplication(draft);
+  return true;
 }

@@ -227,6 +227,8 @@ export interface CallApplicationState {
   readonly state: object;
   /** The CDR event to write when the application ends. Unless it has the detail `exit`, the cause is added as that. */
   readonly exitStep: CallStep;
+  /** The call's end reason if the caller hangs up in the application. Default: `selfService`. */
+  readonly endReason?: EndReason;
 }
 
 export interface CallState {
@@ -347,6 +349,19 @@ export interface ConsultedLeg {
   readonly departmentId?: string | undefined;
 }
 
+/** Describes a department that cannot serve the call. */
+export interface Unserved {
+  /** Needed only if the call is not queued there. */
+  readonly departmentId?: string;
+  readonly hasVoicemail?: true;
+}
+
+/** The state of the call application that takes a message for a closed or overloaded department. */
+export interface MailboxState {
+  readonly reason: 'maxWait' | 'closed';
+  readonly queuePosition: QueuePosition;
+}
+
 export type CallEvent =
   /** `rule` is the ID of the routing rule that chose the queue, if any. */
   | { readonly kind: 'queued'; readonly queuePosition: QueuePosition; readonly rule?: string }
@@ -428,8 +443,8 @@ export type CallEvent =
   | { readonly kind: 'emergencyUndone' }
   /** Rings the external fallback number while seats keep ringing. */
   | { readonly kind: 'externalRequested'; readonly target: Target }
-  | { readonly kind: 'waitedTooLong' }
-  | { readonly kind: 'departmentClosed' }
+  | ({ readonly kind: 'waitedTooLong' } & Unserved)
+  | ({ readonly kind: 'departmentClosed' } & Unserved)
   /** The caller requested a callback instead of waiting. A call application gives the queue position. */
   | { readonly kind: 'callbackRequested'; readonly queuePosition?: QueuePosition }
   | {
@@ -460,7 +475,12 @@ export type CallEvent =
   | { readonly kind: 'recordingChanged'; readonly recording: CallRecordingState; readonly step?: CallStep }
   | { readonly kind: 'guestAdded'; readonly guest: Guest }
   /** A guest has answered or sent a new offer. */
-  | { readonly kind: 'guestNegotiated'; readonly legId: string; readonly sdp: string; readonly isHold: boolean }
+  | {
+      readonly kind: 'guestNegotiated';
+      readonly legId: string;
+      readonly sdp: string;
+      readonly isHold: boolean;
+    }
   | { readonly kind: 'guestRoleChanged'; readonly legId: string; readonly role: GuestRole }
   /** @property status The SIP status, if the guest did not answer. */
   | { readonly kind: 'guestLeft'; readonly legId: string; readonly status?: number }
@@ -582,6 +602,7 @@ export interface CallStep {
     | 'guestFailed'
     | 'guestLeft'
     | 'guestTookOver'
+    | 'voicemailExit'
     | 'ended';
   readonly detail: Readonly<Record<string, string>>;
 }

@@ -19,7 +19,7 @@
  * Invariants: every leg that rang or answered is ended or moves to another call; `close` is emitted once and last; a
  * queued call keeps its waiting time wherever it moves; every event is handled in every state.
  */
-import { applyToApplication, applyToVoicemail } from './call-application.js';
+import { applyToApplication, applyToVoicemail, sendToMailbox } from './call-application.js';
 import { consultationEnded, consultationStarted, holdRequested } from './call-consultation.js';
 import { CallDraft, callerLegId, staysConnected } from './call-draft.js';
 import {
@@ -198,14 +198,15 @@ const HANDLERS: Handlers = {
       // An emergency seat transferred the call to a department that did not answer it.
       draft.do({ kind: 'enqueue', queuePosition });
       applyToQueuePosition(draft, { kind: 'emergencyRaised', trigger: 'transferFailed' });
-    } else endWithAnnouncement(draft, 'maxWait');
+    } else if (!sendToMailbox(draft, 'maxWait', event)) endWithAnnouncement(draft, 'maxWait');
   },
-  departmentClosed: (draft) => {
+  departmentClosed: (draft, event) => {
     const { isEmergency, queuePosition } = draft.state;
+    if (event.departmentId !== undefined) draft.change({ departmentId: event.departmentId });
     // An emergency seat transferred the call to a department that has since closed.
     if (isEmergency && queuePosition !== undefined)
       applyToQueuePosition(draft, { kind: 'emergencyRaised', trigger: 'transferFailed' });
-    else endWithAnnouncement(draft, 'closed');
+    else if (!sendToMailbox(draft, 'closed', event)) endWithAnnouncement(draft, 'closed');
   },
   callbackRequested: (draft, event) => {
     const { name, caller } = draft.state;
@@ -309,7 +310,7 @@ function legEnded(draft: CallDraft, event: Extract<CallEvent, { kind: 'legEnded'
   if (event.isLost === true && name === 'talking' && leg !== undefined) onConnectedLegLost(draft, leg);
   else if (legId === caller.legId && application !== undefined) {
     draft.endApplication('callerHungUp');
-    draft.end('selfService', legId);
+    draft.end(application.endReason ?? 'selfService', legId);
   } else if (legId === caller.legId) {
     const { answeredWallMs, consultation } = draft.state;
     const unanswered = consultation === undefined ? 'abandoned' : 'transferred';

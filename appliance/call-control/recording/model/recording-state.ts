@@ -149,10 +149,12 @@ export function describeForRecorder(call: CallState): RecordedCall | undefined {
   if (retentionClass === undefined) return undefined;
   const streams = (call.tapStreams ?? []).filter(({ name }) => name === RECORDER_TAP);
   const guests = call.conference?.recordingSource;
+  const mailbox = isTakingMessage(call) ? call.voicemail?.queuePosition.departmentId : undefined;
   return {
     callId: call.callId,
     generation,
     retentionClass,
+    ...(mailbox === undefined ? {} : { mailbox }),
     // A stopped recording may start again after another transfer, so it stays open until the call ends.
     state: state === 'recording' ? 'recording' : 'paused',
     streams: [

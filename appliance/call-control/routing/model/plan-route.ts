@@ -122,6 +122,17 @@ export function mayRedirect(question: RouteQuery, isUrgent: boolean): boolean {
   return isUrgent || (planOutbound(question).kind === 'dial' && !isPublicEmergencyNumber(number));
 }
 
+/** Returns the event for a call that its department cannot serve. It says whether the caller may leave a message. */
+export function planUnserved(
+  { departments }: RoutingConfig,
+  kind: 'waitedTooLong' | 'departmentClosed',
+  departmentId: string | undefined,
+): Extract<CallEvent, { readonly kind: 'waitedTooLong' | 'departmentClosed' }> {
+  const mode = departments.find(({ id }) => id === departmentId)?.voicemail;
+  const hasVoicemail = mode === 'both' || mode === (kind === 'waitedTooLong' ? 'overflow' : 'afterHours');
+  return hasVoicemail ? { kind, hasVoicemail } : { kind };
+}
+
 /**
  * Returns the events for a call that overflows to another department. If that department is closed, the call goes to
  * the one that covers for it, or ends as having waited too long. Emergencies ignore business hours.
@@ -134,7 +145,8 @@ export function planOverflow(
   at: LocalTime,
 ): readonly CallEvent[] {
   const departmentId = queuePosition?.trigger === undefined ? findOpen(routing, to, at)?.id : to;
-  if (departmentId === undefined) return [{ kind: 'waitedTooLong' }];
+  if (departmentId === undefined)
+    return [planUnserved(routing, 'waitedTooLong', queuePosition?.departmentId)];
   const overflowed: CallEvent = { kind: 'overflowed', departmentId: to };
   return departmentId === to || queuePosition === undefined
     ? [overflowed]
@@ -148,7 +160,8 @@ export function planClosing(
   at: LocalTime,
 ): readonly CallEvent[] {
   const departmentId = findOpen(routing, queuePosition.departmentId, at)?.id;
-  if (departmentId === undefined) return [{ kind: 'departmentClosed' }];
+  if (departmentId === undefined)
+    return [planUnserved(routing, 'departmentClosed', queuePosition.departmentId)];
   return departmentId === queuePosition.departmentId
     ? []
     : [{ kind: 'movedByTrigger', queuePosition: { ...queuePosition, departmentId } }];

@@ -21,6 +21,8 @@ export interface Department {
   readonly closedTo?: string;
   /** The extension or phone number of the doctor that an agent adds to a call with one click. */
   readonly onCallNumber?: string;
+  /** When callers may leave a message instead of being disconnected after an announcement. */
+  readonly voicemail?: 'afterHours' | 'overflow' | 'both';
   readonly recording?: RecordingPolicy;
 }
 

@@ -285,6 +285,32 @@ spec('recording capture', (it) => {
   });
 });
 
+spec('voicemail parts', (it) => {
+  const markedValues = ({ parts }: Pair): readonly number[] => [
+    ...new Set(
+      parts.flatMap(({ mailbox, segments }) =>
+        mailbox === undefined ? [] : segments.flatMap(({ data }) => [...data]),
+      ),
+    ),
+  ];
+
+  it('hold no audio from before or after the message, even when the partner seals a tail', async () => {
+    for (const isKilled of [false, true]) {
+      const pair = await startCall(1000);
+      const message = { mailbox: 'reception', streams: callOf().streams.slice(0, 1) };
+      pair.list(message);
+      pair.caller.value = 7;
+      await pair.run(isKilled ? 3500 : 1000);
+      if (isKilled) pair.kill(pair.a);
+      else pair.list();
+      pair.caller.value = 8;
+      await pair.run(3000);
+      await pair.end(isKilled ? pair.b : pair.a);
+      assert.equal(markedValues(pair), [7, 0xd5]);
+    }
+  });
+});
+
 spec('recording mirror', (it) => {
   it('seals the tail of a failed node and records on without call control', async () => {
     const pair = await startCall(13_500);

@@ -10,6 +10,8 @@ export interface AccessTerms {
   readonly approval: Approval;
   readonly callId: string;
   readonly action: 'play' | 'export';
+  /** The account that uses a department's voicemail grant. Default: the grant's requester. */
+  readonly listenerId?: string;
 }
 
 export interface ExportSigner {
@@ -102,19 +104,19 @@ export class VaultAccess {
 
   async #open(vault: Vault, retries = 0): Promise<string> {
     const { identity, audit } = this.#parts;
-    const { grant, callId, action } = this.#terms;
+    const { grant, approval, callId, action, listenerId = grant.requesterId } = this.#terms;
     // Check first, so that the log does not record an access that cannot succeed.
     const { state } = await vault.ask('status');
     if (state !== 'unsealed') throw new Error(`its state is "${state}"`);
     const { size } = await vault.ask('auditSize', { logId: audit.getLogId() });
     const detail = { grantId: grant.grantId, action, vaultId: vault.id };
-    const entry = identity.newAuditEntry(grant.requesterId, 'recordingAccessed', callId, 'done', detail);
+    const entry = identity.newAuditEntry(listenerId, 'recordingAccessed', callId, 'done', detail);
     const proof = await audit.appendProven(entry, size);
     try {
-      return (await vault.ask('openAccess', { ...this.#terms, audit: proof })).accessId;
+      return (await vault.ask('openAccess', { grant, approval, callId, action, audit: proof })).accessId;
     } catch (error) {
       const failure = { ...detail, problem: describeErrorChain(error) };
-      identity.audit(grant.requesterId, 'recordingAccessFailed', callId, 'failed', failure);
+      identity.audit(listenerId, 'recordingAccessFailed', callId, 'failed', failure);
       if (!isOperatingError(error, 'VAULT_AUDIT_STALE') || retries >= STALE_RETRIES_MAX) throw error;
       return this.#open(vault, retries + 1);
     }

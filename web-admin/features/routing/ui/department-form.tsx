@@ -7,6 +7,7 @@ import { FormRows } from '../../../ui/form-rows.tsx';
 import { codeText, useI18n, useTexts } from '../../../ui/i18n.tsx';
 import type { TextKey } from '../../../ui/messages.ts';
 
+const VOICEMAIL_MODES = ['afterHours', 'overflow', 'both'] as const;
 const RECORDING_MODES = ['always', 'onDemand', 'never'];
 const RETENTION_CLASSES = ['outpatient', 'inpatient', 'emergency'];
 /** What call control applies to a department without a policy. */
@@ -142,6 +143,13 @@ export function DepartmentFields({ routing }: { readonly routing: Routing }): Re
           allowClear
           placeholder={t('rule.closedPrompt')}
           options={routing.departments.map(({ id, names }) => ({ value: id, label: names[language] }))}
+        />
+      </Form.Item>
+      <Form.Item name="voicemail" label={t('nav.voicemail')} extra={t('voicemail.ruleHelp')}>
+        <Select
+          allowClear
+          placeholder={t('voicemail.off')}
+          options={VOICEMAIL_MODES.map((value) => ({ value, label: t(`voicemailMode.${value}`) }))}
         />
       </Form.Item>
       <Form.Item

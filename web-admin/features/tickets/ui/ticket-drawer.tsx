@@ -10,8 +10,10 @@ import { QueryResult } from '../../../ui/notice.tsx';
 import { departmentName, hasRole, useSite } from '../../../ui/site-context.ts';
 import { findUnsavedInput, keepUnsavedInput } from '../../../ui/unsaved-input.ts';
 import { isMasked } from '../../calls/model/mask-numbers.ts';
+import { PlayMessage } from '../../voicemail/ui/standing-grants.tsx';
 import type { TicketChange, TicketView } from '../api.ts';
 import { TEXT_LENGTH_MAX } from '../model/ticket-rules.ts';
+import { CallButton } from './call-button.tsx';
 import { CloseTicket, EditTicket } from './ticket-forms.tsx';
 import { Attachments, History } from './ticket-history.tsx';
 import { Due, minuteText, PriorityTag, StatusTag, titleOf, useReloadTickets } from './ticket-parts.tsx';
@@ -99,7 +101,7 @@ function Actions({ ticket }: TicketProps): ReactNode {
   const apply = (change: TicketChange) => () => {
     const request = { params: { ticketId }, body: { revision, change } };
     send(
-      () => callApi('PATCH /api/tickets/:ticketId', request).finally(reload),
+      () => callApi('PATCH /api/tickets/:ticketId', request).finally(() => void reload()),
       () => void message.success(t('tickets.saved')),
     );
   };
@@ -118,6 +120,16 @@ function Actions({ ticket }: TicketProps): ReactNode {
           : null}
         {status === 'closed' ? null : action(t('tickets.close'), show('close'), status === 'resolved')}
         {isActive ? null : action(t('tickets.reopen'), apply({ status: 'inProgress' }))}
+        {ticket.phone === '' ? null : (
+          <CallButton
+            label={t('tickets.call')}
+            dial={() =>
+              callApi('POST /api/tickets/:ticketId/call', { params: { ticketId } }).finally(
+                () => void reload(),
+              )
+            }
+          />
+        )}
         {action(t('tickets.edit'), show('edit'))}
       </div>
       {notice}
@@ -206,6 +218,11 @@ export function TicketDrawer({
             {mayEdit ? <Actions ticket={ticket} /> : null}
             <Facts ticket={ticket} />
             {ticket.description === '' ? null : <div className="ticket-text">{ticket.description}</div>}
+            {mayEdit && ticket.channel === 'voicemail' ? (
+              <div>
+                <PlayMessage callId={ticket.contactId ?? ''} />
+              </div>
+            ) : null}
             <Attachments ticket={ticket} mayEdit={mayEdit} />
             {mayEdit ? <Comment ticket={ticket} /> : null}
             <History events={ticket.events} />

@@ -144,10 +144,10 @@ function List({ filter }: { readonly filter: TicketFilter }): ReactNode {
     column(t('ticketField.type'), 100, ({ type }) => t(`ticketType.${type}`)),
     column(t('ticketField.priority'), 80, (ticket) => <PriorityTag ticket={ticket} />),
     column(t('ticketField.status'), 100, (ticket) => <StatusTag ticket={ticket} />),
-    column(t('ticketField.department'), 105, ({ department }) =>
+    column(t('ticketField.department'), 115, ({ department }) =>
       departmentName(directory, department, language),
     ),
-    column(t('ticketField.assignee'), 110, ({ assigneeName }) => assigneeName),
+    column(t('ticketField.assignee'), 100, ({ assigneeName }) => assigneeName),
     column(t('tickets.created'), 105, ({ createdWallMs }) =>
       minuteText(createdWallMs, settings.zone).slice('2026-'.length),
     ),

@@ -11,7 +11,10 @@ import { QueryResult } from '../../../ui/notice.tsx';
 import { departmentName, hasRole, useSite } from '../../../ui/site-context.ts';
 import { RevealNumber } from '../../calls/ui/reveal-number.tsx';
 import { REQUESTER_ROLES } from '../../recordings/model/access-request.ts';
+import { voicemailTicketId } from '../../../../firmware-config/schema/tickets.ts';
 import type { VoicemailView } from '../api.ts';
+import { GRANT_SIGNERS } from '../model/roles.ts';
+import { PlayMessage, StandingGrants, useStandingGrants } from './standing-grants.tsx';
 
 const REFRESH_MS = 5000;
 const CALLBACK_COLOURS = {
@@ -32,7 +35,10 @@ function Actions({
   const t = useTexts();
   const { account } = useSite();
   const { message } = App.useApp();
-  const { callId, durationMs, callback, handled } = voicemail;
+  const { callId, department, durationMs, callback, handled } = voicemail;
+  const mayPlay =
+    useStandingGrants().data?.some((one) => one.department === department && one.mayPlay) === true;
+  const mayRequest = hasRole(account, ...REQUESTER_ROLES);
   const markHandled = async (): Promise<void> => {
     try {
       await callApi('POST /api/voicemails/:callId/handled', { params: { callId } });
@@ -44,11 +50,15 @@ function Actions({
   };
   return (
     <span className="row-acts">
-      {durationMs !== null && hasRole(account, ...REQUESTER_ROLES) ? (
+      {durationMs !== null && (mayPlay || !mayRequest) ? <PlayMessage callId={callId} /> : null}
+      {durationMs !== null && !mayPlay && mayRequest ? (
         <Button size="small" href={`#/recordings/${callId}`}>
           {t('voicemail.listen')}
         </Button>
       ) : null}
+      <Button size="small" href={`#/tickets/${voicemailTicketId(callId)}`}>
+        {t('voicemail.ticket')}
+      </Button>
       {handled === null && hasRole(account, ...AGENT_ROLES) ? (
         <Popconfirm
           title={t(callback === 'waiting' ? 'voicemail.markAndCancel' : 'voicemail.markSure')}
@@ -63,7 +73,8 @@ function Actions({
 
 export default function VoicemailPage(): ReactNode {
   const { t, language } = useI18n();
-  const { settings, directory } = useSite();
+  const { account, settings, directory } = useSite();
+  const [isGranting, setGranting] = useState(false);
   const [list, setList] = useState<'open' | 'handled'>('open');
   const query = useQuery({
     queryKey: ['voicemails'],
@@ -94,11 +105,31 @@ export default function VoicemailPage(): ReactNode {
       <Tag color={CALLBACK_COLOURS[callback]}>{t(`voicemailCallback.${callback}`)}</Tag>
     )),
     ...(list === 'handled' ? [handledBy] : []),
-    column('', (voicemail) => <Actions voicemail={voicemail} again={() => void query.refetch()} />),
+    column(t('voicemail.actions'), (voicemail) => (
+      <Actions voicemail={voicemail} again={() => void query.refetch()} />
+    )),
   ];
   return (
     <>
-      <h1>{t('nav.voicemail')}</h1>
+      <div className="page-head">
+        <h1>{t('nav.voicemail')}</h1>
+        {hasRole(account, ...GRANT_SIGNERS) ? (
+          <Button
+            onClick={() => {
+              setGranting(true);
+            }}
+          >
+            {t('voicemail.grants')}
+          </Button>
+        ) : null}
+      </div>
+      {isGranting ? (
+        <StandingGrants
+          close={() => {
+            setGranting(false);
+          }}
+        />
+      ) : null}
       <p className="hint">{t('voicemail.help')}</p>
       <QueryResult query={query}>
         {(lists) => (

@@ -50,7 +50,7 @@ class Bench {
     ringingForCallbacks: () => this.called,
     onRinging: (seatIds) => void this.reported.push(seatIds.join('+')),
     isBusyElsewhere: () => this.isElsewhere,
-    callbacksFor: () => this.waiting,
+    countWaiting: () => this.waiting,
   });
 
   async poll(): Promise<string> {

@@ -1,5 +1,6 @@
 /** IVR flows in the composed call control, on virtual time. */
 import { localTimeOf } from '../../../../../appliance/call-control/routing/local-time.js';
+import { describeForRecorder } from '../../../../../appliance/call-control/recording/model/recording-state.js';
 import type { CallState } from '../../../../../appliance/call-control/calls/model/call-types.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import type { SelfServiceContract } from '../../../../../cluster/contracts/business.js';
@@ -379,6 +380,83 @@ spec('voicemail', (it) => {
       await dial();
       await wait(3 * PROMPT_MS);
       assert.equal([steps('voicemailStarted'), queued()], [[], ['reception']]);
+    }
+  });
+});
+
+spec("a department's mailbox", (it) => {
+  const WAIT_MS = 20 * 60_000;
+
+  function openMailbox(
+    mode = 'both',
+    flow = CANCELLATION_FLOW,
+    ...more: [id?: 'b', clock?: FakeClock]
+  ): Node {
+    const site = openNode(flow, ...more);
+    const departments = ROUTING.departments.map((one) => ({ ...one, voicemail: mode }));
+    const numbers = [
+      ...ROUTING.numbers,
+      { id: 'shut', number: '9502', departmentId: 'shut' },
+      { id: 'busy', number: '9503', departmentId: 'reception' },
+    ];
+    site.node.control.dialPlan.setRouting(parseRouting({ ...ROUTING, departments, numbers }));
+    return site;
+  }
+
+  async function untilTone(site: Node, number: string): Promise<Node> {
+    await site.dial(number);
+    for (let waitedMs = 0; waitedMs < WAIT_MS && site.node.records.size === 0; waitedMs += 5000) {
+      if (site.call().recording?.state === 'recording') break;
+      await site.wait(5000);
+    }
+    return site;
+  }
+
+  it('takes a message after hours, marks only the message for the recorder, and requests a callback', async () => {
+    const site = openMailbox('afterHours');
+    const { node, call, press, wait, steps, queued } = await untilTone(site, '9502');
+    assert.equal([...new Set(node.played)], ['voicemailClosed', 'voicemail', 'beep']);
+    assert.is(describeForRecorder(call())?.mailbox, 'shut');
+    await press('#');
+    assert.is(describeForRecorder(call())?.mailbox, undefined);
+    await wait(4 * PROMPT_MS);
+    assert.equal(
+      [steps('voicemailStarted'), [...node.records.values()], queued().length],
+      [['shut'], ['closed'], 1],
+    );
+  });
+
+  it('takes the caller out of the queue after the maximum wait, and keeps that end reason', async () => {
+    const { node, wait, steps, queued } = await untilTone(openMailbox('overflow'), '9503');
+    assert.equal([steps('voicemailStarted'), queued()], [['reception'], []]);
+    node.control.sip.onLeg({ kind: 'ended', legId: 'a1-0', cause: 'hung up' });
+    await wait();
+    assert.equal([[...node.records.values()], queued()], [['maxWait'], ['reception']]);
+  });
+
+  it('takes over from an IVR flow whose department is closed', async () => {
+    const { steps } = await untilTone(openMailbox('both', flowOf(AGENT)), '9501');
+    assert.equal(steps('voicemailStarted'), ['shut']);
+  });
+
+  it('continues after a takeover, and gives way to the emergency key', async () => {
+    const first = await untilTone(openMailbox(), '9502');
+    const { node, call, press, queued } = await takeOver(
+      first,
+      openMailbox('both', CANCELLATION_FLOW, 'b', first.clock),
+    );
+    assert.equal([node.played, describeForRecorder(call())?.mailbox], [[], 'shut']);
+    await press('1');
+    assert.match(queued().join(), /^emergency /);
+    assert.is(describeForRecorder(call())?.mailbox, undefined);
+  });
+
+  it('plays the closing announcement if voicemail is off after hours, or the recorder is down', async () => {
+    const down = openMailbox();
+    down.node.recorderClient = () => Promise.reject(new Error('connection refused'));
+    for (const site of [openMailbox('overflow'), down]) {
+      const { node, steps, queued } = await untilTone(site, '9502');
+      assert.equal([node.played.at(-1), steps('voicemailStarted'), queued()], ['closed', [], []]);
     }
   });
 });
