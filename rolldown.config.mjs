@@ -65,6 +65,8 @@ export default Object.entries(PROGRAMS).map(([name, main]) => ({
     'pdfkit',
     'pkcs11js',
     'sherpa-onnx-node',
+    // It assigns to an undeclared variable, which would throw in an ES module.
+    'smpp',
     // Its licence (LGPL) requires that users can replace it.
     'openpgp',
   ],

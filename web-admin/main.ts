@@ -323,6 +323,7 @@ function openAlerts(
     dataKey,
     file: { read: () => findFileText(path), write: (text) => replaceFile(path, text) },
     send: sendMessage,
+    commands: openLocalCommands({ runFolder: node.paths.run, clock }),
     clock,
     log: log.child({ part: 'alerts' }),
   });

@@ -12,6 +12,7 @@ import type { InvalidParam } from '../../cluster/contracts/params.js';
 import type { Feature, FeatureContext } from './base/feature.js';
 import { businessErrors } from './errors.js';
 import { HisFeature, type HisOptions } from './his/his-feature.js';
+import { SmsFeature } from './sms/sms-feature.js';
 import { TicketsFeature } from './tickets/tickets-feature.js';
 
 export interface Business {
@@ -32,17 +33,24 @@ function invalidParam(invalid: InvalidParam): Error {
 export function composeBusiness(context: FeatureContext, options: { readonly his: HisOptions }): Business {
   const { nodeId, clock, log } = context;
   const his = new HisFeature(context, options.his);
-  const features: readonly Feature[] = [his, new TicketsFeature(context)];
+  const sms = new SmsFeature(context);
+  const features: readonly Feature[] = [sms, his, new TicketsFeature(context)];
 
   const errorLog = new PersistentErrorLog(clock, NO_STORE_ALARM_MS);
   let ownAlarms: BusinessStatus['alarms'] = [];
   const status = (): BusinessStatus => {
     const { interfaces, patientCount, alarms } = his.status;
-    return { nodeId, interfaces, patientCount, alarms: [...ownAlarms, ...alarms] };
+    return {
+      nodeId,
+      interfaces,
+      patientCount,
+      sms: sms.status,
+      alarms: [...ownAlarms, ...alarms, ...sms.alarms],
+    };
   };
   return {
     callMethods: implement(SELF_SERVICE_CONTRACT, his.selfService, invalidParam),
-    panelMethods: implement(BUSINESS_CONTRACT, { status, ...his.panel }, invalidParam),
+    panelMethods: implement(BUSINESS_CONTRACT, { status, ...his.panel, ...sms.panel }, invalidParam),
     tick: async () => {
       const results = await Promise.allSettled(features.map((feature) => feature.tick()));
       const failed = results.find((result) => result.status === 'rejected');

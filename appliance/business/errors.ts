@@ -27,6 +27,26 @@ export const businessErrors = defineErrors({
     action: 'Reload the page; it may have changed or expired.',
     retryable: false,
   },
+  SMS_DISABLED: {
+    message: 'SMS is not enabled',
+    action: 'Enter a gateway on the SMS page, and enable it.',
+    retryable: false,
+  },
+  SMS_INVALID: {
+    message: 'the field "{field}" of the message is invalid',
+    action: '{fix}',
+    retryable: false,
+  },
+  SMS_NOT_FOUND: {
+    message: 'the message does not exist, or the callback token is wrong',
+    action: 'Reload the page, or copy the callback URL from the SMS settings again.',
+    retryable: false,
+  },
+  SMS_SETTINGS_CHANGED: {
+    message: 'the SMS settings were changed by another user',
+    action: 'Reload them and make your change again.',
+    retryable: false,
+  },
   HIS_OVERLOADED: {
     message: '{count} messages are already waiting for the store',
     action: 'Check the store on the Nodes page. The sender repeats the message.',

@@ -14,6 +14,7 @@ import { method } from './contract.js';
 import { anyValue, array, boolean, integer, object, oneOf, optional, string, text } from './params.js';
 import type { Appointment, Medication, Patient, Report, Slot } from './patient.js';
 import type { ServiceAlarm } from './recorder.js';
+import { SMS_CONTRACT, type SmsStatus } from './sms.js';
 
 /** A record without the HIS's ID. */
 export type Referenced<Item> = Omit<Item, 'id'> & { readonly ref: string };
@@ -139,7 +140,12 @@ export interface PatientCard extends Freshness {
  * - `businessNoStore`: the store or the site data key cannot be used, so self-service is unavailable.
  */
 export type BusinessAlarmCode =
-  'hisInterfaceDown' | 'hisBacklog' | 'hisDeadLetters' | 'hisMessagesRefused' | 'businessNoStore';
+  | 'hisInterfaceDown'
+  | 'hisBacklog'
+  | 'hisDeadLetters'
+  | 'hisMessagesRefused'
+  | 'smsGatewayDown'
+  | 'businessNoStore';
 
 /** The backlog is that of the site. Everything else is as seen by this node since its process started. */
 export interface InterfaceStatus {
@@ -161,6 +167,7 @@ export interface BusinessStatus {
   readonly nodeId: string;
   readonly interfaces: readonly InterfaceStatus[];
   readonly patientCount: number;
+  readonly sms?: SmsStatus;
   readonly alarms: readonly ServiceAlarm<BusinessAlarmCode>[];
 }
 
@@ -234,6 +241,7 @@ interface Done {
 
 /** The panel checks roles and writes the audit entries. Any method but `status` may throw the errors of the store. */
 export const BUSINESS_CONTRACT = {
+  ...SMS_CONTRACT,
   /** Answers from memory. */
   status: method({}).returns<BusinessStatus>(),
 

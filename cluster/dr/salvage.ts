@@ -50,6 +50,8 @@ export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
   ticket_events: { since: 'wall_ms >= ?' },
   ticket_attachments: { since: ALWAYS, version: ['removed_wall_ms'] },
   voicemail_grants: { since: ALWAYS, version: ['revoked_wall_ms'] },
+  sms_messages: { since: 'created_wall_ms >= ?' },
+  sms_opt_outs: { since: ALWAYS, version: ['wall_ms'] },
   session_revocations: { since: ALWAYS, version: ['before_wall_ms'] },
 };
 
@@ -64,6 +66,8 @@ const IGNORED = [
   'his_identity_checks',
   'his_lookup',
   'his_messages',
+  'sms_parts',
+  'sms_receipts',
 ];
 
 /** How far before the last replicated call the history tables are compared. Older rows had reached the DR site. */

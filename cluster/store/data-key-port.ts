@@ -16,6 +16,7 @@ export const ENCRYPTED_FIELDS = [
   'his_patients.fields',
   'quality_reviews.comment',
   'queue_entries.number',
+  'sms_messages.sealed',
   'ticket_attachments.sealed',
   'ticket_events.text',
   'tickets.description',

@@ -9,6 +9,7 @@
 import { isOperatingError } from '../base/errors.js';
 import { HIS_TABLES } from './his-tables.js';
 import { KNOWLEDGE_TABLES } from './knowledge-tables.js';
+import { SMS_TABLES } from './sms-tables.js';
 import type { Statement, StorePort } from './store-port.js';
 import { SUPERVISION_TABLES } from './supervision-tables.js';
 import { TICKET_TABLES } from './ticket-tables.js';
@@ -468,6 +469,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 20, statements: SUPERVISION_TABLES },
   { version: 21, statements: TICKET_TABLES },
   { version: 22, statements: [...KNOWLEDGE_TABLES, ...NOTE_DRAFTS] },
+  { version: 23, statements: SMS_TABLES },
 ];
 
 const SCHEMA_VERSION =

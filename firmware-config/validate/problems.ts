@@ -17,7 +17,16 @@ export function describeProblem({ path, problem, fix }: Problem): string {
 
 /** The kinds of config that a node uses. */
 export type ConfigKind =
-  'site' | 'node' | 'routing' | 'telephony' | 'staff' | 'settings' | 'devices' | 'interface' | 'flows';
+  | 'site'
+  | 'node'
+  | 'routing'
+  | 'telephony'
+  | 'staff'
+  | 'settings'
+  | 'devices'
+  | 'interface'
+  | 'flows'
+  | 'SMS';
 
 export function invalidConfig(config: ConfigKind, problems: readonly Problem[]): OperatingError {
   const list = problems.map((problem) => `  ${describeProblem(problem)}`).join('\n');

@@ -21,6 +21,8 @@ export const NOT_COPIED: readonly string[] = [
   'schema_version',
   'seat_logins',
   'site_lease',
+  'sms_parts',
+  'sms_receipts',
 ];
 
 /** Settings, whose rows return to the backup's. Rows that were added later stay. */
@@ -61,6 +63,7 @@ export const DROP_UNFINISHED: readonly string[] = [
   'DELETE FROM expired_recordings WHERE erased_wall_ms IS NULL AND call_id NOT IN (SELECT call_id FROM key_destruction_calls)',
   // The HIS may have received these since, so only an operator may send them again.
   "UPDATE his_outbox SET state = 'unknown', problem = 'restored from a backup' WHERE state IN ('waiting', 'sending')",
+  "UPDATE sms_messages SET state = 'unknown', problem = 'restored from a backup' WHERE state IN ('waiting', 'sending')",
   "DELETE FROM retention_changes WHERE state = 'pending'",
   "DELETE FROM backup_settings WHERE name <> 'schedule'",
   "UPDATE alerts SET body = json_set(body, '$.clearedWallMs', raised_wall_ms) WHERE json_extract(body, '$.clearedWallMs') IS NULL",

@@ -12,6 +12,7 @@ const EXTERNAL = [
   'pdfkit',
   'pkcs11js',
   'sherpa-onnx-node',
+  'smpp',
   'typebox',
 ];
 

@@ -35,6 +35,7 @@ const ROUTES = [
   'drills',
   'alerts',
   'interfaces',
+  'sms',
   'dr-status',
   'promotion',
   'routing',

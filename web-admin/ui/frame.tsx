@@ -20,6 +20,7 @@ import {
   InboxOutlined,
   LogoutOutlined,
   MedicineBoxOutlined,
+  MessageOutlined,
   MobileOutlined,
   MoonOutlined,
   PhoneOutlined,
@@ -61,6 +62,7 @@ import { OPERATION_READERS } from '../features/operations/model/roles.ts';
 import { DEVICE_READERS } from '../features/phones/model/roles.ts';
 import { FLOW_READERS } from '../features/flows/model/roles.ts';
 import { INTERFACE_VIEWERS } from '../features/his/model/roles.ts';
+import { SMS_VIEWERS } from '../features/sms/model/roles.ts';
 import { KEY_READER_ROLES } from '../features/keys/model/key-roles.ts';
 import { ARTICLE_READERS } from '../features/knowledge/model/articles.ts';
 import { RETENTION_READER_ROLES } from '../features/retention/model/retention-rules.ts';
@@ -243,6 +245,14 @@ const PAGES: readonly Page[] = [
     icon: <MedicineBoxOutlined />,
     component: lazyPage(() => import('../features/his/ui/interfaces-page.tsx')),
     roles: INTERFACE_VIEWERS,
+  },
+  {
+    route: 'sms',
+    group: 'configuration',
+    title: 'nav.sms',
+    icon: <MessageOutlined />,
+    component: lazyPage(() => import('../features/sms/ui/sms-page.tsx')),
+    roles: SMS_VIEWERS,
   },
   {
     route: 'nodes',

@@ -10,6 +10,8 @@ import { en as agentsEn } from '../features/agents/messages.en.js';
 import { zh as agentsZh } from '../features/agents/messages.zh.js';
 import { en as alertsEn } from '../features/alerts/messages.en.js';
 import { zh as alertsZh } from '../features/alerts/messages.zh.js';
+import { en as smsEn } from '../features/sms/messages.en.js';
+import { zh as smsZh } from '../features/sms/messages.zh.js';
 import { en as hisEn } from '../features/his/messages.en.js';
 import { zh as hisZh } from '../features/his/messages.zh.js';
 import { en as drStatusEn } from '../features/dr-status/messages.en.js';
@@ -89,6 +91,7 @@ export const zh = {
   ...agentsZh,
   ...alertsZh,
   ...hisZh,
+  ...smsZh,
   ...drStatusZh,
   ...auditZh,
   ...backupsZh,
@@ -133,6 +136,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...agentsEn,
   ...alertsEn,
   ...hisEn,
+  ...smsEn,
   ...drStatusEn,
   ...auditEn,
   ...backupsEn,

@@ -1,5 +1,4 @@
 /** Wires the HIS integration: interfaces, patient index, outbox and self-service. */
-import type { NumberPlan } from '../../../cluster/base/telephone-number.js';
 import type {
   BusinessContract,
   BusinessStatus,
@@ -7,11 +6,11 @@ import type {
   SelfServiceContract,
 } from '../../../cluster/contracts/business.js';
 import type { Handlers } from '../../../cluster/contracts/contract.js';
-import { openSealed } from '../../../firmware-config/load/sealed-config.js';
+import type { SmsContract } from '../../../cluster/contracts/sms.js';
 import type { InterfaceConfig } from '../../../firmware-config/schema/interfaces.js';
-import type { Routing } from '../../../firmware-config/schema/routing.js';
 import { BackgroundTask } from '../base/background-task.js';
 import type { Feature, FeatureContext } from '../base/feature.js';
+import { NumberPlanSource } from '../base/number-plan-source.js';
 import { businessErrors } from '../errors.js';
 import type { InboundMessage } from './his-adapter.js';
 import { decideAlarms, describeInterface } from './his-status.js';
@@ -45,7 +44,7 @@ export class HisFeature implements Feature {
   readonly #outbox: WriteOutbox;
   readonly #cards: PatientCards;
   readonly #upkeep: BackgroundTask;
-  #routing: { readonly sha256: string; readonly numberPlan: NumberPlan } | undefined;
+  readonly #numberPlan: NumberPlanSource;
   #backlog: Backlog = { byInterface: new Map(), hasWork: false };
   #patientCount = 0;
   #upkeepMs = -Infinity;
@@ -54,9 +53,11 @@ export class HisFeature implements Feature {
   constructor(context: FeatureContext, options: HisOptions) {
     this.#context = context;
     this.#configs = new InterfaceConfigs(context);
+    this.#numberPlan = new NumberPlanSource(context.store);
     const keys = new IndexKeys(() => {
       const { active } = this.#configs;
-      return active && this.#routing && { indexKey: active.indexKey, numberPlan: this.#routing.numberPlan };
+      const numberPlan = this.#numberPlan.current;
+      return active && numberPlan && { indexKey: active.indexKey, numberPlan };
     });
     const writer = new IndexWriter(context, keys);
     const messages = new MessageLog(context);
@@ -93,7 +94,7 @@ export class HisFeature implements Feature {
     };
   }
 
-  get panel(): Omit<Handlers<BusinessContract>, 'status'> {
+  get panel(): Omit<Handlers<BusinessContract>, 'status' | keyof SmsContract> {
     const [configs, links, messages, table, cards] = [
       this.#configs,
       this.#links,
@@ -136,7 +137,7 @@ export class HisFeature implements Feature {
   async tick(): Promise<void> {
     const { store, isServing, clock } = this.#context;
     try {
-      await Promise.all([this.#configs.poll(), this.#pollNumberPlan()]);
+      await Promise.all([this.#configs.poll(), this.#numberPlan.poll()]);
     } finally {
       await this.#applyConfigs();
     }
@@ -170,16 +171,9 @@ export class HisFeature implements Feature {
     return this.#links.apply(isRunning ? this.#enabled : []);
   }
 
-  async #pollNumberPlan(): Promise<void> {
-    const active = await this.#context.store.configVersions.findActive('routing');
-    if (active === undefined || active.sha256 === this.#routing?.sha256) return;
-    const { numberPlan } = openSealed('routing', JSON.parse(active.json)).config as Routing;
-    this.#routing = { sha256: active.sha256, numberPlan };
-  }
-
   async #afterChange(change: Promise<void>): Promise<InterfaceList> {
     await change;
-    await this.#pollNumberPlan();
+    await this.#numberPlan.poll();
     await this.#applyConfigs();
     return this.#configs.list();
   }

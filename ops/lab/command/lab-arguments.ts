@@ -1,6 +1,7 @@
 /** Defines the commands for a running lab site and parses them into requests to its owner process. Pure. */
 import type { RpcParams } from '../../../cluster/base/local-rpc.js';
 import { HIS_MODES } from '../his/his-contract.js';
+import { SMS_CENTRE_MODES } from '../sms/sms-centre-contract.js';
 import type { Cut } from '../network-commands.js';
 import {
   badArgument,
@@ -145,6 +146,15 @@ const COMMANDS = {
     help: [
       `changes how the demo HIS answers; MODE: ${HIS_MODES.join(', ')}`,
       'MODE "received" changes nothing, and prints the last requests that it received',
+    ],
+  },
+  sms: {
+    operands: ['MODE'],
+    options: {},
+    optionsShown: '',
+    help: [
+      `changes how the demo SMS centre answers; MODE: ${SMS_CENTRE_MODES.join(', ')}`,
+      'MODE "received" prints the last messages, and NUMBER:TEXT sends a reply, such as 13800138000:TD',
     ],
   },
   wardline: {

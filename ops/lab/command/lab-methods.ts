@@ -10,6 +10,7 @@ import type { Box } from '../box.js';
 import type { BoxStatus } from '../box-status.js';
 import { HIS_MODES } from '../his/his-contract.js';
 import type { LabHis } from '../his/lab-his.js';
+import { SMS_CENTRE_MODES } from '../sms/sms-centre-contract.js';
 import type { Cut } from '../network-commands.js';
 import { describeWan } from '../status-table.js';
 import type { Impairment } from '../wan/impairment.js';
@@ -80,6 +81,7 @@ export class LabMethods {
         params['mode'] === 'received'
           ? this.#listHisRequests()
           : reported(() => this.#setHisMode(textOf(params, 'mode')))(params),
+      sms: (params) => this.#commandSmsCentre(textOf(params, 'mode')),
       wardline: (params) => this.#box.wardlineCommand(textOf(params, 'host')),
       stop: () => {
         // Delay the stop until the reply is sent, because shutdown closes this socket early.
@@ -194,6 +196,31 @@ export class LabMethods {
     const requests = (await this.#options.his.ask('received')).slice(-HIS_REQUESTS_SHOWN);
     const texts = requests.map(({ text }) => text.replaceAll('\r', '\n'));
     return { message: texts.length === 0 ? 'the demo HIS has received nothing' : texts.join('\n') };
+  }
+
+  async #commandSmsCentre(word: string): Promise<CommandAnswer> {
+    const { ask } = this.#options.his;
+    const [, from, text] = /^(\d+):(.+)$/s.exec(word) ?? [];
+    if (from !== undefined && text !== undefined) {
+      await ask('smsReply', { from, text });
+      return { message: 'the reply was sent' };
+    }
+    if (word === 'received') {
+      const lines = (await ask('smsReceived'))
+        .slice(-HIS_REQUESTS_SHOWN)
+        .map((one) => `${one.to} ${one.text}`);
+      return { message: lines.length === 0 ? 'the demo SMS centre has received nothing' : lines.join('\n') };
+    }
+    const mode = SMS_CENTRE_MODES.find((known) => known === word);
+    if (mode === undefined)
+      throw badArgument(
+        'MODE',
+        `there is no mode "${word}"`,
+        `Use one of: ${SMS_CENTRE_MODES.join(', ')}, received, NUMBER:TEXT.`,
+      );
+    await ask('setSmsMode', { mode });
+    const message = `the demo SMS centre is ${mode}`;
+    return mode === 'up' ? { message } : { message, undo: 'sms up' };
   }
 
   /** Runs `work` after all earlier commands for the same node. */

@@ -15,6 +15,7 @@ import { inspectBox, type BoxStatus } from '../box-status.js';
 import { Box } from '../box.js';
 import { demoPatient } from '../his/demo-patients.js';
 import { LabHis } from '../his/lab-his.js';
+import { sendDemoSms } from '../sms/demo-sms.js';
 import { EVERY_ADDRESS, LOOPBACK, PanelForwarder, type PanelListen } from '../panel/panel-forwarder.js';
 import { commandSocketOf, panelSocketOf } from '../state-folder.js';
 import { renderStatus } from '../status-table.js';
@@ -236,13 +237,15 @@ class BoxStart {
     const describe = (error: unknown): string => `demo HIS: not connected: ${describeErrorChain(error)}`;
     try {
       await this.#his.start();
+      await this.#his.connectSms();
+      await sendDemoSms(this.#box, this.#his);
     } catch (error) {
       return describe(error);
     }
     this.#his.ask('feed', { patients: FED_PATIENTS }).catch((error: unknown) => {
       this.#printEvent(describe(error));
     });
-    return 'demo HIS: invented patients, connected by HL7 v2';
+    return 'demo HIS: invented patients, connected by HL7 v2; demo SMS centre';
   }
 
   async #startTraffic(): Promise<string> {

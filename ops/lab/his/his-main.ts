@@ -1,19 +1,26 @@
 /**
- * Runs the demo HIS in the lab's `his` namespace.
+ * Runs the demo HIS and the demo SMS centre in the lab's `his` namespace.
  *
  * Arguments: the control socket, and DemoHisSettings as JSON. Writes one line to standard output once it listens.
  */
 import { RealClock } from '../../../cluster/base/clock.js';
 import { serveRpc } from '../../../cluster/base/local-rpc.js';
 import { implement } from '../../../cluster/contracts/contract.js';
+import type { InvalidParam } from '../../../cluster/contracts/params.js';
+import { DemoSmsCentre } from '../sms/demo-sms-centre.js';
+import { DEMO_SMS_PORT, SMS_CENTRE_CONTRACT } from '../sms/sms-centre-contract.js';
 import { DemoHis, type DemoHisSettings } from './demo-his.js';
 import { DEMO_HIS_CONTRACT } from './his-contract.js';
 
-const [socket = '', settings = '{}'] = process.argv.slice(2);
-const his = new DemoHis(JSON.parse(settings) as DemoHisSettings, new RealClock());
+const [socket = '', json = '{}'] = process.argv.slice(2);
+const settings = JSON.parse(json) as DemoHisSettings;
+const his = new DemoHis(settings, new RealClock());
 await his.setMode({ mode: 'up' });
-await serveRpc(
-  socket,
-  implement(DEMO_HIS_CONTRACT, his, ({ field, expected }) => new Error(`${field}: expected ${expected}`)),
-);
+const centre = new DemoSmsCentre();
+await centre.listen(settings.host, DEMO_SMS_PORT);
+const invalid = ({ field, expected }: InvalidParam): Error => new Error(`${field}: expected ${expected}`);
+await serveRpc(socket, {
+  ...implement(DEMO_HIS_CONTRACT, his, invalid),
+  ...implement(SMS_CENTRE_CONTRACT, centre, invalid),
+});
 process.stdout.write('ready\n');

@@ -9,6 +9,7 @@ import { opsErrors } from '../../errors.js';
 import { getSpace } from '../box-plan.js';
 import type { Box } from '../box.js';
 import { diesWithParent, inNamespace } from '../shell.js';
+import { DEMO_SMS_LOGIN, DEMO_SMS_PORT, type SmsCentreContract } from '../sms/sms-centre-contract.js';
 import type { DemoHisSettings } from './demo-his.js';
 import type { DemoHisContract } from './his-contract.js';
 
@@ -32,7 +33,7 @@ export function demoInterface(host: string): object {
 
 export class LabHis {
   /** Calls a method of the demo HIS, such as `ask('setMode', { mode: 'hung' })`. */
-  readonly ask: Client<DemoHisContract>;
+  readonly ask: Client<DemoHisContract & SmsCentreContract>;
   readonly #box: Box;
   readonly #clock: Clock;
   readonly #socket: string;
@@ -69,6 +70,20 @@ export class LabHis {
     if (child.exitCode !== null || child.signalCode !== null)
       throw opsErrors.LAB_FAULT_FAILED({ what: 'the demo HIS', problem: 'it ended before it was ready' });
     await this.#configure(site.nodes[0]?.id ?? '', demoInterface(host));
+  }
+
+  /** Makes the demo SMS centre the site's gateway. Call it after `start`. */
+  async connectSms(perSecond = 20): Promise<void> {
+    const { site, plan } = this.#box;
+    const nodeId = site.nodes[0]?.id ?? '';
+    const host = getSpace(plan, 'his').addresses[0]?.split('/')[0];
+    const { settings, version } = await this.#box.requestBusiness(nodeId, 'smsSettings');
+    const gateway = { kind: 'smpp', host, port: DEMO_SMS_PORT, ...DEMO_SMS_LOGIN };
+    await this.#box.requestBusiness(nodeId, 'putSmsSettings', {
+      settings: { ...settings, isEnabled: true, gateway, signature: '示范医院', perSecond },
+      version,
+      by: 'lab',
+    });
   }
 
   /** Idempotent. */

@@ -37,6 +37,10 @@ export async function resetStore(store: StorePort): Promise<void> {
     'his_messages',
     'his_identity_checks',
     'his_outbox',
+    'sms_messages',
+    'sms_opt_outs',
+    'sms_parts',
+    'sms_receipts',
   ];
   await store.execute(
     [...tables, 'config_versions'].map((table) => [`DELETE FROM ${table}`]),

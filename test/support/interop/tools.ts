@@ -26,6 +26,10 @@ export const PYTHON_PACKAGES = join(DEBIAN, 'usr/lib/python3/dist-packages');
 export const HAPI_HL7 = join(FOLDER, 'hapi-hl7/lib');
 /** The PYTHONPATH of python-hl7. */
 export const PYTHON_HL7 = join(FOLDER, 'python-hl7/usr/lib/python3/dist-packages');
+/** Kannel and Perl's Net::SMPP, unpacked. */
+export const SMS_TOOLS = join(FOLDER, 'sms');
+/** An npm project with the request signers of Aliyun and Tencent Cloud. */
+export const CLOUD_SDKS = join(FOLDER, 'cloud-sdks');
 
 /** Debian 12's gosop predates RFC 9580. Debian 13's binary runs on Debian 12 as it is. */
 const GOSOP_RELEASE = 'trixie';
@@ -143,6 +147,27 @@ function installMedplum(): void {
   run('npm', ['install', '--prefix', MEDPLUM, '--ignore-scripts', '--no-audit', ...packages]);
 }
 
+function installSmsTools(): void {
+  rmSync(SMS_TOOLS, { recursive: true, force: true });
+  mkdirSync(SMS_TOOLS);
+  const libraries = [
+    'libct4',
+    'libhiredis0.14',
+    'libmariadb3',
+    'libpcre3',
+    'libpq5',
+    'libsqlite3-0',
+    'libxml2',
+  ];
+  run('apt-get', ['download', 'kannel', 'libnet-smpp-perl', ...libraries], SMS_TOOLS);
+  for (const name of readdirSync(SMS_TOOLS)) run('dpkg-deb', ['--extract', name, '.'], SMS_TOOLS);
+}
+
+function installCloudSdks(): void {
+  const packages = ['@alicloud/openapi-util@0.3.2', 'tencentcloud-sdk-nodejs-common@4.1.220'];
+  run('npm', ['install', '--prefix', CLOUD_SDKS, '--ignore-scripts', '--no-audit', ...packages]);
+}
+
 function installSpyne(): void {
   run('python3', ['-m', 'pip', 'install', '--upgrade', '--target', SPYNE, 'spyne==2.14.0', 'lxml']);
 }
@@ -160,6 +185,8 @@ export function installInteropTools(print: (lines: readonly string[]) => void): 
     { path: WEED, name: 'SeaweedFS from conda-forge', install: installSeaweedFs },
     { path: HAPI_FHIR, name: "HAPI FHIR's validator from Maven Central", install: installHapiFhir },
     { path: join(MEDPLUM, 'package-lock.json'), name: 'Medplum from npm', install: installMedplum },
+    { path: join(SMS_TOOLS, 'usr'), name: 'Kannel and Net::SMPP from Debian', install: installSmsTools },
+    { path: join(CLOUD_SDKS, 'package-lock.json'), name: 'cloud SDKs from npm', install: installCloudSdks },
     { path: SPYNE, name: 'spyne from PyPI', install: installSpyne },
     { path: join(WHISPER, 'bin/pypinyin'), name: 'faster-whisper from PyPI', install: installWhisper },
     { path: GOSOP, name: 'gosop from Debian 13', install: installGosop },

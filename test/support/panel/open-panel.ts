@@ -353,6 +353,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
     dataKey,
     file,
     send: sendMessage,
+    commands,
     clock,
     log,
   });

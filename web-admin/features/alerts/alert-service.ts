@@ -23,6 +23,8 @@ import {
   type Sighting,
 } from './model/alerts.js';
 import type { sendMessage } from './send-message.js';
+import { sendSms } from './send-sms.js';
+import type { CommandsPort } from '../../site-state/commands-port.js';
 
 export interface AlertServiceOptions {
   readonly site: Pick<SiteConfig, 'siteId' | 'timeZone' | 'nodes'>;
@@ -34,6 +36,7 @@ export interface AlertServiceOptions {
   /** Keeps the channels and the recent alerts across a restart. */
   readonly file: { read(): Promise<string | undefined>; write(text: string): Promise<void> };
   readonly send: typeof sendMessage;
+  readonly commands: CommandsPort;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -263,6 +266,9 @@ export class AlertService {
     const settings = this.channels.findSettings(channel);
     if (settings === undefined) return { kind: 'secret', detail: `node ${node}` };
     const context = { siteId: site.siteId, zone: site.timeZone, node, directory: live.directory };
-    return send(settings, composeMessage(alert, event, channel.language, context), clock.wallMs());
+    const message = composeMessage(alert, event, channel.language, context);
+    return settings.kind === 'sms'
+      ? sendSms(this.#options.commands, settings.numbers ?? [], message.subject)
+      : send(settings, message, clock.wallMs());
   }
 }

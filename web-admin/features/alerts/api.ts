@@ -52,7 +52,9 @@ const address = (description: string) =>
 
 const COMMON_FIELDS = {
   name: Type.String({ pattern: '\\S', maxLength: 60, description: 'Enter a name for the channel.' }),
-  kind: Type.Enum(['email', 'webhook', 'wecom', 'dingtalk'], { description: 'Choose a channel type.' }),
+  kind: Type.Enum(['email', 'sms', 'webhook', 'wecom', 'dingtalk'], {
+    description: 'Choose a channel type.',
+  }),
   language: Type.Enum(['zh', 'en'], { description: 'Choose the language of the messages.' }),
   severity: Severity,
   isEnabled: Type.Boolean({ description: 'Choose whether the channel is enabled.' }),
@@ -79,6 +81,13 @@ const PUBLIC_SETTINGS = {
       minItems: 1,
       maxItems: 20,
       description: 'Enter 1 to 20 e-mail addresses.',
+    }),
+  ),
+  numbers: Type.Optional(
+    Type.Array(Type.String({ pattern: '^\\+?\\d{8,15}$', description: 'Enter 1 to 20 mobile numbers.' }), {
+      minItems: 1,
+      maxItems: 20,
+      description: 'Enter 1 to 20 mobile numbers.',
     }),
   ),
   caCertificate: Type.Optional(text(8000, 'Paste a certificate in PEM format, or leave it empty.')),

@@ -18,6 +18,7 @@ const READ_TIMEOUT_MS = 1500;
 const WRITE_TIMEOUT_MS = 5000;
 const REQUIRED: Readonly<Record<ChannelInput['kind'], readonly Field[]>> = {
   email: ['host', 'port', 'security', 'from', 'to'],
+  sms: ['numbers'],
   webhook: ['url', 'secret'],
   wecom: ['url'],
   dingtalk: ['url'],

@@ -65,6 +65,8 @@ export const en: Record<keyof typeof zh, string> = {
   'channelKind.email': 'E-mail',
   'channelKind.webhook': 'Webhook',
   'channelKind.wecom': 'WeCom',
+  'channelKind.sms': 'SMS',
+  'channels.smsHelp': 'Uses the gateway of the SMS page. The message holds only the title of the alert.',
   'channelKind.dingtalk': 'DingTalk',
 
   'alertProblem.connection': 'Cannot connect. Check the address, port, DNS and firewall.',

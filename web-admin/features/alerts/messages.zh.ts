@@ -62,6 +62,8 @@ export const zh = {
   'channelKind.email': '邮件',
   'channelKind.webhook': 'Webhook',
   'channelKind.wecom': '企业微信',
+  'channelKind.sms': '短信',
+  'channels.smsHelp': '使用“短信”页的网关。短信只包含告警标题。',
   'channelKind.dingtalk': '钉钉',
 
   'alertProblem.connection': '无法连接。请检查地址、端口、DNS 和防火墙。',

@@ -2,8 +2,10 @@
  * Chinese translations of the English validation hints, which are a field's `description` or a problem's `fix`. A `*`
  * matches any text, which is inserted as $1, $2 and so on. Pure.
  */
+import { SMS_FIXES } from '../../features/sms/model/fixes-zh.js';
 
 const FIXES: Readonly<Record<string, string>> = {
+  ...SMS_FIXES,
   // Recording storage.
   'Enter an address without a path, such as https://s3.example.org:9000.':
     '请填写不含路径的地址，例如 https://s3.example.org:9000。',

@@ -9,6 +9,7 @@ import { assert, spec } from '../../../support/spec.js';
 /** Routes that need no authentication. Review any addition to this list carefully. */
 const PUBLIC = [
   'GET /api/session',
+  'GET /api/sms/callback',
   'GET /api/status',
   'GET /healthz',
   'GET /provision/:file',

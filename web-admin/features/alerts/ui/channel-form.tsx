@@ -6,7 +6,7 @@ import { FormFrame } from '../../../ui/form-frame.tsx';
 import { useI18n, useTexts } from '../../../ui/i18n.tsx';
 import type { ChannelInput, ChannelView } from '../api.ts';
 
-const KINDS = ['email', 'webhook', 'wecom', 'dingtalk'] as const;
+const KINDS = ['email', 'sms', 'webhook', 'wecom', 'dingtalk'] as const;
 const LANGUAGES = [
   { value: 'zh', label: '中文' },
   { value: 'en', label: 'English' },
@@ -136,10 +136,18 @@ export function ChannelForm(props: {
       <Form.Item name="name" label={t('channels.name')}>
         <Input maxLength={60} />
       </Form.Item>
-      {kind === 'email' ? <MailFields kept={kept} /> : <WebhookFields kind={kind} kept={kept} />}
-      <Form.Item name="caCertificate" label={t('channels.caCertificate')}>
-        <Input.TextArea rows={1} />
-      </Form.Item>
+      {kind === 'sms' ? (
+        <Form.Item name="numbers" label={t('sms.number')} extra={t('channels.smsHelp')}>
+          <Select mode="tags" open={false} suffix={null} tokenSeparators={[',', ';', ' ', '，', '；']} />
+        </Form.Item>
+      ) : (
+        <>
+          {kind === 'email' ? <MailFields kept={kept} /> : <WebhookFields kind={kind} kept={kept} />}
+          <Form.Item name="caCertificate" label={t('channels.caCertificate')}>
+            <Input.TextArea rows={1} />
+          </Form.Item>
+        </>
+      )}
       <Row gutter={12}>
         <Col span={10}>
           <Form.Item name="severity" label={t('channels.severity')}>

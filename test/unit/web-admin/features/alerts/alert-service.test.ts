@@ -10,6 +10,7 @@ import type { SiteSnapshot } from '../../../../../web-admin/site-state/site-snap
 import { EXAMPLE_DIRECTORY } from '../../../../support/browser/example-snapshot.js';
 import { FakeStore } from '../../../../support/fakes/fake-store.js';
 import { dataKey } from '../../../../support/store/test-data-key.js';
+import { commandsOver } from '../../../../../web-admin/site-state/local-commands.js';
 import { assert, spec } from '../../../../support/spec.js';
 
 const SITE = parseSite(exampleSite());
@@ -58,6 +59,7 @@ class Panels {
     store.state = 'unavailable';
     let own: () => readonly FeatureAlarm[] = () => [];
     const service = new AlertService({
+      commands: commandsOver(() => Promise.reject(new Error('no process'))),
       site: SITE,
       node,
       live: {

@@ -1,0 +1,23 @@
+import type { NumberPlan } from '../../../cluster/base/telephone-number.js';
+import { openSealed } from '../../../firmware-config/load/sealed-config.js';
+import type { Routing } from '../../../firmware-config/schema/routing.js';
+import type { BusinessStore } from './business-store.js';
+
+/** Follows the number plan of the active routing config. */
+export class NumberPlanSource {
+  readonly #store: BusinessStore;
+  #sha256 = '';
+  /** Undefined until it has been read. */
+  current: NumberPlan | undefined;
+
+  constructor(store: BusinessStore) {
+    this.#store = store;
+  }
+
+  async poll(): Promise<void> {
+    const active = await this.#store.configVersions.findActive('routing');
+    if (active === undefined || active.sha256 === this.#sha256) return;
+    this.current = (openSealed('routing', JSON.parse(active.json)).config as Routing).numberPlan;
+    this.#sha256 = active.sha256;
+  }
+}

@@ -1,0 +1,57 @@
+/** The interface of the SMS gateway adapters. */
+
+/** What is sent. Providers that send only approved templates use `providerId` and `values` instead of the text. */
+export interface SmsContent {
+  /** In E.164 form. */
+  readonly number: string;
+  /** With the signature. */
+  readonly text: string;
+  readonly providerId?: string | undefined;
+  /** In the order in which the template uses them. */
+  readonly values?: Readonly<Record<string, string>>;
+}
+
+/** A problem is stored in clear, so it holds codes and addresses, never a response's free text. */
+export type SubmitResult =
+  /** One ID for each part. Receipts refer to them. */
+  | { readonly outcome: 'sent'; readonly gatewayIds: readonly string[] }
+  /** Only `notSent` may be retried. `refused` concerns this message, and the others concern the gateway. */
+  | { readonly outcome: 'notSent' | 'refused' | 'unknown'; readonly problem: string };
+
+export interface InboundSms {
+  readonly from: string;
+  readonly text: string;
+  /** Recognises a message that the gateway delivers again. */
+  readonly gatewayId?: string | undefined;
+  /** `position` starts at 1. */
+  readonly part?:
+    { readonly reference: number; readonly position: number; readonly count: number } | undefined;
+}
+
+/** Each method resolves once the event is stored. Only then may it be acknowledged. */
+export interface InboundSink {
+  receive(message: InboundSms): Promise<void>;
+  /** @param status `DELIVRD`, or the reason for a final failure. */
+  noteReceipt(gatewayId: string, status: string): Promise<void>;
+}
+
+export interface SmsGateway {
+  /** Keeps a permanent connection up. Never rejects. @returns The problem, or null if the connection works. */
+  maintain?(): Promise<string | null>;
+  /** Never rejects, and ends within 30 s. */
+  submit(id: string, content: SmsContent): Promise<SubmitResult>;
+  close?(): void;
+}
+
+export const DELIVERED = 'DELIVRD';
+
+/** Formats an E.164 number as gateways expect it: without the plus, and without the country code if that is not wanted. */
+export function gatewayNumber(number: string, countryCode: string, hasCountryCode = false): string {
+  const digits = number.slice(1);
+  return !hasCountryCode && digits.startsWith(countryCode) ? digits.slice(countryCode.length) : digits;
+}
+
+/** Keeps a code from the other side only if it cannot be a phone number or a text. */
+export function safeCode(code: unknown): string {
+  return typeof code === 'string' && /^[\w.:-]{1,80}$/.test(code) && !/\d{7}/.test(code) ? code : 'error';
+}

@@ -1,0 +1,195 @@
+/**
+ * The table of outgoing messages. A message is sent only by the process that has read its own claim back from the leader.
+ * A claim that expires makes the outcome unknown; it never makes the message due again.
+ */
+import { randomUUID } from 'node:crypto';
+import { SMS_PURPOSES, type SmsPurpose } from '../../../cluster/sms/model/sms-states.js';
+import type { Statement } from '../../../cluster/store/store-port.js';
+import type { FeatureContext } from '../base/feature.js';
+import { DELIVERED, type SmsContent, type SubmitResult } from './gateways/sms-gateway.js';
+
+export interface OutgoingSms {
+  readonly id: string;
+  readonly content: SmsContent;
+}
+
+export interface Claim {
+  readonly token: string;
+  readonly messages: readonly OutgoingSms[];
+}
+
+export interface Backlog {
+  readonly waiting: number;
+  readonly oldestWallMs: number | null;
+  readonly hasDue: boolean;
+  /** Whether a message or a claim has expired. */
+  readonly hasExpired: boolean;
+}
+
+export const SEALED = 'sms_messages.sealed';
+export const DAY_MS = 86_400_000;
+/** Messages of this priority and later ones are not sent to a number that has opted out. */
+export const OPTIONAL_PRIORITY = SMS_PURPOSES.indexOf('notice');
+const UNLIMITED: readonly SmsPurpose[] = ['alert', 'reply', 'test'];
+const CLAIM_MS = 120_000;
+const RETRY_MS = 5000;
+
+const IN_LIST = 'IN (SELECT value FROM json_each(?))';
+const ADD = `INSERT INTO sms_messages (id, number_hash, purpose, priority, created_wall_ms, expires_wall_ms, sealed, state)
+  VALUES (?, ?, ?, ?, ?, ?, ?, CASE
+    WHEN ? AND (SELECT is_opted_out FROM sms_opt_outs WHERE number_hash ${IN_LIST} ORDER BY wall_ms DESC) THEN 'optedOut'
+    WHEN ? <= (SELECT COUNT(*) FROM sms_messages INDEXED BY sms_messages_number
+      WHERE number_hash = ? AND created_wall_ms > ? AND purpose NOT ${IN_LIST}
+      AND state IN ('waiting', 'sending', 'sent', 'delivered', 'unknown')) THEN 'limited'
+    ELSE ? END)
+  ON CONFLICT (id) DO NOTHING`;
+/** The limit counts the claims of all nodes in the last second. */
+const CLAIM = `UPDATE sms_messages SET state = 'sending', claim = ?, claimed_wall_ms = ?, attempts = attempts + 1
+  WHERE id IN (SELECT id FROM sms_messages WHERE state = 'waiting' AND due_wall_ms <= ? AND expires_wall_ms > ?
+    ORDER BY priority, created_wall_ms
+    LIMIT MAX(0, MIN(?, ? - (SELECT COUNT(*) FROM sms_messages WHERE claimed_wall_ms BETWEEN ? AND ?))))`;
+/** The sender knows the outcome better than the expiry of its claim. */
+const END = `UPDATE sms_messages SET problem = ?, parts = ?, due_wall_ms = ? + ${String(RETRY_MS)} * MIN(attempts, 12),
+    state = iif(? = 'waiting' AND priority >= ${String(OPTIONAL_PRIORITY)}
+      AND (SELECT is_opted_out FROM sms_opt_outs o WHERE o.number_hash = sms_messages.number_hash), 'optedOut', ?)
+  WHERE id = ? AND claim IS ? AND state IN ('sending', 'unknown')`;
+/** Some SMS centres reuse IDs, so a receipt of an earlier message is forgotten. */
+const LINK = `INSERT INTO sms_receipts (gateway_id, message_id, wall_ms) VALUES (?, ?, ?) ON CONFLICT (gateway_id)
+  DO UPDATE SET status = iif(message_id <> excluded.message_id, NULL, status), message_id = excluded.message_id,
+  wall_ms = excluded.wall_ms`;
+const RECEIPT = `INSERT INTO sms_receipts (gateway_id, status, wall_ms) VALUES (?, ?, ?)
+  ON CONFLICT (gateway_id) DO UPDATE SET status = excluded.status`;
+/** A message has failed if one part has, and is delivered when all parts are. */
+const SETTLE = `UPDATE sms_messages SET state = iif(failure IS NULL, 'delivered', 'failed'), problem = failure
+  FROM (SELECT message_id, COUNT(status) AS count, MAX(NULLIF(status, '${DELIVERED}')) AS failure FROM sms_receipts
+    WHERE message_id = (SELECT message_id FROM sms_receipts WHERE gateway_id = ?))
+  WHERE id = message_id AND +state = 'sent' AND (failure IS NOT NULL OR count >= parts)`;
+const BACKLOG = `SELECT COUNT(*) AS waiting, MIN(created_wall_ms) AS oldest,
+    MAX(state = 'waiting' AND due_wall_ms <= ?) AS has_due,
+    MAX(iif(state = 'waiting', expires_wall_ms, claimed_wall_ms + ${String(CLAIM_MS)}) <= ?) AS has_expired
+  FROM sms_messages WHERE state IN ('waiting', 'sending')`;
+const STATE_AFTER = { sent: 'sent', notSent: 'waiting', refused: 'failed', unknown: 'unknown' } as const;
+
+export function planReceipt(gatewayId: string, status: string, nowWallMs: number): readonly Statement[] {
+  return [
+    [RECEIPT, gatewayId, status, nowWallMs],
+    [SETTLE, gatewayId],
+  ];
+}
+
+export class SmsOutbox {
+  readonly #context: FeatureContext;
+
+  constructor(context: FeatureContext) {
+    this.#context = context;
+  }
+
+  /** Adds the messages whose IDs are new. */
+  add(messages: readonly OutgoingSms[], purpose: SmsPurpose, validMs: number, perDay: number): Promise<void> {
+    const limit = UNLIMITED.includes(purpose) ? null : perDay;
+    return this.#context.store.write(
+      messages.map((one) => this.#planAdd(one, { purpose, validMs, limit, state: 'waiting' })),
+    );
+  }
+
+  /** Records a message that was sent without the queue. It is never retried. */
+  addSent(message: OutgoingSms, purpose: SmsPurpose, result: SubmitResult): Promise<void> {
+    const final = result.outcome === 'notSent' ? ({ ...result, outcome: 'refused' } as const) : result;
+    return this.#context.store.write([
+      this.#planAdd(message, { purpose, validMs: 0, limit: null, state: 'sending' }),
+      ...this.#planEnd(message.id, null, final),
+    ]);
+  }
+
+  /** Claims the most urgent messages that are due, within the site's rate. */
+  async claim(countMax: number, perSecond: number): Promise<Claim> {
+    const { store, dataKey } = this.#context;
+    const [token, now] = [randomUUID(), this.#nowWallMs()];
+    // The upper bound keeps a clock that was set back from stopping the queue.
+    await store.write([[CLAIM, token, now, now, now, countMax, perSecond, now - 999, now + 1000]]);
+    const sql =
+      "SELECT id, sealed FROM sms_messages WHERE state = 'sending' AND claim = ? ORDER BY priority, created_wall_ms";
+    const messages = (await store.read([sql, token])).map(({ id, sealed }) => ({
+      id: String(id),
+      content: JSON.parse(dataKey.decrypt(SEALED, String(sealed))) as SmsContent,
+    }));
+    return { token, messages };
+  }
+
+  end({ token }: Claim, results: ReadonlyMap<string, SubmitResult>): Promise<void> {
+    return this.#context.store.write(
+      [...results].flatMap(([id, result]) => this.#planEnd(id, token, result)),
+    );
+  }
+
+  cancel(ids: readonly string[]): Promise<void> {
+    const sql = `UPDATE sms_messages SET state = 'cancelled' WHERE id ${IN_LIST} AND +state = 'waiting'`;
+    return this.#context.store.write([[sql, JSON.stringify(ids)]]);
+  }
+
+  expire(): Promise<void> {
+    const now = this.#nowWallMs();
+    return this.#context.store.write([
+      ["UPDATE sms_messages SET state = 'expired' WHERE state = 'waiting' AND expires_wall_ms <= ?", now],
+      [
+        `UPDATE sms_messages SET state = 'unknown', problem = 'the sending node stopped before it recorded the outcome'
+          WHERE state = 'sending' AND claimed_wall_ms <= ?`,
+        now - CLAIM_MS,
+      ],
+    ]);
+  }
+
+  async readBacklog(): Promise<Backlog> {
+    const now = this.#nowWallMs();
+    const [row = {}] = await this.#context.store.readReplica([BACKLOG, now, now]);
+    return {
+      waiting: Number(row['waiting']),
+      oldestWallMs: row['oldest'] as number | null,
+      hasDue: row['has_due'] === 1,
+      hasExpired: row['has_expired'] === 1,
+    };
+  }
+
+  #planAdd(
+    { id, content }: OutgoingSms,
+    options: {
+      readonly purpose: SmsPurpose;
+      readonly validMs: number;
+      readonly limit: number | null;
+      readonly state: string;
+    },
+  ): Statement {
+    const { purpose, validMs, limit, state } = options;
+    const { dataKey } = this.#context;
+    const hashes = dataKey.hashes(content.number);
+    const [hash = ''] = hashes;
+    const [priority, now] = [SMS_PURPOSES.indexOf(purpose), this.#nowWallMs()];
+    const row = [
+      id,
+      hash,
+      purpose,
+      priority,
+      now,
+      now + validMs,
+      dataKey.encrypt(SEALED, JSON.stringify(content)),
+    ];
+    const optOut = [priority >= OPTIONAL_PRIORITY, JSON.stringify(hashes)];
+    return [ADD, ...row, ...optOut, limit, hash, now - DAY_MS, JSON.stringify(UNLIMITED), state];
+  }
+
+  #planEnd(id: string, token: string | null, result: SubmitResult): readonly Statement[] {
+    const now = this.#nowWallMs();
+    const state = STATE_AFTER[result.outcome];
+    if (result.outcome !== 'sent') return [[END, result.problem, 0, now, state, state, id, token]];
+    const { gatewayIds } = result;
+    return [
+      [END, null, gatewayIds.length, now, state, state, id, token],
+      ...gatewayIds.map((gatewayId): Statement => [LINK, gatewayId, id, now]),
+      [SETTLE, gatewayIds[0] ?? ''],
+    ];
+  }
+
+  #nowWallMs(): number {
+    return Math.floor(this.#context.clock.wallMs());
+  }
+}

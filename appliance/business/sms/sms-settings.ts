@@ -1,0 +1,149 @@
+/** Keeps the SMS settings, which are versioned and encrypted in the store, and follows changes to them. */
+import { randomBytes, X509Certificate } from 'node:crypto';
+import { listVariables } from '../../../cluster/sms/model/sms-text.js';
+import type { SmsSettingsView } from '../../../cluster/contracts/sms.js';
+import type { ConfigVersionsPort, StoredConfig } from '../../../cluster/store/config/config-versions-port.js';
+import { encryptedConfigVersions } from '../../../cluster/store/config/encrypted-config-versions.js';
+import type { SmsGatewaySettings, SmsSettings } from '../../../firmware-config/schema/sms.js';
+import { invalidConfig, type Problem } from '../../../firmware-config/validate/problems.js';
+import type { FeatureContext } from '../base/feature.js';
+import { businessErrors } from '../errors.js';
+
+const KIND = 'sms';
+
+export interface ActiveSettings {
+  readonly version: number;
+  readonly settings: SmsSettings;
+  readonly callbackToken: string;
+}
+
+/** The template of free text. */
+export const TEXT_TEMPLATE = { id: 'text', name: '自由文本 Free text', text: '{text}' };
+
+const INITIAL: ActiveSettings = {
+  version: 0,
+  callbackToken: '',
+  settings: {
+    isEnabled: false,
+    gateway: { kind: 'smpp', port: 2775 },
+    perSecond: 10,
+    perNumberPerDay: 10,
+    templates: [
+      TEXT_TEMPLATE,
+      {
+        id: 'appointment',
+        name: '就诊提醒 Appointment reminder',
+        text: '您预约了{date} {time}的{department}门诊，请提前15分钟到院。退订回TD',
+      },
+    ],
+  },
+};
+
+const REQUIRED: Readonly<Record<SmsGatewaySettings['kind'], readonly (keyof SmsGatewaySettings)[]>> = {
+  smpp: ['host', 'port', 'account', 'secret'],
+  http: ['url'],
+  aliyun: ['account', 'secret'],
+  tencent: ['account', 'secret', 'appId', 'region'],
+};
+const PLACEHOLDERS = ['number', 'text', 'id', 'account', 'secret', 'sender'];
+
+function addressOf({ kind, host, port, url = '' }: SmsGatewaySettings): string {
+  return [kind, host, port, URL.canParse(url) ? new URL(url).origin : url].join(' ');
+}
+
+function isCertificate(pem: string): boolean {
+  try {
+    return new X509Certificate(pem).raw.length > 0;
+  } catch {
+    return false;
+  }
+}
+
+/** Checks what the schema cannot express. Settings that are disabled may be incomplete. */
+function findProblems({ isEnabled, gateway, signature, templates }: SmsSettings): readonly Problem[] {
+  const problems: Problem[] = [];
+  const add = (path: string, problem: string, fix: string): number => problems.push({ path, problem, fix });
+  templates.forEach(({ id }, index) => {
+    if (templates.findIndex((other) => other.id === id) < index)
+      add(`templates[${String(index)}].id`, 'is used twice', 'Choose another ID.');
+  });
+  if (!isEnabled) return problems;
+  const { kind, url, body = '', authorization = '', caCertificate } = gateway;
+  const used = listVariables(`${url ?? ''} ${body} ${authorization}`);
+  const required = [
+    ...REQUIRED[kind],
+    ...(['account', 'secret'] as const).filter((name) => used.includes(name)),
+  ];
+  for (const name of new Set(required.filter((one) => gateway[one] === undefined)))
+    add(`gateway.${name}`, 'is missing', 'This gateway needs it. Enter the value from the provider.');
+  if (url !== undefined && !URL.canParse(url))
+    add('gateway.url', 'is not a valid URL', 'Check the host name and the port.');
+  if (caCertificate !== undefined && !isCertificate(caCertificate))
+    add('gateway.caCertificate', 'cannot be read', 'Paste a certificate in PEM format, or leave it empty.');
+  if (
+    kind === 'http' &&
+    (!used.includes('number') || !used.includes('text') || used.some((name) => !PLACEHOLDERS.includes(name)))
+  )
+    add(
+      'gateway.url',
+      'has missing or unknown placeholders',
+      'Use {number} and {text} in the URL or the body. The others are {id}, {account}, {secret} and {sender}.',
+    );
+  if ((kind === 'aliyun' || kind === 'tencent') && signature === undefined)
+    add('signature', 'is missing', 'Enter the registered sender name, without brackets.');
+  return problems;
+}
+
+export class SmsSettingsStore {
+  readonly #versions: ConfigVersionsPort;
+  active = INITIAL;
+
+  constructor({ store, dataKey }: FeatureContext) {
+    this.#versions = encryptedConfigVersions(store.configVersions, dataKey);
+  }
+
+  get view(): SmsSettingsView {
+    const { settings } = this.active;
+    const { secret, ...gateway } = settings.gateway;
+    return { ...this.active, settings: { ...settings, gateway }, hasSecret: secret !== undefined };
+  }
+
+  /** Reads the active version. A change is confirmed at the leader, because the replica may be behind. */
+  async poll(): Promise<void> {
+    const local = await this.#versions.findActive(KIND);
+    if ((local?.version ?? 0) === this.active.version) return;
+    await this.readAtLeader().catch((error: unknown) => {
+      if (this.active !== INITIAL) throw error;
+      this.#take(local);
+    });
+  }
+
+  async readAtLeader(): Promise<void> {
+    this.#take(await this.#versions.findActiveAtLeader(KIND));
+  }
+
+  /** @throws CONFIG_INVALID, SMS_SETTINGS_CHANGED */
+  async put(input: SmsSettings, editedVersion: number, by: string): Promise<void> {
+    const rewrite = async (): Promise<string> => {
+      await this.readAtLeader();
+      const { version, settings: saved, callbackToken } = this.active;
+      if (version !== editedVersion) throw businessErrors.SMS_SETTINGS_CHANGED();
+      // Sending the saved secret to a new address would disclose it.
+      const secret = addressOf(input.gateway) === addressOf(saved.gateway) ? saved.gateway.secret : undefined;
+      const settings = { ...input, gateway: { ...(secret !== undefined && { secret }), ...input.gateway } };
+      const problems = findProblems(settings);
+      if (problems.length > 0) throw invalidConfig('SMS', problems);
+      return JSON.stringify({
+        settings,
+        callbackToken: callbackToken === '' ? randomBytes(24).toString('hex') : callbackToken,
+      });
+    };
+    await this.#versions.change(KIND, rewrite, by);
+    await this.readAtLeader();
+  }
+
+  #take(stored: StoredConfig | undefined): void {
+    if (stored !== undefined && stored.version !== this.active.version)
+      this.active = { ...(JSON.parse(stored.json) as ActiveSettings), version: stored.version };
+  }
+}

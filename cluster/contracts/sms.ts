@@ -1,0 +1,117 @@
+/** The SMS methods of the business process (docs/administrator/sms.md). */
+import type { SmsSettings } from '../../firmware-config/schema/sms.js';
+import { SMS_PURPOSES, SMS_STATES, type SmsPurpose, type SmsState } from '../sms/model/sms-states.js';
+import { method } from './contract.js';
+import { anyValue, array, boolean, integer, object, oneOf, optional, string, text } from './params.js';
+
+export interface SmsEntry {
+  readonly id: string;
+  readonly number: string;
+  /** Null for a received message. */
+  readonly purpose: SmsPurpose | null;
+  readonly state: SmsState;
+  readonly createdWallMs: number;
+  readonly expiresWallMs: number;
+  readonly attempts: number;
+  readonly problem: string | null;
+}
+
+export interface SmsStatus {
+  /** As seen by this node. `unknown`: nothing was exchanged yet. `standby`: this site is not serving. */
+  readonly health: 'up' | 'down' | 'unknown' | 'disabled' | 'standby';
+  readonly problem: string | null;
+  /** The backlog of the site. */
+  readonly waiting: number;
+  readonly oldestWallMs: number | null;
+}
+
+export interface SmsSettingsView {
+  /** 0 until the settings are saved for the first time. */
+  readonly version: number;
+  /** Without the gateway's secret. */
+  readonly settings: SmsSettings;
+  readonly hasSecret: boolean;
+  /** Authenticates an HTTP gateway's callbacks. Empty until the settings are saved. */
+  readonly callbackToken: string;
+}
+
+interface Done {
+  readonly done: true;
+}
+
+const id = text(64);
+const number = text(40);
+
+const content = {
+  number,
+  /** Without it, the template `text` is used, whose only variable is `text`. */
+  templateId: optional(text(32)),
+  values: array(object({ name: text(40), value: string })),
+};
+
+export const SMS_CONTRACT = {
+  smsSettings: method({}).returns<SmsSettingsView>(),
+  /**
+   * An omitted secret is kept, unless the gateway's address has changed.
+   * @param settings Must match `SmsSettingsSchema`.
+   * @throws CONFIG_INVALID, SMS_SETTINGS_CHANGED
+   */
+  putSmsSettings: method({ settings: anyValue, version: integer(0), by: text(200) }).returns<Done>(),
+
+  /**
+   * Stores up to 500 messages for sending. A key that was used before has no further effect.
+   * @returns The message IDs.
+   * @throws SMS_DISABLED or SMS_INVALID, and then stores none of them.
+   */
+  queueSms: method({
+    purpose: oneOf(...SMS_PURPOSES),
+    validMs: integer(1000),
+    messages: array(object({ key: text(200), ...content })),
+  }).returns<{ readonly ids: readonly string[] }>(),
+  /**
+   * Sends one message at once. It needs no store leader, and also works at a DR site on standby.
+   * @throws SMS_DISABLED, SMS_INVALID
+   */
+  sendSmsNow: method({ purpose: oneOf('alert', 'test'), ...content }).returns<{
+    readonly state: 'sent' | 'failed' | 'unknown';
+    readonly problem: string | null;
+  }>(),
+  /** Cancels those of the messages that are still waiting. */
+  cancelSms: method({ ids: array(id) }).returns<Done>(),
+
+  /** Lists up to 200 messages, newest first. */
+  smsMessages: method({
+    state: optional(oneOf(...SMS_STATES)),
+    number: optional(number),
+    beforeWallMs: optional(integer(0)),
+  }).returns<{ readonly entries: readonly SmsEntry[] }>(),
+  /** Counts the messages since a time, by state. */
+  smsCounts: method({ sinceWallMs: integer(0) }).returns<Partial<Record<SmsState, number>>>(),
+  /** @throws SMS_NOT_FOUND */
+  smsText: method({ id }).returns<{ readonly text: string }>(),
+
+  /** Lists up to 200 numbers that have opted out, most recent first. `by` is null for the patient's own reply. */
+  smsOptOuts: method({ number: optional(number) }).returns<{
+    readonly entries: readonly {
+      readonly number: string;
+      readonly by: string | null;
+      readonly wallMs: number;
+    }[];
+  }>(),
+  /** @throws SMS_INVALID */
+  setSmsOptOut: method({ number, isOptedOut: boolean, by: text(200) }).returns<Done>(),
+
+  /**
+   * Stores a reply (`from` and `text`) or a receipt (`id` and `status`) from an HTTP gateway.
+   * @throws SMS_NOT_FOUND if the token is wrong.
+   */
+  smsCallback: method({
+    token: text(100),
+    id: optional(text(100)),
+    status: optional(text(40)),
+    from: optional(number),
+    text: optional(string),
+  }).returns<Done>(),
+};
+
+export type SmsContract = typeof SMS_CONTRACT;

@@ -1,0 +1,53 @@
+/** Composes SMS texts and splits them into parts. Pure. */
+
+/** In UTF-16 code units. A concatenation header takes the place of three (3GPP TS 23.040 section 9.2.3.24.1). */
+const SINGLE_UNITS = 70;
+const PART_UNITS = 67;
+const VARIABLE = /\{([A-Za-z]\w*)\}/g;
+
+export const SMS_PARTS_MAX = 10;
+
+/** Returns the names of a template's variables, in the order of their first use. */
+export function listVariables(template: string): readonly string[] {
+  return [...new Set([...template.matchAll(VARIABLE)].map(([, name = '']) => name))];
+}
+
+/** Replaces the variables that have a value. Variables inside a value stay as they are. */
+export function fillVariables(
+  template: string,
+  values: Readonly<Record<string, string>>,
+  escape = (value: string): string => value,
+): string {
+  return template.replaceAll(VARIABLE, (whole, name: string) =>
+    Object.hasOwn(values, name) ? escape(values[name] ?? '') : whole,
+  );
+}
+
+export function withSignature(text: string, signature: string | undefined): string {
+  return signature === undefined ? text : `【${signature}】${text}`;
+}
+
+/** Splits a text for UCS-2 encoding, and never between the halves of a surrogate pair. */
+export function splitSms(text: string): readonly string[] {
+  if (text.length <= SINGLE_UNITS) return [text];
+  const parts: string[] = [];
+  let part = '';
+  for (const character of text) {
+    if (part.length + character.length > PART_UNITS) {
+      parts.push(part);
+      part = '';
+    }
+    part += character;
+  }
+  return [...parts, part];
+}
+
+/** Recognises a reply that opts out (true) or in again (false). */
+export function findOptOut(reply: string): boolean | undefined {
+  const word = reply
+    .normalize('NFKC')
+    .replaceAll(/[\s\p{P}]/gu, '')
+    .toUpperCase();
+  if (['TD', 'T', 'R', 'STOP', '退订', '拒收'].includes(word)) return true;
+  return ['DY', 'START', '订阅'].includes(word) ? false : undefined;
+}

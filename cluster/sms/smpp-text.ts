@@ -1,0 +1,45 @@
+/** Converts between texts and the fields of SMPP 3.4 PDUs. Pure. */
+import type { Pdu } from 'smpp';
+import { splitSms } from './model/sms-text.js';
+
+const UCS2 = 8;
+const HAS_HEADER = 0x40;
+/** The information elements for concatenation with a reference of 8 and 16 bits (3GPP TS 23.040 section 9.2.3.24). */
+const CONCATENATION = 0x00;
+const LONG_CONCATENATION = 0x08;
+
+/**
+ * Returns the fields that carry each part of a text.
+ * @param reference From 0 to 255. It tells the parts of successive messages apart.
+ */
+export function encodeParts(text: string, reference: number): readonly object[] {
+  return splitSms(text).map((part, index, { length }) => {
+    const header = length > 1 ? [5, CONCATENATION, 3, reference, length, index + 1] : [];
+    return {
+      data_coding: UCS2,
+      esm_class: length > 1 ? HAS_HEADER : 0,
+      short_message: Buffer.concat([Buffer.from(header), Buffer.from(part, 'utf16le').swap16()]),
+    };
+  });
+}
+
+/** Chinese SMS centres use the coding 15 for GB 18030, which the package leaves undecoded. */
+export function textOf({ message_payload: payload, short_message: short }: Pdu): string {
+  const { message = '' } = payload ?? short ?? {};
+  return typeof message === 'string' ? message : new TextDecoder('gb18030').decode(message);
+}
+
+/** Returns the position of a PDU in a long message, from its header or its SAR parameters. */
+export function findPart(
+  pdu: Pdu,
+): { readonly reference: number; readonly position: number; readonly count: number } | undefined {
+  const element = (pdu.short_message?.udh ?? pdu.message_payload?.udh)?.find(
+    (one) =>
+      (one[0] === CONCATENATION && one.length === 5) || (one[0] === LONG_CONCATENATION && one.length === 6),
+  );
+  const [reference = 0, count = 0, position = 0] =
+    element === undefined
+      ? [pdu.sar_msg_ref_num, pdu.sar_total_segments, pdu.sar_segment_seqnum]
+      : [element.readUIntBE(2, element.length - 4), element.at(-2), element.at(-1)];
+  return count > 1 && position >= 1 && position <= count ? { reference, position, count } : undefined;
+}

@@ -1,0 +1,44 @@
+/** The SMS tables (appliance/business/sms). A `number_hash` is a keyed hash, and `sealed` is encrypted. */
+
+export const SMS_TABLES: readonly string[] = [
+  `CREATE TABLE sms_messages (
+  id TEXT NOT NULL PRIMARY KEY,
+  number_hash TEXT NOT NULL,
+  purpose TEXT,
+  priority INTEGER NOT NULL DEFAULT 0,
+  state TEXT NOT NULL,
+  claim TEXT,
+  attempts INTEGER NOT NULL DEFAULT 0,
+  parts INTEGER NOT NULL DEFAULT 0,
+  problem TEXT,
+  created_wall_ms INTEGER NOT NULL,
+  due_wall_ms INTEGER NOT NULL DEFAULT 0,
+  claimed_wall_ms INTEGER NOT NULL DEFAULT 0,
+  expires_wall_ms INTEGER NOT NULL DEFAULT 0,
+  sealed TEXT NOT NULL)`,
+  'CREATE INDEX sms_messages_created ON sms_messages (created_wall_ms)',
+  'CREATE INDEX sms_messages_state ON sms_messages (state, priority, created_wall_ms)',
+  'CREATE INDEX sms_messages_number ON sms_messages (number_hash, created_wall_ms)',
+  'CREATE INDEX sms_messages_claimed ON sms_messages (claimed_wall_ms)',
+  // A receipt may arrive before the response that names its message, and at another node.
+  `CREATE TABLE sms_receipts (
+  gateway_id TEXT NOT NULL PRIMARY KEY,
+  message_id TEXT,
+  status TEXT,
+  wall_ms INTEGER NOT NULL)`,
+  'CREATE INDEX sms_receipts_message ON sms_receipts (message_id)',
+  'CREATE INDEX sms_receipts_time ON sms_receipts (wall_ms)',
+  // The parts of long replies that are not complete yet.
+  `CREATE TABLE sms_parts (
+  reference TEXT NOT NULL,
+  position INTEGER NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  sealed TEXT NOT NULL,
+  PRIMARY KEY (reference, position))`,
+  `CREATE TABLE sms_opt_outs (
+  number_hash TEXT NOT NULL PRIMARY KEY,
+  is_opted_out INTEGER NOT NULL,
+  changed_by TEXT,
+  wall_ms INTEGER NOT NULL,
+  sealed TEXT NOT NULL)`,
+];

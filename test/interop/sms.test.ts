@@ -1,0 +1,203 @@
+/** SMS against Perl's Net::SMPP, through Kannel, and against the request signers of the cloud providers' SDKs. */
+import { createHash } from 'node:crypto';
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { createServer, type IncomingMessage } from 'node:http';
+import { createRequire } from 'node:module';
+import type { AddressInfo } from 'node:net';
+import { text as readText } from 'node:stream/consumers';
+import type { StorePort } from '../../cluster/store/store-port.js';
+import { LONG_TEXT, SmsScene } from '../support/business/sms-scene.js';
+import { findFreePort } from '../support/free-port.js';
+import { CLOUD_SDKS, SMS_TOOLS } from '../support/interop/tools.js';
+import { projectRoot } from '../support/project-files.js';
+import { RunningProgram } from '../support/running-program.js';
+import { assert, spec, type TestContext } from '../support/spec.js';
+import { makeFolder } from '../support/store/make-folder.js';
+import { startRqlited } from '../support/store/rqlited-group.js';
+
+const HOST = '127.0.0.1';
+const NUMBER = '13800138000';
+const LOGIN = { account: 'wardline', secret: 'p&ss=1' };
+const requireSdk = createRequire(`${CLOUD_SDKS}/package.json`);
+
+async function startCentre(t: TestContext) {
+  const port = await findFreePort();
+  const args = [
+    '-I',
+    `${SMS_TOOLS}/usr/share/perl5`,
+    `${projectRoot}/test/interop/sms-centre.pl`,
+    String(port),
+  ];
+  const centre = new RunningProgram('perl', args).endWith(t, 'SIGKILL');
+  await centre.shows(/ready/);
+  return { centre, port };
+}
+
+/** @returns The server's URL. */
+async function serve(
+  t: TestContext,
+  answer: (request: IncomingMessage) => Promise<unknown>,
+): Promise<string> {
+  const server = createServer((request, response) => {
+    answer(request).then(
+      (body) => response.end(JSON.stringify(body)),
+      (error: unknown) => response.writeHead(500).end(String(error)),
+    );
+  });
+  t.defer(() => {
+    server.close().closeAllConnections();
+  });
+  await once(server.listen(0, HOST), 'listening');
+  return `http://${HOST}:${String((server.address() as AddressInfo).port)}`;
+}
+
+/** @returns The port of Kannel's sendsms interface. */
+async function startKannel(t: TestContext, centrePort: number, callbackUrl: string): Promise<number> {
+  const [admin, box, send] = [await findFreePort(), await findFreePort(), await findFreePort()];
+  const groups = [
+    {
+      group: 'core',
+      'admin-port': admin,
+      'admin-interface': HOST,
+      'admin-password': 'x',
+      'smsbox-port': box,
+      'smsbox-interface': HOST,
+    },
+    {
+      group: 'smsc',
+      smsc: 'smpp',
+      'smsc-id': 'perl',
+      host: HOST,
+      port: centrePort,
+      'transceiver-mode': true,
+      'smsc-username': 'k',
+      'smsc-password': 'k',
+      'system-type': 'k',
+    },
+    {
+      group: 'smsbox',
+      'bearerbox-host': HOST,
+      'sendsms-port': send,
+      'sendsms-interface': HOST,
+      'global-sender': 1069,
+      'mo-recode': true,
+    },
+    {
+      group: 'sendsms-user',
+      username: LOGIN.account,
+      password: `"${LOGIN.secret}"`,
+      concatenation: true,
+      'max-messages': 10,
+    },
+    {
+      group: 'sms-service',
+      keyword: 'default',
+      'catch-all': true,
+      'max-messages': 0,
+      'get-url': `"${callbackUrl}&id=%I&from=%p&text=%b"`,
+    },
+  ];
+  const file = `${makeFolder(t)}/kannel.conf`;
+  const lines = groups.flatMap((group) => [...Object.entries(group).map((entry) => entry.join(' = ')), '']);
+  writeFileSync(file, lines.join('\n'));
+  const libraries = `LD_LIBRARY_PATH=${SMS_TOOLS}/usr/lib/x86_64-linux-gnu:${SMS_TOOLS}/lib/x86_64-linux-gnu`;
+  const start = (name: string) =>
+    new RunningProgram('env', [libraries, `${SMS_TOOLS}/usr/sbin/${name}`, file]).endWith(t, 'SIGKILL');
+  await start('bearerbox').shows(
+    /bind_transceiver_resp[^]*Start-up done|Start-up done[^]*bind_transceiver_resp/,
+  );
+  await start('smsbox').shows(/Connected to bearerbox/);
+  return send;
+}
+
+interface AliyunSdk {
+  readonly default: {
+    getAuthorization(request: object, algorithm: string, hash: string, id: string, key: string): string;
+  };
+}
+
+function signAsAliyun({ headers }: IncomingMessage, body: string): string {
+  const hash = createHash('sha256').update(body).digest('hex');
+  const request = { method: 'POST', pathname: '/', query: {}, headers };
+  return (requireSdk('@alicloud/openapi-util') as AliyunSdk).default.getAuthorization(
+    request,
+    'ACS3-HMAC-SHA256',
+    hash,
+    LOGIN.account,
+    LOGIN.secret,
+  );
+}
+
+function signAsTencent({ headers }: IncomingMessage, body: string): string {
+  const sdk = requireSdk('tencentcloud-sdk-nodejs-common/tencentcloud/common/sign') as {
+    readonly default: { sign3(options: object): string };
+  };
+  return sdk.default.sign3({
+    url: `http://${HOST}/`,
+    payload: Buffer.from(body),
+    timestamp: Number(headers['x-tc-timestamp']),
+    service: 'sms',
+    secretId: LOGIN.account,
+    secretKey: LOGIN.secret,
+    headers: { 'Content-Type': headers['content-type'] },
+  });
+}
+
+spec('SMS with third-party software', { deadlineMs: 90_000 }, (it, before) => {
+  let store: StorePort;
+
+  before({ deadlineMs: 30_000 }, async (t) => {
+    store = (await startRqlited(t)).client;
+  });
+
+  it('sends and receives 200 Chinese characters over SMPP, with a receipt', async (t) => {
+    const { centre, port } = await startCentre(t);
+    const scene = await SmsScene.open(t, store, { kind: 'smpp', host: HOST, port, ...LOGIN });
+    assert.is(LONG_TEXT.length, 200);
+    await scene.queue([NUMBER], LONG_TEXT);
+    await centre.shows(new RegExp(`${NUMBER} ${LONG_TEXT}\n`));
+    await scene.until({ delivered: 1, received: 1 });
+    assert.equal(await scene.readReplies(), [`+86${NUMBER} ${LONG_TEXT}`]);
+  });
+
+  it('does the same through Kannel', async (t) => {
+    const { centre, port } = await startCentre(t);
+    const scene = await SmsScene.open(t, store, { kind: 'http', url: 'http://unused/{number}/{text}' });
+    const origin = await serve(t, ({ url = '' }) =>
+      scene.b.panel(
+        'smsCallback',
+        Object.fromEntries(new URL(url, 'http://panel').searchParams) as { token: string },
+      ),
+    );
+    const callback = `${origin}/api/sms/callback?token=${(await scene.a.panel('smsSettings')).callbackToken}`;
+    const sendPort = await startKannel(t, port, callback);
+    const receipts = `dlr-mask=19&dlr-url=${encodeURIComponent(`${callback}&status=%d&id=`)}{id}`;
+    const query = `user={account}&pass={secret}&to={number}&text={text}&coding=2&charset=UTF-8&${receipts}`;
+    const url = `http://${HOST}:${String(sendPort)}/cgi-bin/sendsms?${query}`;
+    await scene.configure({ gateway: { kind: 'http', url, ...LOGIN } });
+    await scene.queue([NUMBER], LONG_TEXT);
+    await centre.shows(new RegExp(`${NUMBER} ${LONG_TEXT}\n`));
+    await scene.until({ delivered: 1, received: 1 });
+    assert.equal(await scene.readReplies(), [`+86${NUMBER} ${LONG_TEXT}`]);
+  });
+
+  for (const [kind, sign, answerOf] of [
+    ['aliyun', signAsAliyun, (Code: string) => ({ Code })],
+    ['tencent', signAsTencent, (Code: string) => ({ Response: { SendStatusSet: [{ Code }] } })],
+  ] as const)
+    it(`signs a request as the SDK of ${kind} does`, async (t) => {
+      const url = await serve(t, async (request) => {
+        const isSigned = request.headers.authorization === sign(request, await readText(request));
+        return answerOf(isSigned ? 'OK' : 'SignatureDoesNotMatch');
+      });
+      const gateway = { kind, url, appId: '1400000000', region: 'ap-guangzhou', ...LOGIN };
+      const templates = [{ id: 'text', name: 'text', text: '{text}', providerId: '1' }];
+      const scene = await SmsScene.open(t, store, gateway, { signature: '示范医院', templates });
+      await scene.queue([NUMBER], '请按时复诊 & "带卡"');
+      await scene.until({ sent: 1 });
+      await scene.configure({ gateway: { ...gateway, secret: 'wrong' } });
+      await scene.queue([NUMBER]);
+      await scene.until({ sent: 1, waiting: 1 });
+    });
+});
