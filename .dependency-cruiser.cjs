@@ -40,6 +40,7 @@ const CALL_CONTROL_FOLDERS = [
   'diagnostics',
   'ivr',
   'recording',
+  'transcripts',
   'conference',
   'dialer',
   'inbound',

@@ -57,6 +57,7 @@ import { addAgentRoutes } from './features/agents/routes.js';
 import { addRecordingStorageRoutes } from './features/recording-storage/routes.js';
 import { addTicketRoutes } from './features/tickets/routes.js';
 import { addVoicemailRoutes } from './features/voicemail/routes.js';
+import { addSpeechRoutes } from './features/speech/routes.js';
 import { addPromptRoutes } from './features/prompts/routes.js';
 import { RouteRegistry, type PanelDependencies } from './http/route-registry.js';
 import { addScreenPopRoutes } from './features/screen-pop/routes.js';
@@ -285,6 +286,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addRecordingStorageRoutes(routes, parts);
     addPromptRoutes(routes, parts);
     addTicketRoutes(routes, parts);
+    addSpeechRoutes(routes, parts);
     addVoicemailRoutes(routes, parts);
     addAgentRoutes(routes, parts);
     addScreenPopRoutes(routes, parts);

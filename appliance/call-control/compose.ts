@@ -16,6 +16,7 @@ import {
   wireRecording,
   wireSpeech,
   wireTestCalls,
+  wireTranscripts,
   wireTriggers,
 } from './wiring/features.js';
 import { createSignallingListener, subscribeToCallEvents } from './wiring/listeners.js';
@@ -48,6 +49,7 @@ function createParts(options: CallControlOptions): Parts {
     .add(wireApplications)
     .add(wireRecording)
     .add(wireSpeech)
+    .add(wireTranscripts)
     .add(wireIvr).parts;
   return parts;
 }

@@ -4,7 +4,8 @@
  *
  *     node dist/appliance/recorder/main.js --site <site config> --node <node config>
  *
- * Invariant: plaintext audio leaves this process only for the memory of the partner's recorder.
+ * Invariant: plaintext audio leaves this process only for the memory of the partner's recorder, and
+ * plaintext transcripts never do.
  */
 import { RealClock, type Clock } from '../../cluster/base/clock.js';
 import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
@@ -30,6 +31,7 @@ import { KeySupply } from './capture/key-supply.js';
 import { PartSealer } from './capture/part-sealer.js';
 import type { RtpEndpoints } from './capture/rtp-batch.js';
 import { receiveRtp } from './capture/rtp-receiver.js';
+import { TranscriptWriter } from './capture/transcript-writer.js';
 import { decideCertificateAlarms } from './certificate-alarms.js';
 import { MIRROR_CONTRACT, type MirrorContract } from './mirror/mirror-contract.js';
 import { MirrorReplica } from './mirror/mirror-replica.js';
@@ -168,16 +170,28 @@ async function main(): Promise<void> {
   });
   const replica = new MirrorReplica({ sealer, readParts: archive.readManifests, clock, log });
   const capture = new Capture({ sealer, clock, log }, replica);
+  const transcripts = new TranscriptWriter({ sealer, isCapturing: (callId) => capture.has(callId), clock });
   const sender = createMirrorSender(context, capture, nextId());
 
   const closeRtp = await receiveRtp(rtpEndpointsOf(context), (datagram, source, ageMs) => {
     capture.receive(datagram, source, ageMs);
   });
-  const methods = implement(RECORDER_CONTRACT, { sync: (params) => capture.sync(params) }, invalidParam);
+  const methods = implement(
+    RECORDER_CONTRACT,
+    {
+      sync: (params) => capture.sync(params),
+      addLine: (params) => {
+        transcripts.add(params);
+        return { done: true as const };
+      },
+    },
+    invalidParam,
+  );
   const admin = await serveRpc(recorderFiles(node).socket, methods, 0o660);
   servePeers(context, archive, replica);
   const tick = (): void => {
     capture.tick();
+    transcripts.tick();
     replica.tick();
     sender.tick();
     clock.schedule(TICK_MS, tick);
@@ -199,6 +213,7 @@ async function main(): Promise<void> {
     await admin.close();
     await closeRtp();
     capture.closeAll();
+    transcripts.closeAll();
     await replica.sealTails();
     await Promise.race([sealer.settle(), clock.sleep(SEAL_ON_STOP_MS)]);
     await archive.stop();

@@ -48,6 +48,8 @@ export interface ControlCall {
   readonly ringingSeatIds?: readonly string[];
   /** The home node of the service address that received the call. Absent in older releases. */
   readonly homeNodeId?: string;
+  /** The number of lines in the live transcript on this node. */
+  readonly transcriptLines?: number;
   readonly caller: ControlParty;
   readonly other?: ControlParty;
   readonly holdingSeatIds?: readonly string[];

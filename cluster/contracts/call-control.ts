@@ -33,6 +33,7 @@ import {
   type Schema,
 } from './params.js';
 import { phoneCommand } from './phone-control.js';
+import type { LiveTranscript } from './transcript.js';
 
 /** A staff change as a user enters it, with the PIN instead of its hash. */
 export type StaffChangeRequest = StaffChange & { readonly pin?: string };
@@ -131,6 +132,15 @@ export const CALL_CONTROL_CONTRACT = {
   }).returns<{
     readonly done: true;
   }>(),
+  /**
+   * Returns the lines of a call's transcript that follow the one with the ID `after`. There are none unless the seat is
+   * connected to the call, or was last.
+   */
+  transcript: method({
+    call: shortText,
+    seat: shortText,
+    after: optional(shortText),
+  }).returns<LiveTranscript>(),
   /** Starts or stops draining. Returns the number of calls that remain. */
   drain: method({ isDraining: boolean }).returns<{ readonly isDraining: boolean; readonly calls: number }>(),
 

@@ -3,11 +3,12 @@
  * maintain the archive over mTLS. No method returns audio in plaintext.
  *
  * A recording is identified by its call ID. It consists of parts, each written by one recorder process under one
- * session key. A part is a sequence of segments of up to 2 s (cluster/openpgp/segment.ts).
+ * session key. A part is a sequence of segments of up to 2 s (cluster/openpgp/segment.ts), or of transcript lines.
  */
 import type { Signature } from '../pki/signature.js';
 import { method } from './contract.js';
 import { array, integer, object, oneOf, optional, text, type Schema } from './params.js';
+import { transcriptLine } from './transcript.js';
 
 export const RETENTION_CLASSES = ['emergency', 'outpatient', 'inpatient'] as const;
 export type RetentionClass = (typeof RETENTION_CLASSES)[number];
@@ -92,6 +93,13 @@ export const RECORDER_CONTRACT = {
     /** `released`: the call continues on the partner. */
     ended: array(object({ callId: text(64), reason: oneOf('ended', 'released') })),
   }).returns<{ readonly segmentAgesMs: Readonly<Record<string, number>> }>(),
+  /** Adds a line to the call's stored transcript. Call control sends only what was said while the call was recorded. */
+  addLine: method({
+    callId: text(64),
+    generation: integer(0),
+    retentionClass,
+    line: transcriptLine,
+  }).returns<{ readonly done: true }>(),
 };
 
 export type RecorderContract = typeof RECORDER_CONTRACT;
@@ -131,6 +139,8 @@ export interface PartManifest {
   readonly isMirrored?: boolean;
   /** The department, if the part holds nothing but a voicemail message. Each segment repeats it for the vault. */
   readonly mailbox?: string | undefined;
+  /** True if each segment is a line of the transcript. Lines may overlap in time, and are in order of recognition. */
+  readonly isTranscript?: boolean;
   readonly retentionClass: RetentionClass;
   /** `seq` skips the segments that were lost to a full disk. Empty if all of them were. */
   readonly segments: readonly SegmentEntry[];

@@ -17,15 +17,15 @@ export interface SegmentHeader {
   readonly mailbox?: string | undefined;
   readonly seq: number;
   readonly startWallMs: number;
-  /** Per channel. */
+  /** Per channel. For a line of a transcript, the length of the speech. */
   readonly samples: number;
-  readonly codec: 'PCMA';
+  readonly codec: 'PCMA' | 'TEXT';
 }
 
 export interface OpenedSegment {
   readonly header: SegmentHeader;
-  /** All of the caller's samples, then all of the callee's. */
-  readonly audio: Buffer;
+  /** `PCMA`: all of the caller's samples, then all of the callee's. `TEXT`: a line of the transcript. */
+  readonly data: Buffer;
 }
 
 const segmentErrors = defineErrors({
@@ -47,7 +47,8 @@ const SEGMENT_KEY_BYTES = 36;
 const AUTH_TAG_BYTES = 16;
 const LITERAL_DATE_BYTES = 4;
 /** The mailbox is a suffix of the part ID, so that earlier releases can still read such a segment. */
-const HEADER_PATTERN = /^v1;c=([^;]+);p=([^;@]+)(?:@([^;]+))?;s=(\d{1,9});t=(\d{1,15});n=(\d{1,9});k=PCMA$/;
+const HEADER_PATTERN =
+  /^v1;c=([^;]+);p=([^;@]+)(?:@([^;]+))?;s=(\d{1,9});t=(\d{1,15});n=(\d{1,9});k=(PCMA|TEXT)$/;
 
 export function formatSegmentHeader(header: SegmentHeader): string {
   const { callId, partId, mailbox, seq, startWallMs, samples, codec } = header;
@@ -56,7 +57,7 @@ export function formatSegmentHeader(header: SegmentHeader): string {
 }
 
 export function parseSegmentHeader(text: string): SegmentHeader {
-  const [, callId, partId, mailbox, seq, startWallMs, samples] = HEADER_PATTERN.exec(text) ?? [];
+  const [, callId, partId, mailbox, seq, startWallMs, samples, codec] = HEADER_PATTERN.exec(text) ?? [];
   if (callId === undefined || partId === undefined) throw new RangeError('the header is malformed');
   return {
     callId,
@@ -65,8 +66,14 @@ export function parseSegmentHeader(text: string): SegmentHeader {
     seq: Number(seq),
     startWallMs: Number(startWallMs),
     samples: Number(samples),
-    codec: 'PCMA',
+    codec: codec === 'TEXT' ? 'TEXT' : 'PCMA',
   };
+}
+
+/** @throws RangeError if the audio does not have the length that its header states. */
+export function checkSegmentData({ codec, samples }: SegmentHeader, data: Uint8Array): void {
+  if (codec === 'PCMA' && data.length !== 2 * samples)
+    throw new RangeError('the audio does not match the header');
 }
 
 /** Decodes a body length (RFC 9580 section 4.2.1). `start` is the offset of the bytes that it counts. */
@@ -165,8 +172,8 @@ export function openSegment(segmentKey: Uint8Array, segment: Uint8Array): Opened
     const literal = readBody(decrypt(segmentKey, segment), LITERAL_TAG);
     const filenameEnd = 2 + literal.readUInt8(1);
     const header = parseSegmentHeader(literal.toString('utf8', 2, filenameEnd));
-    const audio = literal.subarray(filenameEnd + LITERAL_DATE_BYTES);
-    if (audio.length !== 2 * header.samples) throw new RangeError('the audio does not match the header');
-    return { header, audio };
+    const data = literal.subarray(filenameEnd + LITERAL_DATE_BYTES);
+    checkSegmentData(header, data);
+    return { header, data };
   });
 }

@@ -5,7 +5,12 @@
 import { randomBytes } from 'node:crypto';
 import { createMessage, encrypt, encryptSessionKey, readKey, type PublicKey, type Subkey } from 'openpgp';
 import type { KeyPacket } from '../contracts/recorder.js';
-import { formatSegmentHeader, parseSegmentHeader, type SegmentHeader } from './open-segment.js';
+import {
+  checkSegmentData,
+  formatSegmentHeader,
+  parseSegmentHeader,
+  type SegmentHeader,
+} from './open-segment.js';
 
 /** Without `aeadAlgorithm`, openpgp writes version 3 key packets and version 1 SEIPD. */
 const CIPHER = { algorithm: 'aes256', aeadAlgorithm: 'gcm' } as const;
@@ -71,18 +76,17 @@ export async function createSessionKey(recipients: readonly Recipient[]): Promis
 
 /**
  * Returns one SEIPD packet.
- * @param audio 8 kHz A-law: `header.samples` bytes of the caller, then as many of the callee.
+ * @param data A line of a transcript, or 8 kHz A-law: `header.samples` bytes of the caller, then as many of the callee.
  * @throws RangeError if the header could not be read back, or does not match the audio.
  */
 export async function sealSegment(
   sessionKey: Uint8Array,
   header: SegmentHeader,
-  audio: Uint8Array,
+  data: Uint8Array,
 ): Promise<Buffer> {
   const filename = formatSegmentHeader(header);
-  if (audio.length !== 2 * parseSegmentHeader(filename).samples)
-    throw new RangeError('the audio does not match the header');
-  const message = await createMessage({ binary: audio, filename, date: new Date(header.startWallMs) });
+  checkSegmentData(parseSegmentHeader(filename), data);
+  const message = await createMessage({ binary: data, filename, date: new Date(header.startWallMs) });
   const sealed = (await encrypt({
     message,
     sessionKey: { ...CIPHER, data: sessionKey },

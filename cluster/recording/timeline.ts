@@ -1,4 +1,4 @@
-/** Stitches the parts of a recording into one timeline. Pure. */
+/** Stitches the audio parts of a recording into one timeline. Pure. */
 import type { GapReason, PartManifest, SegmentEntry } from '../contracts/recorder.js';
 
 /** A stretch of audio that comes from one segment. */
@@ -77,7 +77,7 @@ function decideReason(before: Piece, after: Piece): GapReason {
  */
 export function stitchParts(parts: readonly PartManifest[]): Timeline {
   let pieces: Piece[] = [];
-  for (const part of parts.toSorted(byPrecedence))
+  for (const part of parts.filter(({ isTranscript }) => isTranscript !== true).toSorted(byPrecedence))
     pieces = [...pieces, ...findUncovered(part, pieces)].sort((left, right) => left.fromMs - right.fromMs);
   const gaps = pieces.flatMap((after, index): Gap[] => {
     const before = pieces[index - 1];

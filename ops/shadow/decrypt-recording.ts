@@ -39,7 +39,9 @@ export async function decryptRecording({
   waitFor,
 }: DecryptOptions): Promise<Findings> {
   const findPart = async (): Promise<StoredPart | undefined> =>
-    (await archive('parts', { callId })).parts.find(({ signature }) => signature !== undefined);
+    (await archive('parts', { callId })).parts.find(
+      ({ manifest, signature }) => signature !== undefined && manifest.isTranscript !== true,
+    );
   const findProblem = async (): Promise<string | undefined> =>
     (await findPart()) === undefined ? 'the recorder did not store it' : undefined;
   await waitFor(CLOSE_TIMEOUT_MS, findProblem, fail);
@@ -51,8 +53,8 @@ export async function decryptRecording({
   const opened = segments
     .map((text) => Buffer.from(text, 'base64'))
     .map((segment) => openSegment(deriveSegmentKey(sessionKey, segment), segment));
-  const caller = Buffer.concat(opened.map(({ header, audio }) => audio.subarray(0, header.samples)));
-  const agent = Buffer.concat(opened.map(({ header, audio }) => audio.subarray(header.samples)));
+  const caller = Buffer.concat(opened.map(({ header, data }) => data.subarray(0, header.samples)));
+  const agent = Buffer.concat(opened.map(({ header, data }) => data.subarray(header.samples)));
   if (!hasTone(caller, TONES_HZ.caller)) throw fail('the caller cannot be heard on it');
   if (!hasTone(agent, TONES_HZ.agent)) throw fail('the agent cannot be heard on it');
   return { decryptedMs: caller.length / SAMPLES_PER_MS, drillKey: keyPacket.fingerprint };

@@ -8,6 +8,7 @@ import type {
   PlaybackView,
   RecordingView,
   RequestView,
+  StoredTranscriptView,
 } from '../../web-admin/features/recordings/api.js';
 import { channelsOf } from '../support/panel/recording-client.js';
 import {
@@ -25,6 +26,10 @@ import { waitFor } from '../support/wait.js';
 /** Each test records in its own minute after this time. */
 const BASE = Date.now() - 3_600_000;
 const minute = (count: number): number => BASE + count * 60_000;
+
+function lineAt(startWallMs: number, text: string) {
+  return { id: text, speaker: 'caller', startWallMs, durationMs: 300, text, marks: [] } as const;
+}
 
 /** Asserts that each millisecond has the recorded audio of both parties, except for the gaps, which are silent. */
 function assertAudio(wav: Buffer, { startWallMs, durationMs, gaps }: PlaybackView): void {
@@ -245,6 +250,7 @@ spec('access to recordings', { deadlineMs: 60_000 }, (it, before) => {
     );
     await site.addPart('export', minute(6), 2);
     await site.addPart('export', minute(6) + 500, 1, 2);
+    await site.addTranscript('export', [lineAt(minute(6), '您好')]);
     await grant({ callId: 'export', export: true });
     await assertRejects(
       open('export', officer, { action: 'export', recipientKey: 'x' }),
@@ -269,8 +275,37 @@ spec('access to recordings', { deadlineMs: 60_000 }, (it, before) => {
     assert.match(run('soxi', 'export/recording.wav'), /Channels +: 2\n.*: 8000\n.*16-bit\n.* 5600 samples/);
     const { gaps } = JSON.parse(readFileSync(`${cwd}/export/gaps.json`, 'utf8')) as PlaybackView;
     assert.equal(gaps, [{ offsetMs: 400, durationMs: 100, reason: 'failover' }]);
+    assert.match(readFileSync(`${cwd}/export/transcript.json`, 'utf8'), /"text": "您好"/);
     const plain = await open('export', officer, { action: 'export' });
     assert.ok((await download(`playbacks/${plain.playbackId}/export`)).equals(wav));
+  });
+
+  it('shows only the lines of the transcript that the grant covers, and says if some are unreadable', async () => {
+    const start = minute(30);
+    await site.addPart('spoken', start, 5);
+    await site.addPart('spoken', start + 1200, 5, 2);
+    const lines = [
+      lineAt(start + 100, '跨过起点'),
+      lineAt(start + 900, '第二句'),
+      lineAt(start + 1900, '范围之外'),
+      lineAt(start + 400, '第一句'),
+    ];
+    const partId = await site.addTranscript('spoken', lines);
+    const [recording] = await officer.call<RecordingView[]>('recordings/search', { callId: 'spoken' });
+    assert.is(recording?.durationMs, 2000);
+    await grant({ from: start + 300, to: start + 1600 });
+    const read = async (user = officer): Promise<unknown> => {
+      const { playbackId, gaps } = await open('spoken');
+      assert.equal(gaps, [{ offsetMs: 700, durationMs: 200, reason: 'failover' }]);
+      const transcript = await user.call<StoredTranscriptView>(`playbacks/${playbackId}/transcript`);
+      return [transcript.lines.map(({ text }) => text), transcript.isIncomplete];
+    };
+    assert.equal(await read(), [['第一句', '第二句'], false]);
+    await assertRejects(read(manager), /PANEL_PLAYBACK_ENDED/);
+    for (const { parts } of site.recorders) parts.get(partId)!.segments[1] = Buffer.of(0);
+    assert.equal(await read(), [['第一句'], true]);
+    for (const { parts } of site.recorders) parts.delete(partId);
+    assert.equal(await read(), [[], true]);
   });
 
   it('keeps the break-glass alarm until another security administrator has reviewed the access', async () => {

@@ -112,9 +112,19 @@ spec('the recording index', { deadlineMs: 40_000 }, (it) => {
       await rowsOf('SELECT call_id, node, ended_wall_ms, duration_ms, bytes FROM recording_parts'),
       [{ call_id: part.ids.callId, node: 'a', ended_wall_ms: 1e12 + 6000, duration_ms: 6000, bytes: 3000 }],
     );
+    const text = a.record({ callId: part.ids.callId, isTranscript: true }).append(2).end();
+    await b.waitForPart(text);
+    await waitFor('the transcript is listed without a duration', async () => {
+      return (
+        (await rowsOf('SELECT * FROM recording_parts WHERE duration_ms = 0 AND bytes = 2000')).length === 1
+      );
+    });
     await b.stop();
     await a.ask('putKeyPacket', { ...part.ids, keyPacket: NEW_KEY });
-    assert.equal(await rowsOf('SELECT fingerprint FROM recording_keys'), [{ fingerprint: 'new' }]);
+    assert.equal(await rowsOf('SELECT fingerprint FROM recording_keys ORDER BY part_id'), [
+      { fingerprint: 'new' },
+      { fingerprint: 'old' },
+    ]);
     await a.ask('erase', part.ids);
     for (const table of ['parts', 'copies', 'keys'])
       assert.equal(await rowsOf(`SELECT * FROM recording_${table}`), []);

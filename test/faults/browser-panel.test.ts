@@ -47,6 +47,7 @@ const ROUTES = [
   'voicemail',
   'knowledge',
   'missed-calls',
+  'speech',
   'backups',
   'upgrade',
   'approvals',

@@ -110,21 +110,22 @@ class LoneRecorder {
     return new Map(await Promise.all(paths.map(async (path) => [path, await readFile(path)] as const)));
   }
 
-  /** Decrypts the closed part with the vault's private key, and counts the markers in it. */
-  async countDecryptedMarkers(): Promise<number> {
+  /** Decrypts the closed audio or transcript part with the vault's private key, and counts the markers in it. */
+  async countDecryptedMarkers(isTranscript = false): Promise<number> {
     const files = [...(await this.readFiles())];
     const find = (ending: string): Buffer =>
       files.find(([path]) => path.endsWith(ending))?.[1] ?? Buffer.of();
     const [line = ''] = find(`${this.callId}.json`).toString().split('\n');
-    const [part] = (JSON.parse(line) as CallRecord).parts;
+    const { parts } = JSON.parse(line) as CallRecord;
+    const part = parts.find(({ manifest }) => (manifest.isTranscript ?? false) === isTranscript);
     assert.ok(part?.keyPackets[0]);
     const sessionKey = await this.#vault.unwrap(part.keyPackets[0]);
-    let rest = find('.rec');
+    let rest = find(`${part.manifest.partId}.rec`);
     const callers = part.manifest.segments.map(({ bytes }) => {
       const segment = rest.subarray(0, bytes);
       rest = rest.subarray(bytes);
-      const { audio, header } = openSegment(deriveSegmentKey(sessionKey, segment), segment);
-      return audio.toString('latin1', 0, header.samples);
+      const { data, header } = openSegment(deriveSegmentKey(sessionKey, segment), segment);
+      return data.toString('latin1', 0, header.samples);
     });
     return callers.join('').split(MARKER).length - 1;
   }
@@ -152,12 +153,13 @@ function assertAllAudio(markers: number): void {
 }
 
 spec('the recorder process', { deadlineMs: 120_000 }, (it) => {
-  it('writes no plaintext, and seals the open segment on SIGTERM', async (t) => {
+  it('writes no plaintext audio or transcript, and seals the open segment on SIGTERM', async (t) => {
     const recorder = await LoneRecorder.create(t);
     await recorder.issueCertificate();
     const { trace } = await recorder.record();
     assert.equal(await findLeaks(recorder, trace), { files: 0, writes: 0 });
     assertAllAudio(await recorder.countDecryptedMarkers());
+    assert.is(await recorder.countDecryptedMarkers(true), 6);
   });
 
   it('is caught by the same check when the test bypasses the encryption', async (t) => {
@@ -165,7 +167,7 @@ spec('the recorder process', { deadlineMs: 120_000 }, (it) => {
     await recorder.issueCertificate();
     const { trace } = await recorder.record(['--import', `${SUPPORT}/bypass-encryption-main.js`]);
     const { files, writes } = await findLeaks(recorder, trace);
-    assert.is(files, 1);
+    assert.is(files, 2);
     assert.ok(writes > 0);
   });
 

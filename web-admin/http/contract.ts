@@ -34,6 +34,7 @@ import { ROUTING_API } from '../features/routing/api.js';
 import { SCREEN_POP_API } from '../features/screen-pop/api.js';
 import { SESSION_API } from '../features/login/api.js';
 import { SETTINGS_API } from '../features/settings/api.js';
+import { SPEECH_API } from '../features/speech/api.js';
 import { SITE_API } from '../features/nodes/api.js';
 import { TICKETS_API } from '../features/tickets/api.js';
 
@@ -69,6 +70,7 @@ export const CONTRACT = {
   ...QUEUE_METRICS_API,
   ...SUPERVISION_API,
   ...PROMOTION_API,
+  ...SPEECH_API,
   ...PROMPTS_API,
   ...TICKETS_API,
   ...VOICEMAIL_API,

@@ -152,6 +152,7 @@ function nodeOf(
     clockAheadMs: seen === undefined || known === undefined ? null : known.atWallMs - seen.seenWallMs,
     isDraining: status?.isDraining ?? false,
     isOverloaded: status?.isOverloaded ?? false,
+    ...(status?.speech === undefined ? {} : { speech: status.speech.status?.state ?? 'failed' }),
     rejectedMedia: status?.rejectedMedia ?? [],
     reconciled: status?.reconciled ?? [],
     routingVersion: status?.routing?.version ?? null,
@@ -253,6 +254,7 @@ function callOf(node: string, call: ControlCall, queued: Queued | undefined): Sn
     ...(call.holdingSeatIds?.length ? { holdingSeatIds: call.holdingSeatIds } : {}),
     ...(call.consultationCallId === undefined ? {} : { consultationCallId: call.consultationCallId }),
     ...(call.conference === undefined ? {} : { conference: mapGuestParties(call.conference, partyOf) }),
+    ...(call.transcriptLines === undefined ? {} : { transcriptLines: call.transcriptLines }),
     isMoved: queuePosition?.movedFrom !== undefined,
     emergency:
       mark !== undefined

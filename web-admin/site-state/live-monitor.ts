@@ -4,7 +4,7 @@
  */
 import type { Clock, Timer } from '../../cluster/base/clock.js';
 import type { Log } from '../../cluster/base/log.js';
-import type { ControlSnapshot } from '../../cluster/contracts/call-control-status.js';
+import type { ControlSnapshot, ControlStatus } from '../../cluster/contracts/call-control-status.js';
 import type { SiteConfig } from '../../firmware-config/schema/site.js';
 import type { AccountRecord } from '../../cluster/store/identity/identity-port.js';
 import { callerScopeOf, isWallBoard, AGENT_ROLES } from '../auth/model/roles.js';
@@ -113,6 +113,12 @@ export class LiveMonitor {
 
   get directory(): Directory {
     return this.#directory;
+  }
+
+  /** Returns the status of a node's call control at the last poll; undefined if it did not respond. */
+  findControlStatus(nodeId: string): ControlStatus | undefined {
+    const seen = this.#seen.get(nodeId);
+    return seen?.isAnswering === true ? seen.snapshot.control?.status : undefined;
   }
 
   siteSnapshot(): SiteSnapshot {

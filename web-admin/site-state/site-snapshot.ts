@@ -80,6 +80,11 @@ const NodeView = Type.Object({
     }),
   ),
   isOverloaded: flag('Some ordinary calls are sent to the partner.'),
+  speech: Type.Optional(
+    Type.Enum(['ready', 'loading', 'failed'], {
+      description: 'Speech recognition; absent if it is not enabled, or unknown.',
+    }),
+  ),
   rejectedMedia: Type.Array(
     Type.Object({
       reason: Type.Enum(['firewall', 'sdpMismatch', 'sourceChanged']),
@@ -189,6 +194,9 @@ const CallView = Type.Object({
   ),
   recording: Type.Optional(text('`never`, `off`, `notice`, `declined`, `recording`, `paused` or `failed`.')),
   conference: Type.Optional(ConferenceView),
+  transcriptLines: Type.Optional(
+    count('Lines of the live transcript on this node; absent if there are none.'),
+  ),
   ringingSeatIds: Type.Array(Type.String()),
   keywordAlert: Type.Optional(
     Type.Object(

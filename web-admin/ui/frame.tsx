@@ -9,6 +9,7 @@ import {
   CloudSyncOutlined,
   CloudUploadOutlined,
   ClusterOutlined,
+  CommentOutlined,
   CustomerServiceOutlined,
   DashboardOutlined,
   ExperimentOutlined,
@@ -67,6 +68,7 @@ import { KEY_READER_ROLES } from '../features/keys/model/key-roles.ts';
 import { ARTICLE_READERS } from '../features/knowledge/model/articles.ts';
 import { RETENTION_READER_ROLES } from '../features/retention/model/retention-rules.ts';
 import { TICKET_READERS } from '../features/tickets/model/ticket-rules.ts';
+import { SPEECH_VIEWERS } from '../features/speech/model/roles.ts';
 import { VOICEMAIL_VIEWERS } from '../features/voicemail/model/roles.ts';
 import { REVIEW_READERS } from '../features/quality/model/review-form.ts';
 import { SUPERVISOR_ROLES } from '../features/supervision/model/supervised.ts';
@@ -196,6 +198,14 @@ const PAGES: readonly Page[] = [
     icon: <AuditOutlined />,
     component: lazyPage(() => import('../features/accounts/ui/approvals-page.tsx')),
     roles: APPROVAL_READERS,
+  },
+  {
+    route: 'speech',
+    group: 'reports',
+    title: 'nav.speech',
+    icon: <CommentOutlined />,
+    component: lazyPage(() => import('../features/speech/ui/speech-page.tsx')),
+    roles: SPEECH_VIEWERS,
   },
   {
     route: 'routing',

@@ -78,6 +78,8 @@ import { en as settingsEn } from '../features/settings/messages.en.js';
 import { zh as settingsZh } from '../features/settings/messages.zh.js';
 import { en as setupEn } from '../features/setup/messages.en.js';
 import { zh as setupZh } from '../features/setup/messages.zh.js';
+import { en as speechEn } from '../features/speech/messages.en.js';
+import { zh as speechZh } from '../features/speech/messages.zh.js';
 import { en as storageEn } from '../features/recording-storage/messages.en.js';
 import { zh as storageZh } from '../features/recording-storage/messages.zh.js';
 import { en as trunksEn } from '../features/trunks/messages.en.js';
@@ -124,6 +126,7 @@ export const zh = {
   ...screenPopZh,
   ...settingsZh,
   ...setupZh,
+  ...speechZh,
   ...storageZh,
   ...trunksZh,
 };
@@ -169,6 +172,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...screenPopEn,
   ...settingsEn,
   ...setupEn,
+  ...speechEn,
   ...storageEn,
   ...trunksEn,
 };

@@ -18,6 +18,7 @@ import type { DialPlan } from '../routing/dial-plan.js';
 import type { Triggers } from '../routing/triggers.js';
 import type { EngineStatus } from '../signalling/engine-status.js';
 import type { CallSpeech } from '../speech/call-speech.js';
+import type { Transcripts } from '../transcripts/transcripts.js';
 import type { TrunkCapacity } from '../trunks/trunk-capacity.js';
 import type { TrunkMonitor } from '../trunks/trunk-monitor.js';
 import type { TrunkRegistrar } from '../trunks/trunk-registration.js';
@@ -45,5 +46,6 @@ export interface AdminControl {
   readonly speech: Pick<CallSpeech, 'report'>;
   readonly tests: Pick<TestCalls, 'list' | 'run' | 'runToSite'>;
   readonly triggers: Pick<Triggers, 'dismissAlert' | 'trigger' | 'undo'>;
+  readonly transcripts: Pick<Transcripts, 'countLines' | 'read'>;
   readonly trunks: Pick<TrunkMonitor, 'list'>;
 }

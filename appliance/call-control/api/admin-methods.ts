@@ -264,7 +264,7 @@ function describeKeywords(
 
 /** Describes a call for the panel, which shows the same caller number as the phones do. */
 function describeCall(call: CallState, control: AdminControl): Unserialised<ControlCall> {
-  const { recording, dialPlan } = control;
+  const { recording, dialPlan, transcripts } = control;
   const { callId, homeNodeId, name, direction, queuePosition, dialled, openedWallMs, departmentId } = call;
   const shown = (party: Party): Party =>
     party.kind === 'trunk'
@@ -293,6 +293,7 @@ function describeCall(call: CallState, control: AdminControl): Unserialised<Cont
       leg?.isHolding === true && leg.party.kind === 'seat' ? [leg.party.seatId] : [],
     ),
     consultationCallId,
+    transcriptLines: transcripts.countLines(callId),
     recording: recording.statusOf(call),
     ...describeKeywords(call, dialPlan.routing),
     conference: control.conferences.describe(call),
@@ -394,6 +395,7 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     dismissKeywordAlert: (params) => ({
       isDismissed: control.triggers.dismissAlert(callOf(params).callId, params.isFalseAlarm),
     }),
+    transcript: ({ call, seat, after }) => control.transcripts.read(call, seat, after),
     undoEmergency: (params) => ({ isUndone: control.triggers.undo(callOf(params).callId) }),
     setVoicemails: ({ voicemails }) => {
       control.blf.setVoicemails(voicemails);

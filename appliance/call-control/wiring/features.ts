@@ -15,6 +15,7 @@ import { localTimeOf } from '../routing/local-time.js';
 import { SpokenTriggers } from '../routing/spoken-triggers.js';
 import { Triggers } from '../routing/triggers.js';
 import { CallSpeech } from '../speech/call-speech.js';
+import { Transcripts } from '../transcripts/transcripts.js';
 import type { CallControlOptions, Parts, Later } from './parts.js';
 
 /** Creates the callback requests and the calls that serve them. */
@@ -219,6 +220,24 @@ export function wireIvr(
     log,
   });
   return { ivr };
+}
+
+/** Creates the live and stored transcripts. */
+export function wireTranscripts(
+  { recorder, clock, log }: CallControlOptions,
+  { events, speech, triggers, dialPlan }: Pick<Parts, 'events' | 'speech' | 'triggers' | 'dialPlan'>,
+): Pick<Parts, 'transcripts'> {
+  const transcripts = new Transcripts({
+    events,
+    isSpeechAvailable: () => speech.isAvailable,
+    findKeywords: (text) => triggers.classify(text).hits,
+    findDisposition: ({ keywords }) =>
+      dialPlan.routing.keywords.find(({ id }) => id === keywords?.intentId)?.disposition,
+    recorder: recorder.client,
+    clock,
+    log,
+  });
+  return { transcripts };
 }
 
 /** Creates call recording. */

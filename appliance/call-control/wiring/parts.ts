@@ -47,6 +47,7 @@ import type { SpokenTriggers } from '../routing/spoken-triggers.js';
 import type { Triggers } from '../routing/triggers.js';
 import type { EngineStatus } from '../signalling/engine-status.js';
 import type { CallSpeech, SpeechAccess } from '../speech/call-speech.js';
+import type { Transcripts } from '../transcripts/transcripts.js';
 import type { AttendedTransfers } from '../transfers/attended-transfer.js';
 import type { CallPickup } from '../transfers/call-pickup.js';
 import type { CarrierRedirects } from '../transfers/carrier-redirects.js';
@@ -141,6 +142,7 @@ export interface Parts {
   readonly seats: SeatRegistry;
   readonly speech: CallSpeech;
   readonly tests: TestCalls;
+  readonly transcripts: Transcripts;
   readonly transfers: AttendedTransfers;
   readonly spokenTriggers: SpokenTriggers;
   readonly triggers: Triggers;

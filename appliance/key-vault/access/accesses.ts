@@ -54,8 +54,8 @@ function readSegment(sessionKey: Buffer, base64: string): { key: Buffer; header:
   try {
     const segment = Buffer.from(base64, 'base64');
     const key = deriveSegmentKey(sessionKey, segment);
-    const { header, audio } = openSegment(key, segment);
-    audio.fill(0);
+    const { header, data } = openSegment(key, segment);
+    data.fill(0);
     return { key, header };
   } catch {
     throw refusal(UNREADABLE);

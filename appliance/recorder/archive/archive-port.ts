@@ -10,7 +10,7 @@ import type { KeyPacket, PartManifest, SegmentEntry } from '../../../cluster/con
 /** Both IDs come from `createIdSource`. */
 export interface NewPart extends Pick<
   PartManifest,
-  'partId' | 'callId' | 'generation' | 'isMirrored' | 'mailbox' | 'retentionClass'
+  'partId' | 'callId' | 'generation' | 'isMirrored' | 'isTranscript' | 'mailbox' | 'retentionClass'
 > {
   readonly keyPackets: readonly KeyPacket[];
 }

@@ -26,7 +26,7 @@ export interface OpenPart {
 export type Ending = Pick<PartManifest, 'endReason' | 'lostTail'>;
 
 export function manifestOf({ header, segments }: OpenPart): PartManifest {
-  const { partId, callId, nodeId, generation, retentionClass, isMirrored, mailbox } = header;
+  const { partId, callId, nodeId, generation, retentionClass, isMirrored, isTranscript, mailbox } = header;
   const manifest = {
     partId,
     callId,
@@ -34,6 +34,7 @@ export function manifestOf({ header, segments }: OpenPart): PartManifest {
     generation,
     retentionClass,
     ...(mailbox === undefined ? {} : { mailbox }),
+    ...(isTranscript === undefined ? {} : { isTranscript }),
     segments: [...segments],
   };
   return isMirrored === undefined ? manifest : { ...manifest, isMirrored };

@@ -20,9 +20,15 @@ WHERE excluded.bytes >= bytes`;
 const OF_CALL = 'part_id IN (SELECT part_id FROM recording_parts WHERE call_id = ?)';
 
 function planPart(nodeId: string, { manifest, keyPackets, isInS3 }: ClosedPart): readonly Statement[] {
-  const { partId, segments, lostTail } = manifest;
-  const startedWallMs = (segments[0] ?? lostTail)?.startWallMs ?? idTimeMs(partId);
-  const last = lostTail ?? segments.at(-1);
+  const { partId, segments, lostTail, isTranscript } = manifest;
+  const stretches = lostTail === undefined ? segments : [...segments, lostTail];
+  const startedWallMs = stretches[0]?.startWallMs ?? idTimeMs(partId);
+  const endedWallMs = stretches.reduce(
+    (latest, { startWallMs, durationMs }) => Math.max(latest, startWallMs + durationMs),
+    startedWallMs,
+  );
+  // The index counts only audio as duration, so a transcript is a part that has bytes but no duration.
+  const audio = isTranscript === true ? [] : segments;
   return [
     [
       UPSERT_PART,
@@ -31,8 +37,8 @@ function planPart(nodeId: string, { manifest, keyPackets, isInS3 }: ClosedPart):
       manifest.nodeId,
       manifest.retentionClass,
       Math.round(startedWallMs),
-      Math.round(last === undefined ? startedWallMs : last.startWallMs + last.durationMs),
-      Math.round(segments.reduce((sum, { durationMs }) => sum + durationMs, 0)),
+      Math.round(endedWallMs),
+      Math.round(audio.reduce((sum, { durationMs }) => sum + durationMs, 0)),
       bytesOf(segments),
       sha256Of(canonicalize(manifest)),
     ],

@@ -23,8 +23,8 @@ export interface PlainSegment {
   readonly startWallMs: number;
   readonly durationMs: number;
   readonly gapBefore?: GapReason;
-  /** The caller's samples, then the callee's. */
-  readonly audio: Buffer;
+  /** The caller's samples and then the callee's, or a line of a transcript. */
+  readonly data: Buffer;
 }
 
 function startMsOf({ position }: Chunk): number {
@@ -114,7 +114,7 @@ export class AudioBuffer {
     const segment = {
       startWallMs,
       durationMs: endMs - startWallMs,
-      audio: render(chunks, startWallMs, endMs),
+      data: render(chunks, startWallMs, endMs),
     };
     const isFirst = this.#cursorMs === -Infinity;
     this.discardBefore(endMs);

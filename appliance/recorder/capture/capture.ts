@@ -46,6 +46,10 @@ export class Capture {
     return this.#calls.size;
   }
 
+  has(callId: string): boolean {
+    return this.#calls.has(callId);
+  }
+
   sync({ calls, ended }: ParamsOf<RecorderContract['sync']>): ResultOf<RecorderContract['sync']> {
     const nowMs = this.#context.clock.monotonicMs();
     for (const { callId, reason } of ended) {

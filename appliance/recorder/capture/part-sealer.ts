@@ -1,4 +1,4 @@
-/** Encrypts segments and hands them to the archive. This is the only path from audio to the disk. */
+/** Encrypts segments and hands them to the archive. This is the only path from audio or text to the disk. */
 import type { Log } from '../../../cluster/base/log.js';
 import type { PartManifest, RetentionClass } from '../../../cluster/contracts/recorder.js';
 import { SAMPLES_PER_MS } from '../../../cluster/openpgp/open-segment.js';
@@ -85,7 +85,7 @@ export class PartSealer {
     this.#enqueue(part, () => this.#seal(part, segment).finally(() => (this.#waiting -= 1)));
   }
 
-  async #seal(part: PartState, { audio, ...entry }: PlainSegment): Promise<void> {
+  async #seal(part: PartState, { data: plaintext, ...entry }: PlainSegment): Promise<void> {
     const { archive, takeKey, seal, nextTurn } = this.#options;
     const { identity, partId, seq } = part;
     part.key ??= await takeKey(identity.retentionClass);
@@ -98,9 +98,9 @@ export class PartSealer {
       seq,
       startWallMs: entry.startWallMs,
       samples: entry.durationMs * SAMPLES_PER_MS,
-      codec: 'PCMA',
+      codec: identity.isTranscript === true ? 'TEXT' : 'PCMA',
     } as const;
-    const data = await seal(part.key.sessionKey, header, audio);
+    const data = await seal(part.key.sessionKey, header, plaintext);
     part.writer ??= archive.openPart({ ...identity, partId, keyPackets: part.key.keyPackets });
     part.writer.append({ ...entry, seq, data });
     part.seq += 1;

@@ -44,7 +44,7 @@ const STREAM = `
 
 export interface PagesOptions extends Pick<
   PanelSetup,
-  'prompts' | 'database' | 'hasDemoLogin' | 'attachmentFolder' | 'clock'
+  'prompts' | 'database' | 'hasDemoLogin' | 'attachmentFolder' | 'clock' | 'peer'
 > {
   readonly roles: readonly string[];
   readonly departments?: readonly string[];

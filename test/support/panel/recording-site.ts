@@ -6,10 +6,18 @@ import { OperatingError } from '../../../cluster/base/errors.js';
 import { openLog } from '../../../cluster/base/log.js';
 import { systemRng } from '../../../cluster/base/rng.js';
 import { createClient } from '../../../cluster/contracts/contract.js';
-import type { ArchiveContract, SegmentEntry, StoredPart } from '../../../cluster/contracts/recorder.js';
+import type {
+  ArchiveContract,
+  PartManifest,
+  SegmentEntry,
+  StoredPart,
+} from '../../../cluster/contracts/recorder.js';
+import type { TranscriptLine } from '../../../cluster/contracts/transcript.js';
+import type { SegmentHeader } from '../../../cluster/openpgp/open-segment.js';
 import { createSessionKey, readRecipient, sealSegment } from '../../../cluster/openpgp/segment.js';
 import { pkiErrors } from '../../../cluster/pki/errors.js';
 import { sha256Of, signManifest } from '../../../cluster/recording/manifest.js';
+import { encodeLine } from '../../../cluster/recording/transcript-segment.js';
 import { applyMigrations } from '../../../cluster/store/migrations.js';
 import type { Statement } from '../../../cluster/store/store-port.js';
 import { createTestCa } from '../pki/test-credentials.js';
@@ -101,46 +109,39 @@ export async function startRecordingSite(t: TestContext) {
   });
 
   /** Stores a part on both recorders and indexes it. */
-  async function addPart(
-    callId: string,
-    startWallMs: number,
-    segmentCount: number,
-    generation = 1,
-    mailbox?: string,
+  async function storePart(
+    identity: Pick<PartManifest, 'partId' | 'callId' | 'generation' | 'isTranscript' | 'mailbox'>,
+    plain: readonly (Pick<SegmentEntry, 'startWallMs' | 'durationMs'> & { readonly data: Uint8Array })[],
   ): Promise<string> {
-    const partId = `${callId}-${String(generation)}`;
+    const { partId, callId, mailbox, isTranscript = false } = identity;
     const { sessionKey, keyPackets } = await createSessionKey(recipients);
-    const samples = SEGMENT_MS * 8;
     const [segments, entries]: [Buffer[], SegmentEntry[]] = [[], []];
-    for (let seq = 0; seq < segmentCount; seq += 1) {
-      const at = startWallMs + seq * SEGMENT_MS;
-      const audio = Uint8Array.from({ length: 2 * samples }, (_, index) =>
-        byteAt(at + ((index % samples) >> 3), index < samples ? 0 : 1),
-      );
-      const header = { callId, partId, mailbox, seq, startWallMs: at, samples, codec: 'PCMA' } as const;
-      const sealed = await sealSegment(sessionKey, header, audio);
-      segments.push(sealed);
-      entries.push({
+    for (const [seq, { startWallMs, durationMs, data }] of plain.entries()) {
+      const codec = isTranscript ? 'TEXT' : 'PCMA';
+      const header: SegmentHeader = {
+        callId,
+        partId,
+        mailbox,
         seq,
-        startWallMs: at,
-        durationMs: SEGMENT_MS,
-        bytes: sealed.length,
-        sha256: sha256Of(sealed),
-      });
+        startWallMs,
+        samples: durationMs * 8,
+        codec,
+      };
+      const sealed = await sealSegment(sessionKey, header, data);
+      segments.push(sealed);
+      entries.push({ seq, startWallMs, durationMs, bytes: sealed.length, sha256: sha256Of(sealed) });
     }
     const manifest = {
-      partId,
-      callId,
+      ...identity,
       nodeId: 'a',
-      generation,
       retentionClass: 'outpatient',
-      ...(mailbox === undefined ? {} : { mailbox }),
       segments: entries,
       endReason: 'ended',
     } as const;
     const stored = { manifest, signature: signManifest(recorderCredentials, manifest), keyPackets };
     for (const { parts } of recorders) parts.set(partId, { stored, segments: [...segments] });
-    const durationMs = segmentCount * SEGMENT_MS;
+    const startedWallMs = plain[0]!.startWallMs;
+    const endedWallMs = Math.max(...plain.map(({ startWallMs, durationMs }) => startWallMs + durationMs));
     const columns =
       'part_id, call_id, node, retention_class, started_wall_ms, ended_wall_ms, duration_ms, bytes, manifest_sha256';
     await execute(
@@ -148,13 +149,37 @@ export async function startRecordingSite(t: TestContext) {
         `INSERT INTO recording_parts (${columns}) VALUES (?, ?, 'a', 'outpatient', ?, ?, ?, 1, '')`,
         partId,
         callId,
-        startWallMs,
-        startWallMs + durationMs,
-        durationMs,
+        startedWallMs,
+        endedWallMs,
+        isTranscript ? 0 : endedWallMs - startedWallMs,
       ],
       ["INSERT INTO recording_copies VALUES (?, 'a'), (?, 'b')", partId, partId],
     );
     return partId;
+  }
+
+  function addPart(
+    callId: string,
+    startWallMs: number,
+    segmentCount: number,
+    generation = 1,
+    mailbox?: string,
+  ): Promise<string> {
+    const samples = SEGMENT_MS * 8;
+    const plain = Array.from({ length: segmentCount }, (_, seq) => {
+      const at = startWallMs + seq * SEGMENT_MS;
+      const data = Uint8Array.from({ length: 2 * samples }, (_, index) =>
+        byteAt(at + ((index % samples) >> 3), index < samples ? 0 : 1),
+      );
+      return { startWallMs: at, durationMs: SEGMENT_MS, data };
+    });
+    const identity = { partId: `${callId}-${String(generation)}`, callId, generation };
+    return storePart(mailbox === undefined ? identity : { ...identity, mailbox }, plain);
+  }
+
+  function addTranscript(callId: string, lines: readonly TranscriptLine[]): Promise<string> {
+    const plain = lines.map((line) => ({ ...line, data: encodeLine(line) }));
+    return storePart({ partId: `${callId}-text`, callId, generation: 1, isTranscript: true }, plain);
   }
 
   function execute(...statements: readonly Statement[]): Promise<void> {
@@ -191,5 +216,5 @@ export async function startRecordingSite(t: TestContext) {
     return { ...approver, accountId, send, call, renew };
   }
 
-  return { panel, store, vaults, recorders, audit, issue, addPart, execute, logIn };
+  return { panel, store, vaults, recorders, audit, issue, storePart, addPart, addTranscript, execute, logIn };
 }

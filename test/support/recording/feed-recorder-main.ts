@@ -1,6 +1,6 @@
 /**
  * Plays call control and rtpengine for calls of node a, which costs far less CPU than real calls. Both parties send a
- * repeated marker every 20 ms. The calls are left open.
+ * repeated marker every 20 ms, and each call's transcript gets a line of markers. The calls are left open.
  *
  *     node feed-recorder-main.js <recorder socket> <marker> <packets> <call ID>...
  */
@@ -44,6 +44,11 @@ for (let index = 1; index <= Number(packets); index += 1) {
   for (const socket of sockets) socket.send(datagram);
   if (index % PACKETS_PER_SYNC === 0) void recorder('sync', { calls, ended: [] });
   await clock.sleep(startMs + index * PACKET_MS - clock.monotonicMs());
+}
+for (const { callId, generation, retentionClass } of packets === '0' ? [] : calls) {
+  const times = { startWallMs: Math.floor(clock.wallMs()) - 1000, durationMs: 1000 };
+  const line = { ...times, id: '1', speaker: 'caller', text: marker.repeat(6), marks: [] } as const;
+  await recorder('addLine', { callId, generation, retentionClass, line });
 }
 await clock.sleep(200);
 await recorder('sync', { calls, ended: [] });

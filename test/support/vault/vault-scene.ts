@@ -155,7 +155,7 @@ export class VaultScene {
       openSegment(Buffer.from(keys[index]!, 'base64'), Buffer.from(segment, 'base64')),
     );
     assert.equal(
-      opened.map(({ audio }) => audio.includes(MARKER)),
+      opened.map(({ data }) => data.includes(MARKER)),
       [true, true, true],
     );
   }

@@ -2,6 +2,11 @@
 import type { InterfaceStatus } from '../../../cluster/contracts/business.js';
 import type { VaultStatus } from '../../../cluster/contracts/key-vault.js';
 import type { RecorderStatus } from '../../../cluster/contracts/recorder.js';
+import {
+  SPEECH_PRIORITIES,
+  type SpeechPriority,
+  type SpeechStatus,
+} from '../../../cluster/contracts/speech.js';
 import { expiresWallMsOf, type Credentials } from '../../../cluster/pki/credentials.js';
 import type { SiteSnapshot, SnapshotNode } from '../../site-state/site-snapshot.js';
 import type { ReplicaStatus } from '../../site-state/status-source.js';
@@ -20,6 +25,7 @@ export interface MetricSources {
   readonly recorder: RecorderStatus | undefined;
   readonly vaults: readonly { readonly id: string; readonly status: VaultStatus | undefined }[];
   readonly interfaces: readonly InterfaceStatus[];
+  readonly speech: SpeechStatus | undefined;
   readonly credentials: Credentials | undefined;
   readonly channels: readonly { readonly name: string; readonly pending: number }[];
 }
@@ -202,6 +208,37 @@ function interfaceMetrics({ interfaces }: MetricSources): readonly Metric[] {
   ];
 }
 
+function speechMetrics({ snapshot, speech }: MetricSources): readonly Metric[] {
+  const state = snapshot.nodes.find(({ nodeId }) => nodeId === snapshot.node)?.speech;
+  const perPriority = (read: (priority: SpeechPriority) => Sample[0], labels = {}): readonly Sample[] =>
+    SPEECH_PRIORITIES.map((priority) => [read(priority), { priority, ...labels }]);
+  return [
+    [
+      'speech_up',
+      'Whether speech recognition works on this node; absent if it is not enabled.',
+      [[state && state === 'ready']],
+    ],
+    [
+      'speech_load_ratio',
+      'The share of the last minute during which the recogniser was busy.',
+      [[speech?.load]],
+    ],
+    ['speech_backlog_utterances', 'Utterances that wait for the recogniser.', [[speech?.backlog]]],
+    [
+      'speech_streams',
+      'Parties that are being listened to.',
+      perPriority((priority) => speech?.streams[priority]),
+    ],
+    [
+      'speech_utterances_total',
+      'Utterances since the speech process started.',
+      (['recognised', 'skipped', 'failed'] as const).flatMap((result) =>
+        perPriority((priority) => speech?.counts[priority][result], { result }),
+      ),
+    ],
+  ];
+}
+
 export function listMetrics(sources: MetricSources): readonly Metric[] {
   const { snapshot, channels } = sources;
   return [
@@ -209,6 +246,7 @@ export function listMetrics(sources: MetricSources): readonly Metric[] {
     ...telephonyMetrics(sources),
     ...dataMetrics(sources),
     ...interfaceMetrics(sources),
+    ...speechMetrics(sources),
     [
       'alarms',
       'Active alarms, site-wide.',

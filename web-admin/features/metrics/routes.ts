@@ -34,6 +34,7 @@ export function addMetricsRoutes(routes: RouteRegistry, parts: RouteParts, busin
       recorder: archives.all.find(({ id }) => id === settings.node)?.status,
       vaults: vaults.all,
       interfaces: business.status?.interfaces ?? [],
+      speech: live.findControlStatus(settings.node)?.speech?.status,
       credentials: await credentials().catch(() => undefined),
       channels: alerts.channels.all.map((one) => ({
         name: one.name,

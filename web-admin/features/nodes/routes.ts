@@ -40,6 +40,7 @@ const PEER_COMMANDS: Readonly<Record<Service, ReadonlySet<string>>> = {
     'awaitDevices',
     'mediaNetworks',
     'deviceStatus',
+    'transcript',
     'testDevice',
     'resyncPhone',
   ]),

@@ -3,6 +3,7 @@ import Type, { type Static } from 'typebox';
 import { Done, frozen, nullable, strict, text, type Endpoint, type Frozen } from '../../http/endpoint.js';
 import { REQUEST_READER_ROLES, REQUEST_STATES, REQUESTER_ROLES } from './model/access-request.js';
 import { ApprovalField } from '../keys/api.js';
+import { TranscriptLineView } from '../speech/api.js';
 
 const INVOLVED_ROLES = [...REQUEST_READER_ROLES, 'supervisor'] as const;
 
@@ -90,6 +91,7 @@ const RecordingView = Type.Object({
       endedWallMs: Type.Number(),
       durationMs: Type.Number(),
       bytes: Type.Number(),
+      isTranscript: Type.Boolean({ description: 'The part holds text, not audio.' }),
       copies: Type.Array(Type.String()),
     }),
   ),
@@ -107,6 +109,14 @@ const PlaybackView = Type.Object({
   ),
 });
 export type PlaybackView = Frozen<Static<typeof PlaybackView>>;
+
+const StoredTranscriptView = Type.Object({
+  lines: Type.Array(TranscriptLineView, {
+    description: 'The lines within the granted range, in order of time.',
+  }),
+  isIncomplete: Type.Boolean({ description: 'Stored lines are damaged, or no node that responds has them.' }),
+});
+export type StoredTranscriptView = Frozen<Static<typeof StoredTranscriptView>>;
 
 const BreakGlassView = Type.Object({
   grantId: Type.String(),
@@ -290,6 +300,13 @@ export const RECORDINGS_API = {
         callee: Type.Array(Type.Number()),
       }),
     ),
+  },
+  'GET /api/playbacks/:playbackId/transcript': {
+    summary:
+      'Get the transcript that was stored with the recording; it is empty if speech recognition was off',
+    access: REQUESTER_ROLES,
+    params: playbackParams,
+    response: frozen(StoredTranscriptView),
   },
   'GET /api/playbacks/:playbackId/export': {
     summary: 'Download an export: a WAV file, or a signed and encrypted tar file if a recipient was given',

@@ -69,7 +69,7 @@ interface IndexRow {
   readonly raised: string;
 }
 
-type IndexedPart = Recording['parts'][number] & Pick<Recording, 'retentionClass'>;
+type IndexedPart = Omit<Recording['parts'][number], 'isTranscript'> & Pick<Recording, 'retentionClass'>;
 type Condition = readonly [sql: string, ...parameters: readonly SqlValue[]];
 
 function conditionsOf(filter: RecordingFilter, dataKey: DataKeyPort): readonly Condition[] {
@@ -106,7 +106,7 @@ function conditionsOf(filter: RecordingFilter, dataKey: DataKeyPort): readonly C
 /** The parts are in order. An overlap counts once: a recorder that stops also stores the last seconds of its partner's calls. */
 function sumDurations(parts: RecordingView['parts']): number {
   let [sumMs, coveredWallMs] = [0, 0];
-  for (const part of parts) {
+  for (const part of parts.filter(({ isTranscript }) => !isTranscript)) {
     sumMs += Math.min(part.durationMs, Math.max(0, part.endedWallMs - coveredWallMs));
     coveredWallMs = Math.max(coveredWallMs, part.endedWallMs);
   }
@@ -117,7 +117,9 @@ function recordingOf(row: IndexRow, dataKey: DataKeyPort, masksNumbers: boolean)
   const { department, agent } = row;
   const caller = showNumber(dataKey, 'calls.caller', row.caller ?? '');
   const dialled = showNumber(dataKey, 'calls.dialled', row.dialled ?? '');
-  const parts = (JSON.parse(row.parts) as IndexedPart[]).sort((a, b) => a.startedWallMs - b.startedWallMs);
+  const parts = (JSON.parse(row.parts) as IndexedPart[])
+    .map((part) => ({ ...part, isTranscript: part.durationMs === 0 && part.bytes > 0 }))
+    .sort((a, b) => a.startedWallMs - b.startedWallMs);
   const departments = [department, ...(JSON.parse(row.queued_in) as (string | null)[])];
   const classes = [
     ...parts.map(({ retentionClass }) => retentionClass),

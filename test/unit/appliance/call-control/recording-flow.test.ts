@@ -1,7 +1,9 @@
-/** Recording policy, consent and alarms in the composed call control, on virtual time. */
+/** Recording policy, consent, alarms and transcripts in the composed call control, on virtual time. */
 import { FakeClock } from '../../../../cluster/base/clock.js';
 import { createClient } from '../../../../cluster/contracts/contract.js';
 import type { RecordedCall, RecorderContract } from '../../../../cluster/contracts/recorder.js';
+import type { Utterance } from '../../../../cluster/contracts/speech.js';
+import type { TranscriptLine } from '../../../../cluster/contracts/transcript.js';
 import { exampleRouting } from '../../../../firmware-config/defaults/example-routing.js';
 import { examplePin } from '../../../../firmware-config/defaults/example-telephony.js';
 import { parseRouting } from '../../../../firmware-config/load/parse-routing.js';
@@ -33,11 +35,14 @@ async function openNode(mode: 'always' | 'onDemand' | 'never' = 'always') {
   const recorder = {
     calls: [] as readonly RecordedCall[],
     ended: [] as unknown[],
+    lines: [] as string[],
     isUp: true,
     isStoring: true,
   };
-  node.recorderClient = createClient<RecorderContract>((_name, params) => {
+  node.recorderClient = createClient<RecorderContract>((name, params) => {
     if (!recorder.isUp) return Promise.reject(new Error('connection refused'));
+    if (name === 'addLine')
+      return Promise.resolve(recorder.lines.push((params['line'] as TranscriptLine).text));
     recorder.calls = params['calls'] as readonly RecordedCall[];
     recorder.ended.push(...(params['ended'] as readonly unknown[]));
     const stored = recorder.isStoring ? recorder.calls : [];
@@ -58,7 +63,22 @@ async function openNode(mode: 'always' | 'onDemand' | 'never' = 'always') {
     node.answers(Object.keys(call().ringing)[0]!);
     await wait();
   };
+  /** Starts an utterance. The returned function ends it, even if the call has ended. */
+  const begin = (text: string, fields: Partial<Utterance> = {}) => {
+    const [state, startWallMs] = [call(), clock.wallMs()];
+    const ids = { id: text, callId: state.callId, legId: state.caller.legId };
+    return async (): Promise<void> => {
+      await wait();
+      const times = { startWallMs, endWallMs: clock.wallMs() };
+      const utterance = { ...ids, ...times, speaker: 'caller', priority: 'caller', text, ...fields } as const;
+      control.events.emit('utterance', { call: control.calls.states[0] ?? state, utterance });
+    };
+  };
   return {
+    begin,
+    say: (text: string, fields?: Partial<Utterance>) => begin(text, fields)(),
+    shown: (callId = call().callId, seatId = 'seat-8005', after?: string) =>
+      control.transcripts.read(callId, seatId, after).lines.map(({ text }) => text),
     node,
     recorder,
     steps,
@@ -206,5 +226,86 @@ spec('call recording', (it) => {
     recorder.isUp = true;
     await wait(2000);
     assert.equal(alarms(), []);
+  });
+});
+
+spec('the transcript of a call', (it) => {
+  it('is shown and stored with its keywords, including the utterance that ends after the call', async () => {
+    const { node, call, say, begin, shown, wait, recorder } = await openRecordedCall();
+    const { callId, caller } = call();
+    await say('没有胸痛，就是发热');
+    await say('');
+    await say('', { id: 'lost', skipped: 'overload' });
+    const finish = begin('再见', { speaker: 'agent' });
+    node.control.sip.onLeg({ kind: 'ended', legId: caller.legId, cause: 'hung up' });
+    await finish();
+    const [first, skipped] = node.control.transcripts.read(callId, 'seat-8005', undefined).lines;
+    assert.equal(first?.marks, [
+      { start: 2, end: 4, kind: 'negated' },
+      { start: 7, end: 9, kind: 'intent' },
+    ]);
+    assert.is(skipped?.isSkipped, true);
+    assert.equal(recorder.lines, ['没有胸痛，就是发热', '', '再见']);
+    assert.equal(shown(callId, 'seat-8005', 'lost'), ['再见']);
+    await wait(600_000);
+    assert.equal(shown(callId), []);
+  });
+
+  it('omits every utterance that overlaps a pause', async () => {
+    const { say, begin, command, wait, shown, recorder } = await openRecordedCall();
+    await say('之前');
+    const [intoPause, acrossPause] = [begin('卡号是'), begin('跨过暂停')];
+    await wait();
+    await command('pauseRecording');
+    await intoPause();
+    const outOfPause = begin('六二二二');
+    await wait();
+    await command('record');
+    await outOfPause();
+    await acrossPause();
+    await say('之后');
+    assert.equal(
+      [shown(), recorder.lines],
+      [
+        ['之前', '之后'],
+        ['之前', '之后'],
+      ],
+    );
+  });
+
+  it('is shown but not stored until the caller has consented', async () => {
+    const { dial, press, answer, say, begin, command, wait, shown, recorder } = await openNode();
+    await dial();
+    await press('9');
+    await answer();
+    await say('不要录音');
+    await command('record');
+    const finish = begin('提示音还在播放');
+    await wait(NOTICE_MS);
+    await finish();
+    await say('可以录音');
+    assert.equal([shown().length, recorder.lines], [3, ['可以录音']]);
+  });
+
+  it('keeps only the keyword lines of a waiting caller, and stores none', async () => {
+    const { dial, wait, answer, say, shown, recorder } = await openNode();
+    await dial();
+    await say('把电视关掉', { priority: 'waiting' });
+    await say('没有胸痛', { priority: 'waiting' });
+    await wait(NOTICE_MS);
+    assert.equal(shown(), []);
+    await answer();
+    assert.equal([shown(), recorder.lines], [['没有胸痛'], []]);
+  });
+
+  it('passes to the next agent at a transfer, and is closed to the first', async () => {
+    const { node, call, wait, answer, say, shown } = await openRecordedCall();
+    await say('您好');
+    assert.equal(shown(undefined, 'seat-8001'), []);
+    node.control.sip.onReferral(call().other!.legId, { number: '120', replaced: undefined });
+    await wait();
+    await answer();
+    await say('我住在东街');
+    assert.equal([shown(), shown(undefined, 'seat-8001')], [[], ['您好', '我住在东街']]);
   });
 });

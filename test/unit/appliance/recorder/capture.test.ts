@@ -396,6 +396,6 @@ spec('the guests of a conference', (it) => {
       buffer.add({ channel, pauses: 0, position: 8000, samples });
     }
     const expected = [500, 500, 4000, 1000].map((level) => Buffer.alloc(8, encodeALaw(level)));
-    assert.equal(buffer.cut(Infinity)[0]?.audio, Buffer.concat(expected));
+    assert.equal(buffer.cut(Infinity)[0]?.data, Buffer.concat(expected));
   });
 });

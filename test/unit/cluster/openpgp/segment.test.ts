@@ -27,7 +27,7 @@ spec('recording segments', (it) => {
       const segment = await sealSegment(KEY, headerOf(samples), audio);
       const opened = openSegment(deriveSegmentKey(KEY, segment), segment);
       assert.equal(opened.header, headerOf(samples));
-      assert.ok(opened.audio.equals(audio));
+      assert.ok(opened.data.equals(audio));
     }
   });
 

@@ -18,6 +18,9 @@ import { takeNewLogin } from './own-phone.ts';
 import { PhoneBar } from './phone-bar.tsx';
 import { SeatLogin } from './seat-login.tsx';
 import { HelpButton } from '../../supervision/ui/help.tsx';
+import { OwnKeywordAlert } from '../../speech/ui/keyword-alert.tsx';
+import { SuggestedDisposition } from '../../speech/ui/suggested-disposition.tsx';
+import { TranscriptPanel } from '../../speech/ui/transcript-panel.tsx';
 import { useContact } from './use-contact.ts';
 import { WrapUpPanel } from './wrap-up-panel.tsx';
 import './workspace.css';
@@ -54,7 +57,9 @@ function Workspace(): ReactNode {
 
         <ShortcutHelp />
       </div>
-      <div className="workspace-alerts">{/* Keyword alert. */}</div>
+      <div className="workspace-alerts">
+        <OwnKeywordAlert />
+      </div>
       <div className="workspace-column">
         <ScreenPop
           callId={contact?.callId}
@@ -63,11 +68,13 @@ function Workspace(): ReactNode {
         <HistoryPanel />
       </div>
       <div className="workspace-column">
-        {/* Transcript. */}
+        <TranscriptPanel />
 
         <NotesPanel />
 
-        <WrapUpPanel />
+        <WrapUpPanel>
+          <SuggestedDisposition />
+        </WrapUpPanel>
       </div>
       <div className="workspace-column">
         <KnowledgePanel />

@@ -1,19 +1,14 @@
 /** Charts of a node's usage. */
 import { useQuery } from '@tanstack/react-query';
 import { Card, Col, Row, Segmented } from 'antd';
-import { LineChart } from 'echarts/charts';
-import { GridComponent, LegendComponent, TooltipComponent } from 'echarts/components';
-import { init, use, type ECharts } from 'echarts/core';
-import { CanvasRenderer } from 'echarts/renderers';
-import { useEffect, useRef, useState, type ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import type { HistoryRange, UsageSample } from '../../../../cluster/contracts/host.ts';
 import { callApi } from '../../../ui/api.ts';
+import { Chart } from '../../../ui/chart.tsx';
 import { timeText } from '../../../ui/clock.ts';
 import { useTexts } from '../../../ui/i18n.tsx';
 import { QueryResult } from '../../../ui/notice.tsx';
 import { useSite } from '../../../ui/site-context.ts';
-
-use([LineChart, GridComponent, LegendComponent, TooltipComponent, CanvasRenderer]);
 
 const CHARTS = {
   load: ['cpuPercent', 'memoryPercent'],
@@ -30,61 +25,21 @@ interface ChartProps {
 
 function UsageChart({ name, samples, range }: ChartProps): ReactNode {
   const t = useTexts();
-  const { isDark, settings } = useSite();
-  const container = useRef<HTMLDivElement>(null);
-  const chart = useRef<ECharts | undefined>(undefined);
-
-  useEffect(() => {
-    if (container.current === null) return undefined;
-    const made = init(container.current);
-    chart.current = made;
-    const resize = new ResizeObserver(() => {
-      made.resize();
-    });
-    resize.observe(container.current);
-    return () => {
-      resize.disconnect();
-      made.dispose();
-    };
-  }, []);
-
-  useEffect(() => {
-    const color = isDark ? '#c9d3de' : '#33404d';
-    const line = { lineStyle: { color: isDark ? '#243142' : '#e3e8ee' } };
-    const labelOf = ({ wallMs }: UsageSample): string =>
-      range === 'hour' ? timeText(wallMs, settings.zone) : timeText(wallMs, settings.zone, true).slice(5, 16);
-    const isPercent = name === 'load' || name === 'disks';
-    chart.current?.setOption({
-      animation: false,
-      color: ['#2fb3a3', '#e0a030', '#7a8ff0'],
-      grid: { left: 56, right: 40, top: 36, bottom: 24 },
-      legend: { top: 0, textStyle: { color } },
-      tooltip: { trigger: 'axis', renderMode: 'richText' },
-      xAxis: {
-        type: 'category',
-        boundaryGap: false,
-        data: samples.map(labelOf),
-        axisLabel: { color },
-        axisLine: line,
-      },
-      yAxis: {
-        type: 'value',
-        min: 0,
-        max: isPercent ? 100 : null,
-        minInterval: 1,
-        axisLabel: { color },
-        splitLine: line,
-      },
-      series: CHARTS[name].map((field) => ({
+  const { settings } = useSite();
+  const labelOf = ({ wallMs }: UsageSample): string =>
+    range === 'hour' ? timeText(wallMs, settings.zone) : timeText(wallMs, settings.zone, true).slice(5, 16);
+  return (
+    <Chart
+      type="line"
+      label={t(`usage.chart.${name}`)}
+      categories={samples.map(labelOf)}
+      max={name === 'load' || name === 'disks' ? 100 : undefined}
+      series={CHARTS[name].map((field) => ({
         name: t(`usage.${field}`),
-        type: 'line',
-        showSymbol: samples.length === 1,
         data: samples.map((sample) => sample[field]),
-      })),
-    });
-  }, [name, samples, range, isDark, settings.zone, t]);
-
-  return <div ref={container} className="chart" role="img" aria-label={t(`usage.chart.${name}`)} />;
+      }))}
+    />
+  );
 }
 
 export function UsageCharts({ node }: { readonly node: string }): ReactNode {

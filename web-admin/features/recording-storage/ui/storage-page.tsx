@@ -5,11 +5,11 @@ import type { ReactNode } from 'react';
 import type { NodeStorage } from '../api.ts';
 import { bytesText } from '../model/bytes-text.ts';
 import { callApi } from '../../../ui/api.ts';
+import { Chart } from '../../../ui/chart.tsx';
 import { durationText, timeText } from '../../../ui/clock.ts';
 import { useTexts } from '../../../ui/i18n.tsx';
 import { QueryResult } from '../../../ui/notice.tsx';
 import { useSite } from '../../../ui/site-context.ts';
-import { DailyChart } from './daily-chart.tsx';
 import { S3Settings } from './s3-settings.tsx';
 
 const REFRESH_MS = 5000;
@@ -48,7 +48,15 @@ function NodeUsage({ node: { disk, backlog, problem } }: { readonly node: NodeSt
         ]}
       />
       <p className="hint">{t(daily.length === 0 ? 'storage.nothingYet' : 'storage.daily')}</p>
-      {daily.length === 0 ? null : <DailyChart daily={daily} />}
+      {daily.length === 0 ? null : (
+        <Chart
+          type="bar"
+          label={t('storage.daily')}
+          categories={daily.map(({ day }) => day.slice(5))}
+          series={[{ name: t('storage.used'), data: daily.map(({ bytes }) => bytes) }]}
+          format={bytesText}
+        />
+      )}
     </>
   );
 }

@@ -1,4 +1,4 @@
-/** The tar file inside an encrypted export: the audio, its gap list and the recorders' signed manifests. */
+/** The tar file inside an encrypted export: the audio, its gap list, its transcript and the recorders' signed manifests. */
 import type { Grant } from '../../../../cluster/contracts/key-vault.js';
 import type { Playback } from './playback.js';
 import { streamWav, wavBytesOf, type Audio } from './wav-stream.js';
@@ -57,6 +57,8 @@ export async function* streamArchive(content: ExportContent): AsyncGenerator<Buf
     channels: ['caller', 'callee'],
     gaps: playback.gaps,
   });
+  const transcript = await playback.readTranscript();
+  if (transcript.lines.length > 0 || transcript.isIncomplete) yield jsonFile('transcript.json', transcript);
   const manifests = playback.parts.map(({ manifest, signature }) => ({ manifest, signature }));
   yield jsonFile('manifests.json', manifests);
   yield Buffer.alloc(2 * BLOCK_BYTES);

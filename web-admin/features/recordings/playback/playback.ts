@@ -1,14 +1,16 @@
 /**
- * The granted stretch of one recording as continuous stereo audio. Segments are decrypted on demand and never kept;
- * only their keys are, so that a seek needs neither the vault nor another audit entry.
+ * The granted stretch of one recording as continuous stereo audio, and its transcript. Segments are decrypted on demand
+ * and never kept; only their keys are, so that a seek needs neither the vault nor another audit entry.
  */
 import { decodeALaw } from '../../../../cluster/base/tone.js';
 import type { Grant } from '../../../../cluster/contracts/key-vault.js';
 import type { PartManifest, SegmentEntry, StoredPart } from '../../../../cluster/contracts/recorder.js';
+import type { TranscriptLine } from '../../../../cluster/contracts/transcript.js';
 import { openSegment, SAMPLES_PER_MS } from '../../../../cluster/openpgp/open-segment.js';
 import { stitchParts, type Span, type Timeline } from '../../../../cluster/recording/timeline.js';
+import { decodeLine } from '../../../../cluster/recording/transcript-segment.js';
 import { panelErrors } from '../../../errors.js';
-import type { PlaybackView } from '../api.js';
+import type { PlaybackView, StoredTranscriptView } from '../api.js';
 import type { Recording } from '../recording-index.js';
 import type { SegmentSource } from './stored-recording.js';
 import type { VaultAccess } from './vault-access.js';
@@ -34,9 +36,14 @@ interface Loss {
   readonly reason: 'unavailable' | 'diskFull';
 }
 
-function findLosses({ recording, parts }: PlaybackOptions): readonly Loss[] {
-  const missing = recording.parts
-    .filter(({ partId }) => parts.every(({ manifest }) => manifest.partId !== partId))
+/** Returns the indexed parts that no recorder has supplied. */
+function findMissing({ recording, parts }: PlaybackOptions): Recording['parts'] {
+  return recording.parts.filter(({ partId }) => parts.every(({ manifest }) => manifest.partId !== partId));
+}
+
+function findLosses(options: PlaybackOptions): readonly Loss[] {
+  const missing = findMissing(options)
+    .filter(({ isTranscript }) => !isTranscript)
     .map(({ partId, startedWallMs, endedWallMs }): Loss => {
       return {
         partId,
@@ -45,8 +52,10 @@ function findLosses({ recording, parts }: PlaybackOptions): readonly Loss[] {
         reason: 'unavailable',
       };
     });
-  const tails = parts.flatMap(({ manifest: { partId, lostTail } }): Loss[] =>
-    lostTail === undefined ? [] : [{ ...lostTail, partId: `${partId} tail`, reason: 'diskFull' }],
+  const tails = options.parts.flatMap(({ manifest: { partId, lostTail, isTranscript } }): Loss[] =>
+    lostTail === undefined || isTranscript === true
+      ? []
+      : [{ ...lostTail, partId: `${partId} tail`, reason: 'diskFull' }],
   );
   return [...missing, ...tails];
 }
@@ -124,7 +133,12 @@ export class Playback {
     const frames = durationMs * SAMPLES_PER_MS;
     const samples = new Int16Array(2 * frames);
     const spans = this.#spansIn(offsetMs, durationMs);
-    const audioOf = await this.#decrypt(spans);
+    const wanted = new Set(spans.map(({ partId, seq }) => keyOf(partId, seq)));
+    const audioOf = new Map<string, Buffer>();
+    for (const part of this.#options.parts) {
+      const opened = await this.#decrypt(part, ({ seq }) => wanted.has(keyOf(part.manifest.partId, seq)));
+      for (const [id, data] of opened) audioOf.set(id, data);
+    }
     for (const span of spans) {
       const audio = audioOf.get(keyOf(span.partId, span.seq));
       if (audio === undefined) continue;
@@ -140,6 +154,26 @@ export class Playback {
     return samples;
   }
 
+  /**
+   * Returns the lines that lie entirely within the grant, because a line cannot be cut as audio can.
+   * @throws PANEL_RECORDING_UNAVAILABLE, PANEL_VAULT_REFUSED, PANEL_VAULT_UNAVAILABLE
+   */
+  async readTranscript(): Promise<StoredTranscriptView> {
+    const { parts, grant } = this.#options;
+    const isGranted = ({ startWallMs, durationMs }: SegmentEntry): boolean =>
+      startWallMs >= grant.fromWallMs && startWallMs + durationMs <= grant.toWallMs;
+    const lines: TranscriptLine[] = [];
+    let isIncomplete = findMissing(this.#options).some(({ isTranscript }) => isTranscript);
+    for (const part of parts.filter(({ manifest }) => manifest.isTranscript === true)) {
+      const { segments, lostTail } = part.manifest;
+      const opened = await this.#decrypt(part, isGranted);
+      lines.push(...[...opened.values()].map(decodeLine));
+      const isDiskFull = lostTail !== undefined || segments.some(({ gapBefore }) => gapBefore === 'diskFull');
+      isIncomplete ||= isDiskFull || opened.size < segments.filter(isGranted).length;
+    }
+    return { lines: lines.sort((a, b) => a.startWallMs - b.startWallMs), isIncomplete };
+  }
+
   #spansIn(offsetMs: number, durationMs: number): readonly Span[] {
     const fromWallMs = this.startWallMs + offsetMs;
     return this.#timeline.spans.filter(
@@ -150,39 +184,42 @@ export class Playback {
     );
   }
 
-  async #decrypt(spans: readonly Span[]): Promise<ReadonlyMap<string, Buffer>> {
-    const audioOf = new Map<string, Buffer>();
-    for (const part of this.#options.parts) {
-      const seqs = spans.filter(({ partId }) => partId === part.manifest.partId).map(({ seq }) => seq);
-      const [first, last] = [Math.min(...seqs), Math.max(...seqs)];
-      const entries = part.manifest.segments.filter(({ seq }) => seq >= first && seq <= last);
-      for (let index = 0; index < entries.length; index += BATCH_SEGMENTS)
-        await this.#decryptBatch(part, entries.slice(index, index + BATCH_SEGMENTS), audioOf);
+  /** Returns the plaintext of the wanted segments of a part, keyed by `keyOf`. Corrupt ones are left out. */
+  async #decrypt(
+    { manifest, keyPackets }: StoredPart,
+    isWanted: (entry: SegmentEntry) => boolean,
+  ): Promise<ReadonlyMap<string, Buffer>> {
+    const { partId, segments } = manifest;
+    // The recorders serve only consecutive segments.
+    const range = segments.slice(segments.findIndex(isWanted), segments.findLastIndex(isWanted) + 1);
+    const opened = new Map<string, Buffer>();
+    for (let first = 0; first < range.length; first += BATCH_SEGMENTS) {
+      const entries = range.slice(first, first + BATCH_SEGMENTS);
+      const packets = await this.#options.source.read(manifest, entries);
+      const intact = entries.flatMap((entry, index) => {
+        const [id, packet] = [keyOf(partId, entry.seq), packets[index]];
+        if (packet === undefined) this.#corrupt.add(id);
+        // A segment that was reported as a gap stays one, even if it has been repaired since.
+        return packet === undefined || this.#corrupt.has(id) || !isWanted(entry) ? [] : { id, packet };
+      });
+      await this.#openBatch(keyPackets, intact, opened);
     }
-    return audioOf;
+    return opened;
   }
 
-  async #decryptBatch(
-    { manifest, keyPackets }: StoredPart,
-    entries: readonly SegmentEntry[],
-    audioOf: Map<string, Buffer>,
+  async #openBatch(
+    keyPackets: StoredPart['keyPackets'],
+    intact: readonly { readonly id: string; readonly packet: Buffer }[],
+    opened: Map<string, Buffer>,
   ): Promise<void> {
-    const { source, vault } = this.#options;
-    const packets = await source.read(manifest, entries);
-    const intact = entries.flatMap(({ seq }, index) => {
-      const [id, packet] = [keyOf(manifest.partId, seq), packets[index]];
-      if (packet === undefined) this.#corrupt.add(id);
-      // A segment that was reported as a gap stays one, even if it has been repaired since.
-      return packet === undefined || this.#corrupt.has(id) ? [] : { id, packet };
-    });
     const locked = intact.filter(({ id }) => !this.#keys.has(id));
     const wanted = locked.map(({ packet }) => packet);
-    const keys = wanted.length === 0 ? [] : await vault.releaseKeys(keyPackets, wanted);
+    const keys = wanted.length === 0 ? [] : await this.#options.vault.releaseKeys(keyPackets, wanted);
     for (const [index, { id }] of locked.entries()) this.#keys.set(id, keys[index] ?? Buffer.of());
     for (const { id, packet } of intact) {
       try {
         // The signed manifest has the packet's hash, so its header need not be compared.
-        audioOf.set(id, openSegment(this.#keys.get(id) ?? Buffer.of(), packet).audio);
+        opened.set(id, openSegment(this.#keys.get(id) ?? Buffer.of(), packet).data);
       } catch {
         this.#corrupt.add(id);
       }

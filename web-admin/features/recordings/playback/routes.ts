@@ -1,4 +1,4 @@
-/** Routes that stream and export audio. Plaintext exists only in memory, a few seconds at a time. */
+/** Routes that stream and export audio and transcripts. Plaintext exists only in memory, a few seconds at a time. */
 import { Readable } from 'node:stream';
 import type { FastifyReply } from 'fastify';
 import { panelErrors } from '../../../errors.js';
@@ -94,6 +94,9 @@ export function addPlaybackRoutes(routes: RouteRegistry, parts: RouteParts): voi
   );
   routes.add('GET /api/playbacks/:playbackId/waveform', async ({ params, query, session }) =>
     readPeaks((await sessions.get(session.claims, params.playbackId)).audio, query.first),
+  );
+  routes.add('GET /api/playbacks/:playbackId/transcript', async ({ params, session }) =>
+    (await sessions.get(session.claims, params.playbackId)).playback.readTranscript(),
   );
   routes.add('GET /api/playbacks/:playbackId/export', async ({ params, session, reply }) => {
     const open = await sessions.get(session.claims, params.playbackId);

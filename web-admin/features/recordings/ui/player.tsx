@@ -1,4 +1,4 @@
-/** The player: both parties' waveforms, the gaps, and the controls. */
+/** The player: both parties' waveforms, the gaps, the controls and the transcript. */
 import { CaretRightOutlined, PauseOutlined } from '@ant-design/icons';
 import { Button, Progress, Segmented, Skeleton } from 'antd';
 import {
@@ -15,6 +15,7 @@ import { durationText, timeText } from '../../../ui/clock.ts';
 import { codeText, useTexts } from '../../../ui/i18n.tsx';
 import { ErrorNotice } from '../../../ui/notice.tsx';
 import { useSite } from '../../../ui/site-context.ts';
+import { StoredTranscript } from '../../speech/ui/stored-transcript.tsx';
 import type { PlaybackView } from '../api.ts';
 import { usePlayback, type Waveform } from './use-playback.ts';
 
@@ -116,71 +117,74 @@ function Controls({ playback, waveform, resumeMs, fail }: ControlsProps): ReactN
   const share = (ms: number): string => `${String((100 * ms) / durationMs)}%`;
   const loaded = waveform === undefined ? 0 : waveform.caller.length / waveform.total;
   return (
-    <section aria-label={t('player.label')}>
-      <audio
-        ref={audio}
-        autoPlay
-        src={urlOf('/api/playbacks/:playbackId/audio', { params: { playbackId } })}
-        onLoadedMetadata={() => {
-          if (positionMs > 0) seek(positionMs);
-        }}
-        onPlay={() => setPlaying(true)}
-        onPause={() => setPlaying(false)}
-        onTimeUpdate={({ currentTarget }) => {
-          resumeMs.current = currentTarget.currentTime * 1000;
-          setPositionMs(resumeMs.current);
-        }}
-        onError={fail}
-      />
-      <div className="player-waves">
-        {CHANNELS.map((name) => (
-          <Channel key={name} name={name} waveform={waveform} />
-        ))}
-        {gaps.map((gap) => (
-          <div
-            key={gap.offsetMs}
-            className="player-gap"
-            style={{ left: share(gap.offsetMs), width: share(gap.durationMs) }}
+    <div className="player">
+      <section aria-label={t('player.label')}>
+        <audio
+          ref={audio}
+          autoPlay
+          src={urlOf('/api/playbacks/:playbackId/audio', { params: { playbackId } })}
+          onLoadedMetadata={() => {
+            if (positionMs > 0) seek(positionMs);
+          }}
+          onPlay={() => setPlaying(true)}
+          onPause={() => setPlaying(false)}
+          onTimeUpdate={({ currentTarget }) => {
+            resumeMs.current = currentTarget.currentTime * 1000;
+            setPositionMs(resumeMs.current);
+          }}
+          onError={fail}
+        />
+        <div className="player-waves">
+          {CHANNELS.map((name) => (
+            <Channel key={name} name={name} waveform={waveform} />
+          ))}
+          {gaps.map((gap) => (
+            <div
+              key={gap.offsetMs}
+              className="player-gap"
+              style={{ left: share(gap.offsetMs), width: share(gap.durationMs) }}
+            />
+          ))}
+          <div className="player-cursor" style={{ left: share(positionMs) }} />
+          <input
+            type="range"
+            autoFocus
+            max={durationMs}
+            value={positionMs}
+            aria-label={t('player.position')}
+            aria-valuetext={durationText(positionMs)}
+            onChange={({ target }) => seek(target.valueAsNumber)}
+            onKeyDown={onKeyDown}
           />
-        ))}
-        <div className="player-cursor" style={{ left: share(positionMs) }} />
-        <input
-          type="range"
-          autoFocus
-          max={durationMs}
-          value={positionMs}
-          aria-label={t('player.position')}
-          aria-valuetext={durationText(positionMs)}
-          onChange={({ target }) => seek(target.valueAsNumber)}
-          onKeyDown={onKeyDown}
-        />
-      </div>
-      {loaded < 1 ? (
-        <Progress percent={Math.floor(loaded * 100)} size="small" aria-label={t('player.loading')} />
-      ) : null}
-      <div className="player-controls">
-        <Button
-          type="primary"
-          shape="circle"
-          aria-label={t(isPlaying ? 'player.pause' : 'callAudio.play')}
-          icon={isPlaying ? <PauseOutlined /> : <CaretRightOutlined />}
-          onClick={toggle}
-        />
-        <b>
-          {durationText(positionMs)} / {durationText(durationMs)}
-        </b>
-        <span className="hint">{timeText(startWallMs + positionMs, settings.zone)}</span>
-        <Segmented<number>
-          size="small"
-          aria-label={t('player.speed')}
-          value={speed}
-          options={SPEEDS.map((value) => ({ value, label: `${String(value)}×` }))}
-          onChange={setSpeed}
-        />
-        <span className="hint">{t('player.keys')}</span>
-      </div>
-      <GapList gaps={gaps} seek={seek} />
-    </section>
+        </div>
+        {loaded < 1 ? (
+          <Progress percent={Math.floor(loaded * 100)} size="small" aria-label={t('player.loading')} />
+        ) : null}
+        <div className="player-controls">
+          <Button
+            type="primary"
+            shape="circle"
+            aria-label={t(isPlaying ? 'player.pause' : 'callAudio.play')}
+            icon={isPlaying ? <PauseOutlined /> : <CaretRightOutlined />}
+            onClick={toggle}
+          />
+          <b>
+            {durationText(positionMs)} / {durationText(durationMs)}
+          </b>
+          <span className="hint">{timeText(startWallMs + positionMs, settings.zone)}</span>
+          <Segmented<number>
+            size="small"
+            aria-label={t('player.speed')}
+            value={speed}
+            options={SPEEDS.map((value) => ({ value, label: `${String(value)}×` }))}
+            onChange={setSpeed}
+          />
+          <span className="hint">{t('player.keys')}</span>
+        </div>
+        <GapList gaps={gaps} seek={seek} />
+      </section>
+      <StoredTranscript playback={playback} positionMs={positionMs} seek={seek} />
+    </div>
   );
 }
 

@@ -15,6 +15,7 @@ import { describeStep } from '../../calls/model/describe-call.ts';
 import { CallRetention } from '../../retention/ui/call-retention.tsx';
 import type { RecordingView, RequestView } from '../api.ts';
 import { ExportDialog } from './export-dialog.tsx';
+import { bytesText } from '../../recording-storage/model/bytes-text.ts';
 import { Player } from './player.tsx';
 import { copiesText } from './recording-search.tsx';
 import './recordings.css';
@@ -95,8 +96,10 @@ function Parts({ parts }: Pick<RecordingView, 'parts'>): ReactNode {
   const columns = [
     column(t('records.opened'), ({ startedWallMs }) => timeText(startedWallMs, settings.zone)),
     column(t('calls.node'), ({ node }) => node.toUpperCase()),
-    column(t('callAudio.duration'), ({ durationMs }) => durationText(durationMs)),
-    column(t('callAudio.size'), ({ bytes }) => `${(bytes / 1e6).toFixed(2)} MB`),
+    column(t('callAudio.duration'), ({ durationMs, isTranscript }) =>
+      isTranscript ? t('transcript.stored') : durationText(durationMs),
+    ),
+    column(t('callAudio.size'), ({ bytes }) => bytesText(bytes)),
     column(t('callAudio.copies'), ({ copies }) => copiesText(copies)),
   ];
   return <Table<Part> size="small" rowKey="partId" columns={columns} dataSource={parts} pagination={false} />;

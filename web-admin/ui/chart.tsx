@@ -1,0 +1,34 @@
+/** A bar or line chart over categories. */
+import type { ReactNode } from 'react';
+import { EChart } from './echart.tsx';
+
+interface ChartProps {
+  /** For screen readers. */
+  readonly label: string;
+  /** Bars are stacked. */
+  readonly type: 'bar' | 'line';
+  readonly categories: readonly string[];
+  /** Each has one value per category. The legend is shown if there are several. */
+  readonly series: readonly { readonly name: string; readonly data: readonly (number | null)[] }[];
+  readonly max?: number | undefined;
+  readonly format?: (value: number) => string;
+}
+
+/** A line with more points than this is drawn without markers. */
+const MARKERS_MAX = 31;
+
+export function Chart({ label, type, categories, series, max, format }: ChartProps): ReactNode {
+  const hasLegend = series.length > 1;
+  const style =
+    type === 'bar' ? { stack: 'total', barMaxWidth: 24 } : { showSymbol: categories.length <= MARKERS_MAX };
+  const option = {
+    color: ['#2fb3a3', '#e0a030', '#7a8ff0'],
+    grid: { left: 56, right: 40, top: hasLegend ? 36 : 12, bottom: 24 },
+    legend: { show: hasLegend, top: 0 },
+    tooltip: { trigger: 'axis', renderMode: 'richText', valueFormatter: format },
+    xAxis: { type: 'category', boundaryGap: type === 'bar', data: categories },
+    yAxis: { type: 'value', min: 0, max: max ?? null, minInterval: 1, axisLabel: { formatter: format } },
+    series: series.map(({ name, data }) => ({ ...style, type, name, data })),
+  };
+  return <EChart option={option} label={label} />;
+}
