@@ -62,6 +62,8 @@ export interface ControlCall {
   /** The keyword rule that best describes what the caller wants. */
   readonly intent?: {
     readonly ruleId: string;
+    /** The configured phrase that matched; empty if the caller's words resemble an example. */
+    readonly phrase?: string;
     readonly departmentId?: string;
     readonly disposition?: string;
   };

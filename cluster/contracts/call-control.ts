@@ -114,7 +114,7 @@ export const CALL_CONTROL_CONTRACT = {
   trigger: method({
     call: shortText,
     key: optional(shortText),
-    text: optional(shortText),
+    text: optional(text(1000)),
     source: optional(shortText),
     confidence: optional(number(0, 1)),
   }).returns<TriggerResult>(),

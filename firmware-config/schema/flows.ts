@@ -76,6 +76,16 @@ const FlowStepSchema = Type.Union(
       ...listening,
     }),
     step('play', { say }),
+    step('intent', {
+      say,
+      intents: Type.Array(id('the rule'), {
+        default: [],
+        uniqueItems: true,
+        maxItems: 19,
+        description: 'List at most 19 intents, each once.',
+      }),
+      ...listening,
+    }),
     step('collect', {
       say,
       variable: ownVariable,

@@ -39,6 +39,7 @@ const ROUTES = [
   'dr-status',
   'promotion',
   'routing',
+  'phrases',
   'flows',
   'phones',
   'trunks',

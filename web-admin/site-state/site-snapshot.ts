@@ -212,6 +212,7 @@ const CallView = Type.Object({
     Type.Object(
       {
         ruleId: Type.String(),
+        phrase: Type.Optional(text('The configured phrase that matched; empty for an example.')),
         departmentId: Type.Optional(Type.String()),
         disposition: Type.Optional(text('The suggested disposition code.')),
       },

@@ -6,6 +6,7 @@ import {
   AuditOutlined,
   BellOutlined,
   BranchesOutlined,
+  CommentOutlined,
   CloudSyncOutlined,
   CloudUploadOutlined,
   ClusterOutlined,
@@ -59,6 +60,7 @@ import { StaleOverlay } from './stale-overlay.tsx';
 import type { TextKey } from './messages.ts';
 import { useTitle } from './use-title.ts';
 import type { GateProps } from './gate.tsx';
+import { KeywordAlerts } from '../features/routing/ui/keyword-alerts.tsx';
 import { OPERATION_READERS } from '../features/operations/model/roles.ts';
 import { DEVICE_READERS } from '../features/phones/model/roles.ts';
 import { FLOW_READERS } from '../features/flows/model/roles.ts';
@@ -213,6 +215,14 @@ const PAGES: readonly Page[] = [
     title: 'nav.routing',
     icon: <BranchesOutlined />,
     component: lazyPage(() => import('../features/routing/ui/routing-page.tsx')),
+    roles: [...OPERATOR_ROLES, 'supervisor', 'auditor'],
+  },
+  {
+    route: 'phrases',
+    group: 'configuration',
+    title: 'nav.phrases',
+    icon: <CommentOutlined />,
+    component: lazyPage(() => import('../features/routing/ui/phrases-page.tsx')),
     roles: [...OPERATOR_ROLES, 'supervisor', 'auditor'],
   },
   {
@@ -582,6 +592,7 @@ export function Frame({ isDark, setDark }: GateProps): ReactNode {
         <LinkStrip />
         <ReadOnlyStrip />
         {page?.route === 'supervisor' ? null : <HelpStrip />}
+        {hasRole(account, ...SUPERVISOR_ROLES) ? <KeywordAlerts /> : null}
         <Layout.Content className="content" role="main">
           <PageGuard key={page?.route}>
             <Suspense fallback={<Spin />}>

@@ -247,7 +247,7 @@ function describeKeywords(
   call: CallState,
   routing: RoutingConfig,
 ): Unserialised<Pick<ControlCall, 'keywordAlert' | 'intent'>> {
-  const { alert, intentId } = call.keywords ?? {};
+  const { alert, intentId, intentPhrase } = call.keywords ?? {};
   const rule = routing.keywords.find(({ id }) => id === intentId);
   return {
     keywordAlert:
@@ -256,6 +256,7 @@ function describeKeywords(
         : { ruleId: alert.ruleId, phrase: alert.phrase, sinceWallMs: alert.sinceWallMs },
     intent: rule && {
       ruleId: rule.id,
+      phrase: intentPhrase,
       departmentId: rule.action.kind === 'department' ? rule.action.departmentId : undefined,
       disposition: rule.disposition,
     },

@@ -26,6 +26,7 @@ import type { PromptResolver } from '../prompts/prompt-resolver.js';
 import type { DialPlan } from '../routing/dial-plan.js';
 import type { FlowPlan } from '../routing/model/plan-route.js';
 import type { FlowDestinations } from './flow-destinations.js';
+import type { IntentListener } from './intent-listener.js';
 import { UNAVAILABLE } from './model/self-service-answers.js';
 import type { SelfService } from './self-service.js';
 
@@ -50,6 +51,7 @@ export interface IvrOptions {
   readonly selfService: Pick<SelfService, 'ask'>;
   readonly destinations: FlowDestinations;
   readonly voicemail: Voicemail;
+  readonly listener: Pick<IntentListener, 'isAvailable' | 'listen'>;
   readonly dialPlan: Pick<DialPlan, 'closedUntil' | 'normalise'>;
   readonly callbacks: { canCallBack(state: CallState): boolean };
   readonly prompts: Pick<PromptResolver, 'has' | 'say'>;
@@ -125,12 +127,14 @@ export class IvrApplication implements CallApplication<IvrState, IvrAction, Flow
   }
 
   async perform(action: IvrAction, call: CallSession, stopped: AbortSignal): Promise<FlowEvent | undefined> {
-    const { selfService, destinations, voicemail, clock } = this.#options;
+    const { selfService, destinations, voicemail, listener, clock } = this.#options;
     switch (action.kind) {
       case 'say':
         await call.playPrompts(this.#audioOf(action.speech, action.language), stopped);
         await clock.sleep(action.waitMs, stopped);
         return { kind: 'finished' };
+      case 'listen':
+        return listener.listen(call, this.#audioOf(action.speech, action.language), action.waitMs, stopped);
       case 'request':
         return selfService.ask(call.state.callId, action.request);
       case 'record': {
@@ -156,11 +160,12 @@ export class IvrApplication implements CallApplication<IvrState, IvrAction, Flow
     event: ApplicationEvent<FlowEvent>,
     call: CallState,
   ): FlowTransition {
-    const { dialPlan, callbacks } = this.#options;
+    const { dialPlan, callbacks, listener } = this.#options;
     const { caller, dialled, fallback } = call;
     const context: FlowContext = {
       isOpen: (id = fallback?.departmentId ?? '') => dialPlan.closedUntil(id) === undefined,
       canCallBack: () => callbacks.canCallBack(call),
+      canListen: () => listener.isAvailable,
     };
     if (position === undefined) {
       const number = caller.party.kind === 'trunk' ? caller.party.number : '';

@@ -26,6 +26,20 @@ const TAIL_CHARACTERS = 16;
 /** Bounds the call state. Later phrases still act, but may do so repeatedly. */
 const HANDLED_MAX = 50;
 
+/** The list is sent with every change of the audio streams. */
+const HOTWORDS_MAX = 200;
+
+/** Returns the Chinese phrases that act without the caller being asked, emergencies first. */
+export function hotwordsOf(rules: readonly KeywordRule[]): readonly string[] {
+  const emergencies = rules.filter(({ action }) => action.kind === 'emergency');
+  const unasked = new Set([
+    ...emergencies,
+    ...rules.filter(({ isOnlyWhenAsked }) => isOnlyWhenAsked !== true),
+  ]);
+  const phrases = [...unasked].flatMap(({ keywords }) => keywords);
+  return phrases.filter((phrase) => /^\p{Script=Han}+$/u.test(phrase)).slice(0, HOTWORDS_MAX);
+}
+
 function placeOf({ name, application }: CallState): SpeechInput['place'] {
   if (application !== undefined) return 'ivr';
   return name === 'waiting' ? 'queue' : 'conversation';
@@ -55,8 +69,7 @@ export class SpokenTriggers {
       if (emergency !== undefined) triggers.record(callId, { kind: 'speech', place, ...emergency }, 'ended');
       return;
     }
-    const first = emergency ?? intents[0];
-    if (first !== undefined) triggers.noteIntent(call, first.rule);
+    for (const intent of intents) triggers.noteIntent(call, intent);
     const move = intents.find(({ rule, phrase }) => rule.isOnlyWhenAsked !== true && phrase !== '');
     if (emergency !== undefined) this.#onEmergency(call, emergency);
     else if (move !== undefined) this.#move(call, move);

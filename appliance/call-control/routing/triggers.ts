@@ -3,7 +3,11 @@
  * decide the action (routing/model/decide-trigger.ts), and each trigger is recorded with its outcome.
  */
 import type { Log } from '../../../cluster/base/log.js';
-import { classify, type Classification } from '../../../firmware-config/intent/model/classify.js';
+import {
+  classify,
+  type Classification,
+  type Intent,
+} from '../../../firmware-config/intent/model/classify.js';
 import type { Readings } from '../../../firmware-config/intent/model/read-tokens.js';
 import { staysConnected } from '../calls/model/call-draft.js';
 import type { CallState, Leg } from '../calls/model/call-types.js';
@@ -59,7 +63,8 @@ export class Triggers {
     const outcome = this.#act(call, decision, input);
     const triggerId = this.#record(callId, input, decision, outcome);
     const rule = routing().keywords.find(({ id }) => id === decision.reason.ruleId);
-    if (rule !== undefined && decision.reason.key === 'trigger.word') this.noteIntent(call, rule);
+    if (rule !== undefined && decision.reason.key === 'trigger.word')
+      this.noteIntent(call, { rule, phrase: decision.reason.values['word'] ?? '' });
     if (outcome !== 'done') return { ...decision, outcome };
     const alert = decision.action.kind === 'emergency' ? call.state.keywords?.alert : undefined;
     // Undoing the escalation of an alert marks the spoken phrase as a false alarm.
@@ -94,11 +99,11 @@ export class Triggers {
   }
 
   /** Makes the rule the call's intent, unless an earlier one in the table has matched. An emergency is not an intent. */
-  noteIntent(call: CallSession, rule: KeywordRule): void {
+  noteIntent(call: CallSession, { rule, phrase }: Intent<KeywordRule>): void {
     const known = call.state.keywords?.intentId;
     const first = this.#options.routing().keywords.find(({ id }) => id === known || id === rule.id);
-    if (rule.action.kind !== 'emergency' && first !== undefined && first.id !== known)
-      call.apply({ kind: 'keywordsChanged', changes: { intentId: first.id } });
+    if (rule.action.kind !== 'emergency' && first?.id === rule.id && first.id !== known)
+      call.apply({ kind: 'keywordsChanged', changes: { intentId: first.id, intentPhrase: phrase } });
   }
 
   /**

@@ -31,6 +31,8 @@ export interface CallSpeechOptions {
   readonly access: SpeechAccess | undefined;
   readonly events: CallEventEmitter;
   readonly calls: Pick<CallRegistry, 'sessions' | 'states'>;
+  /** Returns the phrases that the recogniser should favour. */
+  readonly hotwords: () => readonly string[];
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -54,8 +56,6 @@ function streamsOf(call: CallState): readonly SpeechStream[] {
 }
 
 export class CallSpeech {
-  /** Returns the phrases that the recogniser should favour. */
-  hotwords: () => readonly string[] = () => [];
   readonly #options: CallSpeechOptions;
   /** The last state of the calls that have just left, keyed by call ID. */
   readonly #ended = new Map<string, CallState>();
@@ -181,7 +181,7 @@ export class CallSpeech {
   async #send(): Promise<void> {
     const { access, calls } = this.#options;
     try {
-      await access?.sync({ streams: calls.states.flatMap(streamsOf), hotwords: this.hotwords() });
+      await access?.sync({ streams: calls.states.flatMap(streamsOf), hotwords: this.#options.hotwords() });
       this.#isSynced = true;
     } catch (error) {
       this.#isSynced = false;

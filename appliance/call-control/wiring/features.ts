@@ -6,13 +6,14 @@ import { CallbackCalls } from '../callbacks/callback-calls.js';
 import { CallbackService } from '../callbacks/callback-service.js';
 import { TestCalls } from '../diagnostics/test-calls.js';
 import { FlowDestinations } from '../ivr/flow-destinations.js';
+import { IntentListener } from '../ivr/intent-listener.js';
 import { IvrApplication } from '../ivr/ivr-application.js';
 import { MailboxApplication } from '../ivr/mailbox-application.js';
 import { SelfService } from '../ivr/self-service.js';
 import { CallRecording } from '../recording/call-recording.js';
 import { VoicemailRecorder } from '../recording/voicemail-recorder.js';
 import { localTimeOf } from '../routing/local-time.js';
-import { SpokenTriggers } from '../routing/spoken-triggers.js';
+import { hotwordsOf, SpokenTriggers } from '../routing/spoken-triggers.js';
 import { Triggers } from '../routing/triggers.js';
 import { CallSpeech } from '../speech/call-speech.js';
 import { Transcripts } from '../transcripts/transcripts.js';
@@ -198,10 +199,12 @@ export function wireIvr(
     | 'events'
     | 'inbound'
     | 'recording'
+    | 'speech'
     | 'triggers'
   >,
 ): Pick<Parts, 'ivr'> {
-  const { applications, callbackCalls, callbacks, dialPlan, events, inbound, recording, triggers } = parts;
+  const { applications, callbackCalls, callbacks, dialPlan, events, inbound, recording, speech, triggers } =
+    parts;
   const { flows, prompts, clock, log } = options;
   const applyPlan = inbound.applyPlan.bind(inbound);
   const destinations = new FlowDestinations({ dialPlan, triggers, callbackCalls, applyPlan, clock });
@@ -213,6 +216,7 @@ export function wireIvr(
     selfService: new SelfService(options.selfService, log),
     destinations,
     voicemail,
+    listener: new IntentListener({ events, triggers, isAvailable: () => speech.isAvailable, clock }),
     dialPlan,
     callbacks,
     prompts,
@@ -264,7 +268,8 @@ export function wireRecording(
 /** Creates the link to speech recognition. */
 export function wireSpeech(
   { speech: access, clock, log }: CallControlOptions,
-  { events, calls }: Pick<Parts, 'events' | 'calls'>,
+  { events, calls, dialPlan }: Pick<Parts, 'events' | 'calls' | 'dialPlan'>,
 ): Pick<Parts, 'speech'> {
-  return { speech: new CallSpeech({ access, events, calls, clock, log }) };
+  const hotwords = (): readonly string[] => hotwordsOf(dialPlan.routing.keywords);
+  return { speech: new CallSpeech({ access, events, calls, hotwords, clock, log }) };
 }

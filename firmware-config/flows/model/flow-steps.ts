@@ -4,6 +4,9 @@ import type { FlowStep, HisOperation, SayPart } from './flow-types.js';
 /** The keys that a flow cannot redefine. During digit entry 1 and 0 are data. */
 export const RESERVED_KEYS = { emergency: '1', agent: '0', emergencyInEntry: '*' } as const;
 
+/** Followed by a keyword rule's ID, this names an exit of an `intent` step. */
+export const INTENT_EXIT = 'intent:';
+
 /** Set from the start: the caller's number (empty if withheld) and the dialled number. */
 export const CALL_VARIABLES = ['caller', 'dialled'] as const;
 
@@ -46,6 +49,8 @@ export function exitsOf(step: FlowStep): readonly string[] {
       return [...step.keys, 'noInput'];
     case 'play':
       return ['next'];
+    case 'intent':
+      return [...step.intents.map((id) => INTENT_EXIT + id), 'fallback'];
     case 'collect':
       return ['entered', 'noInput'];
     case 'identify':

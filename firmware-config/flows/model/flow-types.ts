@@ -49,6 +49,13 @@ export type FlowStep = StepBase &
   (
     | ({ readonly kind: 'menu'; readonly keys: readonly string[] } & Speaking & Listening)
     | ({ readonly kind: 'play' } & Speaking)
+    /** Asks what the caller needs. It is skipped while speech recognition is unavailable. */
+    | ({
+        readonly kind: 'intent';
+        /** The IDs of the keyword rules that have their own exit. Any other rule applies its action. */
+        readonly intents: readonly string[];
+      } & Speaking &
+        Listening)
     | ({
         readonly kind: 'collect';
         readonly variable: string;

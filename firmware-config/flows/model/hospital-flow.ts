@@ -109,7 +109,16 @@ export const HOSPITAL_FLOW: Flow = {
   language: 'zh',
   start: 'welcome',
   steps: [
-    play('welcome', 'ivrWelcome', 'mainMenu'),
+    play('welcome', 'ivrWelcome', 'need'),
+    {
+      id: 'need',
+      kind: 'intent',
+      say: [prompt('ivrSayNeed')],
+      intents: ['report'],
+      timeoutMs: 5000,
+      attempts: 2,
+      exits: { 'intent:report': 'identity', fallback: 'mainMenu' },
+    },
     menu('mainMenu', [prompt('ivrMainMenu')], {
       2: 'identity',
       3: 'isPharmacyOpen',

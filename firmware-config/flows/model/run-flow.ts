@@ -8,6 +8,7 @@
 import type { SpeechSegment } from '../../speech/model/speech-segment.js';
 import {
   exitsOf,
+  INTENT_EXIT,
   isPatientVariable,
   needsIdentity,
   RESERVED_KEYS,
@@ -125,6 +126,8 @@ class Run {
         return this.#onKey(step, event.key);
       case 'finished':
         return this.#onFinished(step);
+      case 'spoken':
+        return step.kind === 'intent' ? this.#onSpoken(step, event) : undefined;
       case 'answered':
         return this.#onAnswer(step, event.exit, event.variables ?? {});
       case 'resumed':
@@ -133,16 +136,20 @@ class Run {
     }
   }
 
-  #enter(stepId: string | undefined): FlowAction {
-    const step = this.#getStep(stepId);
-    const { visits, variables } = this.#state;
+  #visit(step: FlowStep): void {
+    const { visits } = this.#state;
     if (Object.values(visits).reduce((sum, one) => sum + one, 0) >= STEPS_MAX)
       throw new FlowFault('tooManySteps');
-    this.#entered.push(step.id);
+    if (step.kind !== 'intent' || this.#context.canListen()) this.#entered.push(step.id);
     const visit = (Object.hasOwn(visits, step.id) ? (visits[step.id] ?? 0) : 0) + 1;
     this.#change({ stepId: step.id, visits: { ...visits, [step.id]: visit }, failures: 0, entry: undefined });
+  }
+
+  #enter(stepId: string | undefined): FlowAction {
+    const step = this.#getStep(stepId);
+    this.#visit(step);
     if (step.kind === 'identify') {
-      const kept = Object.entries(variables).filter(([name]) => !isPatientVariable(name));
+      const kept = Object.entries(this.#state.variables).filter(([name]) => !isPatientVariable(name));
       this.#change({ isIdentified: false, variables: Object.fromEntries(kept) });
     }
     return this.#perform(step);
@@ -160,6 +167,8 @@ class Run {
       case 'collect':
       case 'identify':
         return this.#ask(step);
+      case 'intent':
+        return this.#listen(step, [...prompts('ivrKeys'), ...this.#speechOf(step)]);
       case 'play':
       case 'hangUp':
         return { kind: 'say', speech: this.#speechOf(step), waitMs: 0 };
@@ -192,6 +201,25 @@ class Run {
     return { kind: 'say', speech, waitMs: step.timeoutMs };
   }
 
+  #listen(step: StepOf<'intent'>, speech: readonly SpeechSegment[]): FlowAction {
+    if (!this.#context.canListen()) return this.#take(step, 'fallback');
+    return { kind: 'listen', speech, waitMs: step.timeoutMs };
+  }
+
+  #onSpoken(step: StepOf<'intent'>, { intent }: Extract<FlowEvent, { kind: 'spoken' }>): FlowAction {
+    if (intent === undefined) {
+      const failures = this.#state.failures + 1;
+      if (failures >= step.attempts) return this.#take(step, 'fallback');
+      this.#change({ failures });
+      return this.#listen(step, prompts('ivrSayAgain'));
+    }
+    const { id, action } = intent;
+    if (step.intents.includes(id)) return this.#take(step, INTENT_EXIT + id);
+    if (action.kind === 'callback') return leave({ kind: this.#context.canCallBack() ? 'callback' : 'agent' });
+    // The caller may have been misunderstood, so a closed department does not end the call.
+    return leave(this.#context.isOpen(action.departmentId) ? { ...action, kind: 'queue' } : { kind: 'agent' });
+  }
+
   /** Counts a failed attempt and asks again, or gives up. */
   #retry(step: EntryStep | StepOf<'menu'>, prompt: string, entry?: FlowEntry): FlowAction {
     const failures = this.#state.failures + 1;
@@ -205,25 +233,27 @@ class Run {
     if (key === RESERVED_KEYS.emergency) return leave({ kind: 'emergency', key });
     if (key === RESERVED_KEYS.agent) return leave({ kind: 'agent' });
     if (step.kind === 'play') return this.#typeAhead(step, key);
+    if (step.kind === 'intent')
+      return this.#typeAhead(step, key) ?? (key === END_KEY ? undefined : this.#take(step, 'fallback'));
     if (step.kind !== 'menu') return undefined;
     if (step.keys.includes(key)) return this.#take(step, key);
     // Callers often add # to an entry that was already complete.
     return key === END_KEY ? undefined : this.#retry(step, 'ivrInvalid');
   }
 
-  /** Skips the announcements before a menu if the key is one of its options. */
-  #typeAhead(from: StepOf<'play'>, key: string): FlowAction | undefined {
+  /** Skips the announcements and spoken questions before a menu if the key is one of its options. */
+  #typeAhead(from: StepOf<'play' | 'intent'>, key: string): FlowAction | undefined {
     const skipped = new Set([from]);
     let next: FlowStep | undefined;
-    for (const { exits } of skipped) {
-      next = this.#findStep(exits['next']);
-      if (next?.kind === 'play') skipped.add(next);
+    for (const { kind, exits } of skipped) {
+      next = this.#findStep(exits[kind === 'play' ? 'next' : 'fallback']);
+      if (next?.kind === 'play' || next?.kind === 'intent') skipped.add(next);
     }
     // The announcement may already have named the emergency key of the entry that follows.
     const isEntry = next?.kind === 'collect' || next?.kind === 'identify';
     if (isEntry && key === RESERVED_KEYS.emergencyInEntry) return leave({ kind: 'emergency', key });
     if (next?.kind !== 'menu' || !next.keys.includes(key)) return undefined;
-    for (const step of skipped) this.#take(step, 'next');
+    for (const { id } of [...skipped, next].slice(1)) this.#visit(this.#getStep(id));
     return this.#take(next, key);
   }
 
@@ -270,6 +300,7 @@ class Run {
 
   #onFinished(step: FlowStep): FlowAction | undefined {
     if (step.kind === 'play') return this.#take(step, 'next');
+    if (step.kind === 'intent') return this.#take(step, 'fallback');
     if (step.kind === 'hangUp') return leave({ kind: 'hangUp' });
     if (step.kind === 'menu') return this.#retry(step, 'ivrNoInput');
     if (step.kind !== 'collect' && step.kind !== 'identify') return undefined;

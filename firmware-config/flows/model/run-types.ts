@@ -32,6 +32,8 @@ export interface FlowContext {
   isOpen(departmentId: string | undefined): boolean;
   /** Whether the caller's number may be called back. */
   canCallBack(): boolean;
+  /** Whether speech recognition is available. */
+  canListen(): boolean;
 }
 
 /** `visit` identifies this visit of the step within the call. A step that is resumed has the same one. */
@@ -64,6 +66,8 @@ export type FlowDestination =
 export type FlowAction =
   /** Plays the speech, waits for `waitMs` and reports `finished`. */
   | { readonly kind: 'say'; readonly speech: readonly SpeechSegment[]; readonly waitMs: number }
+  /** Plays the speech and listens. Reports `spoken`, or `finished` if the caller says nothing for `waitMs`. */
+  | { readonly kind: 'listen'; readonly speech: readonly SpeechSegment[]; readonly waitMs: number }
   /** Asks the business process and reports `answered`, with the exit `unavailable` after the deadline. */
   | { readonly kind: 'request'; readonly request: FlowRequest }
   /** Plays the speech, records a message and reports `answered`. The key # ends the message. */
@@ -71,7 +75,17 @@ export type FlowAction =
   /** Ends the flow. */
   | { readonly kind: 'leave'; readonly to: FlowDestination };
 
+/** A keyword rule that a caller's answer has matched. */
+interface SpokenIntent {
+  readonly id: string;
+  readonly action:
+    | { readonly kind: 'callback' }
+    | ({ readonly kind: 'department' } & Required<Pick<StepOf<'queue'>, 'departmentId' | 'priority' | 'skills'>>);
+}
+
 export type FlowEvent =
+  /** @property intent Undefined if the caller's words match no rule. */
+  | { readonly kind: 'spoken'; readonly intent: SpokenIntent | undefined }
   | { readonly kind: 'key'; readonly key: string }
   | { readonly kind: 'finished' }
   /** @property exit An exit of the step or, for an identity check, `wrong` if the caller may try again. */

@@ -78,6 +78,7 @@ function reach(
 /** Whether a step can take this exit although the caller presses no key. */
 function isAutomatic({ kind }: FlowStep, exit: string): boolean {
   if (kind === 'menu' || kind === 'collect') return exit === 'noInput';
+  if (kind === 'intent') return exit === 'fallback';
   return kind !== 'identify' || exit !== 'verified';
 }
 

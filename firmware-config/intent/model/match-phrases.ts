@@ -11,6 +11,7 @@ const FILLERS = new Set(
     '特别 非常 十分 比较 有点 有些 一点 一直 突然 忽然 剧烈 严重 还是 总是 开始 已经 现在 感觉 觉得 这里 那里 那个 越来越 有点儿 一阵阵 不是不',
   ].flatMap((line) => line.split(' ')),
 );
+const FILLER_STARTS = new Set(Array.from(FILLERS, (filler) => filler.charAt(0)));
 const SKIPPED_TOKENS_MAX = 6;
 
 /** Characters that are interchangeable in a phrase. */
@@ -76,9 +77,9 @@ function skippableAt(tokens: readonly Token[], at: number, phrase: readonly Phra
   if (first?.kind === 'word') return text === '\n' ? 1 : 0;
   // A recogniser writes a comma for a hesitation. After a negation it is an answer: 没有，呼吸正常.
   if (text === ',') return '没不无'.includes(first?.text ?? '') ? 0 : 1;
-  const second = tokens[at + 1]?.text ?? '.';
-  const third = tokens[at + 2]?.text ?? '.';
-  const words = [`${text ?? '.'}${second}${third}`, `${text ?? '.'}${second}`, text ?? '.'];
+  if (text === undefined || !FILLER_STARTS.has(text)) return 0;
+  const two = text + (tokens[at + 1]?.text ?? '.');
+  const words = [two + (tokens[at + 2]?.text ?? '.'), two, text];
   return words.find((word) => FILLERS.has(word))?.length ?? 0;
 }
 

@@ -36,7 +36,9 @@ export function isNegated(tokens: readonly Token[], from: number, to: number): b
   const lead = before.slice(0, negation.index);
   // In 有没有出现胸痛 the question is not directly before the phrase.
   const isQuestion = [1, 2].some((length) => QUESTION_ZH.test(lead + negation[0].slice(0, length)));
-  return !isQuestion && !CANCELS_ZH.test(lead) && !ASKS_ZH.test(after);
+  // The phrase's first character before the negation makes a question (抽不抽搐) or a stammer (喘不喘不过气).
+  const isRepeated = lead.endsWith(tokens[from]?.text ?? '');
+  return !isQuestion && !isRepeated && !CANCELS_ZH.test(lead) && !ASKS_ZH.test(after);
 }
 
 /** Whether the tokens between two phrases make them items of one list, so that 没有胸痛和呼吸困难 denies both. */

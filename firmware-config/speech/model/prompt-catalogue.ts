@@ -48,6 +48,8 @@ export const PROMPTS: Readonly<Record<string, PromptText>> = {
   ivrEmergencyStar: { zh: '如果是急症，请按星号键。', en: 'In an emergency, press star.' },
   ivrInvalid: { zh: '输入有误，请重新输入。', en: 'That entry is not valid. Please try again.' },
   ivrNoInput: { zh: '没有收到您的按键。', en: 'We did not receive your entry.' },
+  ivrSayNeed: { zh: '请说出您的需求。', en: 'Please say what you need.' },
+  ivrSayAgain: { zh: '抱歉，没有听清，请再说一遍。', en: 'Sorry, we did not understand. Please say that again.' },
   ivrEnterPhone: {
     zh: '请输入您在医院登记的电话号码，按井号键结束。如果就是本机号码，请直接按井号键。',
     en: 'Enter the phone number registered with the hospital, then press hash. If you are calling from that number, just press hash.',

@@ -142,6 +142,7 @@ export const NO_PROMPTS: PromptsPort = {
   list: async () => [],
   find: async () => undefined,
   speak: async () => ({ wav: undefined, readings: [] }),
+  readCharacters: async () => ({}),
   replace: async () => undefined,
   reset: async () => undefined,
   findRecording: async () => undefined,

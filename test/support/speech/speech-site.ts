@@ -33,8 +33,12 @@ export class SpeechSite {
     this.feverClinic = feverClinic;
   }
 
-  static async start(t: Pick<TestContext, 'defer'>, speech: RecogniserSetting): Promise<SpeechSite> {
-    const { box } = makeTestBox({ isAllDay: true, site: RELAXED_TIMERS, speech });
+  static async start(
+    t: Pick<TestContext, 'defer'>,
+    speech: RecogniserSetting,
+    hasDemoLogin = false,
+  ): Promise<SpeechSite> {
+    const { box } = makeTestBox({ isAllDay: true, site: RELAXED_TIMERS, speech, hasDemoLogin });
     const lab = await CallLab.start(t, box);
     const [emergency, feverClinic] = [await lab.plugIn('8002', {}, 'b'), await lab.plugIn('8010', {}, 'b')];
     await lab.logIn(emergency, '1002');

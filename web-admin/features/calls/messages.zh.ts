@@ -174,7 +174,7 @@ export const zh = {
   'triggerKind.transferFailed': '急救转接无人接听',
 
   'triggerOutcome.done': '已生效',
-  'triggerOutcome.alerted': '已提醒坐席和班长',
+  'triggerOutcome.alerted': '已提醒坐席和主管',
   'triggerOutcome.moved': '已按意图转接',
   'triggerOutcome.ended': '未执行：通话已结束',
   'triggerOutcome.already': '已是急救来电',

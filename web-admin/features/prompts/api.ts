@@ -65,6 +65,12 @@ export const PROMPTS_API = {
     body: Type.Object({ text: PromptText }, strict),
     response: Done,
   },
+  'GET /api/character-readings': {
+    summary:
+      'List the Chinese characters by their most common reading, which phrases use to match homophones',
+    access: VIEWERS,
+    response: Type.Record(Type.String(), Type.String()),
+  },
   'POST /api/prompt-previews': {
     summary: 'Speak a text without saving it, and list its readings',
     access: OPERATOR_ROLES,

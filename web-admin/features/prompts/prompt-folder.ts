@@ -1,6 +1,7 @@
 /** Reads the built-in prompts from this node's files. */
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { allPrompts } from '../../../firmware-config/speech/model/prompt-catalogue.js';
+import type { VoiceIndex } from '../../../firmware-config/speech/voice.js';
 import { wavLengthMs } from '../../../ops/prompts/wav.js';
 import type { PromptView } from './api.js';
 import type { PromptName } from './prompt-port.js';
@@ -25,6 +26,12 @@ export class PromptFolder {
 
   async find({ language, name }: PromptName): Promise<Buffer | undefined> {
     return readFile(`${this.#folder}/${language}/${name}.wav`).catch(() => undefined);
+  }
+
+  /** Returns nothing if the voice is missing, because call control then matches no homophones either. */
+  async readCharacters(): Promise<Record<string, string>> {
+    const json = await readFile(`${this.#folder}/voice.json`, 'utf8').catch(() => undefined);
+    return json === undefined ? {} : (JSON.parse(json) as VoiceIndex).characters;
   }
 
   async #listOf(language: string): Promise<readonly PromptView[]> {

@@ -25,6 +25,8 @@ export interface PromptsPort {
    */
   replace(prompt: PromptName, wav: Buffer, by: string, text?: string): Promise<void>;
   speak(language: SpokenLanguage, text: string): Promise<SpokenText>;
+  /** Returns the characters whose most common reading is each syllable, such as `xiong1`. */
+  readCharacters(): Promise<Record<string, string>>;
   /**
    * Restores the built-in prompt, or deletes a custom one.
    * @throws PANEL_PROMPT_IN_USE or a store error.

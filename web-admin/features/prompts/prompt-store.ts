@@ -36,7 +36,7 @@ interface Recording {
 type Recordings = Readonly<Record<string, Recording>>;
 
 export interface PromptStoreOptions {
-  readonly builtIn: Pick<PromptFolder, 'list' | 'find'>;
+  readonly builtIn: Pick<PromptFolder, 'list' | 'find' | 'readCharacters'>;
   readonly speak: PromptsPort['speak'];
   readonly folder: RecordingFolderPort;
   readonly configVersions: Pick<ConfigVersionsPort, 'findActive' | 'change'>;
@@ -114,6 +114,10 @@ export class PromptStore implements PromptsPort {
 
   speak(language: SpokenLanguage, text: string): Promise<SpokenText> {
     return this.#options.speak(language, text);
+  }
+
+  readCharacters(): Promise<Record<string, string>> {
+    return this.#options.builtIn.readCharacters();
   }
 
   async find(prompt: PromptName): Promise<Buffer | undefined> {

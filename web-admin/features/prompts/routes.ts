@@ -25,6 +25,7 @@ export function addPromptRoutes(routes: RouteRegistry, { prompts, identity }: Ro
     identity.audit(accountId, 'promptReplaced', `${params.language}/${params.name}`, 'done', {});
     return { done: true };
   });
+  routes.add('GET /api/character-readings', () => prompts.readCharacters());
   routes.add('POST /api/prompt-previews', async ({ body: { language, text } }) => {
     const { wav, readings } = await prompts.speak(language, text);
     if (wav === undefined) throw nothingToSay();

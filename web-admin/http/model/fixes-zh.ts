@@ -470,6 +470,7 @@ const FIXES: Readonly<Record<string, string>> = {
   'List at most 200 rules.': '最多 200 条规则。',
   'List 1 to 500 keywords.': '请填写 1 至 500 个关键词。',
   'List at most 200 exceptions.': '最多填写 200 个排除词。',
+  'List at most 19 intents, each once.': '最多填写 19 个意图，且不能重复。',
   'List at most 50 examples.': '最多填写 50 个例句。',
   'Enter a sentence of at most 100 characters.': '请填写不超过 100 个字符的句子。',
   'Enter a disposition code as digits.': '请用数字填写小结代码。',

@@ -185,6 +185,8 @@ export interface CallKeywords {
   readonly alert?: KeywordAlert | undefined;
   /** The ID of the rule with the highest precedence that has matched. */
   readonly intentId?: string;
+  /** The configured phrase by which it matched; empty for an example. */
+  readonly intentPhrase?: string;
   /** The configured phrases that have already alerted or moved the call. */
   readonly handled?: readonly string[];
 }

@@ -15,6 +15,7 @@ const LISTENING = { timeoutMs: 6000, attempts: 3 };
 const NEW_STEPS: { readonly [Kind in StepKind]: Omit<StepOf<Kind>, 'id' | 'kind' | 'exits'> } = {
   menu: { say: [], keys: ['2', '3'], ...LISTENING },
   play: { say: [] },
+  intent: { say: [{ kind: 'prompt', prompt: 'ivrSayNeed' }], intents: [], timeoutMs: 5000, attempts: 2 },
   collect: { say: [], variable: 'entry', digitsMin: 1, digitsMax: 20, ...LISTENING },
   identify: { proof: 'birthDate', ...LISTENING, timeoutMs: 10_000 },
   hours: {},

@@ -14,6 +14,7 @@ import type {
   FlowTransition,
   Variables,
 } from '../../../../firmware-config/flows/model/run-types.js';
+import type { Routing } from '../../../../firmware-config/schema/routing.js';
 import type { SpeechSegment } from '../../../../firmware-config/speech/model/speech-segment.js';
 import { findStep } from './edit-flow.js';
 
@@ -21,6 +22,7 @@ export type TranscriptLine =
   | { readonly kind: 'heard'; readonly stepId: string; readonly speech: readonly SpeechSegment[] }
   | { readonly kind: 'keys'; readonly keys: string }
   | { readonly kind: 'silence' }
+  | { readonly kind: 'said'; readonly text: string }
   | { readonly kind: 'answer'; readonly stepId: string; readonly exit: string }
   | { readonly kind: 'left'; readonly to: FlowDestination; readonly fault: string | undefined };
 
@@ -29,6 +31,8 @@ export interface Scenario {
   readonly caller: string;
   readonly dialled: string;
   readonly isOpen: boolean;
+  /** Whether speech recognition is available. */
+  readonly canListen: boolean;
 }
 
 export interface SimulatedCall {
@@ -41,8 +45,8 @@ export interface SimulatedCall {
   readonly path: readonly string[];
 }
 
-function contextOf({ caller, isOpen }: Scenario): FlowContext {
-  return { isOpen: () => isOpen, canCallBack: () => caller !== '' };
+function contextOf({ caller, isOpen, canListen }: Scenario): FlowContext {
+  return { isOpen: () => isOpen, canCallBack: () => caller !== '', canListen: () => canListen };
 }
 
 function linesOf({ action, state, fault }: FlowTransition): TranscriptLine[] {
@@ -73,7 +77,7 @@ export function startCall(flow: Flow, scenario: Scenario): SimulatedCall {
   return apply(flow, { scenario, state: first.state, waitsFor: 'say', transcript: [], path: [] }, first);
 }
 
-export type UserEvent = Exclude<FlowEvent, { readonly kind: 'resumed' }>;
+export type UserEvent = Exclude<FlowEvent, { readonly kind: 'resumed' | 'spoken' }>;
 
 function withEvent({ transcript, state }: SimulatedCall, event: UserEvent): readonly TranscriptLine[] {
   if (event.kind === 'finished') return [...transcript, { kind: 'silence' }];
@@ -89,6 +93,22 @@ export function continueCall(flow: Flow, call: SimulatedCall, event: UserEvent):
   if (call.waitsFor === 'leave') return call;
   const transition = nextFlowState(flow, call.state, event, contextOf(call.scenario));
   return apply(flow, { ...call, transcript: withEvent(call, event) }, transition);
+}
+
+/** @param rule The keyword rule that the text matches. An emergency rule ends the flow, as it does in call control. */
+export function sayInCall(
+  flow: Flow,
+  call: SimulatedCall,
+  text: string,
+  rule: Pick<Routing['keywords'][number], 'id' | 'action'> | undefined,
+): SimulatedCall {
+  const said = { ...call, transcript: [...call.transcript, { kind: 'said', text } as const] };
+  const { id = '', action } = rule ?? {};
+  const { state, scenario } = call;
+  if (action?.kind === 'emergency')
+    return apply(flow, said, { state, entered: [], action: { kind: 'leave', to: { kind: 'emergency', key: '' } } });
+  const event = { kind: 'spoken', intent: action && { id, action } } as const;
+  return apply(flow, said, nextFlowState(flow, state, event, contextOf(scenario)));
 }
 
 export interface Question {

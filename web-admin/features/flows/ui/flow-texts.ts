@@ -1,4 +1,5 @@
 /** Describes steps, exits and variables in the page's language. */
+import { INTENT_EXIT } from '../../../../firmware-config/flows/model/flow-steps.ts';
 import type { FlowStep, SayPart } from '../../../../firmware-config/flows/model/flow-types.ts';
 import { codeText, hasCodeText, type Texts } from '../../../ui/i18n.tsx';
 
@@ -12,6 +13,7 @@ export function stepName(t: Texts, { id, name }: Pick<FlowStep, 'id' | 'name'>):
 }
 
 export function exitName(t: Texts, exit: string): string {
+  if (exit.startsWith(INTENT_EXIT)) return t('flows.says', { intent: exit.slice(INTENT_EXIT.length) });
   return exit.length === 1 ? t('flows.press', { key: exit }) : codeText(t, 'flowExit', exit);
 }
 

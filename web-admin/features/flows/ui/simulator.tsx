@@ -3,13 +3,18 @@ import { PhoneOutlined, PoweroffOutlined } from '@ant-design/icons';
 import { Button, Form, Input, Switch } from 'antd';
 import { useEffect, useRef, useState, type ReactNode } from 'react';
 import type { FlowDestination, Variables } from '../../../../firmware-config/flows/model/run-types.ts';
+import { classify } from '../../../../firmware-config/intent/model/classify.ts';
 import { valueWords } from '../../../../firmware-config/speech/model/value-words.ts';
 import { codeText, useI18n, useTexts } from '../../../ui/i18n.tsx';
+import { QueryResult } from '../../../ui/notice.tsx';
 import { departmentName, useSite } from '../../../ui/site-context.ts';
+import type { KeywordRule } from '../../routing/model/edit-phrases.ts';
+import { useActiveRules, useReadings } from '../../routing/ui/use-classifier.ts';
 import { findStep } from '../model/edit-flow.ts';
 import {
   continueCall,
   findQuestion,
+  sayInCall,
   startCall,
   type Question,
   type Scenario,
@@ -50,6 +55,8 @@ function Line({ line }: { readonly line: TranscriptLine }): ReactNode {
     }
     case 'keys':
       return <li className="pressed">{line.keys}</li>;
+    case 'said':
+      return <li className="pressed">{line.text}</li>;
     case 'silence':
       return <li className="pressed">{t('flowSim.silence')}</li>;
     case 'answer':
@@ -133,6 +140,32 @@ function Keypad({ send }: { readonly send: (event: UserEvent) => void }): ReactN
   );
 }
 
+/** Classifies what the user types with the active keyword rules. */
+function SayBox({ say }: { readonly say: (text: string, rule: KeywordRule | undefined) => void }): ReactNode {
+  const t = useTexts();
+  const rules = useActiveRules();
+  const readings = useReadings();
+  return (
+    <QueryResult query={rules}>
+      {(keywords) => (
+        <QueryResult query={readings}>
+          {(found) => (
+            <Input.Search
+              aria-label={t('flowSim.words')}
+              placeholder={t('flowSim.words')}
+              enterButton={t('flowSim.say')}
+              maxLength={200}
+              onSearch={(text) => {
+                if (text.trim() !== '') say(text, classify(keywords, text, found).intents[0]?.rule);
+              }}
+            />
+          )}
+        </QueryResult>
+      )}
+    </QueryResult>
+  );
+}
+
 function ScenarioForm(props: {
   readonly scenario: Scenario;
   readonly change: (scenario: Scenario) => void;
@@ -154,15 +187,17 @@ function ScenarioForm(props: {
           />
         </Form.Item>
       ))}
-      <Form.Item label={t('flowSim.isOpen')} htmlFor="sim-open">
-        <Switch
-          id="sim-open"
-          checked={scenario.isOpen}
-          onChange={(isOpen) => {
-            change({ ...scenario, isOpen });
-          }}
-        />
-      </Form.Item>
+      {(['isOpen', 'canListen'] as const).map((name) => (
+        <Form.Item key={name} label={t(`flowSim.${name}`)} htmlFor={`sim-${name}`}>
+          <Switch
+            id={`sim-${name}`}
+            checked={scenario[name]}
+            onChange={(isOn) => {
+              change({ ...scenario, [name]: isOn });
+            }}
+          />
+        </Form.Item>
+      ))}
     </Form>
   );
 }
@@ -176,7 +211,7 @@ export function Simulator(props: {
   const { call, setCall, dialled } = props;
   const t = useTexts();
   const { flow, reveal } = useEditor();
-  const [scenario, setScenario] = useState<Scenario>({ caller: '+8613900000001', dialled, isOpen: true });
+  const [scenario, setScenario] = useState<Scenario>({ caller: '+8613900000001', dialled, isOpen: true, canListen: false });
   const [hasSound, setSound] = useState(true);
   const speak = useSpeaker();
   const frame = useRef<HTMLDivElement>(null);
@@ -227,7 +262,15 @@ export function Simulator(props: {
       {question === undefined ? null : (
         <Answers key={call?.transcript.length} question={question} send={send} />
       )}
-      {call?.waitsFor === 'say' ? <Keypad send={send} /> : null}
+      {call?.waitsFor === 'listen' ? (
+        <SayBox
+          key={`say ${String(call.transcript.length)}`}
+          say={(text, rule) => {
+            show(sayInCall(flow, call, text, rule), call.transcript.length);
+          }}
+        />
+      ) : null}
+      {call?.waitsFor === 'say' || call?.waitsFor === 'listen' ? <Keypad send={send} /> : null}
       <div className="flow-buttons">
         <Button
           type={call === undefined || call.waitsFor === 'leave' ? 'primary' : 'default'}

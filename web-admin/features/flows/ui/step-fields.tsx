@@ -9,6 +9,7 @@ import { callApi } from '../../../ui/api.ts';
 import { errorText } from '../../../ui/error-text.ts';
 import { codeText, hasCodeText, useI18n, useTexts } from '../../../ui/i18n.tsx';
 import { useSite } from '../../../ui/site-context.ts';
+import { useActiveRules } from '../../routing/ui/use-classifier.ts';
 import { putStep } from '../model/edit-flow.ts';
 import { useEditor } from './editor-context.ts';
 import { SayField, useVariableOptions } from './say-field.tsx';
@@ -180,6 +181,14 @@ function Department({ step }: { readonly step: FlowStep }): ReactNode {
   );
 }
 
+function Intents({ step }: { readonly step: FlowStep }): ReactNode {
+  const { language } = useI18n();
+  const options = (useActiveRules().data ?? [])
+    .filter(({ action }) => action.kind !== 'emergency')
+    .map(({ id, names }) => ({ value: id, label: `${names?.[language] ?? ''} ${id}`.trim() }));
+  return <ChoiceField step={step} name="intents" mode="multiple" options={options} />;
+}
+
 /** Choosing a request also adopts its results and whether it needs the identity check. */
 function HttpFields({ step }: { readonly step: StepOf<'http'> }): ReactNode {
   const t = useTexts();
@@ -228,6 +237,8 @@ function OwnFields({ step }: { readonly step: FlowStep }): ReactNode {
   switch (step.kind) {
     case 'menu':
       return <Keys step={step} />;
+    case 'intent':
+      return <Intents step={step} />;
     case 'collect':
       return (
         <>

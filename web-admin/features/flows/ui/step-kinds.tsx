@@ -4,6 +4,7 @@ import {
   ApiOutlined,
   AudioOutlined,
   ClockCircleOutlined,
+  CommentOutlined,
   ForkOutlined,
   HistoryOutlined,
   MedicineBoxOutlined,
@@ -24,6 +25,7 @@ export const STEP_KINDS: Readonly<
 > = {
   play: { group: 'talk', icon: <SoundOutlined /> },
   menu: { group: 'talk', icon: <ApartmentOutlined /> },
+  intent: { group: 'talk', icon: <CommentOutlined /> },
   collect: { group: 'talk', icon: <NumberOutlined /> },
   hours: { group: 'decide', icon: <ClockCircleOutlined /> },
   condition: { group: 'decide', icon: <ForkOutlined /> },

@@ -21,6 +21,7 @@ function useSummary(step: FlowStep): string {
   switch (step.kind) {
     case 'menu':
     case 'play':
+    case 'intent':
     case 'collect':
     case 'hangUp':
       return sayText(t, step.say, promptText);
@@ -127,7 +128,7 @@ export function StepNode({ id, data: { step, links }, selected }: NodeProps<Step
           </div>
         );
       })}
-      {step.kind === 'menu' ? (
+      {step.kind === 'menu' || step.kind === 'intent' ? (
         <div className="step-exit step-reserved">
           <span>
             <LockOutlined aria-hidden="true" /> {t('flows.reservedShort')}

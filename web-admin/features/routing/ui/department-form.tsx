@@ -46,6 +46,8 @@ export function toFormValues(department: object): Values {
 /** Maps a configuration field path to its form field. For example, `hours.weekly[0].to` belongs to the `times` text. */
 export function formFieldOf(name: readonly (string | number)[]): readonly (string | number)[] {
   const [field, list, at, part] = name;
+  // A list of phrases is one text in the form.
+  if (typeof list === 'number' && field !== undefined) return [field];
   if (field !== 'hours' || list === undefined || at === undefined) return name;
   return [list, at, part === 'days' || part === 'date' ? part : 'times'];
 }

@@ -1,17 +1,18 @@
 /** The routing page: the rules, their versions and dry runs. */
 import { useQuery } from '@tanstack/react-query';
 import { Alert, Button, Card } from 'antd';
-import { type ReactNode } from 'react';
+import type { ComponentType, ReactNode } from 'react';
 import { describeDryRun } from '../model/describe-dry-run.ts';
 import { OPERATOR_ROLES } from '../../../auth/model/roles.ts';
 import { callApi } from '../../../ui/api.ts';
 import { useI18n } from '../../../ui/i18n.tsx';
+import type { TextKey } from '../../../ui/messages.ts';
 import { QueryResult } from '../../../ui/notice.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
 import { RollBackButton, useActions, VersionsTable } from '../../config-versions/ui/versions.tsx';
 import { DryRunCard, useDryRun } from './dry-run.tsx';
 import { readActive, readRefusal } from './read-routing.ts';
-import { Rules } from './rules.tsx';
+import { Rules, type RulesProps } from './rules.tsx';
 
 /** Warns if the serving node rejected the active version and still uses the previous one. */
 function Refusal({ answer }: { readonly answer: unknown }): ReactNode {
@@ -22,7 +23,12 @@ function Refusal({ answer }: { readonly answer: unknown }): ReactNode {
   );
 }
 
-export default function RoutingPage(): ReactNode {
+/** A page that edits a part of the routing config, with the config's versions and dry runs. */
+export function RoutingFrame(props: {
+  readonly title: TextKey;
+  readonly editor: ComponentType<RulesProps>;
+}): ReactNode {
+  const { title, editor: Editor } = props;
   const { t } = useI18n();
   const { account } = useSite();
   const query = useQuery({ queryKey: ['routing'], queryFn: () => callApi('GET /api/routing') });
@@ -38,7 +44,7 @@ export default function RoutingPage(): ReactNode {
   return (
     <>
       <div className="page-head">
-        <h1>{t('nav.routing')}</h1>
+        <h1>{t(title)}</h1>
         {mayChange ? (
           <RollBackButton
             versions={query.data?.versions ?? []}
@@ -60,7 +66,7 @@ export default function RoutingPage(): ReactNode {
           ) : (
             <>
               <Refusal answer={answer} />
-              <Rules active={readActive(answer)} mayChange={mayChange} again={again} />
+              <Editor active={readActive(answer)} mayChange={mayChange} again={again} />
               <Card size="small" title={t('routing.versions')} className="gap-above">
                 <VersionsTable
                   versions={answer.versions ?? []}
@@ -95,4 +101,8 @@ export default function RoutingPage(): ReactNode {
       {run === undefined ? null : <DryRunCard run={run} />}
     </>
   );
+}
+
+export default function RoutingPage(): ReactNode {
+  return <RoutingFrame title="nav.routing" editor={Rules} />;
 }

@@ -1,7 +1,8 @@
 /** Dialog for editing one rule. Changes go into the draft, which the server validates when it is proposed. */
-import { Button, Form, Input, InputNumber, Select, Switch } from 'antd';
+import { Button, Checkbox, Form, Input, InputNumber, Select, Switch } from 'antd';
 import { useEffect, type ReactNode } from 'react';
 import type { Routing } from '../../../../firmware-config/schema/routing.ts';
+import { readPhraseValues, toPhraseValues } from '../model/edit-phrases.ts';
 import { completeRow, nextId, type Row, type RowProblem, type Section } from '../model/edit-routing.ts';
 import { useFlowNames } from '../../flows/ui/flow-names.tsx';
 import { FormFrame } from '../../../ui/form-frame.tsx';
@@ -139,23 +140,49 @@ function ActionFields({ routing }: { readonly routing: Routing }): ReactNode {
   );
 }
 
-function WordFields({ routing }: { readonly routing: Routing }): ReactNode {
-  const t = useTexts();
+function PhraseFields({ routing }: { readonly routing: Routing }): ReactNode {
+  const { t, language } = useI18n();
+  const { dispositions } = useSite().directory;
+  const isEmergency = Form.useWatch<string | undefined>(['action', 'kind']) === 'emergency';
   return (
-    <>
-      <Form.Item
-        name="keywords"
-        label={t('rule.keywords')}
-        extra={t('rule.keywordsHelp')}
-        rules={[{ required: true, message: t('login.needed') }]}
-      >
-        <Select mode="tags" open={false} suffix={null} tokenSeparators={[',', '，', '、']} />
-      </Form.Item>
-      <ActionFields routing={routing} />
-      <Form.Item name="confidenceMin" label={t('rule.confidence')} extra={t('rule.confidenceHelp')}>
-        <InputNumber min={0} max={1} step={0.1} />
-      </Form.Item>
-    </>
+    <div className="phrases">
+      <div>
+        {(['keywords', 'exceptions', 'examples'] as const).map((name) => (
+          <Form.Item
+            key={name}
+            name={name}
+            label={t(`rule.${name}`)}
+            extra={t(`rule.${name}Help`)}
+            rules={[{ required: name === 'keywords', whitespace: name === 'keywords', message: t('login.needed') }]}
+          >
+            <Input.TextArea rows={name === 'keywords' ? 6 : 3} spellCheck={false} />
+          </Form.Item>
+        ))}
+      </div>
+      <div>
+        <Form.Item name={['names', 'zh']} label={t('rule.nameZh')}>
+          <Input maxLength={64} autoComplete="off" />
+        </Form.Item>
+        <Form.Item name={['names', 'en']} label={t('rule.nameEn')}>
+          <Input maxLength={64} autoComplete="off" />
+        </Form.Item>
+        <ActionFields routing={routing} />
+        {isEmergency ? null : (
+          <Form.Item name="isOnlyWhenAsked" valuePropName="checked" extra={t('rule.onlyWhenAskedHelp')}>
+            <Checkbox>{t('phrases.whenAsked')}</Checkbox>
+          </Form.Item>
+        )}
+        <Form.Item name="disposition" label={t('rule.disposition')}>
+          <Select
+            allowClear
+            options={dispositions.map(({ code, names }) => ({ value: code, label: names[language] }))}
+          />
+        </Form.Item>
+        <Form.Item name="confidenceMin" label={t('rule.confidence')} extra={t('rule.confidenceHelp')}>
+          <InputNumber min={0} max={1} step={0.1} />
+        </Form.Item>
+      </div>
+    </div>
   );
 }
 
@@ -211,7 +238,7 @@ function Fields(props: {
         </>
       );
     case 'keywords':
-      return <WordFields routing={routing} />;
+      return <PhraseFields routing={routing} />;
     case 'outbound':
       return (
         <>
@@ -237,6 +264,14 @@ const NEW_ROWS: Readonly<Record<Section, Values>> = {
   outbound: {},
 };
 
+type Conversion = (values: Values) => Values;
+
+/** The sections whose forms have other fields than their rows. */
+const CONVERSIONS: Readonly<Partial<Record<Section, readonly [toForm: Conversion, toRow: Conversion]>>> = {
+  departments: [toFormValues, readDepartment],
+  keywords: [toPhraseValues, readPhraseValues],
+};
+
 function numbersOf(routing: Routing, section: Section): readonly string[] {
   return section === 'numbers' || section === 'callers' || section === 'outbound'
     ? routing[section].map(({ number }) => number)
@@ -248,19 +283,21 @@ export function RuleForm(props: {
   readonly routing: Routing;
   /** Index of the rule; undefined for a new one. */
   readonly at: number | undefined;
+  readonly preset?: Values;
   readonly problems: readonly RowProblem[];
   readonly put: (row: object) => void;
   readonly remove: () => void;
   readonly close: () => void;
 }): ReactNode {
-  const { section, routing, at, problems, put, remove, close } = props;
+  const { section, routing, at, preset, problems, put, remove, close } = props;
   const { t, language } = useI18n();
   const [form] = Form.useForm<Values>();
   const row: Row | undefined = at === undefined ? undefined : routing[section][at];
   const others = (values: readonly string[]): ReadonlySet<string> =>
     new Set(values.filter((_, index) => index !== at));
   const ids = others(routing[section].map(({ id }) => id));
-  const initial = row ?? { id: nextId(routing, section), ...NEW_ROWS[section] };
+  const [toForm, toRow] = CONVERSIONS[section] ?? [];
+  const initial = preset ?? row ?? { id: nextId(routing, section), ...NEW_ROWS[section] };
   useEffect(() => {
     form.setFields(
       problems.map(({ name, fix }) => ({ name: [...formFieldOf(name)], errors: [fixText(language, fix)] })),
@@ -271,9 +308,10 @@ export function RuleForm(props: {
     <FormFrame<Values>
       title={t(row === undefined ? 'rule.new' : 'rule.change')}
       form={form}
-      initial={section === 'departments' ? toFormValues(initial) : initial}
+      initial={toForm?.(initial) ?? initial}
+      width={section === 'keywords' ? 880 : 520}
       send={(values) => {
-        put(completeRow(section, section === 'departments' ? readDepartment(values) : values));
+        put(completeRow(section, toRow?.(values) ?? values));
         return Promise.resolve();
       }}
       close={close}

@@ -21,7 +21,9 @@ interface CellContext {
   readonly department: (id: string | undefined) => string;
 }
 
-type Cells = { readonly [S in Section]: (row: Row<S>, context: CellContext) => readonly ReactNode[] };
+export type TableSection = Exclude<Section, 'keywords'>;
+
+type Cells = { readonly [S in TableSection]: (row: Row<S>, context: CellContext) => readonly ReactNode[] };
 type Action = Row<'dtmf'>['action'];
 
 function Named({ name, id }: { readonly name: ReactNode; readonly id: string }): ReactNode {
@@ -75,22 +77,17 @@ const CELLS: Cells = {
     row.departmentId === undefined ? context.t('rule.everywhere') : context.department(row.departmentId),
     actionText(row.action, context),
   ],
-  keywords: (row, context) => [
-    <Named key="keywords" name={row.keywords.join(context.t('rule.keywordJoin'))} id={row.id} />,
-    actionText(row.action, context),
-  ],
   outbound: (row, { t }) => [
     <Named key="number" name={<b>{row.number}</b>} id={row.id} />,
     row.trunkIds.length === 0 ? t('rule.forbidden') : row.trunkIds.join(' → '),
   ],
 };
 
-const HEADS: Readonly<Record<Section, readonly TextKey[]>> = {
+const HEADS: Readonly<Record<TableSection, readonly TextKey[]>> = {
   departments: ['rule.department', 'rule.hours', 'rule.closed', 'rule.recording'],
   numbers: ['rule.dialled', 'rule.department', 'rule.flow', 'rule.priority', 'staff.skills'],
   callers: ['rule.caller', 'rule.priority', 'rule.department'],
   dtmf: ['rule.key', 'rule.waitsFor', 'rule.action'],
-  keywords: ['rule.keywords', 'rule.action'],
   outbound: ['rule.external', 'rule.trunks'],
 };
 
@@ -101,7 +98,7 @@ interface ShownRow {
 }
 
 export function RuleTable(props: {
-  readonly section: Section;
+  readonly section: TableSection;
   readonly routing: Routing;
   readonly problems: readonly FieldProblem[];
   /** Undefined if the user may not edit. */

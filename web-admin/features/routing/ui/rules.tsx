@@ -17,10 +17,10 @@ import {
   type Section,
 } from '../model/edit-routing.ts';
 import { callApi, toApiError } from '../../../ui/api.ts';
-import { useSubmission, type Submission } from '../../../ui/form-frame.tsx';
+import { useSubmission } from '../../../ui/form-frame.tsx';
 import { useTexts } from '../../../ui/i18n.tsx';
 import { RuleForm } from './rule-forms.tsx';
-import { RuleTable } from './rule-tables.tsx';
+import { RuleTable, type TableSection } from './rule-tables.tsx';
 import { useDraft, type Draft } from './use-draft.ts';
 
 interface Active {
@@ -74,15 +74,11 @@ function JsonEditor(props: {
   );
 }
 
-function DraftBar(props: {
-  readonly draft: Draft;
-  readonly active: Active;
-  readonly sending: Submission;
-  readonly propose: () => void;
-  readonly drop: () => void;
-}): ReactNode {
-  const { draft, active, sending, propose, drop } = props;
+export function DraftBar(props: { readonly rules: DraftRules; readonly active: Active }): ReactNode {
+  const { rules, active } = props;
+  const { draft, sending, propose, drop } = rules;
   const t = useTexts();
+  if (draft === undefined) return null;
   const isKept = draft.keptAs !== undefined;
   const isOutdated = !isKept && draft.basedOn !== active.version;
   const text = isKept ? 'routing.draftKept' : isOutdated ? 'routing.draftOutrun' : 'routing.draft';
@@ -90,6 +86,7 @@ function DraftBar(props: {
     <>
       <Alert
         showIcon
+        className="gap-below"
         type={isKept ? 'success' : isOutdated ? 'warning' : 'info'}
         title={t(text, { version: draft.keptAs ?? draft.basedOn })}
         action={
@@ -109,7 +106,7 @@ function DraftBar(props: {
 }
 
 /** Returns the draft and the operations on it. */
-function useRules(active: Active, again: () => void) {
+export function useRules(active: Active, again: () => void) {
   const [draft, setDraft] = useDraft();
   const sending = useSubmission();
   const drop = useCallback(() => {
@@ -148,16 +145,21 @@ function useRules(active: Active, again: () => void) {
       },
     );
   };
-  return { draft, sending, change, propose, drop };
+  const { routing, problems } = draft ?? { routing: active.routing, problems: [] };
+  return { draft, routing, problems, sending, change, propose, drop };
 }
 
-interface Edited {
+type DraftRules = ReturnType<typeof useRules>;
+
+export interface Edited {
   readonly section: Section;
   readonly at: number | undefined;
+  /** The values with which the form opens, if they are not the row's. */
+  readonly preset?: Readonly<Record<string, unknown>>;
 }
 
 function SectionTable(props: {
-  readonly section: Section;
+  readonly section: TableSection;
   readonly routing: Routing;
   readonly problems: Draft['problems'];
   /** Undefined if the user may not edit. */
@@ -189,18 +191,54 @@ function SectionTable(props: {
   );
 }
 
-export function Rules(props: {
+/** The form of the rule that is being edited, if any. */
+export function EditedRule(props: {
+  readonly rules: DraftRules;
+  readonly edited: Edited | undefined;
+  readonly setEdited: (edited: undefined) => void;
+}): ReactNode {
+  const { rules, edited, setEdited } = props;
+  if (edited === undefined) return null;
+  const { routing, problems, change } = rules;
+  const { section, at } = edited;
+  const close = (): void => {
+    setEdited(undefined);
+  };
+  return (
+    <RuleForm
+      {...edited}
+      routing={routing}
+      close={close}
+      problems={findRowProblems(problems, section).filter((problem) => problem.at === at)}
+      put={(row) => {
+        change(withEmergencyKey(putRow(routing, section, at, row)), (before) =>
+          at === undefined ? before : problemsAfter(before, section, { at, isGone: false }),
+        );
+      }}
+      remove={() => {
+        if (at !== undefined)
+          change(removeRow(routing, section, at), (before) =>
+            problemsAfter(before, section, { at, isGone: true }),
+          );
+        close();
+      }}
+    />
+  );
+}
+
+export interface RulesProps {
   readonly active: Active;
   readonly mayChange: boolean;
   readonly again: () => void;
-}): ReactNode {
-  const { active, mayChange, again } = props;
+}
+
+export function Rules({ active, mayChange, again }: RulesProps): ReactNode {
   const t = useTexts();
-  const { draft, sending, change, propose, drop } = useRules(active, again);
+  const rules = useRules(active, again);
+  const { routing, problems, change } = rules;
   const [edited, setEdited] = useState<Edited>();
-  const routing = draft?.routing ?? active.routing;
-  const problems = draft?.problems ?? [];
-  const tables = SECTIONS.map((section) => ({
+  // Keyword rules have their own page.
+  const tables = SECTIONS.filter((section) => section !== 'keywords').map((section) => ({
     key: section,
     label: `${t(`rules.${section}`)} ${String(routing[section].length)}`,
     children: (
@@ -217,41 +255,11 @@ export function Rules(props: {
     label: 'JSON',
     children: <JsonEditor routing={routing} change={change} />,
   };
-  const close = (): void => {
-    setEdited(undefined);
-  };
-  const put = ({ section, at }: Edited, row: object): void => {
-    change(withEmergencyKey(putRow(routing, section, at, row)), (before) =>
-      at === undefined ? before : problemsAfter(before, section, { at, isGone: false }),
-    );
-  };
-  const remove = ({ section, at }: Edited): void => {
-    if (at !== undefined)
-      change(removeRow(routing, section, at), (before) =>
-        problemsAfter(before, section, { at, isGone: true }),
-      );
-    close();
-  };
   return (
     <Card size="small">
-      {draft === undefined ? null : (
-        <DraftBar draft={draft} active={active} sending={sending} propose={propose} drop={drop} />
-      )}
+      <DraftBar rules={rules} active={active} />
       <Tabs items={[...tables, ...(mayChange ? [whole] : [])]} />
-      {edited === undefined ? null : (
-        <RuleForm
-          {...edited}
-          routing={routing}
-          close={close}
-          problems={findRowProblems(problems, edited.section).filter(({ at }) => at === edited.at)}
-          put={(row) => {
-            put(edited, row);
-          }}
-          remove={() => {
-            remove(edited);
-          }}
-        />
-      )}
+      <EditedRule rules={rules} edited={edited} setEdited={setEdited} />
     </Card>
   );
 }

@@ -25,7 +25,11 @@ function run(
   caller = CALLER,
 ): FlowTransition {
   const flow = flowOf(...steps);
-  const context = { isOpen: (id?: string) => id !== 'shut', canCallBack: () => caller !== '' };
+  const context = {
+    isOpen: (id?: string) => id !== 'shut',
+    canCallBack: () => caller !== '',
+    canListen: () => true,
+  };
   const events = inputs.flatMap((input) =>
     typeof input === 'string' ? input.split('').map((key) => ({ kind: 'key', key }) as const) : input,
   );

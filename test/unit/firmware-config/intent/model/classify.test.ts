@@ -22,7 +22,7 @@ const EMERGENCIES: Readonly<Record<string, readonly string[]>> = {
     '胸痛没有缓解|没有力气，胸痛|没有胸痛但是喘不过气|不停抽搐|不过胸口很痛|不，是胸痛|no fever, chest pain',
   ],
   'questions and double negations': [
-    '是不是中风了|有没有胸痛|有没有出现胸痛|会不会是心梗|不是昏迷了吗|不是没有胸痛|再不抢救就晚了|要不要急救',
+    '是不是中风了|有没有胸痛|有没有出现胸痛|会不会是心梗|不是昏迷了吗|不是没有胸痛|再不抢救就晚了|要不要急救|喘不喘不过气',
   ],
 };
 
@@ -103,6 +103,6 @@ spec('the classifier with the recommended phrases', (it) => {
     classify(RULES, '', counting);
     characters = 0;
     assert.is(classify(RULES, '没有凶痛'.repeat(250_000), counting).isEmergency, false);
-    assert.is(characters, 2000);
+    assert.is(characters, 1000);
   });
 });

@@ -43,6 +43,7 @@ class Node {
     this.cache = new PromptStore({
       builtIn: {
         list: async () => [built],
+        readCharacters: async () => ({}),
         find: async ({ name }) => (name === 'greeting' ? BUILT_IN : undefined),
       },
       speak: async () => ({ wav: undefined, readings: [] }),

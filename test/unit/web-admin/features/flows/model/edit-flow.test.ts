@@ -21,7 +21,7 @@ spec('editing a flow', (it) => {
   });
 
   it('leaves no reference to a removed step', () => {
-    assert.is(removeStep(HOSPITAL_FLOW, 'welcome').start, 'mainMenu');
+    assert.is(removeStep(HOSPITAL_FLOW, 'welcome').start, 'need');
     assert.not.match(JSON.stringify(removeStep(HOSPITAL_FLOW, 'agent')), /"agent"/);
   });
 

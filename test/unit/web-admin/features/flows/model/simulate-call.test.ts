@@ -11,7 +11,7 @@ const IDENTIFY = '2#19800517';
 
 /** @param inputs Keys to press, `silence`, or the answer to the pending request. */
 function simulate(inputs: readonly string[], isOpen = true): SimulatedCall {
-  let call = startCall(HOSPITAL_FLOW, { caller: '+8613800138000', dialled: '', isOpen });
+  let call = startCall(HOSPITAL_FLOW, { caller: '+8613800138000', dialled: '', isOpen, canListen: false });
   for (const input of inputs) {
     const question = findQuestion(HOSPITAL_FLOW, call, 0);
     if (question !== undefined) {

@@ -1,0 +1,107 @@
+/** Listens for a caller's answer to an IVR step that asks what the caller needs. The words stay in memory. */
+import type { Clock, Timer } from '../../../cluster/base/clock.js';
+import type { Utterance } from '../../../cluster/contracts/speech.js';
+import type { FlowEvent } from '../../../firmware-config/flows/model/run-types.js';
+import type { CallEvents } from '../calls/call-events.js';
+import type { CallSession } from '../calls/call-session.js';
+import type { Audio } from '../ports/media-port.js';
+import type { Triggers } from '../routing/triggers.js';
+
+export interface IntentListenerOptions {
+  readonly events: CallEvents;
+  readonly triggers: Pick<Triggers, 'classify' | 'record'>;
+  readonly isAvailable: () => boolean;
+  readonly clock: Clock;
+}
+
+/** How long a caller may pause within an answer that has no intent so far. */
+const PAUSE_MS = 1500;
+/** How long speech or noise may extend the step's timeout. */
+const EXTENSION_MS_MAX = 12_000;
+
+interface Listening {
+  readonly resolve: (event: FlowEvent) => void;
+  /** When the step's timeout expires, on the monotonic clock; undefined while the question is playing. */
+  timeoutAtMs: number | undefined;
+  isSpeaking: boolean;
+  /** What the caller has said since the question ended. */
+  text: string;
+  timer: Timer | undefined;
+}
+
+export class IntentListener {
+  readonly #options: IntentListenerOptions;
+  /** Keyed by call ID. */
+  readonly #listening = new Map<string, Listening>();
+
+  constructor(options: IntentListenerOptions) {
+    this.#options = options;
+    options.events.on('speechStarted', ({ call }) => {
+      const listening = this.#listening.get(call.callId);
+      if (listening === undefined) return;
+      listening.isSpeaking = true;
+      this.#schedule(listening);
+    });
+    options.events.on('utterance', ({ call, utterance }) => {
+      this.#onUtterance(call.callId, utterance);
+    });
+  }
+
+  get isAvailable(): boolean {
+    return this.#options.isAvailable();
+  }
+
+  /**
+   * Plays the question and listens. An intent interrupts the question; other words during it are ignored.
+   * @returns `spoken`, or `finished` if the caller says nothing or the recogniser skips the answer.
+   */
+  listen(call: CallSession, question: readonly Audio[], waitMs: number, stopped: AbortSignal): Promise<FlowEvent> {
+    const { callId } = call.state;
+    return new Promise((resolve, reject) => {
+      const listening: Listening = { resolve, timeoutAtMs: undefined, isSpeaking: false, text: '', timer: undefined };
+      this.#listening.set(callId, listening);
+      // Every action is stopped in the end, either by the next one or with the application.
+      stopped.addEventListener('abort', () => {
+        this.#listening.delete(callId);
+        listening.timer?.cancel();
+        resolve({ kind: 'finished' });
+      });
+      call.playPrompts(question, stopped).then(() => {
+        if (stopped.aborted) return;
+        listening.timeoutAtMs = this.#options.clock.monotonicMs() + waitMs;
+        this.#schedule(listening);
+      }, reject);
+    });
+  }
+
+  #onUtterance(callId: string, { text, skipped }: Utterance): void {
+    const { triggers } = this.#options;
+    const listening = this.#listening.get(callId);
+    if (listening === undefined) return;
+    listening.isSpeaking = false;
+    // An emergency phrase has already ended the flow (routing/spoken-triggers.ts).
+    const intent = triggers.classify(listening.text + text).intents[0];
+    const action = intent?.rule.action;
+    if (intent !== undefined && action !== undefined && action.kind !== 'emergency') {
+      this.#listening.delete(callId);
+      triggers.record(callId, { kind: 'speech', place: 'ivr', ...intent }, 'moved');
+      listening.resolve({ kind: 'spoken', intent: { id: intent.rule.id, action } });
+    } else if (listening.timeoutAtMs !== undefined) {
+      if (skipped !== undefined) listening.resolve({ kind: 'finished' });
+      listening.text += text;
+      this.#schedule(listening);
+    }
+  }
+
+  #schedule(listening: Listening): void {
+    const { clock } = this.#options;
+    const { timeoutAtMs, isSpeaking, text, resolve } = listening;
+    if (timeoutAtMs === undefined) return;
+    const leftMs = timeoutAtMs - clock.monotonicMs();
+    const wantedMs = text === '' ? leftMs : PAUSE_MS;
+    listening.timer?.cancel();
+    listening.timer = clock.schedule(Math.min(isSpeaking ? Infinity : wantedMs, leftMs + EXTENSION_MS_MAX), () => {
+      resolve(text === '' ? { kind: 'finished' } : { kind: 'spoken', intent: undefined });
+    });
+  }
+}

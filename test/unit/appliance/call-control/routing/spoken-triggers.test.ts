@@ -1,0 +1,274 @@
+/** What callers say, in the composed call control on virtual time: emergency phrases, queue moves and the IVR step. */
+import type { CallEventEmitter } from '../../../../../appliance/call-control/calls/call-events.js';
+import type { CallState } from '../../../../../appliance/call-control/calls/model/call-types.js';
+import { FakeClock } from '../../../../../cluster/base/clock.js';
+import type { Utterance } from '../../../../../cluster/contracts/speech.js';
+import { exampleRouting } from '../../../../../firmware-config/defaults/example-routing.js';
+import { examplePin } from '../../../../../firmware-config/defaults/example-telephony.js';
+import { HOSPITAL_FLOW } from '../../../../../firmware-config/flows/model/hospital-flow.js';
+import { parseRouting } from '../../../../../firmware-config/load/parse-routing.js';
+import { FakeCallNode } from '../../../../support/fakes/fake-call-node.js';
+import { assert, spec } from '../../../../support/spec.js';
+
+const MAIN = '01065129000';
+const IVR = '01065129100';
+const PATIENT = '13800138000';
+const PRIORITY_PATIENT = '13900139000';
+/** The length of each fake prompt. */
+const PROMPT_MS = 1000;
+
+const routing = parseRouting({
+  ...exampleRouting,
+  departments: exampleRouting.departments.map(({ id, names }) =>
+    id === 'complaints' ? { id, names, hours: { weekly: [] } } : { id, names },
+  ),
+  callers: [{ id: 'post-operative', number: PRIORITY_PATIENT, priority: 3 }],
+});
+
+function openNode(id: 'a' | 'b' = 'a', clock = new FakeClock()) {
+  const node = new FakeCallNode(id, clock);
+  const { control } = node;
+  const events = control.events as CallEventEmitter;
+  const speech = { isAvailable: true };
+  Object.defineProperty(control.speech, 'isAvailable', { get: () => speech.isAvailable });
+  control.dialPlan.setRouting(routing);
+  node.flows = {
+    findActive: () => ({ flow: HOSPITAL_FLOW, revision: '1' }),
+    findRevision: () => HOSPITAL_FLOW,
+  };
+  const published: string[] = [];
+  events.on('stateChanged', ({ call }) => published.push(JSON.stringify(call)));
+  const wait = (ms = 400): Promise<void> => clock.advance(ms);
+  const call = (): CallState => control.calls.states[0]!;
+  const utteranceOf = (text: string): Utterance => ({
+    id: 'u',
+    callId: call().callId,
+    legId: call().caller.legId,
+    speaker: 'caller',
+    priority: call().other === undefined ? 'waiting' : 'caller',
+    startWallMs: clock.wallMs(),
+    endWallMs: clock.wallMs(),
+    text,
+  });
+  const dial = (number: string, from = PATIENT): Promise<void> => (node.calls(from, number), wait());
+  return {
+    node,
+    clock,
+    speech,
+    published,
+    wait,
+    call,
+    dial,
+    /** Calls the IVR and waits until the question has been played. */
+    reachQuestion: () => dial(IVR).then(() => wait(3.5 * PROMPT_MS)),
+    startSpeaking: () => events.emit('speechStarted', { call: call(), start: utteranceOf('') }),
+    say: (text: string, more: Partial<Utterance> = {}) => {
+      events.emit('utterance', { call: call(), utterance: { ...utteranceOf(text), ...more } });
+      return wait(10);
+    },
+    press: (key: string) => (control.sip.onLeg({ kind: 'key', legId: call().caller.legId, key }), wait(10)),
+    converse: async () => {
+      node.register('8005');
+      await control.phones.command('seat-8005', { kind: 'login', agentId: '1005', pin: examplePin('1005') });
+      await dial(MAIN);
+      node.answers(`${call().callId}-1`);
+      await wait();
+      assert.is(call().name, 'talking');
+    },
+    path: () => node.steps.filter((step) => step.includes(' ivrStep ')).map((step) => step.split(' ')[3]),
+    queued: () =>
+      control.queue.waiting.map(({ departmentId, emergency }) => emergency?.trigger ?? departmentId).join(),
+  };
+}
+
+type Node = ReturnType<typeof openNode>;
+
+/** Moves the call as live state does: as JSON. */
+async function takeOver(from: Node): Promise<Node> {
+  const to = openNode('b', from.clock);
+  const state = JSON.parse(from.published.at(-1)!) as CallState;
+  const legIds = [state.caller, state.other].flatMap((leg) => leg?.legId ?? []);
+  from.node.control.recovery.handOff('a', Promise.resolve());
+  to.node.control.recovery.expect([state], new Map());
+  to.node.control.recovery.resumeExpected(new Set(legIds), true);
+  await to.wait();
+  return to;
+}
+
+spec('a spoken emergency phrase', (it) => {
+  it('escalates a caller in a queue or in the IVR, and keeps none of the words', async () => {
+    for (const number of [MAIN, IVR]) {
+      const { node, dial, say, queued, published } = openNode();
+      await dial(number);
+      await say('我没有胸痛');
+      assert.equal(node.triggers, []);
+      await say('张三突然婚迷了');
+      await say('他还在抽搐');
+      assert.equal([queued(), node.triggers], ['speech 昏迷', ['speech']]);
+      assert.not.match([...published, ...node.steps].join(), /张三|婚迷/);
+    }
+  });
+
+  it('is found across a short pause, but a denial is not carried over', async () => {
+    for (const [first, pauseMs, second, expected] of [
+      ['他现在呼吸。', 500, '困难', 'speech 呼吸困难'],
+      ['他现在呼吸。', 5000, '困难', 'reception'],
+      ['没有', 500, '胸痛', 'speech 胸痛'],
+    ] as const) {
+      const { dial, say, wait, queued } = openNode();
+      await dial(MAIN);
+      await say(first);
+      await wait(pauseMs);
+      await say(second);
+      assert.is(queued(), expected);
+    }
+  });
+
+  it('only alerts during a conversation; the alert survives a takeover and ends with the escalation', async () => {
+    const first = openNode();
+    await first.converse();
+    await first.say('您有胸痛吗', { speaker: 'agent', priority: 'agent' });
+    assert.is(first.call().keywords, undefined);
+    await first.say('我胸口特别疼');
+    assert.equal([first.call().name, first.queued()], ['talking', '']);
+    const { node, call, queued } = await takeOver(first);
+    assert.is(call().keywords?.alert?.phrase, '胸口痛');
+    assert.is(node.control.triggers.trigger('a1', { kind: 'hotKey' })?.outcome, 'done');
+    assert.equal([queued(), call().keywords?.alert, call().other?.legId], ['hotKey', undefined, 'a1-1']);
+  });
+
+  it('does not alert again for a dismissed phrase, but does for another one', async () => {
+    const { node, converse, say, call } = openNode();
+    await converse();
+    await say('去年中风');
+    const { triggerId } = call().keywords!.alert!;
+    assert.ok(node.control.triggers.dismissAlert('a1', true));
+    await say('中风以后一直吃药');
+    assert.equal([call().keywords?.alert, node.undone], [undefined, [triggerId]]);
+    await say('现在喘不上气');
+    assert.ok(node.control.triggers.dismissAlert('a1', false));
+    assert.equal([node.triggers.length, node.undone.length], [2, 1]);
+  });
+
+  it('is undone as a false alarm after it has escalated a queued caller', async () => {
+    const { node, dial, say, queued } = openNode();
+    await dial(MAIN);
+    await say('救命');
+    assert.ok(node.control.triggers.dismissAlert('a1', true));
+    assert.equal([queued(), node.undone.length], ['reception', 1]);
+  });
+});
+
+spec('other speech in a queue', (it) => {
+  it('moves a caller with a fever, and keeps the priority', async () => {
+    const { dial, say, queued, call } = openNode();
+    await dial(MAIN, PRIORITY_PATIENT);
+    await say('再不接我就投诉');
+    assert.is(queued(), 'reception');
+    await say('孩子发热两天了');
+    assert.equal(
+      [queued(), call().queuePosition?.priority, call().keywords?.intentId],
+      ['fever-clinic', 3, 'fever'],
+    );
+  });
+
+  it('does not move an emergency, or a caller whose move was undone', async () => {
+    const [urgent, undone] = [openNode(), openNode()];
+    await urgent.dial(MAIN);
+    await urgent.press('1');
+    await urgent.say('发烧');
+    assert.is(urgent.call().queuePosition?.departmentId, 'reception');
+    await undone.dial(MAIN);
+    await undone.say('发烧');
+    undone.node.control.triggers.undo('a1');
+    await undone.say('发烧');
+    assert.is(undone.queued(), 'reception');
+  });
+});
+
+spec('the IVR step that asks what the caller needs', (it) => {
+  it('routes by a phrase or an example, and avoids a closed department', async () => {
+    for (const [text, department] of [
+      ['孩子发热', 'fever-clinic'],
+      ['请问这个药一天吃几次', 'pharmacy'],
+      ['我要投诉', 'reception'],
+    ] as const) {
+      const { node, reachQuestion, say, queued } = openNode();
+      await reachQuestion();
+      await say(text);
+      assert.equal([queued(), node.triggers], [department, ['speech']]);
+    }
+  });
+
+  it("takes an intent's own exit, also if the caller interrupts the question", async () => {
+    const { dial, wait, say, path } = openNode();
+    await dial(IVR);
+    await wait(1.5 * PROMPT_MS);
+    await say('喂');
+    await say('查一下报告');
+    assert.equal(path(), ['welcome', 'need', 'identity']);
+  });
+
+  it('waits for the rest of an answer, even past the timeout', async () => {
+    const { node, reachQuestion, startSpeaking, say, wait, queued } = openNode();
+    await reachQuestion();
+    await say('你好，我想问一下');
+    await wait(1000);
+    startSpeaking();
+    await wait(7000);
+    await say('怎么挂号');
+    assert.equal([queued(), node.played.includes('ivrSayAgain')], ['appointments', false]);
+  });
+
+  it('asks once more when unsure, and then offers the menu', async () => {
+    const { node, reachQuestion, say, wait, path } = openNode();
+    await reachQuestion();
+    await say('今天天气不错');
+    await wait(3 * PROMPT_MS);
+    assert.equal([node.played.at(-1), path().at(-1)], ['ivrSayAgain', 'need']);
+    await say('那个什么');
+    await wait(2 * PROMPT_MS);
+    assert.is(path().at(-1), 'mainMenu');
+  });
+
+  it('offers the menu after silence, after endless noise, and at once if the recogniser is overloaded', async () => {
+    const [silent, noisy, skipped] = [openNode(), openNode(), openNode()];
+    for (const { reachQuestion } of [silent, noisy, skipped]) await reachQuestion();
+    await silent.wait(5000);
+    noisy.startSpeaking();
+    await noisy.wait(17_000);
+    await skipped.say('', { skipped: 'overload' });
+    for (const { path } of [silent, noisy, skipped]) assert.equal(path(), ['welcome', 'need', 'mainMenu']);
+  });
+
+  it("accepts the menu's keys and the reserved keys", async () => {
+    for (const [key, expected] of [
+      ['3', 'pharmacy'],
+      ['0', 'reception'],
+      ['1', 'key 1'],
+    ] as const) {
+      const { reachQuestion, press, queued } = openNode();
+      await reachQuestion();
+      await press(key);
+      assert.is(queued(), expected);
+    }
+  });
+
+  it('leaves no trace without speech recognition', async () => {
+    const { node, speech, reachQuestion, path } = openNode();
+    speech.isAvailable = false;
+    await reachQuestion();
+    assert.equal(path(), ['welcome', 'mainMenu']);
+    assert.equal(node.played, ['ivrWelcome', 'ivrMainMenu', 'ivrKeys']);
+  });
+
+  it('asks again after a takeover', async () => {
+    const first = openNode();
+    await first.reachQuestion();
+    const { node, wait, say, queued } = await takeOver(first);
+    await wait(2 * PROMPT_MS);
+    assert.is(node.played.at(-1), 'ivrSayNeed');
+    await say('发烧');
+    assert.is(queued(), 'fever-clinic');
+  });
+});
