@@ -142,7 +142,7 @@ spec('phrases in the panel', { deadlineMs: 120_000 }, (it, before) => {
     await open('phrases', 'en');
     const keywordAlert = { ruleId: 'life-threatening', phrase: '胸痛', sinceWallMs: Date.now() };
     await pages.show({ calls: [{ ...CALL, keywordAlert }] });
-    const strip = pages.page.getByRole('alert').filter({ hasText: '胸痛' });
+    const strip = pages.page.locator('.alerted-call').filter({ hasText: '胸痛' });
     await strip.getByRole('button', { name: 'Escalate' }).waitFor();
     await inspect('phrases-alert');
     await pages.show({ calls: [CALL] });

@@ -6,7 +6,6 @@ import {
   AuditOutlined,
   BellOutlined,
   BranchesOutlined,
-  CommentOutlined,
   CloudSyncOutlined,
   CloudUploadOutlined,
   ClusterOutlined,
@@ -36,6 +35,7 @@ import {
   StarOutlined,
   SunOutlined,
   SwapOutlined,
+  TagsOutlined,
   TeamOutlined,
 } from '@ant-design/icons';
 import { Badge, Button, Layout, Menu, Spin, Tooltip } from 'antd';
@@ -221,7 +221,7 @@ const PAGES: readonly Page[] = [
     route: 'phrases',
     group: 'configuration',
     title: 'nav.phrases',
-    icon: <CommentOutlined />,
+    icon: <TagsOutlined />,
     component: lazyPage(() => import('../features/routing/ui/phrases-page.tsx')),
     roles: [...OPERATOR_ROLES, 'supervisor', 'auditor'],
   },

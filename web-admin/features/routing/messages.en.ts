@@ -117,10 +117,6 @@ export const en: Record<keyof typeof zh, string> = {
   'rule.callerPriorityHelp': '0 to 9; added to the priority of the inbound route',
 
   'nav.phrases': 'Phrases',
-  'phrases.alert': 'A caller said “{phrase}”.',
-  'phrases.escalate': 'Escalate to emergency',
-  'phrases.escalated': 'Escalated to emergency',
-  'phrases.notEscalated': 'The call cannot be escalated now. Try again, or tell the agent.',
   'phrases.intent': 'Intent and phrases',
   'phrases.count': 'phrases: {count}',
   'phrases.showAll': 'Show all phrases',

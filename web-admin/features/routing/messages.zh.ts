@@ -109,10 +109,6 @@ export const zh = {
   'rule.callerPriorityHelp': '0 至 9，与呼入路由的优先级相加',
 
   'nav.phrases': '关键词与意图',
-  'phrases.alert': '来电者说到“{phrase}”。',
-  'phrases.escalate': '升级为急救',
-  'phrases.escalated': '已升级为急救',
-  'phrases.notEscalated': '该通话暂时无法升级，请重试或通知坐席。',
   'phrases.intent': '意图与关键词',
   'phrases.count': '{count} 个关键词',
   'phrases.showAll': '显示全部关键词',

@@ -43,7 +43,7 @@ interface Outcome {
 }
 
 /** Runs a command on a call and shows its outcome. */
-export function useCallAction(): readonly [isBusy: boolean, act: (work: () => Promise<Outcome>) => void] {
+function useCallAction(): readonly [isBusy: boolean, act: (work: () => Promise<Outcome>) => void] {
   const { t } = useTranslator();
   const { message } = App.useApp();
   const [isBusy, setBusy] = useState(false);
