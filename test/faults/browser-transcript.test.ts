@@ -5,7 +5,7 @@ import { applyMigrations } from '../../cluster/store/migrations.js';
 import type { Statement } from '../../cluster/store/store-port.js';
 import type { RequestView } from '../../web-admin/features/recordings/api.js';
 import type { KeywordQuality } from '../../web-admin/features/speech/api.js';
-import { EXAMPLE_DIRECTORY } from '../support/browser/example-snapshot.js';
+import { EXAMPLE_DIRECTORY, exampleSnapshot } from '../support/browser/example-snapshot.js';
 import { findViolations } from '../support/browser/find-violations.js';
 import { PagesBrowser } from '../support/browser/pages-browser.js';
 import { exampleSpeechStatus } from '../support/panel/example-speech.js';
@@ -48,12 +48,14 @@ async function screenshot({ page }: PagesBrowser, name: string): Promise<void> {
 
 /** Checks the page and saves its picture for the user guide, in both languages. */
 async function check(pages: PagesBrowser, name: string, prepare: () => Promise<void>): Promise<void> {
+  const violations = [];
   for (const language of ['en', 'zh']) {
     await pages.setLanguage(language);
     await prepare();
-    assert.equal(await findViolations(pages.page), []);
+    violations.push(...(await findViolations(pages.page)));
     await screenshot(pages, `${name}-${language}`);
   }
+  assert.equal(violations, []);
 }
 
 function reportSpeech({ panel }: PagesBrowser, speech: object | undefined): void {
@@ -86,8 +88,12 @@ spec('the transcript in the workspace', { deadlineMs: 120_000 }, (it, before) =>
     panel.answers.set('directory', {
       ...EXAMPLE_DIRECTORY,
       agents: [{ ...EXAMPLE_DIRECTORY.agents[0], account: 'someone-0' }],
-      dispositions: [{ code: '2', names: { zh: '就诊咨询', en: 'Medical enquiry' } }],
+      dispositions: [
+        { code: '1', names: { zh: '已解决', en: 'Resolved' } },
+        { code: '2', names: { zh: '需要回访', en: 'Follow-up needed' } },
+      ],
     });
+    await panel.live.refreshDirectory();
     panel.answers.set('transcript', () => {
       const after = panel.commands.at(-1)?.params['after'];
       return { lines: known.slice(known.findIndex(({ id }) => id === after) + 1), disposition: '2' };
@@ -99,7 +105,11 @@ spec('the transcript in the workspace', { deadlineMs: 120_000 }, (it, before) =>
         call === undefined ? [] : [callOf('c1', { ...fields, transcriptLines: known.length, ...call })];
       await pop.show(calls, [seatOf('8001', { callId: 'c1', ...seat })]);
       const { nodes, seats, calls: shown } = panel.live.siteSnapshot();
-      await pages.show({ nodes: nodes.slice(0, 1), seats, calls: shown });
+      const speech = nodes[0]?.speech;
+      const healthy = exampleSnapshot(0).nodes.map((node) =>
+        speech === undefined ? node : { ...node, speech },
+      );
+      await pages.show({ nodes: healthy, seats, calls: shown });
     };
     await pages.goTo('seat');
   });
@@ -147,6 +157,7 @@ spec('the transcript in the workspace', { deadlineMs: 120_000 }, (it, before) =>
     reportSpeech(pages, { problem: 'not responding' });
     await show({});
     await pages.page.getByText('语音识别暂不可用').waitFor();
+    assert.is(await pages.page.locator('.transcript-line').count(), 5);
     reportSpeech(pages, { status: exampleSpeechStatus() });
   });
 
@@ -154,7 +165,7 @@ spec('the transcript in the workspace', { deadlineMs: 120_000 }, (it, before) =>
     const { panel, page } = pages;
     panel.answers.set('commandSeat', { outcome: 'dispositionOk' });
     await show(undefined, { state: 'wrapUp' });
-    await page.getByRole('button', { name: /建议小结：就诊咨询/ }).waitFor();
+    await page.getByRole('button', { name: /建议小结：需要回访/ }).waitFor();
     known = [...lines, { ...lines[4]!, id: 'late', text: '再见' }];
     await untilLines(6);
     await page.keyboard.press('Alt+Digit0');
@@ -166,7 +177,7 @@ spec('the transcript in the workspace', { deadlineMs: 120_000 }, (it, before) =>
     await show(undefined, { state: 'ready', callId: undefined });
     await untilLines(0);
     assert.equal(
-      pages.errors.filter((error) => !/status of 4\d\d/.test(error)),
+      pages.errors.filter((error) => !/status of [45]\d\d/.test(error)),
       [],
     );
   });

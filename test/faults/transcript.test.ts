@@ -4,6 +4,7 @@
  */
 import { execFile } from 'node:child_process';
 import { promisify } from 'node:util';
+import type { ControlCall } from '../../cluster/contracts/call-control-status.js';
 import { labSite } from '../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../firmware-config/load/parse-site.js';
 import { linkDemoAgent } from '../../ops/lab/demo-login.js';
@@ -34,7 +35,7 @@ const SAID = {
   fever: `${NAME}从昨晚开始发热`,
   paused: `${NAME}的卡号是六二二二`,
   falseAlarm: `${NAME}去年昏迷住过院`,
-  afterTakeover: `${NAME}突然抽搐`,
+  afterTakeover: `${NAME}现在抽搐了`,
 };
 const ALL_VALUES = `local all = {} for _, key in ipairs(redis.call('KEYS', '*')) do
   local read = ({ hash = 'HVALS', string = 'GET', set = 'SMEMBERS' })[redis.call('TYPE', key).ok]
@@ -88,7 +89,7 @@ spec('the transcript of a call in the lab', { deadlineMs: 90_000 }, (it, before)
     const callerLeg = await site.dial(MAIN_NUMBER, '13800130133');
     await lab.until(lab.phones, '8005', undefined, rings, 'the notice has ended', 30_000);
     call = await site.answer(phone, callerLeg);
-    callId = (await lab.request<readonly { callId: string }[]>('a', 'calls'))[0]!.callId;
+    callId = (await lab.request<readonly ControlCall[]>('a', 'calls'))[0]!.callId;
   });
 
   it('shows both speakers on the other node, and nothing that is said during a pause', async () => {
@@ -106,9 +107,10 @@ spec('the transcript of a call in the lab', { deadlineMs: 90_000 }, (it, before)
 
   it('marks a false alarm with one key', async () => {
     await agent.page.getByText('检测到急症关键词：昏迷').waitFor();
-    await agent.screenshot('transcript-lab');
     await agent.page.keyboard.press('Alt+KeyI');
     await agent.page.locator('.keyword-alert').waitFor({ state: 'detached' });
+    await agent.page.getByText('已标记为误报').waitFor();
+    assert.is((await site.lab.request<readonly ControlCall[]>('a', 'calls'))[0]?.isEmergency, false);
   });
 
   it('has no spoken text in Redis', async () => {

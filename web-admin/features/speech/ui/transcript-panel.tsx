@@ -72,7 +72,7 @@ export function TranscriptPanel(): ReactNode {
       {lines.length > 0 ? (
         <Lines key={callId} lines={lines} />
       ) : (
-        <p className="hint">
+        <p className="hint transcript-empty">
           {t(contact?.phase === 'talking' ? 'transcript.listening' : 'transcript.noCall')}
         </p>
       )}
