@@ -7,6 +7,7 @@ import type { Locator } from 'playwright-core';
 import { seededRng } from '../../cluster/base/rng.js';
 import { applyMigrations } from '../../cluster/store/migrations.js';
 import type { Statement } from '../../cluster/store/store-port.js';
+import { ensureDemoAccount } from '../../web-admin/auth/demo-accounts.js';
 import type { RequestView } from '../../web-admin/features/recordings/api.js';
 import type { SiteSnapshot, SnapshotCall } from '../../web-admin/site-state/site-snapshot.js';
 import { exampleAlarms, exampleSnapshot } from '../support/browser/example-snapshot.js';
@@ -130,6 +131,7 @@ spec('supervision in a browser', { deadlineMs: 240_000 }, (it, before) => {
     pages = await PagesBrowser.open({
       roles: ['supervisor'],
       departments: DEPARTMENTS.map(({ id }) => id),
+      displayName: '周敏',
       hasDemoLogin: true,
       database,
       width: 1366,
@@ -137,6 +139,7 @@ spec('supervision in a browser', { deadlineMs: 240_000 }, (it, before) => {
     });
     t.defer(() => pages.close());
     pages.page.setDefaultTimeout(DEADLINE_MS);
+    await ensureDemoAccount(pages.panel.identity, 'supervisor');
     await addStaff(pages.panel, '1007');
     await pages.page.clock.setSystemTime(WALL_MS);
   });
@@ -213,6 +216,8 @@ spec('supervision in a browser', { deadlineMs: 240_000 }, (it, before) => {
         (one) => one.url().includes('/forms/') && one.request().method() === 'GET',
       );
       await button('Save').click();
+      await page.getByText('Form saved').last().waitFor();
+      await page.locator('.ant-btn-loading').waitFor({ state: 'detached' });
       assert.match(await (await reloaded).text(), `"passMark":${passMark}`);
     }
   });
@@ -225,6 +230,6 @@ spec('supervision in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await Promise.all([page.waitForResponse('**/help-request'), page.keyboard.press('Alt+S')]);
     await pages.show({ atWallMs: WALL_MS, seats, helpRequests: panel.live.helpRequests.visible });
     await page.getByText('Waiting for a supervisor').waitFor();
-    await page.getByText('Help requested: 赵敏').waitFor();
+    assert.match(await page.locator('.strip-warn').innerText(), 'Help requested: 赵敏');
   });
 });

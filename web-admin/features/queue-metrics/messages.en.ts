@@ -29,7 +29,7 @@ export const en: Record<keyof typeof zh, string> = {
   'today.abandonment': 'Abandonment today',
   'today.longestWait': 'Longest wait today',
   'today.queueLevel': 'SL',
-  'today.queueAbandonment': 'abandoned',
+  'today.queueAbandonment': 'aband.',
   'today.chart': 'Today’s calls by half hour',
   'today.chartFailed': 'The chart could not be loaded. The rest of this page is not affected.',
   'today.unavailable':

@@ -2,7 +2,8 @@
 import type { zh } from './messages.zh.js';
 
 export const en: Record<keyof typeof zh, string> = {
-  'nav.supervisor': 'Supervisor console',
+  'nav.supervisor': 'Console',
+  'console.title': 'Supervisor console',
   'console.queue': 'Queue',
   'console.oldest': 'Oldest waiting',
   'console.duties': 'Departments and skills',

@@ -1,6 +1,7 @@
 /** Chinese UI text for the supervisor console and requests for help. */
 export const zh = {
   'nav.supervisor': '主管工作台',
+  'console.title': '主管工作台',
   'console.queue': '队列',
   'console.oldest': '当前最长等待',
   'console.duties': '科室与技能',

@@ -15,7 +15,7 @@ type Values = Omit<Body<'POST /api/quality/forms/:department'>, 'revision'>;
 function Editor(props: {
   readonly department: string;
   readonly stored: ApiResponse<'GET /api/quality/forms/:department'>;
-  readonly reload: () => void;
+  readonly reload: () => Promise<unknown>;
 }): ReactNode {
   const { department, stored, reload } = props;
   const t = useTexts();
@@ -29,11 +29,8 @@ function Editor(props: {
         callApi('POST /api/quality/forms/:department', {
           params: { department },
           body: { ...values, revision: stored.revision },
-        }),
-      () => {
-        void message.success(t('quality.formSaved'));
-        reload();
-      },
+        }).then(reload),
+      () => void message.success(t('quality.formSaved')),
     );
   return (
     <Form
@@ -105,7 +102,7 @@ export function FormEditor(): ReactNode {
             key={department}
             department={department}
             stored={stored}
-            reload={() => void query.refetch()}
+            reload={() => query.refetch()}
           />
         )}
       </QueryResult>

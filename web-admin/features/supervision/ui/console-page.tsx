@@ -52,7 +52,7 @@ export default function ConsolePage(): ReactNode {
   return (
     <>
       <div className="page-head">
-        <h1>{t('nav.supervisor')}</h1>
+        <h1>{t('console.title')}</h1>
         <span className="row-acts">
           <DefinitionsButton />
           <Button icon={<PlusOutlined />} disabled={queues.length === 0} onClick={() => setEdited({})}>

@@ -105,7 +105,7 @@ export function QueueTable(props: {
     ),
   ];
   return (
-    <section aria-label={t('overview.queues')}>
+    <section className="console-queues" aria-label={t('overview.queues')}>
       <Table
         size="small"
         rowKey="departmentId"
