@@ -48,6 +48,7 @@ export interface PagesOptions extends Pick<
 > {
   readonly roles: readonly string[];
   readonly departments?: readonly string[];
+  readonly displayName?: string;
   readonly width?: number;
   readonly height?: number;
   /** The browser's IANA time zone. */
@@ -78,6 +79,7 @@ export class PagesBrowser {
   static async open({
     roles,
     departments,
+    displayName,
     width = 1280,
     height = 720,
     zone,
@@ -87,7 +89,7 @@ export class PagesBrowser {
     const panel = await openPanel({ ...setup, pages: { folder: PAGES, template } });
     panel.answers.set('directory', EXAMPLE_DIRECTORY);
     await panel.live.refreshDirectory();
-    const cookie = await panel.logIn(roles, departments);
+    const cookie = await panel.logIn(roles, departments, displayName);
     const browser = await chromium.launch({ executablePath: CHROMIUM });
     const page = await browser.newPage({
       viewport: { width, height },

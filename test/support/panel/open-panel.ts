@@ -109,7 +109,11 @@ export interface OpenedPanel {
   readonly filters: CallFilter[];
   readonly records: KnownCall[];
   /** Logs in a new user with these roles and returns the session cookie. */
-  readonly logIn: (roles: readonly string[], departments?: readonly string[]) => Promise<string>;
+  readonly logIn: (
+    roles: readonly string[],
+    departments?: readonly string[],
+    displayName?: string,
+  ) => Promise<string>;
   readonly headers: (cookie?: string) => Record<string, string>;
 }
 
@@ -268,12 +272,13 @@ async function logInAs(
   identity: Identity,
   roles: readonly string[],
   departments: readonly string[],
+  displayName = 'Someone',
 ): Promise<string> {
   const { store, cache, tokens, clock } = identity.options;
   const account: AccountRecord = {
     ...identity.newRecord({
       name: `someone-${String(cache.accounts.length)}`,
-      displayName: 'Someone',
+      displayName,
       roles,
       departments,
       passwordHash: 'plain a long password',
@@ -410,7 +415,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
     answers,
     filters,
     records,
-    logIn: (roles, departments = []) => logInAs(identity, roles, departments),
+    logIn: (roles, departments = [], displayName) => logInAs(identity, roles, departments, displayName),
     headers: (cookie) => ({ 'x-wardline': '1', ...(cookie === undefined ? {} : { cookie }) }),
   };
 }

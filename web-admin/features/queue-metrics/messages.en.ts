@@ -36,7 +36,7 @@ export const en: Record<keyof typeof zh, string> = {
     'Today’s figures cannot be read at the moment. Retrying automatically; calls are not affected.',
   'today.definitions': 'Definitions',
   'today.definitionsIntro':
-    '“Today” begins at midnight ({zone}). The figures come from the CDRs and are updated every 10 to 20 s. A wait lasts from entering the queue until the answer or hang-up. It includes ringing, but not the IVR.',
+    '“Today” begins at midnight ({zone}). The figures come from the CDRs and are updated every 10 to 20 s. A wait lasts from entering the queue until the answer or hang-up. It includes ringing, but not the IVR or a completed recording notice.',
 
   'target.column': 'Target',
   'target.value': '{percent}% / {seconds} s',

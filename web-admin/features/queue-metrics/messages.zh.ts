@@ -31,7 +31,7 @@ export const zh = {
   'today.unavailable': '暂时无法读取今日统计，正在自动重试。通话不受影响。',
   'today.definitions': '指标说明',
   'today.definitionsIntro':
-    '“今日”从零点（{zone}）起算，数据来自话单，每 10 至 20 秒更新。等待时间从进入队列算到接听或挂机，含振铃时间，不含 IVR 时间。',
+    '“今日”从零点（{zone}）起算，数据来自话单，每 10 至 20 秒更新。等待时间从进入队列算到接听或挂机，含振铃时间，不含 IVR 和已播完的录音提示。',
 
   'target.column': '目标',
   'target.value': '{percent}% / {seconds} 秒',

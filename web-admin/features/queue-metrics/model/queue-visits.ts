@@ -10,7 +10,7 @@ export interface QueueVisit {
   /** The department that was asked for. An overflow does not change it; a move by DTMF digit or keyword does. */
   readonly departmentId: string;
   readonly queuedWallMs: number;
-  /** Includes ringing, but not the time in an IVR flow. */
+  /** Includes ringing, but not an IVR flow or a completed recording notice. */
   readonly waitMs: number;
   readonly outcome: VisitOutcome;
   /** The agent who answered. */
@@ -21,6 +21,7 @@ export interface QueueVisit {
 export const VISIT_STEPS = [
   'queued',
   'moved',
+  'recordingConsent',
   'answered',
   'callbackRequested',
   'voicemailStarted',
@@ -55,11 +56,17 @@ export function visitsOf({ steps, endedWallMs, endReason }: QueuedCall): readonl
     open = undefined;
     isRaisedInQueue = false;
   };
-  for (const [kind, wallMs, subject] of steps)
+  const noticeAt = steps.findIndex(([kind]) => kind === 'recordingConsent');
+  for (const [at, [kind, wallMs, subject]] of steps.entries())
     switch (kind) {
       case 'queued':
       case 'moved':
         open = { departmentId: subject ?? '', queuedWallMs: open?.queuedWallMs ?? wallMs };
+        break;
+      case 'recordingConsent':
+        // The ACD gets a queued call only after the recording notice, so no agent could have answered it earlier.
+        if (open !== undefined && at === noticeAt && steps[at - 1]?.[0] === 'queued')
+          open = { ...open, queuedWallMs: wallMs };
         break;
       case 'answered':
         finish('answered', wallMs, subject);

@@ -45,6 +45,11 @@ spec('queue visits', (it) => {
     assert.equal(describe([queued, ['moved', 12, 'b'], answered]), ['b answered 5']);
   });
 
+  it('start the wait after the recording notice, but not again at a later refusal', () => {
+    const consent = (wallMs: number) => ['recordingConsent', wallMs, null] as const;
+    assert.equal(describe([queued, consent(12), consent(14), answered]), ['a answered 3']);
+  });
+
   it('distinguish callbacks and timeouts from abandonment', () => {
     assert.equal(describe([queued, ['callbackRequested', 30, null]], 'callback'), ['a callback 20']);
     assert.equal(describe([queued], 'maxWait'), ['a unanswered 90']);
