@@ -11,6 +11,7 @@ import { useLivePart } from '../../../ui/live.ts';
 import { departmentName, useSite } from '../../../ui/site-context.ts';
 import type { Agent } from '../../agents/ui/agent-forms.tsx';
 import { findExternalNumber } from '../../calls/model/mask-numbers.ts';
+import { MonitorButtons } from '../../conference/ui/monitor-buttons.tsx';
 import type { TodayView } from '../../queue-metrics/api.ts';
 import { findSeatCall, findSeatOf, mayManageAgent, supervises } from '../model/supervised.ts';
 import { Elapsed } from './elapsed.tsx';
@@ -128,7 +129,8 @@ export function AgentTable(props: {
       call === undefined ? null : (
         <span className={call.emergency === null ? 'no-wrap' : 'no-wrap bad-text'}>
           {call.emergency === null ? '' : `${t('seat.emergencies')} `}
-          {findExternalNumber(call) ?? call.dialled}
+          {findExternalNumber(call) ?? call.dialled}{' '}
+          {call.keywordAlert === undefined ? null : <Tag color="red">{call.keywordAlert.phrase}</Tag>}
         </span>
       ),
     ),
@@ -140,8 +142,11 @@ export function AgentTable(props: {
       align: 'right',
     },
     {
-      ...column(t('console.actions'), ({ agent, seat }) => (
+      ...column(t('console.actions'), ({ agent, seat, call }) => (
         <span className="row-acts">
+          {seat === undefined || call === undefined ? null : (
+            <MonitorButtons call={call} seatId={seat.seatId} />
+          )}
           {seat === undefined ? null : <ForceState agent={agent} seat={seat} />}
           <Button
             type="text"

@@ -13,7 +13,7 @@ import { Figure, TodayFigures, TodayHistory } from '../../queue-metrics/ui/today
 import { currentOf, useToday } from '../../queue-metrics/ui/use-today.ts';
 import { supervises } from '../model/supervised.ts';
 import { AgentTable } from './agent-table.tsx';
-import { Attention } from './attention.tsx';
+import { HelpRequests } from './help-requests.tsx';
 import './console.css';
 import { QueueTable } from './queue-table.tsx';
 
@@ -67,7 +67,7 @@ export default function ConsolePage(): ReactNode {
         <Empty description={t('console.noDepartments')} />
       ) : (
         <div className="console">
-          <Attention />
+          <HelpRequests />
           {today === undefined && query.errorUpdateCount > 0 ? (
             <Alert showIcon type="warning" title={t('today.unavailable')} />
           ) : null}

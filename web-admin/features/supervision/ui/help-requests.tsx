@@ -1,4 +1,4 @@
-/** What needs the supervisor now: spoken emergency keywords and agents' requests for help. */
+/** The requests for help of the supervised agents. */
 import { Alert, App, Button } from 'antd';
 import type { ReactNode } from 'react';
 import type { SnapshotHelpRequest } from '../../../site-state/site-snapshot.ts';
@@ -7,7 +7,8 @@ import { errorText } from '../../../ui/error-text.ts';
 import { useTexts } from '../../../ui/i18n.tsx';
 import { useLivePart } from '../../../ui/live.ts';
 import { agentName, useSite } from '../../../ui/site-context.ts';
-import { findSeatOf, supervises } from '../model/supervised.ts';
+import { MonitorButtons } from '../../conference/ui/monitor-buttons.tsx';
+import { findSeatCall, findSeatOf, supervises } from '../model/supervised.ts';
 import { Elapsed } from './elapsed.tsx';
 
 function HelpRequest({ request }: { readonly request: SnapshotHelpRequest }): ReactNode {
@@ -16,6 +17,7 @@ function HelpRequest({ request }: { readonly request: SnapshotHelpRequest }): Re
   const { message } = App.useApp();
   const { agentId, state, requestedWallMs, by } = request;
   const seat = useLivePart(({ snapshot }) => findSeatOf(snapshot?.seats ?? [], agentId));
+  const call = useLivePart(({ snapshot }) => seat && findSeatCall(snapshot?.calls ?? [], seat.seatId));
   const isOpen = state === 'open';
   const acknowledge = (): void => {
     callApi('POST /api/supervision/agents/:agentId/help', { params: { agentId } }).catch(
@@ -35,6 +37,9 @@ function HelpRequest({ request }: { readonly request: SnapshotHelpRequest }): Re
       }
       action={
         <span className="row-acts">
+          {seat === undefined || call === undefined ? null : (
+            <MonitorButtons call={call} seatId={seat.seatId} />
+          )}
           {isOpen ? (
             <Button size="small" type="primary" onClick={acknowledge}>
               {t('help.acknowledge')}
@@ -46,7 +51,7 @@ function HelpRequest({ request }: { readonly request: SnapshotHelpRequest }): Re
   );
 }
 
-export function Attention(): ReactNode {
+export function HelpRequests(): ReactNode {
   const { account } = useSite();
   const requests = useLivePart(({ snapshot }) => snapshot?.helpRequests) ?? [];
   return (
