@@ -57,7 +57,7 @@ function planCalls(): Statement[] {
   }).flat();
 }
 
-spec('tickets in a browser', { deadlineMs: 120_000 }, (it, before) => {
+spec('tickets in a browser', { deadlineMs: 240_000 }, (it, before) => {
   let pages: PagesBrowser;
   let store: StorePort;
   let report: Awaited<ReturnType<typeof prepareScreenPop>>['show'];

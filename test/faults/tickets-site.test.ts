@@ -44,6 +44,7 @@ spec('tickets and voicemail in the lab', { deadlineMs: 120_000 }, (it, before) =
   before({ deadlineMs: 150_000 }, async (t) => {
     lab = await CallLab.start(t, box);
     await lab.openCarrier({ policy: { kind: 'answer', afterMs: 0 } });
+    await lab.plugIn('8001');
     panel = await RecordingClient.open(box, SERVICE_ADDRESSES.b);
     for (const role of ['agent', 'supervisor'] as const) await panel.call(role, 'session/demo', { role });
     const { config } = await lab.request<{ config: Routing }>('a', 'routing');
@@ -90,7 +91,6 @@ spec('tickets and voicemail in the lab', { deadlineMs: 120_000 }, (it, before) =
   });
 
   it('turns a message after hours into a ticket, which the department plays under its standing grant', async () => {
-    await lab.plugIn('8001');
     await lab.phones.command({
       do: 'subscribe',
       agent: '8001',

@@ -1,6 +1,7 @@
 /** Tickets through the panel's API and the business process, on a real store. */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { FakeClock } from '../../cluster/base/clock.js';
+import { salvageRecords } from '../../cluster/dr/salvage.js';
 import { clusterErrors } from '../../cluster/errors.js';
 import type { StorePort } from '../../cluster/store/store-port.js';
 import type { TicketSummary, TicketView } from '../../web-admin/features/tickets/api.js';
@@ -300,6 +301,19 @@ spec('tickets', { deadlineMs: 120_000 }, (it, before) => {
     assert.equal(await complainAfter(29), ['callersCannotGetThrough']);
     assert.equal(await complainAfter(20, 'request'), ['callersCannotGetThrough']);
     assert.equal(await complainAfter(11, 'request'), []);
+  });
+
+  it("joins an outdated replica's tickets at a failback, even if a number was reused", async (t) => {
+    const { client: outdated } = await startRqlited(t);
+    await resetStore(outdated);
+    const [atDr, atPrimary] = [await start(t), await openTicketPanel(t, outdated)];
+    const [dr, primary] = [await atDr.user(['dutyManager']), await atPrimary.user(['dutyManager'])];
+    const lost = await open(primary, { subject: 'not replicated' });
+    await primary('POST', `${lost}/comments`, { requestKey: 'k', text: 'kept' });
+    await open(dr, { subject: 'after the promotion' });
+    await salvageRecords({ outdated, current: store }, 0);
+    assert.is((await dr<Found>('POST', 'tickets/search', { search: '100001' })).total, 2);
+    assert.is((await dr<TicketView>('GET', lost)).events[1]?.text, 'kept');
   });
 
   it('gives the demo sample tickets once, none of which is overdue', async (t) => {
