@@ -1,18 +1,11 @@
 /** A searchable list of departments and colleagues with their presence, which also accepts a number. */
-import { Input, type InputRef } from 'antd';
-import {
-  useEffect,
-  useId,
-  useRef,
-  useState,
-  type KeyboardEvent,
-  type ReactNode,
-  type RefObject,
-} from 'react';
+import { Input } from 'antd';
+import { useEffect, useId, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import type { PhoneDestination } from '../../../../cluster/contracts/phone-control.ts';
 import { codeText, useI18n } from '../../../ui/i18n.tsx';
 import { agentName, departmentName, useSite } from '../../../ui/site-context.ts';
 import { useSeatPart } from './use-contact.ts';
+import { useDialogFocus } from '../../../ui/use-dialog-focus.ts';
 
 interface Entry {
   readonly key: string;
@@ -62,22 +55,6 @@ function useEntries(hasDepartments: boolean): readonly Entry[] {
     };
   });
   return [...departments, ...colleagues.sort((a, b) => TONES.indexOf(a.tone) - TONES.indexOf(b.tone))];
-}
-
-/** Focuses a field as soon as its dialog is visible, which `autoFocus` is too early for, and gives the focus back later. */
-function useDialogFocus(): RefObject<InputRef | null> {
-  const field = useRef<InputRef>(null);
-  useEffect(() => {
-    const before = document.activeElement;
-    const input = field.current?.input;
-    const observer = new ResizeObserver(() => input?.focus());
-    if (input) observer.observe(input);
-    return () => {
-      observer.disconnect();
-      if (before instanceof HTMLElement) before.focus();
-    };
-  }, []);
-  return field;
 }
 
 interface DirectoryPickerProps {

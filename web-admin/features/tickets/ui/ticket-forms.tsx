@@ -7,6 +7,7 @@ import { FormFrame } from '../../../ui/form-frame.tsx';
 import { useI18n, useTexts } from '../../../ui/i18n.tsx';
 import { departmentName, useSite } from '../../../ui/site-context.ts';
 import { findUnsavedInput, keepUnsavedInput } from '../../../ui/unsaved-input.ts';
+import { useDialogFocus } from '../../../ui/use-dialog-focus.ts';
 import type { TicketView } from '../api.ts';
 import { SUBJECT_LENGTH_MAX, TEXT_LENGTH_MAX } from '../model/ticket-rules.ts';
 import { useReloadTickets, useTicketSettings } from './ticket-parts.tsx';
@@ -28,12 +29,13 @@ function TicketFields(props: {
   const assignees = (useTicketSettings().data?.assignees ?? [])
     .filter(({ departments }) => departments.includes(department))
     .map(({ accountId, name }) => ({ value: accountId, label: name }));
+  const subject = useDialogFocus();
   const searchable = { optionFilterProp: 'label' };
   return (
     <>
       <Form.Item name="subject" label={t('ticketField.subject')}>
         <Input
-          autoFocus
+          ref={subject}
           autoComplete="off"
           maxLength={SUBJECT_LENGTH_MAX}
           onPressEnter={(event) => {
