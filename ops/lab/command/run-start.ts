@@ -20,6 +20,7 @@ import { EVERY_ADDRESS, LOOPBACK, PanelForwarder, type PanelListen } from '../pa
 import { commandSocketOf, panelSocketOf } from '../state-folder.js';
 import { renderStatus } from '../status-table.js';
 import { systemRng } from '../../../cluster/base/rng.js';
+import { prepareDemoSpeech } from '../traffic/demo-speech.js';
 import { HospitalTraffic } from '../traffic/hospital-traffic.js';
 import { renderTraffic } from '../traffic/traffic-report.js';
 import { LabMethods } from './lab-methods.js';
@@ -249,7 +250,7 @@ class BoxStart {
   }
 
   async #startTraffic(): Promise<string> {
-    const { clock, site, args } = this.#options;
+    const { clock, site, args, projectRoot } = this.#options;
     const pair = site.nodes.filter(({ location, role }) => location === 'site' && role === 'full');
     const drSite = site.nodes.filter(({ location, role }) => location === 'dr' && role === 'full');
     this.#traffic = new HospitalTraffic({
@@ -262,6 +263,8 @@ class BoxStart {
       },
       addresses: Object.fromEntries(pair.map(({ id, serviceAddress }) => [id, serviceAddress ?? ''])),
       drAddresses: Object.fromEntries(drSite.map(({ id, serviceAddress }) => [id, serviceAddress ?? ''])),
+      speech:
+        args.speech === undefined ? undefined : await prepareDemoSpeech(`${projectRoot}/artefacts/prompts`),
       hasGuests: args.attach !== undefined,
       clock,
       rng: systemRng(),
@@ -348,7 +351,7 @@ class BoxStart {
         'speech',
         args.speech === undefined
           ? 'off; to enable it: npm start -- --speech'
-          : 'on; call from your own phone (--attach) and say 爸爸突然昏迷怎么办',
+          : 'on; log in as Agent to read what the callers say',
       ],
       ['faults', 'npm run lab -- kill a          all of them: npm run lab -- --help'],
       ['status', 'npm run lab -- status'],

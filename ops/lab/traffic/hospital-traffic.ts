@@ -11,6 +11,7 @@ import { getSpace } from '../box-plan.js';
 import type { HostPort } from '../../softphone/sip-wire.js';
 import type { CallReport } from '../../softphone/ua-call.js';
 import { UaFarm } from '../../softphone/ua-farm.js';
+import type { DemoSpeech } from './demo-speech.js';
 import { planEmergency, planOrdinaryCall, type PlannedCall, type TrafficSettings } from './plan-traffic.js';
 import type { SeatLine, TrafficReport } from './traffic-report.js';
 
@@ -34,6 +35,8 @@ export interface TrafficOptions {
   readonly drAddresses: Readonly<Record<string, string>>;
   /** Whether phones on an external LAN may register. */
   readonly hasGuests: boolean;
+  /** If set, each caller says a sentence to the agent. */
+  readonly speech?: DemoSpeech | undefined;
   readonly clock: Clock;
   readonly rng: Rng;
   readonly report: (message: string) => void;
@@ -247,6 +250,7 @@ export class HospitalTraffic {
       caller.talkingSinceMs = nowMs;
       this.#waitsMs.push(agentTone.atMs - (times.invite ?? agentTone.atMs));
       if (plan.isEmergency) this.#emergencyWaitsMs.push(agentTone.atMs - (times.invite ?? agentTone.atMs));
+      if (progress === 'up') await this.#speak(caller);
     }
     if (progress === 'over') {
       this.#callers.delete(id);
@@ -261,6 +265,13 @@ export class HospitalTraffic {
     } else if (nowMs - talkingSinceMs > plan.talkMs) await this.#hangUp(caller, 'ended');
     else if (plan.isTransferred && !caller.isTransferAsked && nowMs - talkingSinceMs > plan.talkMs / 2)
       await this.#transfer(caller);
+  }
+
+  async #speak({ id, plan }: Caller): Promise<void> {
+    const { speech, rng } = this.#options;
+    if (speech === undefined) return;
+    const audio = plan.isEmergency ? speech.emergency : rng.pick(speech.ordinary);
+    await this.#trunk?.command({ do: 'say', call: id, audio });
   }
 
   async #useIvr(caller: Caller, nowMs: number): Promise<void> {

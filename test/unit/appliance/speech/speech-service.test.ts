@@ -1,0 +1,218 @@
+/** The speech process from RTP packets to events, with a recogniser that the test controls, and its FunASR adapter. */
+import { openFunAsr } from '../../../../appliance/speech/engines/funasr.js';
+import { EchoFilter, removeRepetitions } from '../../../../appliance/speech/model/clean-text.js';
+import { SpeechService } from '../../../../appliance/speech/speech-service.js';
+import { FakeClock } from '../../../../cluster/base/clock.js';
+import { openLog } from '../../../../cluster/base/log.js';
+import { encodeMuLaw } from '../../../../cluster/base/tone.js';
+import { SPEECH_PRIORITIES, type SpeechPriority } from '../../../../cluster/contracts/speech.js';
+import { holdMusic } from '../../../../ops/prompts/melody.js';
+import { assert, assertRejects, spec } from '../../../support/spec.js';
+import { FakeFunAsr, type FunAsrRequest } from '../../../support/speech/fake-funasr.js';
+import { babble, dtmfTones, silence, sound } from '../../../support/speech/sounds.js';
+
+const HEADER = Buffer.from([0x80, ...Array<number>(11).fill(0)]);
+const UTTERANCE = Buffer.concat([silence(100), babble(500), silence(600)]);
+const HOMOPHONES: Readonly<Record<string, string>> = { 急: 'ji2', 极: 'ji2', 症: 'zheng4', 证: 'zheng4' };
+const echoes = new EchoFilter((character) => HOMOPHONES[character]);
+
+class Scene {
+  readonly clock = new FakeClock();
+  /** The recognitions that have been started, oldest first. */
+  readonly jobs: { readonly ms: number; resolve(text: string): void; reject(error: Error): void }[] = [];
+  readonly logged: string[] = [];
+  isProven = true;
+  readonly service = new SpeechService({
+    processId: 'p',
+    engine: 'funasr',
+    model: 'test',
+    open: () =>
+      Promise.resolve({
+        concurrency: 1,
+        recognise: ({ length }) =>
+          new Promise((resolve, reject) => this.jobs.push({ ms: length / 16, resolve, reject })),
+      }),
+    prove: () => (this.isProven ? Promise.resolve() : Promise.reject(new Error('connection refused'))),
+    echoes,
+    clock: this.clock,
+    log: openLog({ name: 'speech', destination: { write: (line: string) => this.logged.push(line) } }),
+  });
+
+  static async open(): Promise<Scene> {
+    const scene = new Scene();
+    await scene.service.check();
+    scene.attach();
+    return scene;
+  }
+
+  /** Announces one stream of each priority, from consecutive ports. */
+  attach(firstPort = 1): void {
+    this.service.streams.replace(
+      SPEECH_PRIORITIES.map((priority, at) => ({
+        callId: priority,
+        legId: priority,
+        speaker: 'caller',
+        priority,
+        address: 'lo',
+        port: firstPort + at,
+      })),
+    );
+  }
+
+  send(priority: SpeechPriority, audio: Uint8Array, firstPort = 1): void {
+    const port = firstPort + SPEECH_PRIORITIES.indexOf(priority);
+    for (let at = 0; at < audio.length; at += 160)
+      this.service.streams.receive(Buffer.concat([HEADER, audio.subarray(at, at + 160)]), 'lo', port);
+  }
+
+  async read() {
+    await this.clock.advance(0);
+    const { events, status } = await this.service.handlers.listen({ after: 'previous 0' });
+    const lines = events.flatMap((one) =>
+      one.kind === 'utterance' ? `${one.callId}:${one.skipped ?? one.text}` : [],
+    );
+    return { events, status, lines };
+  }
+
+  async finish(job: number, text: string): Promise<void> {
+    this.jobs[job]?.resolve(text);
+    await this.clock.advance(0);
+  }
+}
+
+spec('the speech service', (it) => {
+  it('publishes the start and the text of an utterance with its times, and logs no text', async () => {
+    const scene = await Scene.open();
+    const { cursor } = await scene.service.handlers.listen({});
+    const waiting = scene.service.handlers.listen({ after: cursor });
+    scene.send('caller', UTTERANCE);
+    assert.is((await waiting).events[0]?.kind, 'started');
+    await scene.finish(0, ' 我胸痛 ');
+    const { events, lines } = await scene.read();
+    assert.equal(lines, ['caller:我胸痛']);
+    assert.is(events[0]?.id, events[1]?.id);
+    assert.not.match(scene.logged.join(), /胸痛/);
+  });
+
+  it('gives the recogniser nothing for silence, tones, music, or packets that it does not know', async () => {
+    const scene = await Scene.open();
+    const ringback = sound(1000, (seconds) => 0.3 * Math.sin(2 * Math.PI * 450 * seconds));
+    const music = Uint8Array.from(holdMusic().subarray(0, 32_000), encodeMuLaw);
+    for (const audio of [dtmfTones('1590'), ringback, music])
+      scene.send('waiting', Buffer.concat([silence(110), audio, silence(610)]));
+    scene.send('waiting', UTTERANCE, 100);
+    scene.service.streams.receive(Buffer.from('garbage'), 'lo', 1);
+    assert.equal([scene.jobs, (await scene.read()).events], [[], []]);
+  });
+
+  it('continues an utterance on a new tap, and ends it when the packets stop', async () => {
+    const scene = await Scene.open();
+    scene.send('waiting', Buffer.concat([silence(100), babble(500)]));
+    scene.service.streams.replace([]);
+    scene.attach(50);
+    scene.send('waiting', babble(500), 50);
+    assert.is(scene.jobs.length, 0);
+    await scene.clock.advance(500);
+    assert.equal(
+      scene.jobs.map(({ ms }) => ms),
+      [1100],
+    );
+  });
+
+  it('cuts speech without a pause, and loses none of it', async () => {
+    const scene = await Scene.open();
+    scene.send('waiting', Buffer.concat([silence(100), babble(8000)]));
+    assert.is(scene.jobs.length, 1);
+    await scene.clock.advance(500);
+    assert.is(
+      scene.jobs.reduce((sum, { ms }) => sum + ms, 0),
+      8100,
+    );
+  });
+
+  it('serves waiting callers first under overload, and counts what it skips', async () => {
+    const scene = await Scene.open();
+    for (const priority of ['agent', 'agent', 'caller', 'waiting', 'waiting'] as const)
+      scene.send(priority, UTTERANCE);
+    assert.is(scene.jobs.length, 2, 'a waiting caller does not wait for the running transcript');
+    for (const job of [1, 0, 2]) await scene.finish(job, String(job));
+    await scene.clock.advance(11_000);
+    await scene.finish(3, '3');
+    const { lines, status } = await scene.read();
+    assert.equal(lines, ['waiting:1', 'agent:0', 'waiting:2', 'caller:3', 'agent:overload']);
+    assert.equal(status.counts.agent, { recognised: 1, skipped: 1, skippedAudioMs: 840, failed: 0 });
+    assert.is(Math.round(60 * status.load), 11);
+  });
+
+  it('reports a recogniser that fails, until it works again', async () => {
+    const scene = await Scene.open();
+    scene.isProven = false;
+    scene.send('waiting', UTTERANCE);
+    scene.jobs[0]?.reject(new Error('closed'));
+    const { lines, status } = await scene.read();
+    assert.equal([lines, status.state, status.problem], [['waiting:failed'], 'failed', 'connection refused']);
+    scene.isProven = true;
+    await scene.clock.advance(5000);
+    assert.is((await scene.read()).status.state, 'ready');
+  });
+
+  it('counts as hung when a recognition never ends', async () => {
+    const scene = await Scene.open();
+    scene.send('waiting', UTTERANCE);
+    assert.not.ok(scene.service.isHung);
+    await scene.clock.advance(61_000);
+    assert.ok(scene.service.isHung);
+  });
+
+  it("removes the echo of prompts and Whisper's repetitions, and keeps the caller's words", () => {
+    const cases = {
+      '如果是极证，请按一。': '',
+      '如有胸痛昏迷,请按1': '',
+      该科室现在不在服务时间我爸昏迷了: '我爸昏迷了',
+      'In an emergency, press star.': '',
+      我要取消预约: '我要取消预约',
+      这是急症: '这是急症',
+    };
+    assert.equal(
+      Object.keys(cases).map((text) => echoes.remove(text)),
+      Object.values(cases),
+    );
+    assert.equal(['昏迷昏迷昏迷昏迷\ufffd', '救命救命'].map(removeRepetitions), ['昏迷', '救命救命']);
+  });
+});
+
+spec('the FunASR adapter', (it) => {
+  const samples = new Float32Array(2000).fill(0.5);
+
+  it('sends the options, the hotwords and 16-bit PCM, and joins the final results', async (t) => {
+    const server = new FakeFunAsr();
+    const recogniser = openFunAsr({ engine: 'funasr', url: await server.start(t, 0) }, new FakeClock());
+    server.answer = (socket) => {
+      socket.send('{"mode":"2pass-online","text":"爸","is_final":false}');
+      socket.send('{"mode":"2pass-offline","text":"<|zh|>爸爸","is_final":false}');
+      socket.send('{"mode":"2pass-offline","text":"昏迷","is_final":true}');
+    };
+    assert.is(await recogniser.recognise(samples, ['昏迷']), '爸爸昏迷');
+    const { options, audio } = server.requests[0] as FunAsrRequest;
+    assert.equal(
+      [options['mode'], options['audio_fs'], options['hotwords']],
+      ['offline', 16_000, '{"昏迷":20}'],
+    );
+    assert.equal([audio.length, audio.readInt16LE(0)], [4000, 16_383]);
+  });
+
+  it('fails without quoting a server that sends garbage, hangs up or stays silent', async (t) => {
+    const [server, clock] = [new FakeFunAsr(), new FakeClock()];
+    const recogniser = openFunAsr({ engine: 'funasr', url: await server.start(t, 0) }, clock);
+    const answers: readonly (readonly [FakeFunAsr['answer'], RegExp])[] = [
+      [(socket) => socket.send('胸痛'), /^the server sent a message that is not a FunASR result$/],
+      [(socket) => socket.send('null'), /not a FunASR result/],
+      [(socket) => socket.close(), /closed the connection/],
+      [() => void clock.advance(8000), /no result within 8 s/],
+    ];
+    for (const [answer, message] of answers) {
+      server.answer = answer;
+      await assertRejects(() => recogniser.recognise(samples, []), message);
+    }
+  });
+});

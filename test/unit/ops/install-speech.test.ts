@@ -1,0 +1,65 @@
+/** A model that cannot be downloaded or is damaged changes nothing. test/interop/speech.test.ts installs a real one. */
+import { once } from 'node:events';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { FakeClock } from '../../../cluster/base/clock.js';
+import type { OperatingError } from '../../../cluster/base/errors.js';
+import { parseStartArguments } from '../../../ops/lab/command/start-arguments.js';
+import { installModel } from '../../../ops/speech/install-recogniser.js';
+import { assert, spec, type TestContext } from '../../support/spec.js';
+import { makeFolder } from '../../support/store/make-folder.js';
+
+/** Returns the message and the action of the refusal, after checking that the old model is untouched. */
+async function refusalOf(t: TestContext, model: string, hub?: string): Promise<string> {
+  const folder = makeFolder(t);
+  const settingFile = `${folder}/engine.json`;
+  mkdirSync(`${folder}/model-old`);
+  writeFileSync(settingFile, 'old');
+  const options = { settingFile, wardline: '', hub, print: () => undefined, clock: new FakeClock() };
+  const { message, action } = (await installModel(model, options).catch(
+    (error: unknown) => error,
+  )) as OperatingError;
+  assert.equal(
+    [readFileSync(settingFile, 'utf8'), readdirSync(folder)],
+    ['old', ['engine.json', 'model-old']],
+  );
+  return `${message}\n${action}`;
+}
+
+async function startHub(t: TestContext, status: number): Promise<string> {
+  const server = createServer((_, response) =>
+    response.writeHead(status, { connection: 'close' }).end('other'),
+  );
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  t.defer(() => void server.close());
+  return `http://127.0.0.1:${String((server.address() as AddressInfo).port)}`;
+}
+
+spec('installing a speech model', (it) => {
+  it('names the command for the other model when the default cannot be downloaded', async (t) => {
+    const { speech = '' } = parseStartArguments(['--speech', '--calls', '0']);
+    const refusal = await refusalOf(t, speech, await startHub(t, 403));
+    assert.match(refusal, /sense-voice.*HTTP status 403[^]*npm start -- --speech whisper-small/);
+  });
+
+  it('refuses a download with another checksum', async (t) => {
+    assert.match(
+      await refusalOf(t, 'sensevoice', await startHub(t, 200)),
+      /SHA-256 of tokens.txt is \w+ instead of/,
+    );
+  });
+
+  it('refuses an unknown name, and a folder that is incomplete, damaged or of another model', async (t) => {
+    assert.match(await refusalOf(t, 'whisper-huge'), /no such model or folder\n.*sensevoice, whisper-small/);
+    const folder = makeFolder(t);
+    assert.match(await refusalOf(t, folder), /has neither/);
+    writeFileSync(`${folder}/model.safetensors`, 'garbage that is long enough');
+    writeFileSync(`${folder}/config.json`, '{"model_type":"bert"}');
+    assert.match(await refusalOf(t, folder), /does not describe a Whisper model/);
+    writeFileSync(`${folder}/config.json`, '{"model_type":"whisper"}');
+    assert.match(await refusalOf(t, folder), /no valid header/);
+    writeFileSync(`${folder}/SHA256SUMS`, `${'0'.repeat(64)}  config.json\n`);
+    assert.match(await refusalOf(t, folder), /SHA-256 of config.json/);
+  });
+});
