@@ -11,6 +11,8 @@ import type { Recogniser } from './recogniser.js';
 const CONCURRENCY_MAX = 3;
 /** Whisper was trained on windows of 30 s. It needs some silence to notice that the speech has ended. */
 const SILENCE_SECONDS = { whisper: 2, senseVoice: 0 } as const;
+/** Whisper sometimes writes its prompt (ops/speech/convert-whisper.ts) for a sound that it does not understand. */
+const COPIED_PROMPT = /^(?:以下|这句话|这些)是普通话(?:的句子)?。?/;
 
 function modelOf({ kind, folder }: LocalSetting): object {
   if (kind === 'senseVoice')
@@ -41,7 +43,7 @@ export async function openLocalModel(setting: LocalSetting): Promise<Recogniser>
       const stream = recognizer.createStream();
       stream.acceptWaveform({ sampleRate: RECOGNISER_RATE, samples });
       const { text } = await recognizer.decodeAsync(stream);
-      return kind === 'whisper' ? simplify(removeRepetitions(text)) : text;
+      return kind === 'whisper' ? simplify(removeRepetitions(text)).replace(COPIED_PROMPT, '') : text;
     },
   };
 }

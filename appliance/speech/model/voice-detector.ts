@@ -32,6 +32,8 @@ const CUT_FRAMES = 1500 / FRAME_MS;
 /** The noise level is that of the quietest of this many last frames. */
 const NOISE_FRAMES = 1500 / FRAME_MS;
 const ABOVE_NOISE_DB = 7;
+const LEVEL_RANGE_MIN_DB = 11;
+const DIGITAL_SILENCE_DB = -80;
 const LEVEL_MIN_DB = -55;
 /** Speech has begun after this many changed frames in a row. The edges of a tone or a note give fewer. */
 const CHANGED_FRAMES_MIN = 5;
@@ -46,6 +48,12 @@ function similarity(one: Float32Array, other: Float32Array): number {
     otherPower += other[band] ?? 0;
   }
   return product / Math.sqrt(onePower * otherPower);
+}
+
+/** Whether the sound has one level, like line noise after digital silence. Its first and last frames may be half empty. */
+function isSteady(frames: readonly Frame[]): boolean {
+  const levels = frames.flatMap(({ levelDb }) => (levelDb < DIGITAL_SILENCE_DB ? [] : levelDb)).slice(1, -1);
+  return Math.max(...levels) - Math.min(...levels) < LEVEL_RANGE_MIN_DB;
 }
 
 export class VoiceDetector {
@@ -100,7 +108,7 @@ export class VoiceDetector {
       const levels = frames.slice(-CUT_FRAMES).map((frame) => frame.levelDb);
       return this.#end(frames.length - CUT_FRAMES + levels.indexOf(Math.min(...levels)));
     }
-    if (this.#isSpeaking || this.#changedFrames < CHANGED_FRAMES_MIN) return [];
+    if (this.#isSpeaking || this.#changedFrames < CHANGED_FRAMES_MIN || isSteady(frames)) return [];
     this.#isSpeaking = true;
     const firstActive = frames.findIndex((frame) => frame.spectrum !== undefined);
     return [{ kind: 'started', agoMs: (frames.length - firstActive) * FRAME_MS }];

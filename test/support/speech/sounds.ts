@@ -18,7 +18,7 @@ export function babble(ms: number): Buffer {
     const within = seconds % 0.25;
     const phase = 2 * Math.PI * (130 * within + 300 * within ** 2);
     const voice = [3, 4, 5, 7, 9].reduce((sum, harmonic) => sum + Math.sin(harmonic * phase), 0);
-    return within < 0.2 ? 0.05 * voice : 0;
+    return within < 0.2 ? (0.005 + 0.5 * within) * voice : 0;
   });
 }
 

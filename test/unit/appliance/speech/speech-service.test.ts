@@ -94,11 +94,12 @@ spec('the speech service', (it) => {
     assert.not.match(scene.logged.join(), /胸痛/);
   });
 
-  it('gives the recogniser nothing for silence, tones, music, or packets that it does not know', async () => {
+  it('gives the recogniser nothing for silence, tones, music, noise or unknown packets', async (t) => {
     const scene = await Scene.open();
     const ringback = sound(1000, (seconds) => 0.3 * Math.sin(2 * Math.PI * 450 * seconds));
+    const noise = sound(2000, () => t.rng.integer(-1000, 1000) / 50_000);
     const music = Uint8Array.from(holdMusic().subarray(0, 32_000), encodeMuLaw);
-    for (const audio of [dtmfTones('1590'), ringback, music])
+    for (const audio of [dtmfTones('1590'), ringback, music, noise])
       scene.send('waiting', Buffer.concat([silence(110), audio, silence(610)]));
     scene.send('waiting', UTTERANCE, 100);
     scene.service.streams.receive(Buffer.from('garbage'), 'lo', 1);
