@@ -29,6 +29,8 @@ export type PhoneOutcome =
   | 'answerAtPhone'
   /** The consultation must be completed or cancelled first. */
   | 'consulting'
+  /** The call has participants, who would be left waiting. */
+  | 'inConference'
   | 'ownPhoneOffline'
   | 'targetOffline'
   | 'targetClosed'

@@ -66,7 +66,7 @@ spec('screen pop in a browser', { deadlineMs: 120_000 }, (it, before) => {
   const reset = async (): Promise<void> => {
     await site.lab.reset([phone]);
     await site.lab.dialCode(otherPhone, '*14');
-    await agent.page.locator('.screen-pop [role=region]').waitFor({ state: 'detached' });
+    await agent.page.locator('.screen-pop').waitFor({ state: 'detached' });
   };
 
   before({ deadlineMs: 180_000 }, async (t) => {

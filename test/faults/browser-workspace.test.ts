@@ -1,18 +1,21 @@
 /**
- * Operates the agent workspace by keyboard against an in-memory panel, and checks its layout and accessibility. The user
+ * Operates the agent workspace by keyboard against an in-memory panel and a real rqlited, and checks its layout and accessibility. The user
  * guide's screenshots are left in artefacts/panel-shots.
  */
 import { join } from 'node:path';
+import { applyMigrations } from '../../cluster/store/migrations.js';
 import { exampleSite } from '../../firmware-config/defaults/example-site.js';
 import { parseSite } from '../../firmware-config/load/parse-site.js';
 import { maskLiveCalls } from '../../web-admin/features/calls/model/mask-numbers.js';
 import { findViolations } from '../support/browser/find-violations.js';
 import { PagesBrowser } from '../support/browser/pages-browser.js';
 import { parseExampleCalls } from '../support/example-calls.js';
-import { EMPTY_CONTROL } from '../support/panel/open-panel.js';
+import { EMPTY_CONTROL, WALL_MS } from '../support/panel/open-panel.js';
 import { callOf, prepareScreenPop, seatOf, talkingAt } from '../support/panel/screen-pop-site.js';
 import { projectRoot } from '../support/project-files.js';
 import { assert, spec } from '../support/spec.js';
+import { startRqlited } from '../support/store/rqlited-group.js';
+import { dataKey } from '../support/store/test-data-key.js';
 import { notYet, waitFor } from '../support/wait.js';
 
 const { telephony, routing } = parseExampleCalls(parseSite(exampleSite()), true);
@@ -29,14 +32,37 @@ const DIRECTORY = {
   dispositions: telephony.dispositions,
   wrapUpMs: telephony.wrapUpMs,
 };
+const DEADLINE_MS = 120_000;
+const NOTE = '患者今早漏服降压药，已告知不要加倍补服。';
 const COLLEAGUE_STATES = ['ready', 'talking', 'notReady', 'ready', 'wrapUp'];
 
-spec('agent workspace', { deadlineMs: 120_000 }, (it, before) => {
+spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
   let pages: PagesBrowser;
-  let report: Awaited<ReturnType<typeof prepareScreenPop>>['show'];
+  let site: Awaited<ReturnType<typeof prepareScreenPop>>;
 
-  before({ deadlineMs: 120_000 }, async (t) => {
+  before({ deadlineMs: DEADLINE_MS }, async (t) => {
+    const { client: database } = await startRqlited(t);
+    await applyMigrations(database, { nowWallMs: 1, deadlineMs: DEADLINE_MS });
+    const earlier = dataKey.encrypt('call_notes.text', '已预约周五心内科复诊。');
+    const wallMs = WALL_MS - 3 * 86_400_000;
+    await database.execute(
+      [
+        [
+          `INSERT INTO calls (call_id, generation, revision, direction, department, agent, disposition, opened_wall_ms)
+          VALUES ('c-0', 1, 1, 'inbound', 'appointments', '1002', '2', ?)`,
+          wallMs,
+        ],
+        [
+          "INSERT INTO call_notes (note_id, call_id, patient_ref, author, wall_ms, text) VALUES ('n', 'c-0', 'mother', 'demo-agent', ?, ?)",
+          wallMs,
+          earlier,
+        ],
+      ],
+      DEADLINE_MS,
+    );
     pages = await PagesBrowser.open({
+      database,
+      hasDemoLogin: true,
       roles: ['agent'],
       departments: ['reception'],
       width: 1366,
@@ -44,11 +70,13 @@ spec('agent workspace', { deadlineMs: 120_000 }, (it, before) => {
     });
     t.defer(() => pages.close());
     pages.page.setDefaultTimeout(15_000);
-    report = (await prepareScreenPop(pages.panel)).show;
+    await pages.panel.identity.logInToDemo('agent');
+    site = await prepareScreenPop(pages.panel);
+    site.his.verifiedRef = 'mother';
     pages.panel.answers.set('directory', DIRECTORY);
     pages.panel.answers.set('controlPhone', { outcome: 'done' });
     pages.panel.answers.set('commandSeat', { outcome: 'loginOk' });
-    await report([]);
+    await site.show([]);
   });
 
   /** Shows these calls, with these fields in the agent's seat. */
@@ -61,7 +89,7 @@ spec('agent workspace', { deadlineMs: 120_000 }, (it, before) => {
         reason: state === 'notReady' ? '1' : undefined,
       });
     });
-    await report(calls, [seatOf('8001', { stateSinceWallMs: Date.now(), ...own }), ...colleagues]);
+    await site.show(calls, [seatOf('8001', { stateSinceWallMs: Date.now(), ...own }), ...colleagues]);
     const { seats, queues, calls: shown } = pages.panel.live.siteSnapshot();
     await pages.show({ seats, queues, calls: maskLiveCalls(shown, ['agent']) });
   }
@@ -90,6 +118,15 @@ spec('agent workspace', { deadlineMs: 120_000 }, (it, before) => {
   const phone = (command: object): object => ({ seat: 'seat-8001', command });
   const see = (selector: string, state: 'visible' | 'attached' = 'visible'): Promise<void> =>
     pages.page.locator(selector).first().waitFor({ state });
+
+  async function openTicket(): Promise<void> {
+    await pages.page.keyboard.press('Alt+T');
+    await see('.ant-modal input:focus');
+    await pages.page.keyboard.type('请药师回电确认用药');
+    await pages.page.keyboard.press('Enter');
+    await see('.ant-message-success');
+    await pages.page.locator('.ant-message-success').waitFor({ state: 'detached' });
+  }
 
   it('is where an agent lands, and logs in at a phone without a PIN', async () => {
     await pages.goTo('');
@@ -181,9 +218,14 @@ spec('agent workspace', { deadlineMs: 120_000 }, (it, before) => {
       const shoot = (name: string) =>
         page.screenshot({ path: join(projectRoot, `artefacts/panel-shots/${name}${suffix}.png`) });
       await pages.setLanguage(language);
-      await show(TALKING, call(talkingAt('8001')));
-      await page.getByRole('button', { name: /王秀英/ }).click();
+      await show(TALKING, call({ ...talkingAt('8001'), intent: { ruleId: 'medication', phrase: '忘记吃药' } }));
       await see('.patient-card');
+      await page.locator('.call-note textarea').fill(NOTE);
+      await page.evaluate("document.querySelector('.who').textContent = '王芳'");
+      if (language === 'zh') await openTicket();
+      await see('.caller-tickets button');
+      await see('.knowledge-caption + ul li');
+      await page.getByText('已预约周五心内科复诊。').waitFor();
       await shoot('workspace');
       assert.equal(
         await page.evaluate('[document.documentElement.scrollWidth, document.documentElement.scrollHeight]'),

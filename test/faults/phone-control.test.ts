@@ -1,6 +1,7 @@
 /** Operates phones by command on a lab site, and checks what each party hears. */
 import type { PhoneCommand } from '../../cluster/contracts/phone-control.js';
 import { CallLab, CARRIER_HZ, isOver, rings, type Phone } from '../support/box/call-lab.js';
+import { untilHeardTogether } from '../support/box/hearing.js';
 import { BARESIP_HZ, LabBaresip } from '../support/box/lab-baresip.js';
 import {
   clock,
@@ -142,6 +143,22 @@ spec('phone control', { deadlineMs: 60_000 }, (it, before) => {
     ]);
     await send({ action: 'cancelTransfer', callId: await callAt(colleague.extension) }, secure.extension);
     await Promise.all([hears(agent, caller, secure.hz), hears(secure, own, agent.hz)]);
+  });
+
+  it('holds and consults in a call that a supervisor has barged into', async (t) => {
+    t.defer(() => lab.reset([agent, colleague]));
+    await lab.plugIn('8005', { policy: { kind: 'answer', afterMs: 0 } });
+    const call = await connect();
+    const { patient, own, callId } = call;
+    const seats = { seat: 'seat-8005', agentSeat: `seat-${agent.extension}` };
+    await box.requestCallControl('a', 'monitorCall', { ...seats, call: callId, mode: 'barge', account: 'x' });
+    await untilHeardTogether(lab.trunk, patient, [agent.hz, 1500]);
+    await send({ action: 'hold', callId });
+    await patientHears(patient, 'music');
+    await send({ action: 'resume', callId });
+    await untilHeardTogether(lab.trunk, patient, [agent.hz, 1500]);
+    await send({ action: 'cancelTransfer', callId: (await consult(call)).consultationId });
+    await Promise.all([patientHears(patient, agent.hz), hears(agent, own, CARRIER_HZ)]);
   });
 
   it('operates baresip, which ignores a remote answer and rings again', async (t) => {

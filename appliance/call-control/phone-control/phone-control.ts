@@ -12,6 +12,7 @@ import type { CallbackService } from '../callbacks/callback-service.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { LegRouter } from '../calls/leg-router.js';
+import { guestLegsOf, guestsOf } from '../calls/model/call-guests.js';
 import type { CallState, Leg, Party } from '../calls/model/call-types.js';
 import { isUrgent } from '../calls/model/shown-number.js';
 import type { SignallingPort } from '../ports/signalling-port.js';
@@ -71,9 +72,13 @@ export class PhoneControl {
     if (action === 'answer') return this.#answer(seatId, callId);
     if (action === 'hangUp' && clickToDial.cancel(seatId, callId)) return 'done';
     const call = calls.sessions.get(callId);
-    const leg = call && findSeatLeg(call.state, seatId);
-    if (call === undefined || leg === undefined || call.state.name === 'ended') return 'noCall';
-    return this.#executeInCall(seatId, call, leg, command);
+    if (call === undefined || call.state.name === 'ended') return 'noCall';
+    const leg = findSeatLeg(call.state, seatId);
+    if (leg !== undefined) return this.#executeInCall(seatId, call, leg, command);
+    const guest = guestLegsOf(call.state).find(({ party }) => party.kind === 'seat' && party.seatId === seatId);
+    if (guest === undefined || action !== 'hangUp') return 'noCall';
+    call.apply({ kind: 'guestLeft', legId: guest.legId });
+    return 'done';
   }
 
   /** Returns the agent from a consultation to the caller, if the seat is in one. */
@@ -151,6 +156,7 @@ export class PhoneControl {
     const { limits, consultations, trunkSelector } = this.#options;
     const { state } = call;
     if (state.name !== 'talking') return 'notConnected';
+    if (guestsOf(state).some(({ role }) => role === 'participant')) return 'inConference';
     const planned = this.#plan(seatId, to);
     if (typeof planned === 'string') return planned;
     const { plan } = planned;

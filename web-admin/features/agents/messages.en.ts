@@ -101,7 +101,7 @@ export const en: Record<keyof typeof zh, string> = {
   'phone.call': 'Call',
   'phone.hangUp': 'Hang up',
   'phone.consulting': 'Consulting',
-  'phone.pending': 'Connecting your phone…',
+  'phone.pending': 'Your phone is ringing or in a conference',
 
   'linePhase.ringing': 'Ringing',
   'linePhase.dialling': 'Calling',
@@ -132,6 +132,7 @@ export const en: Record<keyof typeof zh, string> = {
   'seatOutcome.answerAtPhone':
     'Answer on the phone. Only an extension that belongs to a department can be answered from this page.',
   'seatOutcome.consulting': 'Complete the transfer or go back to the caller first',
+  'seatOutcome.inConference': 'Remove the participant first, or hang up to leave the caller with them',
   'seatOutcome.ownPhoneOffline': 'Your phone is not registered. Check its power and network cable.',
   'seatOutcome.targetOffline': 'That phone is not registered. Choose another destination.',
   'seatOutcome.targetClosed': 'That department is closed. Choose another destination.',

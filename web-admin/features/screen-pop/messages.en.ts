@@ -3,6 +3,7 @@ import type { zh } from './messages.zh.js';
 
 export const en: Record<keyof typeof zh, string> = {
   'patient.title': 'Patient',
+  'patient.idle': 'The patient appears here when your phone rings.',
   'patient.age': 'age {age}',
   'patient.noName': 'Name unknown',
   'patient.verified': 'Verified in the IVR',

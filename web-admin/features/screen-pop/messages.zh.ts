@@ -1,6 +1,7 @@
 /** Chinese UI text for the screen pop. */
 export const zh = {
   'patient.title': '患者',
+  'patient.idle': '来电振铃时在此显示患者信息。',
   'patient.age': '{age} 岁',
   'patient.noName': '姓名不详',
   'patient.verified': '已通过 IVR 身份验证',

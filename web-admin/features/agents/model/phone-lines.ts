@@ -17,7 +17,7 @@ export interface PhoneState {
   readonly waiting: SnapshotCall | undefined;
   /** A call that rings in addition to the active one, such as an emergency. */
   readonly ringing: SnapshotCall | undefined;
-  /** The seat is in a call that the snapshot does not list: click-to-dial is ringing the phone, or a takeover is under way. */
+  /** The seat is busy without being a party of a call: click-to-dial is ringing it, or it is a conference guest. */
   readonly pendingCallId: string | undefined;
 }
 

@@ -10,10 +10,12 @@ interface WorkspacePanelProps {
   readonly extra?: ReactNode;
   /** The panel is as high as its content. Otherwise it shares the rest of the column and scrolls. */
   readonly isCompact?: boolean;
+  /** The panel's share of the column; 1 by default. */
+  readonly grow?: number;
   readonly children: ReactNode;
 }
 
-export function WorkspacePanel({ title, keys, extra, isCompact, children }: WorkspacePanelProps): ReactNode {
+export function WorkspacePanel({ title, keys, extra, isCompact, grow, children }: WorkspacePanelProps): ReactNode {
   const body = useRef<HTMLDivElement>(null);
   useShortcut(keys, title, () => {
     const field = body.current?.querySelector<HTMLElement>(':is(textarea, input):enabled');
@@ -22,6 +24,7 @@ export function WorkspacePanel({ title, keys, extra, isCompact, children }: Work
   return (
     <section
       className={isCompact === true ? 'workspace-panel workspace-panel-compact' : 'workspace-panel'}
+      style={{ flexGrow: grow }}
       aria-label={title}
     >
       <div className="workspace-panel-head">

@@ -1,5 +1,5 @@
 /** The screen pop: the patient of the call that the agent's seat is serving. */
-import { Alert, Button, Card, Input } from 'antd';
+import { Alert, Button, Input, Skeleton } from 'antd';
 import { memo, useState, type ReactNode } from 'react';
 import { callApi } from '../../../ui/api.ts';
 import { useTimeOfDay } from '../../../ui/clock.ts';
@@ -7,6 +7,7 @@ import { useSubmission } from '../../../ui/form-frame.tsx';
 import { useTexts } from '../../../ui/i18n.tsx';
 import { ErrorNotice } from '../../../ui/notice.tsx';
 import { useQueryError } from '../../../ui/queries.tsx';
+import { WorkspacePanel } from '../../agents/ui/workspace-panel.tsx';
 import type { CardView, PopView } from '../api.ts';
 import { PatientCard, PatientName } from './patient-card.tsx';
 import { AccessDialog, AccessState, RecordDialog, ReportDialog } from './record-access.tsx';
@@ -23,13 +24,12 @@ function Candidates({ callId, pop, view: { candidates, card } }: CallProps): Rea
   const t = useTexts();
   const { isBusy, notice, send } = useSubmission();
   return (
-    <div className="gap-below">
+    <div className="patient-candidates">
       <p>{t('patient.several', { count: candidates.length })}</p>
       <div className="choices">
         {candidates.map((patient) => (
           <Button
             key={patient.ref}
-            size="large"
             aria-pressed={patient.ref === card?.patient.ref}
             type={patient.ref === card?.patient.ref ? 'primary' : 'default'}
             disabled={isBusy}
@@ -180,25 +180,21 @@ export const ScreenPop = memo(function ScreenPop({ callId, isAnswered }: ScreenP
   const error = useQueryError(pop.query);
   const view = pop.query.data;
   return (
-    <div className="screen-pop">
-      {callId === undefined ? null : (
-        <Card
-          key={callId}
-          loading={view === undefined && error === undefined}
-          role="region"
-          aria-label={t('patient.title')}
-        >
-          {view === undefined ? null : (
-            <CallPatient callId={callId} isAnswered={isAnswered} pop={pop} view={view} />
-          )}
+    <WorkspacePanel title={t('patient.title')} keys="Alt+P" grow={3}>
+      {callId === undefined ? (
+        <p className="hint">{t('patient.idle')}</p>
+      ) : (
+        <div key={callId} className="screen-pop">
+          {view === undefined && error === undefined ? <Skeleton active /> : null}
+          {view === undefined ? null : <CallPatient callId={callId} isAnswered={isAnswered} pop={pop} view={view} />}
           {view !== undefined || error === undefined ? null : (
             <>
               <p>{t('patient.unavailable')}</p>
               <ErrorNotice error={error} again={() => void pop.query.refetch()} />
             </>
           )}
-        </Card>
+        </div>
       )}
-    </div>
+    </WorkspacePanel>
   );
 });
