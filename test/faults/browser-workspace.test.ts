@@ -10,6 +10,7 @@ import { maskLiveCalls } from '../../web-admin/features/calls/model/mask-numbers
 import { findViolations } from '../support/browser/find-violations.js';
 import { PagesBrowser } from '../support/browser/pages-browser.js';
 import { parseExampleCalls } from '../support/example-calls.js';
+import { exampleSpeechStatus } from '../support/panel/example-speech.js';
 import { EMPTY_CONTROL, WALL_MS } from '../support/panel/open-panel.js';
 import { callOf, prepareScreenPop, seatOf, talkingAt } from '../support/panel/screen-pop-site.js';
 import { projectRoot } from '../support/project-files.js';
@@ -34,6 +35,18 @@ const DIRECTORY = {
 };
 const DEADLINE_MS = 120_000;
 const NOTE = '患者今早漏服降压药，已告知不要加倍补服。';
+const LINES = [
+  '您好，请问有什么可以帮您？',
+  '我今天早上忘记吃药了，是降压药',
+  '请不要加倍补服，我请药师给您回电',
+].map((text, at) => ({
+  id: `u${String(at)}`,
+  speaker: at % 2 === 0 ? 'agent' : 'caller',
+  startWallMs: Date.now() + at * 6000,
+  durationMs: 3000,
+  text,
+  marks: at === 1 ? [{ start: 5, end: 9, kind: 'intent' }] : [],
+}));
 const COLLEAGUE_STATES = ['ready', 'talking', 'notReady', 'ready', 'wrapUp'];
 
 spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
@@ -74,6 +87,9 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
     site = await prepareScreenPop(pages.panel);
     site.his.verifiedRef = 'mother';
     pages.panel.answers.set('directory', DIRECTORY);
+    const status = pages.panel.answers.get('status') as object;
+    pages.panel.answers.set('status', { ...status, speech: { status: exampleSpeechStatus() } });
+    pages.panel.answers.set('transcript', { lines: LINES });
     pages.panel.answers.set('controlPhone', { outcome: 'done' });
     pages.panel.answers.set('commandSeat', { outcome: 'loginOk' });
     await site.show([]);
@@ -90,8 +106,8 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
       });
     });
     await site.show(calls, [seatOf('8001', { stateSinceWallMs: Date.now(), ...own }), ...colleagues]);
-    const { seats, queues, calls: shown } = pages.panel.live.siteSnapshot();
-    await pages.show({ seats, queues, calls: maskLiveCalls(shown, ['agent']) });
+    const { nodes, seats, queues, calls: shown } = pages.panel.live.siteSnapshot();
+    await pages.show({ nodes: nodes.slice(0, 1), seats, queues, calls: maskLiveCalls(shown, ['agent']) });
   }
 
   const call = (fields: object): object =>
@@ -218,8 +234,16 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
       const shoot = (name: string) =>
         page.screenshot({ path: join(projectRoot, `artefacts/panel-shots/${name}${suffix}.png`) });
       await pages.setLanguage(language);
-      await show(TALKING, call({ ...talkingAt('8001'), intent: { ruleId: 'medication', phrase: '忘记吃药' } }));
+      await show(
+        TALKING,
+        call({
+          ...talkingAt('8001'),
+          transcriptLines: LINES.length,
+          intent: { ruleId: 'medication', phrase: '忘记吃药' },
+        }),
+      );
       await see('.patient-card');
+      await see('.transcript-line');
       await page.locator('.call-note textarea').fill(NOTE);
       await page.evaluate("document.querySelector('.who').textContent = '王芳'");
       if (language === 'zh') await openTicket();

@@ -68,7 +68,7 @@ export function TranscriptPanel(): ReactNode {
       </WorkspacePanel>
     );
   return (
-    <WorkspacePanel title={t('transcript.title')} keys="Alt+L">
+    <WorkspacePanel title={t('transcript.title')} keys="Alt+L" grow={1.5}>
       {lines.length > 0 ? (
         <Lines key={callId} lines={lines} />
       ) : (
