@@ -14,7 +14,12 @@ import { speechFiles } from '../../firmware-config/paths/speech-files.js';
 import type { NodeConfig } from '../../firmware-config/schema/node.js';
 import { DEFAULT_MODEL, HUB_MODELS } from '../speech/download-model.js';
 import { speechSetupErrors } from '../speech/errors.js';
-import { installModel, removeOtherModels, selectFunAsr, type InstallOptions } from '../speech/install-recogniser.js';
+import {
+  installModel,
+  removeOtherModels,
+  selectFunAsr,
+  type InstallOptions,
+} from '../speech/install-recogniser.js';
 
 interface Options {
   readonly config: string;
@@ -41,12 +46,19 @@ async function controlService(node: NodeConfig, action: 'restart' | 'stop'): Pro
 }
 
 async function readStatus(node: NodeConfig): Promise<SpeechStatus> {
-  const speech = socketClient<SpeechContract>({ path: speechFiles(node).socket, deadlineMs: DEADLINE_MS, clock });
+  const speech = socketClient<SpeechContract>({
+    path: speechFiles(node).socket,
+    deadlineMs: DEADLINE_MS,
+    clock,
+  });
   return (await speech('listen')).status;
 }
 
 /** Changes the setting, restarts the service and waits until it works. */
-async function enable(options: Options, change: (options: InstallOptions) => Promise<unknown>): Promise<void> {
+async function enable(
+  options: Options,
+  change: (options: InstallOptions) => Promise<unknown>,
+): Promise<void> {
   const node = await readNode(options);
   const settingFile = speechFiles(node).setting;
   await change({ settingFile, wardline: node.paths.wardline, hub: options.hub, print, clock });
@@ -55,7 +67,8 @@ async function enable(options: Options, change: (options: InstallOptions) => Pro
   while (clock.wallMs() - restartedWallMs < START_DEADLINE_MS) {
     await clock.sleep(POLL_INTERVAL_MS);
     const status = await readStatus(node).catch(() => undefined);
-    if (status === undefined || status.startedWallMs < restartedWallMs || status.state === 'loading') continue;
+    if (status === undefined || status.startedWallMs < restartedWallMs || status.state === 'loading')
+      continue;
     if (status.state === 'failed') throw speechSetupErrors.SPEECH_NOT_WORKING({ problem: status.problem });
     print(`Speech recognition is working with ${status.model}. Repeat this command on the other nodes.`);
     return;
@@ -69,11 +82,13 @@ async function printStatus(options: Options): Promise<void> {
     print('Speech recognition is not enabled on this node. Enable it with "wardline speech install".');
     return;
   }
-  const { model, state, problem, load, streams, counts } = await readStatus(node).catch((error: unknown) => {
-    throw speechSetupErrors.SPEECH_NOT_WORKING({ problem: describeErrorChain(error) });
-  });
+  const { model, state, problem, load, backlog, streams, counts } = await readStatus(node).catch(
+    (error: unknown) => {
+      throw speechSetupErrors.SPEECH_NOT_WORKING({ problem: describeErrorChain(error) });
+    },
+  );
   if (state === 'failed') throw speechSetupErrors.SPEECH_NOT_WORKING({ problem });
-  print(`${model}: ${state}, load ${(100 * load).toFixed(0)}%`);
+  print(`${model}: ${state}, load ${(100 * load).toFixed(0)}%, backlog ${String(backlog)}`);
   for (const priority of SPEECH_PRIORITIES) {
     const { recognised, skipped, failed } = counts[priority];
     const figures = Object.entries({ streams: streams[priority], recognised, skipped, failed });

@@ -65,10 +65,6 @@ export class VoiceDetector {
   #changedFrames = 0;
   #isSpeaking = false;
 
-  get isSpeaking(): boolean {
-    return this.#isSpeaking;
-  }
-
   /** @param samples Any number of samples at 8 kHz. */
   push(samples: Float32Array): readonly VoiceEvent[] {
     const events: VoiceEvent[] = [];
