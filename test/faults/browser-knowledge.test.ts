@@ -7,7 +7,7 @@ import { clusterErrors } from '../../cluster/errors.js';
 import type { ArticleView } from '../../web-admin/features/knowledge/api.js';
 import { EXAMPLE_DIRECTORY } from '../support/browser/example-snapshot.js';
 import { PagesBrowser } from '../support/browser/pages-browser.js';
-import { findViolations } from '../support/browser/find-violations.js';
+import { findViolations, type Violation } from '../support/browser/find-violations.js';
 import { callOf, prepareScreenPop, seatOf, talkingAt } from '../support/panel/screen-pop-site.js';
 import { projectRoot } from '../support/project-files.js';
 import { dataKey } from '../support/store/test-data-key.js';
@@ -21,6 +21,7 @@ spec('knowledge base and notes in a browser', { deadlineMs: DEADLINE_MS }, (it, 
   let pages: PagesBrowser;
   let store: StorePort;
   let isStoreDown = false;
+  const violations: Violation[] = [];
   let site: Awaited<ReturnType<typeof prepareScreenPop>>;
 
   const button = (name: string): Locator =>
@@ -40,7 +41,7 @@ spec('knowledge base and notes in a browser', { deadlineMs: DEADLINE_MS }, (it, 
     ] as const) {
       await pages.setLanguage(language);
       await prepare();
-      assert.equal(await findViolations(pages.page), []);
+      violations.push(...(await findViolations(pages.page)));
       await pages.page.screenshot({ path: join(projectRoot, `artefacts/panel-shots/${name}${suffix}.png`) });
     }
   };
@@ -106,7 +107,7 @@ spec('knowledge base and notes in a browser', { deadlineMs: DEADLINE_MS }, (it, 
     await panel.server.inject({ url: `${url}/versions`, method: 'POST', headers, payload });
     await button('提交审核').click();
     await page.locator('aside').getByText('同事的修改').waitFor();
-    assert.equal(await findViolations(page), []);
+    violations.push(...(await findViolations(page)));
     await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/knowledge-conflict.png') });
     await button('提交审核').click();
     await page.locator('.article-detail td').getByText('我的修改').waitFor();
@@ -132,7 +133,7 @@ spec('knowledge base and notes in a browser', { deadlineMs: DEADLINE_MS }, (it, 
       );
     await page.getByText('已导入 1 篇。').waitFor();
     await page.getByText('b.csv:2 text').waitFor();
-    assert.equal(await findViolations(page), []);
+    violations.push(...(await findViolations(page)));
     await page.keyboard.press('Escape');
   });
 
@@ -178,7 +179,7 @@ spec('knowledge base and notes in a browser', { deadlineMs: DEADLINE_MS }, (it, 
     await page.keyboard.type('xiongtong');
     await page.keyboard.press('Enter');
     await page.locator('.knowledge-reader').getByText('胸痛一律按急症处理').waitFor();
-    assert.equal(await findViolations(page), []);
+    violations.push(...(await findViolations(page)));
     await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/knowledge-reader.png') });
     await page.keyboard.press('Escape');
     await page.locator('.knowledge-panel input:focus').waitFor();
@@ -211,6 +212,10 @@ spec('knowledge base and notes in a browser', { deadlineMs: DEADLINE_MS }, (it, 
       `${NOTE}完`,
     );
     assert.equal(await store.query(['SELECT 1 FROM call_notes WHERE is_open'], 'weak', DEADLINE_MS), []);
+  });
+
+  it('has shown no accessibility violation and no script error', () => {
+    assert.equal(violations, []);
     assert.equal(
       pages.errors.filter((error) => !error.startsWith('Failed to load resource')),
       [],

@@ -9,7 +9,7 @@ import { applyMigrations } from '../../cluster/store/migrations.js';
 import type { StorePort } from '../../cluster/store/store-port.js';
 import { backupPlan, restorePlan } from '../../ops/backup/backup-plans.js';
 import { compareReplicas, findSampleDigest } from '../../web-admin/features/dr-status/compare-replicas.js';
-import type { ArticleSummary, ArticleView } from '../../web-admin/features/knowledge/api.js';
+import type { ArticleSummary, ArticleView, Overview } from '../../web-admin/features/knowledge/api.js';
 import type { ContactView, NoteDraft, NoteView } from '../../web-admin/features/screen-pop/api.js';
 import { openBackupNode, runPlan } from '../support/backup/backup-node.js';
 import { openPanel, WALL_MS, type OpenedPanel } from '../support/panel/open-panel.js';
@@ -115,6 +115,12 @@ spec('knowledge base', { deadlineMs: DEADLINE_MS }, (it, before) => {
     for (const text of ['"', 'a" OR title:*', 'NEAR(', '\u0000\ud800', '𠮷', 'an'.repeat(50)])
       await agent.search(text);
     assert.equal(await agent.search('', { category: '急诊急救' }).then(({ length }) => length), 2);
+  });
+
+  it('counts the articles that need an editor, for editors only', async () => {
+    const { review, expiring, categories } = await users.author.ask<Overview>('articles');
+    assert.equal([review, expiring, categories.find(({ name }) => name === '用药咨询')?.published], [2, 1, 1]);
+    assert.is((await users.agent.ask<Overview>('articles')).review, 0);
   });
 
   it('suggests articles for what the caller says, and none for small talk', async () => {

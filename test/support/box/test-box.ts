@@ -174,11 +174,11 @@ function nodeAt(nodeAddress: string): string {
 export async function requestStore(
   box: Box,
   nodeId: string,
-  request: { readonly path: string; readonly body?: unknown; readonly user?: StoreUser },
+  request: { readonly path: string; readonly body?: unknown; readonly user?: StoreUser; readonly seconds?: number },
 ): Promise<string> {
-  const { path, body, user = 'operator' } = request;
+  const { path, body, user = 'operator', seconds = 5 } = request;
   const script =
-    'cd /etc/wardline/pki && exec curl -sS -m 5 --noproxy "*" --cacert ca.pem --cert $0.pem --key $0-key.pem ' +
+    `cd /etc/wardline/pki && exec curl -sS -m ${String(seconds)} --noproxy "*" --cacert ca.pem --cert $0.pem --key $0-key.pem ` +
     '-u "$0:$(cat $0-store-password)" "$@"';
   const json = body === undefined ? [] : ['-H', 'Content-Type: application/json', '--data-binary', '@-'];
   const target = [
@@ -187,7 +187,7 @@ export async function requestStore(
     `https://store.${nodeId}:4001/${path}`,
   ];
   const command = await box.commandOn(nodeId, ['sh', '-c', script, user, ...json, ...target]);
-  return run(diesWithParent(command), { clock, input: body === undefined ? '' : JSON.stringify(body) });
+  return run(diesWithParent(command), { clock, input: body === undefined ? '' : JSON.stringify(body), deadlineMs: (seconds + 10) * 1000 });
 }
 
 /** Uses readyz?sync to check that the node has a leader and has applied everything committed before the request. */

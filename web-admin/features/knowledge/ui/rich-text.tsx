@@ -3,9 +3,11 @@ import {
   BoldOutlined,
   DeleteColumnOutlined,
   DeleteRowOutlined,
+  FontSizeOutlined,
   InsertRowBelowOutlined,
   InsertRowRightOutlined,
   ItalicOutlined,
+  LineHeightOutlined,
   OrderedListOutlined,
   RedoOutlined,
   TableOutlined,
@@ -88,8 +90,8 @@ const tableTool = (label: TextKey, icon: ReactNode, ...commands: readonly Comman
 });
 
 const TOOLS: readonly Tool[] = [
-  { label: 'richText.heading', icon: 'H1', run: (chain) => chain.toggleHeading({ level: 2 }), toggles: ['heading', { level: 2 }] },
-  { label: 'richText.subheading', icon: 'H2', run: (chain) => chain.toggleHeading({ level: 3 }), toggles: ['heading', { level: 3 }] },
+  { label: 'richText.heading', icon: <FontSizeOutlined />, run: (chain) => chain.toggleHeading({ level: 2 }), toggles: ['heading', { level: 2 }] },
+  { label: 'richText.subheading', icon: <LineHeightOutlined />, run: (chain) => chain.toggleHeading({ level: 3 }), toggles: ['heading', { level: 3 }] },
   { label: 'richText.bold', icon: <BoldOutlined />, run: (chain) => chain.toggleBold(), toggles: ['bold'] },
   { label: 'richText.italic', icon: <ItalicOutlined />, run: (chain) => chain.toggleItalic(), toggles: ['italic'] },
   { label: 'richText.underline', icon: <UnderlineOutlined />, run: (chain) => chain.toggleUnderline(), toggles: ['underline'] },
