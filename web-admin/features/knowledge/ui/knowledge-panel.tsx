@@ -84,7 +84,7 @@ export function KnowledgePanel(): ReactNode {
     queryFn: () => callApi('POST /api/articles/search', { body: { text } }),
     placeholderData: keepPreviousData,
   });
-  const suggestions = useSuggestions(callId);
+  const suggestions = useSuggestions();
   const isSuggesting = typed.trim() === '' && suggestions.length > 0;
   const articles = isSuggesting ? suggestions : (search.data?.articles ?? []);
   const isSearching = !isSuggesting && (text !== typed.trim() || search.isPlaceholderData || search.isPending);

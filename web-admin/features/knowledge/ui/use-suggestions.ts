@@ -1,19 +1,26 @@
-/** Suggests articles for the agent's call. */
+/** Suggests articles for the caller's intent and latest words. */
 import { useQuery } from '@tanstack/react-query';
 import { useState } from 'react';
 import { callApi } from '../../../ui/api.ts';
 import { useLivePart } from '../../../ui/live.ts';
+import { useContact } from '../../agents/ui/use-contact.ts';
+import { useTranscript } from '../../speech/ui/use-transcript.ts';
 import type { ArticleSummary } from '../api.ts';
 
 const TEXT_MAX = 500;
+const LINES_USED = 3;
 
 /** The last suggestions stay until the conversation brings up another subject, or the contact ends. */
-export function useSuggestions(callId: string | undefined): readonly ArticleSummary[] {
+export function useSuggestions(): readonly ArticleSummary[] {
+  const contact = useContact();
+  const callId = contact?.callId;
+  const lines = useTranscript(contact?.phase === 'ringing' ? undefined : callId).data?.lines ?? [];
+  const said = lines.filter(({ speaker }) => speaker === 'caller').slice(-LINES_USED);
   const intent = useLivePart(({ snapshot }) => {
     const call = snapshot?.calls.find((one) => one.callId === callId);
-    return call?.keywordAlert?.phrase ?? '';
+    return [call?.intent?.phrase, call?.keywordAlert?.phrase].join('\n');
   });
-  const text = intent.trim().slice(-TEXT_MAX);
+  const text = [...said.map((line) => line.text), intent].join('\n').trim().slice(-TEXT_MAX);
   // A failure needs no message, because the agent can still search.
   const { data } = useQuery({
     queryKey: ['articleSuggestions', callId, text],
