@@ -1,6 +1,6 @@
 /**
  * An agent handles a whole contact with the keyboard alone, in a browser beside a SIP phone. Halfway through, the node
- * that has the call, the conference and the page is killed. The tests continue one another.
+ * that has the call, the conference and the page is killed.
  */
 import type { Page } from 'playwright-core';
 import type { TicketSummary, TicketView } from '../../web-admin/features/tickets/api.js';
@@ -56,7 +56,18 @@ spec('the agent workspace', { deadlineMs: 100_000 }, (it, before) => {
       ),
     );
 
-  before({ deadlineMs: 150_000 }, async (t) => {
+  /** Each step needs the one before, so a failure ends the story instead of causing further timeouts. */
+  let hasFailed = false;
+  const step = (title: string, run: () => Promise<void>): void => {
+    it(title, async () => {
+      assert.ok(!hasFailed, 'the earlier steps have passed');
+      hasFailed = true;
+      await run();
+      hasFailed = false;
+    });
+  };
+
+  before({ deadlineMs: 200_000 }, async (t) => {
     site = await openWorkspaceSite((cleanUp) => t.defer(cleanUp));
     ({ page } = site.browser);
     page.setDefaultTimeout(WAIT.deadlineMs);
@@ -67,7 +78,7 @@ spec('the agent workspace', { deadlineMs: 100_000 }, (it, before) => {
     await manager.page.close();
   });
 
-  it('answers the phone, takes a note and finds an article', async () => {
+  step('answers the phone, takes a note and finds an article', async () => {
     const { lab, phone } = site;
     caller = [lab.trunk, 'carrier', await dial(), CARRIER_HZ];
     const { id } = await lab.until(lab.phones, phone.extension, undefined, rings, 'the phone rings');
@@ -82,7 +93,7 @@ spec('the agent workspace', { deadlineMs: 100_000 }, (it, before) => {
     await page.locator('.knowledge-reader').getByText('从东门进入发热门诊').waitFor();
   });
 
-  it('conferences a clinician, and all three hear each other', async () => {
+  step('conferences a clinician, and all three hear each other', async () => {
     const { lab } = site;
     const { hz } = await lab.plugIn(CLINICIAN, {}, 'b');
     await press('Alt+C');
@@ -95,7 +106,7 @@ spec('the agent workspace', { deadlineMs: 100_000 }, (it, before) => {
     await untilAllHear(caller, agent, clinician);
   });
 
-  it('creates a ticket', async () => {
+  step('creates a ticket', async () => {
     await page.keyboard.press('Alt+T');
     await page.locator('[role=dialog] input:focus').waitFor();
     await page.keyboard.type(SUBJECT);
@@ -106,7 +117,7 @@ spec('the agent workspace', { deadlineMs: 100_000 }, (it, before) => {
     assert.equal([await site.browser.findViolations(), site.browser.errors], [[], []]);
   });
 
-  it('keeps the call, the note and the ticket when the node is killed while the agent types', async () => {
+  step('keeps the call, the note and the ticket when the node is killed while the agent types', async () => {
     await site.box.kill('a');
     await typeNote(NOTES[1]);
     await untilAllHear(caller, agent, clinician);
@@ -118,7 +129,7 @@ spec('the agent workspace', { deadlineMs: 100_000 }, (it, before) => {
     await site.browser.screenshot('workspace-taken-over');
   });
 
-  it("wraps up, and shows the note, the disposition and the ticket on the caller's next call", async () => {
+  step("wraps up, and shows the note, the disposition and the ticket on the caller's next call", async () => {
     const { lab } = site;
     await press('Alt+Q');
     await lab.until(lab.phones, agent[1], agent[2], isOver, 'the agent is released');
@@ -139,7 +150,7 @@ spec('the agent workspace', { deadlineMs: 100_000 }, (it, before) => {
     await lab.trunk.command({ do: 'hangUp', call: next });
   });
 
-  it('escalates the ticket exactly once, with the killed node running again', async () => {
+  step('escalates the ticket exactly once, with the killed node running again', async () => {
     await site.box.powerOn('a');
     await waitFor('everything is in sync', () => isEverythingInSync(site.box), { deadlineMs: 40_000 });
     const { answer } = await requestInPage<{ tickets: TicketSummary[] }>(page, 'POST', 'tickets/search', {

@@ -40,7 +40,11 @@ export async function requestInPage<T>(
     async (request) => {
       const startMs = performance.now();
       const headers = { 'x-wardline': '1', 'content-type': 'application/json' };
-      const response = await fetch(`/api/${request.path}`, { method: request.method, headers, body: request.body });
+      const response = await fetch(`/api/${request.path}`, {
+        method: request.method,
+        headers,
+        body: request.body,
+      });
       const answer = (await response.json()) as T;
       if (!response.ok) throw new Error(JSON.stringify(answer));
       return { answer, ms: performance.now() - startMs };
@@ -50,11 +54,24 @@ export async function requestInPage<T>(
 }
 
 /** @param defer Registers clean-up, which must run in reverse order. */
-export async function openWorkspaceSite(defer: (cleanUp: () => Promise<void>) => void): Promise<WorkspaceSite> {
+export async function openWorkspaceSite(
+  defer: (cleanUp: () => Promise<void>) => void,
+): Promise<WorkspaceSite> {
   const { routing, telephony } = parseExampleCalls(parseSite(labSite()), true);
-  // The only staffed seat would otherwise be reserved for emergency calls.
-  const staffed = { ...linkDemoAgent(telephony), dispatch: { ...telephony.dispatch, reserve: 0 } };
-  const { box } = makeTestBox({ hasDemoLogin: true, calls: { routing, telephony: staffed }, site: RELAXED_TIMERS });
+  const staffed = {
+    ...linkDemoAgent(telephony),
+    // The only staffed seat would otherwise be reserved for emergency calls.
+    dispatch: { ...telephony.dispatch, reserve: 0 },
+    // On a busy machine the browser may not answer within the usual ring time.
+    queues: [
+      { departmentId: 'reception', strategy: 'longestIdle' as const, ringMs: 60_000, maxWaitMs: 600_000 },
+    ],
+  };
+  const { box } = makeTestBox({
+    hasDemoLogin: true,
+    calls: { routing, telephony: staffed },
+    site: RELAXED_TIMERS,
+  });
   defer(() => box.stop());
   await box.start();
   await waitFor('everything is in sync', () => isEverythingInSync(box), { deadlineMs: 30_000 });
