@@ -81,6 +81,7 @@ spec('knowledge base and notes in a browser', { deadlineMs: DEADLINE_MS }, (it, 
     await button('通过并发布').click();
     await page.locator('.article-detail').getByText('已发布').waitFor();
     await page.getByText('待审核 (1)').waitFor();
+    assert.is(await button('通过并发布').count(), 0);
   });
 
   it('keeps both texts after an edit conflict, and keeps tables', async () => {
@@ -132,7 +133,7 @@ spec('knowledge base and notes in a browser', { deadlineMs: DEADLINE_MS }, (it, 
         })),
       );
     await page.getByText('已导入 1 篇。').waitFor();
-    await page.getByText('b.csv:2 text').waitFor();
+    assert.match(await page.locator('.ant-modal .ant-alert-error').innerText(), /b\.csv:2 text.*请填写正文/);
     violations.push(...(await findViolations(page)));
     await page.keyboard.press('Escape');
   });
@@ -182,7 +183,7 @@ spec('knowledge base and notes in a browser', { deadlineMs: DEADLINE_MS }, (it, 
     violations.push(...(await findViolations(page)));
     await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/knowledge-reader.png') });
     await page.keyboard.press('Escape');
-    await page.locator('.knowledge-panel input:focus').waitFor();
+    assert.is(await page.locator('.knowledge-panel input:focus').inputValue(), 'xiongtong');
   });
 
   it('keeps the focus in a note when the call ends, and sends it afterwards', async () => {

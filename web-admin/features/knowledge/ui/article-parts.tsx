@@ -33,5 +33,5 @@ export function StateTag({ version: { state, isExpired, comment } }: { readonly 
 
 export function MedicationTag({ version }: { readonly version: VersionView }): ReactNode {
   const t = useTexts();
-  return version.isMedication ? <Tag color="purple">{t('article.medication')}</Tag> : null;
+  return version.isMedication ? <Tag color="cyan">{t('article.medication')}</Tag> : null;
 }
