@@ -5,7 +5,7 @@
 import { join } from 'node:path';
 import { findViolations } from '../support/browser/find-violations.js';
 import { PagesBrowser } from '../support/browser/pages-browser.js';
-import { callOf, talkingAt } from '../support/panel/screen-pop-site.js';
+import { callOf, prepareScreenPop, talkingAt } from '../support/panel/screen-pop-site.js';
 import { pollOnce, STAFF_SEATS, staffDirectory } from '../support/panel/supervision-site.js';
 import { projectRoot } from '../support/project-files.js';
 import { assert, spec, type TestContext } from '../support/spec.js';
@@ -31,12 +31,19 @@ async function open(t: TestContext, role: string, ownAgentId: string) {
   page.setDefaultTimeout(30_000);
   const directory = staffDirectory(ownAgentId);
   const departments = directory.departments.map((one) => ({ ...one, hasOnCall: true }));
-  const states = ['talking', 'ready', 'ready', 'wrapUp', 'notReady', 'ready', 'loggedOut'];
-  panel.answers.set('directory', { ...directory, departments });
-  panel.answers.set(
-    'seats',
-    STAFF_SEATS.map((seat, at) => ({ ...seat, state: states[at] })),
+  const states = ['talking', 'ready', 'ready', 'wrapUp', 'notReady', 'ready'];
+  const reported = STAFF_SEATS.map(({ agentId, ...seat }, at) =>
+    at < states.length ? { ...seat, agentId, state: states[at] } : { ...seat, state: 'loggedOut' },
   );
+  const phones = reported.map(({ seatId, extension, departmentIds }) => ({
+    ...directory.seats[0],
+    id: seatId,
+    extension,
+    departments: departmentIds,
+  }));
+  await prepareScreenPop(panel);
+  panel.answers.set('directory', { ...directory, departments, seats: phones });
+  panel.answers.set('seats', reported);
   for (const method of ['addGuest', 'monitorCall', 'removeGuest'])
     panel.answers.set(method, { guestId: 'g', done: true });
   /** Gives the call at 8001 these guests, on the server and on the page. */
