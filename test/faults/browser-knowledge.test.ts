@@ -40,6 +40,7 @@ spec('knowledge base and notes in a browser', { deadlineMs: DEADLINE_MS }, (it, 
       ['zh', '.zh-CN'],
     ] as const) {
       await pages.setLanguage(language);
+      await pages.show({});
       await prepare();
       violations.push(...(await findViolations(pages.page)));
       await pages.page.screenshot({ path: join(projectRoot, `artefacts/panel-shots/${name}${suffix}.png`) });
