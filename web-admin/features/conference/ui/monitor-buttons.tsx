@@ -135,7 +135,6 @@ export function MonitorButtons({ call, seatId }: MonitorButtonsProps): ReactNode
         ))}
         {session === undefined ? null : (
           <Button
-            danger
             onClick={() => {
               send(() => callApi('DELETE /api/calls/:callId/monitor', { params }));
             }}
