@@ -18,6 +18,9 @@ export interface SpokenTriggersOptions {
   /** Active calls, keyed by call ID. */
   readonly running: () => ReadonlyMap<string, CallSession>;
   readonly triggers: Pick<Triggers, 'classify' | 'noteIntent' | 'record' | 'trigger'>;
+  /** For a caller who has not reached a department. */
+  readonly mainDepartment: () => string | undefined;
+  readonly callbacks: { requestForLostCall(state: CallState): void };
 }
 
 /** A phrase may span two utterances if the pause between them is at most this long. */
@@ -55,18 +58,23 @@ export class SpokenTriggers {
     options.events.on('utterance', ({ call, utterance }) => {
       // An agent's questions contain the same phrases. A seat that waits in a queue is a caller.
       const isCaller = utterance.speaker === 'caller' || utterance.priority === 'waiting';
-      if (isCaller && utterance.text !== '' && !isUrgent(call)) this.#onUtterance(call.callId, utterance);
+      if (isCaller && utterance.text !== '' && !isUrgent(call)) this.#onUtterance(call, utterance);
     });
   }
 
-  #onUtterance(callId: string, utterance: Utterance): void {
-    const { running, triggers } = this.#options;
+  #onUtterance(state: CallState, utterance: Utterance): void {
+    const { running, triggers, callbacks, mainDepartment } = this.#options;
+    const { callId } = state;
     const call = running().get(callId);
     const intents = [...triggers.classify(utterance.text).intents, ...this.#findSplit(call, utterance)];
     const emergency = intents.find(({ rule }) => rule.action.kind === 'emergency');
     if (call === undefined) {
       const place = utterance.priority === 'waiting' ? 'queue' : 'conversation';
-      if (emergency !== undefined) triggers.record(callId, { kind: 'speech', place, ...emergency }, 'ended');
+      if (emergency === undefined) return;
+      triggers.record(callId, { kind: 'speech', place, ...emergency }, 'ended');
+      // Nobody has heard this caller, who may have collapsed before the phrase was recognised.
+      const departmentId = state.departmentId ?? mainDepartment();
+      if (place === 'queue') callbacks.requestForLostCall({ ...state, departmentId, isEmergency: true });
       return;
     }
     for (const intent of intents) triggers.noteIntent(call, intent);

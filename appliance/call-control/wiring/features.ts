@@ -76,11 +76,12 @@ export function wireTriggers(
 ): Pick<Parts, 'triggers' | 'spokenTriggers'> {
   const { events, calls, acd, seats, dialPlan, callbacks } = parts;
   const { readings, observer, clock, log } = options;
+  const mainDepartment = (): string | undefined => acd.state.settings.strandedTo;
   const triggers = new Triggers({
     callbacks,
     routing: () => dialPlan.routing,
     readings,
-    mainDepartment: () => acd.state.settings.strandedTo,
+    mainDepartment,
     now: () => localTimeOf(clock.wallMs()),
     running: () => calls.sessions,
     isExpected: (callId) => later().recovery.isExpected(callId),
@@ -90,7 +91,13 @@ export function wireTriggers(
   });
   return {
     triggers,
-    spokenTriggers: new SpokenTriggers({ events, running: () => calls.sessions, triggers }),
+    spokenTriggers: new SpokenTriggers({
+      events,
+      running: () => calls.sessions,
+      triggers,
+      callbacks,
+      mainDepartment,
+    }),
   };
 }
 

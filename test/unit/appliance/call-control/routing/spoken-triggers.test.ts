@@ -56,6 +56,7 @@ function openNode(id: 'a' | 'b' = 'a', clock = new FakeClock()) {
     clock,
     speech,
     published,
+    utteranceOf,
     wait,
     call,
     dial,
@@ -96,6 +97,24 @@ async function takeOver(from: Node): Promise<Node> {
 }
 
 spec('a spoken emergency phrase', (it) => {
+  it('requests an emergency callback if the caller has hung up before it is recognised', async () => {
+    for (const number of [MAIN, IVR]) {
+      const { node, dial, wait, call, utteranceOf, queued } = openNode();
+      await dial(number);
+      const [state, utterance] = [call(), utteranceOf('爸爸昏迷了')];
+      let ended = state;
+      node.control.events.on('stateChanged', (event) => (ended = event.call));
+      node.control.sip.onLeg({ kind: 'ended', legId: state.caller.legId, cause: 'hung up' });
+      await wait();
+      assert.is(queued(), '');
+      node.control.events.emit('utterance', {
+        call: ended,
+        utterance: { ...utterance, priority: 'waiting' },
+      });
+      assert.is(queued(), 'lost', number);
+    }
+  });
+
   it('escalates a caller in a queue or in the IVR, and keeps none of the words', async () => {
     for (const number of [MAIN, IVR]) {
       const { node, dial, say, queued, published } = openNode();
