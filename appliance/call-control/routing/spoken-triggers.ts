@@ -19,7 +19,7 @@ export interface SpokenTriggersOptions {
   readonly running: () => ReadonlyMap<string, CallSession>;
   readonly triggers: Pick<Triggers, 'classify' | 'noteIntent' | 'record' | 'trigger'>;
   /** For a caller who has not reached a department. */
-  readonly mainDepartment: () => string | undefined;
+  readonly mainDepartment: () => string;
   readonly callbacks: { requestForLostCall(state: CallState): void };
 }
 

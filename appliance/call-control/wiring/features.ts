@@ -76,7 +76,7 @@ export function wireTriggers(
 ): Pick<Parts, 'triggers' | 'spokenTriggers'> {
   const { events, calls, acd, seats, dialPlan, callbacks } = parts;
   const { readings, observer, clock, log } = options;
-  const mainDepartment = (): string | undefined => acd.state.settings.strandedTo;
+  const mainDepartment = (): string => acd.state.settings.strandedTo;
   const triggers = new Triggers({
     callbacks,
     routing: () => dialPlan.routing,
