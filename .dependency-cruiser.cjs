@@ -57,7 +57,7 @@ const PORT = '[^/]*-port[.]ts$';
 const RECORDINGS = '^web-admin/features/recordings/';
 const PANEL_IMPORTS = [
   '^(web-admin|ops)/',
-  '^firmware-config/(flows|intent|speech)/',
+  '^firmware-config/(flows|intent|sms|speech)/',
   BASE,
   SCHEMA,
   SCHEMA_CHECK,
@@ -101,9 +101,17 @@ const PACKAGE_ROOMS = [
   },
   { package: 'xml', names: '@xmldom/xmldom|xpath', room: '^appliance/business/his/soap/' },
   { package: 'csv-parse', names: 'csv-parse', room: '^web-admin/features/phones/read-csv[.]ts$' },
-  { package: 'pinyin-pro', names: 'pinyin-pro', room: '^(ops/prompts/dictionary|web-admin/features/knowledge/article-store)[.]ts$' },
+  {
+    package: 'pinyin-pro',
+    names: 'pinyin-pro',
+    room: '^(ops/prompts/dictionary|web-admin/features/knowledge/article-store)[.]ts$',
+  },
   { package: 'sanitize-html', names: 'sanitize-html', room: '^web-admin/features/knowledge/sanitise[.]ts$' },
-  { package: 'document-converters', names: 'mammoth|marked', room: '^web-admin/features/knowledge/convert-article-main[.]ts$' },
+  {
+    package: 'document-converters',
+    names: 'mammoth|marked',
+    room: '^web-admin/features/knowledge/convert-article-main[.]ts$',
+  },
   { package: 'nodemailer', names: 'nodemailer', room: '^web-admin/features/alerts/send-message[.]ts$' },
   { package: 'fastify', names: 'fastify|fastify-plugin|@fastify/[^/]+', room: '^web-admin/' },
   { package: 'argon2', names: '@node-rs/argon2', room: '^web-admin/auth/passwords[.]ts$' },

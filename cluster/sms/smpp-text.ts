@@ -1,6 +1,5 @@
 /** Converts between texts and the fields of SMPP 3.4 PDUs. Pure. */
 import type { Pdu } from 'smpp';
-import { splitSms } from './model/sms-text.js';
 
 const UCS2 = 8;
 const HAS_HEADER = 0x40;
@@ -12,8 +11,8 @@ const LONG_CONCATENATION = 0x08;
  * Returns the fields that carry each part of a text.
  * @param reference From 0 to 255. It tells the parts of successive messages apart.
  */
-export function encodeParts(text: string, reference: number): readonly object[] {
-  return splitSms(text).map((part, index, { length }) => {
+export function encodeParts(parts: readonly string[], reference: number): readonly object[] {
+  return parts.map((part, index, { length }) => {
     const header = length > 1 ? [5, CONCATENATION, 3, reference, length, index + 1] : [];
     return {
       data_coding: UCS2,

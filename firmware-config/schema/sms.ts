@@ -102,4 +102,3 @@ export const SmsSettingsSchema = Type.Object(
 
 export type SmsSettings = Static<typeof SmsSettingsSchema>;
 export type SmsGatewaySettings = SmsSettings['gateway'];
-export type SmsTemplate = Static<typeof TemplateSchema>;

@@ -37,6 +37,8 @@ const EXPOSURE_MAX: Readonly<Record<string, number>> = {
   calls: 15,
   recorder: 15,
   business: 15,
+  speech: 15,
+  mixer: 15,
   vault: 15,
   shadow: 15,
   rtpengine: 20,

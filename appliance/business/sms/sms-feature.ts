@@ -6,7 +6,7 @@ import {
   SMS_PARTS_MAX,
   splitSms,
   withSignature,
-} from '../../../cluster/sms/model/sms-text.js';
+} from '../../../firmware-config/sms/model/sms-text.js';
 import { normaliseNumber } from '../../../cluster/base/telephone-number.js';
 import type { BusinessStatus } from '../../../cluster/contracts/business.js';
 import type { Handlers, ParamsOf, ResultOf } from '../../../cluster/contracts/contract.js';

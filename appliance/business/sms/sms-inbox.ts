@@ -1,6 +1,6 @@
 /** Stores replies, receipts and opt-outs. */
 import { createHash, randomUUID } from 'node:crypto';
-import { findOptOut } from '../../../cluster/sms/model/sms-text.js';
+import { findOptOut } from '../../../firmware-config/sms/model/sms-text.js';
 import type { Row, Statement } from '../../../cluster/store/store-port.js';
 import type { FeatureContext } from '../base/feature.js';
 import type { InboundSink, InboundSms } from './gateways/sms-gateway.js';

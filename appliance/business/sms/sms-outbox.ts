@@ -3,7 +3,7 @@
  * A claim that expires makes the outcome unknown; it never makes the message due again.
  */
 import { randomUUID } from 'node:crypto';
-import { SMS_PURPOSES, type SmsPurpose } from '../../../cluster/sms/model/sms-states.js';
+import { SMS_PURPOSES, type SmsPurpose } from '../../../firmware-config/schema/sms-states.js';
 import type { Statement } from '../../../cluster/store/store-port.js';
 import type { FeatureContext } from '../base/feature.js';
 import { DELIVERED, type SmsContent, type SubmitResult } from './gateways/sms-gateway.js';

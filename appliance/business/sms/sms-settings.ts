@@ -1,6 +1,6 @@
 /** Keeps the SMS settings, which are versioned and encrypted in the store, and follows changes to them. */
 import { randomBytes, X509Certificate } from 'node:crypto';
-import { listVariables } from '../../../cluster/sms/model/sms-text.js';
+import { listVariables } from '../../../firmware-config/sms/model/sms-text.js';
 import type { SmsSettingsView } from '../../../cluster/contracts/sms.js';
 import type { ConfigVersionsPort, StoredConfig } from '../../../cluster/store/config/config-versions-port.js';
 import { encryptedConfigVersions } from '../../../cluster/store/config/encrypted-config-versions.js';

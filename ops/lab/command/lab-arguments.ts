@@ -154,7 +154,8 @@ const COMMANDS = {
     optionsShown: '',
     help: [
       `changes how the demo SMS centre answers; MODE: ${SMS_CENTRE_MODES.join(', ')}`,
-      'MODE "received" prints the last messages, and NUMBER:TEXT sends a reply, such as 13800138000:TD',
+      'MODE "received" prints the last messages',
+      'MODE NUMBER:TEXT sends a reply, such as 13800138000:TD',
     ],
   },
   wardline: {

@@ -4,6 +4,7 @@ import { once } from 'node:events';
 import smpp, { type Pdu, type Session } from 'smpp';
 import { encodeParts, findPart, textOf } from '../../../cluster/sms/smpp-text.js';
 import type { Handlers } from '../../../cluster/contracts/contract.js';
+import { splitSms } from '../../../firmware-config/sms/model/sms-text.js';
 import {
   DEMO_SMS_LOGIN,
   type CentreMessage,
@@ -44,7 +45,8 @@ export class DemoSmsCentre implements Handlers<SmsCentreContract> {
   readonly smsReceived = (): readonly CentreMessage[] => this.#messages;
 
   readonly smsReply: Handlers<SmsCentreContract>['smsReply'] = ({ from, text }) => {
-    for (const part of encodeParts(text, randomInt(256))) this.#deliver({ source_addr: from, ...part });
+    for (const part of encodeParts(splitSms(text), randomInt(256)))
+      this.#deliver({ source_addr: from, ...part });
     return null;
   };
 

@@ -1,7 +1,7 @@
 /** Two nodes' business processes on one real store, for tests of SMS. */
 import { randomUUID } from 'node:crypto';
 import { createAdapter } from '../../../appliance/business/his/adapters.js';
-import type { SmsPurpose, SmsState } from '../../../cluster/sms/model/sms-states.js';
+import type { SmsPurpose, SmsState } from '../../../firmware-config/schema/sms-states.js';
 import type { StorePort } from '../../../cluster/store/store-port.js';
 import type { SmsGatewaySettings, SmsSettings } from '../../../firmware-config/schema/sms.js';
 import type { TestContext } from '../spec.js';

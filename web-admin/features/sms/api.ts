@@ -1,6 +1,6 @@
 /** API contract for SMS. The business process does the work. */
 import Type from 'typebox';
-import { SMS_PURPOSES, SMS_STATES } from '../../../cluster/sms/model/sms-states.js';
+import { SMS_PURPOSES, SMS_STATES } from '../../../firmware-config/schema/sms-states.js';
 import { SmsSettingsSchema } from '../../../firmware-config/schema/sms.js';
 import { OPERATOR_ROLES } from '../../auth/model/roles.js';
 import {

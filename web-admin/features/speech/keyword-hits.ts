@@ -7,11 +7,11 @@ import { summariseHits } from './model/keyword-quality.js';
 const DAY_MS = 86_400_000;
 const QUERY_TIMEOUT_MS = 5000;
 
-/** In a conversation, a hit leads to an emergency agent only if a user escalates the call. */
+/** In a conversation, a hit leads to an emergency agent only if a user escalates it, and not a later one. */
 const HITS = `SELECT wall_ms, word, source, outcome, undone_wall_ms,
     (SELECT MIN(step.wall_ms) FROM call_steps step
       WHERE step.call_id = hit.call_id AND step.kind = 'answered' AND step.wall_ms >= hit.wall_ms
-        AND (hit.outcome = 'done' OR EXISTS (SELECT 1 FROM trigger_log
+        AND (hit.outcome = 'done' OR hit.undone_wall_ms IS NULL AND EXISTS (SELECT 1 FROM trigger_log
           WHERE call_id = hit.call_id AND input = 'hotKey' AND wall_ms BETWEEN hit.wall_ms AND step.wall_ms))
     ) - wall_ms AS answer_ms
   FROM trigger_log hit WHERE wall_ms >= ? AND input = 'speech' AND outcome IN ('done', 'alerted', 'ended')`;

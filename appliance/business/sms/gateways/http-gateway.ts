@@ -1,7 +1,7 @@
 /** Sends through an HTTP gateway such as Kannel, or through Aliyun or Tencent Cloud. */
 import { randomUUID } from 'node:crypto';
 import type { Clock } from '../../../../cluster/base/clock.js';
-import { fillVariables } from '../../../../cluster/sms/model/sms-text.js';
+import { fillVariables } from '../../../../firmware-config/sms/model/sms-text.js';
 import type { SmsSettings } from '../../../../firmware-config/schema/sms.js';
 import { HisError } from '../../his/his-adapter.js';
 import { failureOf, findJson, sendHttp } from '../../his/http/http-client.js';

@@ -4,6 +4,7 @@ import smpp, { type Pdu, type Session } from 'smpp';
 import type { Clock } from '../../../../cluster/base/clock.js';
 import { encodeParts, findPart, textOf } from '../../../../cluster/sms/smpp-text.js';
 import type { SmsGatewaySettings } from '../../../../firmware-config/schema/sms.js';
+import { splitSms } from '../../../../firmware-config/sms/model/sms-text.js';
 import {
   DELIVERED,
   gatewayNumber,
@@ -83,7 +84,7 @@ export class SmppGateway implements SmsGateway {
       registered_delivery: 1,
     };
     const gatewayIds: string[] = [];
-    for (const part of encodeParts(text, randomInt(256))) {
+    for (const part of encodeParts(splitSms(text), randomInt(256))) {
       const isFirst = gatewayIds.length === 0;
       const result = await this.#submitPart({ ...addresses, ...part }, isFirst ? 1 : LATER_PART_ATTEMPTS);
       // Starting again would show the beginning twice.

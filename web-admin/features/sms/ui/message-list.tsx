@@ -3,7 +3,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Badge, Button, Input, Select, Space, Table } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { SmsEntry } from '../../../../cluster/contracts/sms.ts';
-import { SMS_STATES, type SmsState } from '../../../../cluster/sms/model/sms-states.ts';
+import { SMS_STATES, type SmsState } from '../../../../firmware-config/schema/sms-states.ts';
 import type { SmsSettings } from '../../../../firmware-config/schema/sms.ts';
 import { callApi } from '../../../ui/api.ts';
 import { timeText } from '../../../ui/clock.ts';

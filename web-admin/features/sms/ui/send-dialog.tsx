@@ -6,7 +6,7 @@ import {
   listVariables,
   splitSms,
   withSignature,
-} from '../../../../cluster/sms/model/sms-text.ts';
+} from '../../../../firmware-config/sms/model/sms-text.ts';
 import type { SmsSettings } from '../../../../firmware-config/schema/sms.ts';
 import { FormFrame } from '../../../ui/form-frame.tsx';
 import { useTexts } from '../../../ui/i18n.tsx';

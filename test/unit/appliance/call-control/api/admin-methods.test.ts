@@ -22,6 +22,7 @@ function directoryWith(change: (seat: TelephonySeat) => Partial<TelephonySeat> =
 }
 
 const recording = { statusOf: () => 'off' };
+const transcripts = { countLines: () => 0 };
 const conferences = { describe: () => undefined };
 
 spec('admin method: calls', (it) => {
@@ -42,7 +43,7 @@ spec('admin method: calls', (it) => {
     );
     const calls = [call, { ...call, isEmergency: true }];
     const parts = {
-      control: { recording, conferences, dialPlan: { routing }, calls: { states: calls } },
+      control: { recording, conferences, transcripts, dialPlan: { routing }, calls: { states: calls } },
       runtimeConfig: {},
     } as unknown as AdminParts;
     const reported = adminMethods(parts)['calls']!({}) as readonly { readonly caller: object }[];
@@ -83,7 +84,13 @@ spec('admin method: calls', (it) => {
       attempts: 1,
     } as const;
     const parts = {
-      control: { recording, conferences, dialPlan: { routing }, calls: { states: [{ ...call, callback }] } },
+      control: {
+        recording,
+        conferences,
+        transcripts,
+        dialPlan: { routing },
+        calls: { states: [{ ...call, callback }] },
+      },
       runtimeConfig: {},
     } as unknown as AdminParts;
     const [reported] = adminMethods(parts)['calls']!({}) as readonly { readonly isEmergency: boolean }[];

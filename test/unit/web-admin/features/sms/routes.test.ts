@@ -1,5 +1,5 @@
 /** Tests the panel's SMS routes against prepared answers of the business process. */
-import { findOptOut, splitSms } from '../../../../../cluster/sms/model/sms-text.js';
+import { findOptOut, splitSms } from '../../../../../firmware-config/sms/model/sms-text.js';
 import { sendSms } from '../../../../../web-admin/features/alerts/send-sms.js';
 import { commandsOver } from '../../../../../web-admin/site-state/local-commands.js';
 import { openPanel } from '../../../../support/panel/open-panel.js';
