@@ -79,7 +79,15 @@ import { useLogOut } from '../features/login/ui/use-log-out.ts';
 import { OverviewPage } from '../features/overview/ui/overview-page.tsx';
 import { WallPage } from '../features/overview/ui/wall-page.tsx';
 
-const GROUPS = ['workspace', 'supervision', 'reports', 'configuration', 'system', 'compliance'] as const;
+const GROUPS = [
+  'workspace',
+  'supervision',
+  'outreach',
+  'reports',
+  'configuration',
+  'system',
+  'compliance',
+] as const;
 
 interface Page {
   readonly route: string;

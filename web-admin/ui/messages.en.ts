@@ -15,6 +15,7 @@ export const en: Record<keyof typeof zh, string> = {
   'nav.reports': 'Reports',
   'nav.configuration': 'Configuration',
   'nav.system': 'System',
+  'nav.outreach': 'Outreach',
   'nav.compliance': 'Compliance',
   'nav.overview': 'Overview',
   'nav.calls': 'Calls',

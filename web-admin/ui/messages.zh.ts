@@ -10,6 +10,7 @@ export const zh = {
   'nav.reports': '报表',
   'nav.configuration': '配置',
   'nav.system': '系统',
+  'nav.outreach': '患者联络',
   'nav.compliance': '合规',
   'nav.overview': '总览',
   'nav.calls': '通话',
