@@ -52,6 +52,8 @@ export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
   voicemail_grants: { since: ALWAYS, version: ['revoked_wall_ms'] },
   sms_messages: { since: 'created_wall_ms >= ?' },
   sms_opt_outs: { since: ALWAYS, version: ['wall_ms'] },
+  survey_responses: { since: 'offered_wall_ms >= ?', version: ['answered_wall_ms'] },
+  survey_links: { since: ALWAYS },
   session_revocations: { since: ALWAYS, version: ['before_wall_ms'] },
 };
 

@@ -17,6 +17,8 @@ export const ENCRYPTED_FIELDS = [
   'quality_reviews.comment',
   'queue_entries.number',
   'sms_messages.sealed',
+  'survey_links.sealed',
+  'survey_responses.sealed',
   'ticket_attachments.sealed',
   'ticket_events.text',
   'tickets.description',

@@ -12,6 +12,7 @@ import { KNOWLEDGE_TABLES } from './knowledge-tables.js';
 import { SMS_TABLES } from './sms-tables.js';
 import type { Statement, StorePort } from './store-port.js';
 import { SUPERVISION_TABLES } from './supervision-tables.js';
+import { SURVEY_TABLES } from './survey-tables.js';
 import { TICKET_TABLES } from './ticket-tables.js';
 
 export interface Migration {
@@ -470,6 +471,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 21, statements: TICKET_TABLES },
   { version: 22, statements: [...KNOWLEDGE_TABLES, ...NOTE_DRAFTS] },
   { version: 23, statements: SMS_TABLES },
+  { version: 24, statements: SURVEY_TABLES },
 ];
 
 const SCHEMA_VERSION =

@@ -23,6 +23,7 @@ export const NOT_COPIED: readonly string[] = [
   'site_lease',
   'sms_parts',
   'sms_receipts',
+  'survey_links',
 ];
 
 /** Settings, whose rows return to the backup's. Rows that were added later stay. */
