@@ -8,8 +8,10 @@ import {
   type BusinessStatus,
 } from '../../cluster/contracts/business.js';
 import { implement } from '../../cluster/contracts/contract.js';
+import { DIALER_CONTRACT } from '../../cluster/contracts/dialer.js';
 import type { InvalidParam } from '../../cluster/contracts/params.js';
 import type { Feature, FeatureContext } from './base/feature.js';
+import { DialerFeature } from './dialer/dialer-feature.js';
 import { businessErrors } from './errors.js';
 import { HisFeature, type HisOptions } from './his/his-feature.js';
 import { SmsFeature } from './sms/sms-feature.js';
@@ -34,7 +36,8 @@ export function composeBusiness(context: FeatureContext, options: { readonly his
   const { nodeId, clock, log } = context;
   const his = new HisFeature(context, options.his);
   const sms = new SmsFeature(context);
-  const features: readonly Feature[] = [sms, his, new TicketsFeature(context)];
+  const dialer = new DialerFeature(context);
+  const features: readonly Feature[] = [sms, dialer, his, new TicketsFeature(context)];
 
   const errorLog = new PersistentErrorLog(clock, NO_STORE_ALARM_MS);
   let ownAlarms: BusinessStatus['alarms'] = [];
@@ -49,7 +52,10 @@ export function composeBusiness(context: FeatureContext, options: { readonly his
     };
   };
   return {
-    callMethods: implement(SELF_SERVICE_CONTRACT, his.selfService, invalidParam),
+    callMethods: {
+      ...implement(SELF_SERVICE_CONTRACT, his.selfService, invalidParam),
+      ...implement(DIALER_CONTRACT, dialer.callMethods, invalidParam),
+    },
     panelMethods: implement(BUSINESS_CONTRACT, { status, ...his.panel, ...sms.panel }, invalidParam),
     tick: async () => {
       const results = await Promise.allSettled(features.map((feature) => feature.tick()));

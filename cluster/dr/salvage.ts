@@ -51,6 +51,7 @@ export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
   ticket_attachments: { since: ALWAYS, version: ['removed_wall_ms'] },
   voicemail_grants: { since: ALWAYS, version: ['revoked_wall_ms'] },
   sms_messages: { since: 'created_wall_ms >= ?' },
+  outbound_calls: { since: 'created_wall_ms >= ?' },
   sms_opt_outs: { since: ALWAYS, version: ['wall_ms'] },
   survey_responses: { since: 'offered_wall_ms >= ?', version: ['answered_wall_ms'] },
   survey_links: { since: ALWAYS },

@@ -14,6 +14,7 @@ export const ENCRYPTED_FIELDS = [
   'his_messages.sealed',
   'his_outbox.sealed',
   'his_patients.fields',
+  'outbound_calls.sealed',
   'quality_reviews.comment',
   'queue_entries.number',
   'sms_messages.sealed',

@@ -8,6 +8,7 @@
  */
 import { isOperatingError } from '../base/errors.js';
 import { HIS_TABLES } from './his-tables.js';
+import { DIALER_TABLES } from './dialer-tables.js';
 import { KNOWLEDGE_TABLES } from './knowledge-tables.js';
 import { SMS_TABLES } from './sms-tables.js';
 import type { Statement, StorePort } from './store-port.js';
@@ -472,6 +473,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 22, statements: [...KNOWLEDGE_TABLES, ...NOTE_DRAFTS] },
   { version: 23, statements: SMS_TABLES },
   { version: 24, statements: SURVEY_TABLES },
+  { version: 25, statements: DIALER_TABLES },
 ];
 
 const SCHEMA_VERSION =

@@ -1,0 +1,74 @@
+/**
+ * Automated outbound calls (docs/developer/dialer.md). They wait in the store. Call control fetches as many as it has
+ * lines for from its node's business process, on the socket of `SELF_SERVICE_CONTRACT`.
+ */
+import type { SpeechSegment } from '../../firmware-config/speech/model/speech-segment.js';
+import { method } from './contract.js';
+import { array, integer, object, oneOf, optional, text } from './params.js';
+
+/** Most urgent first. Only `surge` calls continue at full speed while inbound callers wait. */
+export const OUTBOUND_PURPOSES = ['surge', 'reminder', 'broadcast'] as const;
+export type OutboundPurpose = (typeof OUTBOUND_PURPOSES)[number];
+
+/**
+ * - `answered`: the callee heard the whole message, or pressed an accepted key.
+ * - `hungUp`: the callee answered, and the call ended before the end of the message.
+ * - `busy`: the line was busy, or the callee declined.
+ * - `failed`: the number is barred or does not exist, or the carrier or Wardline had a fault.
+ */
+const OUTCOMES = ['answered', 'hungUp', 'busy', 'noAnswer', 'failed'] as const;
+
+/**
+ * Every state but `waiting` and `calling` is final.
+ * - `waiting`: no line is free for it yet.
+ * - `unknown`: the node failed, and the phone may have rung. The call is not placed again.
+ * - `expired`, `cancelled`: the call was never placed.
+ */
+export type OutboundState =
+  'waiting' | 'calling' | (typeof OUTCOMES)[number] | 'unknown' | 'expired' | 'cancelled';
+
+export interface OutboundContent {
+  /** In any format of the number plan. */
+  readonly number: string;
+  /** Spoken in Mandarin, twice unless a key is pressed. It must explain the keys. */
+  readonly speech: readonly SpeechSegment[];
+  /** The accepted DTMF digits, such as `12`. Empty if no answer is expected. */
+  readonly keys: string;
+}
+
+export interface OutboundCall extends OutboundContent {
+  readonly id: string;
+  /** Identifies this attempt to place the call, so that a repeated result cannot affect a later one. */
+  readonly claim: string;
+  readonly purpose: OutboundPurpose;
+}
+
+const id = text(64);
+
+export const DIALER_CONTRACT = {
+  /**
+   * Claims waiting calls. A call whose result is never reported becomes `unknown`.
+   * @param lines The most calls to return.
+   * @param bulkLines The most calls to return whose purpose is not `surge`.
+   */
+  claimOutboundCalls: method({ lines: integer(0), bulkLines: integer(0) }).returns<{
+    readonly calls: readonly OutboundCall[];
+    /** Whether more calls may be waiting. */
+    readonly hasMore: boolean;
+  }>(),
+  /** Safe to repeat. The outcome `notPlaced` means that no INVITE was sent, and makes the call wait again. */
+  reportOutboundCalls: method({
+    results: array(
+      object({
+        id,
+        claim: id,
+        outcome: oneOf(...OUTCOMES, 'notPlaced'),
+        pressedKey: optional(text(1)),
+        callId: optional(id),
+        problem: optional(text(200)),
+      }),
+    ),
+  }).returns<{ readonly done: true }>(),
+};
+
+export type DialerContract = typeof DIALER_CONTRACT;
