@@ -11,6 +11,8 @@ import { implement } from '../../cluster/contracts/contract.js';
 import { DIALER_CONTRACT } from '../../cluster/contracts/dialer.js';
 import type { InvalidParam } from '../../cluster/contracts/params.js';
 import type { Feature, FeatureContext } from './base/feature.js';
+import type { ChangeSignal } from './conversations/change-signal.js';
+import { Conversations } from './conversations/conversations.js';
 import { DialerFeature } from './dialer/dialer-feature.js';
 import { businessErrors } from './errors.js';
 import { HisFeature, type HisOptions } from './his/his-feature.js';
@@ -32,12 +34,16 @@ function invalidParam(invalid: InvalidParam): Error {
   return businessErrors.BUSINESS_BAD_PARAM({ ...invalid });
 }
 
-export function composeBusiness(context: FeatureContext, options: { readonly his: HisOptions }): Business {
+export function composeBusiness(
+  context: FeatureContext,
+  options: { readonly his: HisOptions; readonly signal?: ChangeSignal },
+): Business {
   const { nodeId, clock, log } = context;
   const his = new HisFeature(context, options.his);
   const sms = new SmsFeature(context);
+  const conversations = new Conversations(context, options.signal);
   const dialer = new DialerFeature(context);
-  const features: readonly Feature[] = [sms, dialer, his, new TicketsFeature(context)];
+  const features: readonly Feature[] = [conversations, sms, dialer, his, new TicketsFeature(context)];
 
   const errorLog = new PersistentErrorLog(clock, NO_STORE_ALARM_MS);
   let ownAlarms: BusinessStatus['alarms'] = [];
@@ -56,7 +62,11 @@ export function composeBusiness(context: FeatureContext, options: { readonly his
       ...implement(SELF_SERVICE_CONTRACT, his.selfService, invalidParam),
       ...implement(DIALER_CONTRACT, dialer.callMethods, invalidParam),
     },
-    panelMethods: implement(BUSINESS_CONTRACT, { status, ...his.panel, ...sms.panel }, invalidParam),
+    panelMethods: implement(
+      BUSINESS_CONTRACT,
+      { status, ...his.panel, ...sms.panel, ...conversations.panel },
+      invalidParam,
+    ),
     tick: async () => {
       const results = await Promise.allSettled(features.map((feature) => feature.tick()));
       const failed = results.find((result) => result.status === 'rejected');

@@ -18,6 +18,7 @@ import { businessFiles } from '../../firmware-config/paths/business-files.js';
 import { siteRoleFile } from '../../firmware-config/paths/site-role-file.js';
 import { BusinessStore } from './base/business-store.js';
 import { composeBusiness } from './compose.js';
+import { openChangeSignal } from './conversations/change-signal.js';
 import { createAdapter } from './his/adapters.js';
 
 const TICK_MS = 5000;
@@ -34,6 +35,12 @@ async function main(): Promise<void> {
   const isServing = (): boolean =>
     own.location === 'dr' ? isDrServing(roleFile) && !isDrDrill(roleFile) : findSiteRole(roleFile) === 'full';
   const isClosed = (): Promise<boolean> => Promise.resolve(findSiteRole(roleFile) !== 'full');
+  // The signal uses the number of the node link's TCP port, over UDP.
+  const endpointOf = ({ address }: { address: string }) => ({ address, port: site.ports.nodeLink });
+  const peers = site.nodes.filter(
+    ({ id, role, location }) => id !== own.id && role === 'full' && location === own.location,
+  );
+  const signal = openChangeSignal(endpointOf(own), peers.map(endpointOf), log);
   const business = composeBusiness(
     {
       nodeId: own.id,
@@ -44,7 +51,7 @@ async function main(): Promise<void> {
       clock,
       log,
     },
-    { his: { createAdapter, breakerOpenMs: BREAKER_OPEN_MS } },
+    { his: { createAdapter, breakerOpenMs: BREAKER_OPEN_MS }, signal },
   );
 
   const tick = (): Promise<void> =>

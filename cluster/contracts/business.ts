@@ -11,6 +11,7 @@ import type {
   InterfaceUse,
 } from '../../firmware-config/schema/interfaces.js';
 import { method } from './contract.js';
+import { CONVERSATIONS_CONTRACT } from './conversations.js';
 import { anyValue, array, boolean, integer, object, oneOf, optional, string, text } from './params.js';
 import type { Appointment, Medication, Patient, Report, Slot } from './patient.js';
 import type { ServiceAlarm } from './recorder.js';
@@ -242,6 +243,7 @@ interface Done {
 /** The panel checks roles and writes the audit entries. Any method but `status` may throw the errors of the store. */
 export const BUSINESS_CONTRACT = {
   ...SMS_CONTRACT,
+  ...CONVERSATIONS_CONTRACT,
   /** Answers from memory. */
   status: method({}).returns<BusinessStatus>(),
 

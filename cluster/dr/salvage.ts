@@ -50,6 +50,8 @@ export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
   ticket_events: { since: 'wall_ms >= ?' },
   ticket_attachments: { since: ALWAYS, version: ['removed_wall_ms'] },
   voicemail_grants: { since: ALWAYS, version: ['revoked_wall_ms'] },
+  conversations: { since: 'changed_wall_ms >= ?', version: ['changed_wall_ms'] },
+  conversation_messages: { since: 'wall_ms >= ?' },
   sms_messages: { since: 'created_wall_ms >= ?' },
   outbound_calls: { since: 'created_wall_ms >= ?' },
   sms_opt_outs: { since: ALWAYS, version: ['wall_ms'] },

@@ -7,6 +7,7 @@
  * upgraded one at a time.
  */
 import { isOperatingError } from '../base/errors.js';
+import { CONVERSATION_TABLES } from './conversation-tables.js';
 import { HIS_TABLES } from './his-tables.js';
 import { DIALER_TABLES } from './dialer-tables.js';
 import { KNOWLEDGE_TABLES } from './knowledge-tables.js';
@@ -474,6 +475,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 23, statements: SMS_TABLES },
   { version: 24, statements: SURVEY_TABLES },
   { version: 25, statements: DIALER_TABLES },
+  { version: 26, statements: CONVERSATION_TABLES },
 ];
 
 const SCHEMA_VERSION =

@@ -165,6 +165,7 @@ function fullNodeRules(site: Site, node: NodeConfig): string[] {
   return [
     `    ip daddr ${address} ${ports.udp} accept`,
     `    ip daddr ${address} ${ports.tcp} accept`,
+    `    ip saddr @voters udp dport ${String(site.ports.nodeLink)} accept`,
     ...pairRules(site, node),
   ];
 }

@@ -66,6 +66,7 @@ export const DROP_UNFINISHED: readonly string[] = [
   "UPDATE his_outbox SET state = 'unknown', problem = 'restored from a backup' WHERE state IN ('waiting', 'sending')",
   "UPDATE sms_messages SET state = 'unknown', problem = 'restored from a backup' WHERE state IN ('waiting', 'sending')",
   "UPDATE outbound_calls SET state = 'unknown', problem = 'restored from a backup' WHERE state IN ('waiting', 'calling')",
+  "UPDATE conversations SET state = 'ended', ended_by = 'timeout', ended_wall_ms = changed_wall_ms, callback = NULL WHERE state <> 'ended'",
   "DELETE FROM retention_changes WHERE state = 'pending'",
   "DELETE FROM backup_settings WHERE name <> 'schedule'",
   "UPDATE alerts SET body = json_set(body, '$.clearedWallMs', raised_wall_ms) WHERE json_extract(body, '$.clearedWallMs') IS NULL",

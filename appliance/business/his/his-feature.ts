@@ -6,6 +6,7 @@ import type {
   SelfServiceContract,
 } from '../../../cluster/contracts/business.js';
 import type { Handlers } from '../../../cluster/contracts/contract.js';
+import type { ConversationsContract } from '../../../cluster/contracts/conversations.js';
 import type { SmsContract } from '../../../cluster/contracts/sms.js';
 import type { InterfaceConfig } from '../../../firmware-config/schema/interfaces.js';
 import { BackgroundTask } from '../base/background-task.js';
@@ -94,7 +95,7 @@ export class HisFeature implements Feature {
     };
   }
 
-  get panel(): Omit<Handlers<BusinessContract>, 'status' | keyof SmsContract> {
+  get panel(): Omit<Handlers<BusinessContract>, 'status' | keyof SmsContract | keyof ConversationsContract> {
     const [configs, links, messages, table, cards] = [
       this.#configs,
       this.#links,
