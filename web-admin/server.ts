@@ -48,6 +48,7 @@ import { addQualityRoutes } from './features/quality/routes.js';
 import { addQueueMetricsRoutes } from './features/queue-metrics/routes.js';
 import { addSupervisionRoutes } from './features/supervision/routes.js';
 import { addPromotionRoutes } from './features/promotion/routes.js';
+import { addReportRoutes } from './features/reports/routes.js';
 import { addRetentionRoutes } from './features/retention/routes.js';
 import { addRecordingRoutes } from './features/recordings/routes.js';
 import { addConfigRoutes } from './features/config-versions/routes.js';
@@ -277,6 +278,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addQueueMetricsRoutes(routes, parts);
     addSupervisionRoutes(routes, parts);
     addPromotionRoutes(routes, parts);
+    addReportRoutes(routes, parts);
     addRetentionRoutes(routes, parts);
     addRecordingRoutes(routes, parts);
     addSiteRoutes(routes, parts);

@@ -415,6 +415,7 @@ async function main(): Promise<void> {
     log,
     observer: records,
     onLogin: store.records.login.bind(store.records),
+    onAgentState: store.records.agentState.bind(store.records),
     liveRecords,
     nextCallId: nextId,
     dispatch: dispatchSettingsOf(telephony, routing),

@@ -27,6 +27,7 @@ export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
     separate: ['disposition_wall_ms', 'disposition'],
   },
   call_steps: { since: 'wall_ms >= ?' },
+  agent_states: { since: 'from_wall_ms >= ?' },
   call_patients: { since: 'wall_ms >= ?', version: ['wall_ms'] },
   call_notes: { since: 'wall_ms >= ?', version: ['wall_ms'] },
   article_versions: { since: 'changed_wall_ms >= ?', version: ['revision', 'changed_wall_ms'] },
@@ -60,7 +61,7 @@ export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
   session_revocations: { since: ALWAYS, version: ['before_wall_ms'] },
 };
 
-/** These tables describe the present, so their outdated rows are of no use. */
+/** These tables describe the present or are derived from others, so their outdated rows are of no use. */
 const IGNORED = [
   'schema_version',
   'site_lease',
@@ -68,6 +69,13 @@ const IGNORED = [
   'seat_logins',
   'replica_samples',
   'replica_checks',
+  'report_agent_days',
+  'report_days',
+  'report_half_hours',
+  'report_labels',
+  'report_periods',
+  'report_segments',
+  'report_trunk_days',
   'his_identity_checks',
   'his_lookup',
   'his_messages',

@@ -11,6 +11,7 @@ import { CONVERSATION_TABLES } from './conversation-tables.js';
 import { HIS_TABLES } from './his-tables.js';
 import { DIALER_TABLES } from './dialer-tables.js';
 import { KNOWLEDGE_TABLES } from './knowledge-tables.js';
+import { REPORT_TABLES } from './report-tables.js';
 import { SMS_TABLES } from './sms-tables.js';
 import type { Statement, StorePort } from './store-port.js';
 import { SUPERVISION_TABLES } from './supervision-tables.js';
@@ -476,6 +477,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 24, statements: SURVEY_TABLES },
   { version: 25, statements: DIALER_TABLES },
   { version: 26, statements: CONVERSATION_TABLES },
+  { version: 27, statements: REPORT_TABLES },
 ];
 
 const SCHEMA_VERSION =

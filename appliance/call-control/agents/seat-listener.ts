@@ -1,3 +1,4 @@
+import type { AgentStateRecord } from '../../../cluster/store/cdr/cdr-port.js';
 import type { LoginRecord } from '../../../cluster/store/cdr/site-recovery-port.js';
 import type { SeatUpdate } from '../acd/model/seat.js';
 import type { PinAttempts } from './model/pin-attempts.js';
@@ -18,6 +19,8 @@ export interface SeatListener {
   onPinAttempts(id: string, attempts: PinAttempts | undefined): void;
   /** An agent has logged in or out, or has become ready or not ready. */
   onLogin(login: LoginRecord): void;
+  /** An agent has left a state. */
+  onStateEnded(record: AgentStateRecord): void;
   /** The partner has reported the state of a seat that it dispatches. */
   onMirrored(): void;
   /**

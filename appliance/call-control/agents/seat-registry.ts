@@ -17,7 +17,7 @@ import {
   type AgentEvent,
   type AgentState,
 } from './model/agent-state.js';
-import { loginOf, stateOfLogin, withLoginRevision } from './model/login.js';
+import { findEndedState, loginOf, stateOfLogin, withLoginRevision } from './model/login.js';
 import type { FeatureCommand } from '../routing/model/feature-codes.js';
 import type { RegisterAnswer, RegisterRequest } from '../ports/signalling-port.js';
 import { shiftTimestamps } from '../calls/model/clock-offset.js';
@@ -566,6 +566,8 @@ export class SeatRegistry {
     const { wrapUpMs } = telephony;
     const { state, effects } = nextAgentState(entry.state, event, clock.wallMs(), { wrapUpMs });
     const hasChanged = entry.state !== state;
+    const ended = findEndedState(entry.state, state);
+    if (ended !== undefined) this.#options.listener.onStateEnded(ended);
     entry.state = withLoginRevision(entry.state, state, clock.wallMs());
     if (entry.state !== state) this.#options.listener.onLogin(loginOf(entry.state));
     if (hasChanged) this.#persist(entry);

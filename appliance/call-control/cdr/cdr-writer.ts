@@ -94,7 +94,8 @@ export class CdrWriter implements CallObserver {
     const { callId, direction, caller, dialled, openedWallMs } = state;
     const { records, generation } = this.#options;
     const opened = { callId, direction, dialled, openedWallMs, caller: nameOf(caller.party) };
-    records.open({ ...opened, generation: generation(), ...fields });
+    const trunk = caller.party.kind === 'trunk' ? { trunkId: caller.party.trunkId } : {};
+    records.open({ ...opened, ...trunk, generation: generation(), ...fields });
   }
 
   /**

@@ -5,6 +5,7 @@ import type { Rng } from '../../../cluster/base/rng.js';
 import type { SelfServiceContract } from '../../../cluster/contracts/business.js';
 import type { Client } from '../../../cluster/contracts/contract.js';
 import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
+import type { AgentStateRecord } from '../../../cluster/store/cdr/cdr-port.js';
 import type { LoginRecord } from '../../../cluster/store/cdr/site-recovery-port.js';
 import type { Readings } from '../../../firmware-config/intent/model/read-tokens.js';
 import type { Telephony } from '../../../firmware-config/schema/telephony.js';
@@ -84,6 +85,8 @@ export interface CallControlOptions {
   readonly observer: CallObserver;
   /** Writes an agent's login to the store, without waiting. */
   readonly onLogin: (login: LoginRecord) => void;
+  /** Writes the time that an agent spent in a state to the store, without waiting. */
+  readonly onAgentState: (record: AgentStateRecord) => void;
   readonly liveRecords: Pick<LiveRecordsPort, 'put' | 'remove'>;
   readonly nextCallId: () => string;
   readonly ports: TrunkRegistrarOptions['ports'];

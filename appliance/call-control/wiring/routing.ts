@@ -72,6 +72,9 @@ export function wireSeats(
         // A login on standby is separate from the agent's login at the primary site.
         if (!options.isStandby()) options.onLogin(login);
       },
+      onStateEnded: (record) => {
+        if (!options.isStandby()) options.onAgentState(record);
+      },
       onMirrored: () => {
         later().blf.scheduleUpdate();
       },

@@ -27,6 +27,22 @@ export interface OpenedCall extends Partial<CallAttributes> {
   readonly caller: string;
   readonly dialled: string;
   readonly openedWallMs: number;
+  /** The trunk on which the call arrived. It is stored in the `opened` step. */
+  readonly trunkId?: string;
+}
+
+/** A period that an agent spent in one state. */
+export interface AgentStateRecord {
+  readonly seatId: string;
+  readonly agentId: string;
+  /** One of ready, notReady, talking or wrapUp. */
+  readonly state: string;
+  /** The reason code of `notReady`. */
+  readonly reason: string | null;
+  /** The call to which a wrap-up belongs. */
+  readonly callId: string | null;
+  readonly fromWallMs: number;
+  readonly toWallMs: number;
 }
 
 export interface CallStepRecord {

@@ -10,6 +10,7 @@
 import type { Clock } from '../../base/clock.js';
 import type { Log } from '../../base/log.js';
 import type {
+  AgentStateRecord,
   CallbackRecord,
   CallEnd,
   CallAttributes,
@@ -65,7 +66,7 @@ export class OutboxCdrs implements CdrPort {
   }
 
   open(call: OpenedCall): void {
-    const { callId, generation, direction, caller, dialled, openedWallMs } = call;
+    const { callId, generation, direction, caller, dialled, openedWallMs, trunkId } = call;
     this.#inherited.delete(callId);
     const known = this.#open.get(callId);
     const row: CallRow = {
@@ -80,8 +81,9 @@ export class OutboxCdrs implements CdrPort {
       opened_wall_ms: Math.floor(openedWallMs),
       ...columnsOf(call),
     };
+    const detail = trunkId === undefined ? {} : { trunk: trunkId };
     if (known !== undefined) this.#write(row);
-    else this.#write(row, { ...this.#newStep(callId, { kind: 'opened' }), wall_ms: row.opened_wall_ms });
+    else this.#write(row, { ...this.#newStep(callId, { kind: 'opened', detail }), wall_ms: row.opened_wall_ms });
   }
 
   change(callId: string, fields: Partial<CallAttributes>): void {
@@ -129,6 +131,10 @@ export class OutboxCdrs implements CdrPort {
 
   login(login: LoginRecord): void {
     this.#put('login', login);
+  }
+
+  agentState(record: AgentStateRecord): void {
+    this.#put('agent-state', record);
   }
 
   /** Closes the CDR of a call that was cut off when another site was lost, with an estimated end time. */

@@ -4,11 +4,12 @@
  * steps and triggers are inserted once, and an older disposition never replaces a newer one. Every node that handles a
  * call opens it and may close it, but its history has one `opened` step, and one `ended` step that matches the row.
  */
-import type { CallbackRecord, TriggerRecord } from './cdr-port.js';
+import type { AgentStateRecord, CallbackRecord, TriggerRecord } from './cdr-port.js';
 import type { LoginRecord } from './site-recovery-port.js';
 import type { AuditEntry } from '../identity/identity-port.js';
 import type { OutboxEntry } from '../journal-line.js';
 import { auditStatement } from '../identity/plan-panel-statements.js';
+import { PERIOD_MS } from '../report-tables.js';
 import type { SqlValue, Statement } from '../store-port.js';
 import type { NumberColumns } from './call-numbers.js';
 
@@ -68,6 +69,7 @@ export interface CallEntries {
     readonly changedWallMs: number;
   };
   readonly login: LoginRecord;
+  readonly 'agent-state': AgentStateRecord;
   /** Closes the CDR of a call of a lost site. `step` is its last step. */
   readonly 'call-cut-off': { readonly step: StepRow; readonly endedWallMs: number };
   /** An event that affects many calls, such as a takeover. */
@@ -205,6 +207,24 @@ const END_CUT_OFF = `UPDATE calls SET end_reason = 'siteLost', ended_wall_ms = M
   waited_ms = MAX(0, COALESCE(answered_wall_ms, ?) - opened_wall_ms),
   talked_ms = MAX(0, COALESCE(? - answered_wall_ms, 0)) WHERE call_id = ? AND ended_wall_ms IS NULL`;
 
+/** Bounds the rows of one interval, which could otherwise span the years of a clock correction. */
+const STATE_MS_MAX = 4 * 86_400_000;
+
+/** Splits an interval at each quarter hour, so that no piece belongs to two days in any time zone. */
+function planAgentState(record: AgentStateRecord): readonly Statement[] {
+  const { seatId: seat, agentId: agent, state, reason, callId: call_id } = record;
+  const endWallMs = Math.floor(record.toWallMs);
+  const statements: Statement[] = [];
+  let from_wall_ms = Math.max(Math.floor(record.fromWallMs), endWallMs - STATE_MS_MAX);
+  while (from_wall_ms < endWallMs) {
+    const to_wall_ms = Math.min(endWallMs, (Math.floor(from_wall_ms / PERIOD_MS) + 1) * PERIOD_MS);
+    const values = { from_wall_ms, seat, to_wall_ms, agent, state, reason, call_id };
+    statements.push(insert('agent_states', values, 'DO NOTHING'));
+    from_wall_ms = to_wall_ms;
+  }
+  return statements;
+}
+
 type Plans = {
   readonly [Kind in CallEntryKind]: (data: CallEntries[Kind]) => readonly Statement[];
 };
@@ -292,6 +312,7 @@ const PLANS: Plans = {
       not_ready_reason: notReadyReason,
     }),
   ],
+  'agent-state': planAgentState,
   'call-cut-off': ({ step, endedWallMs }) => [
     stepIf(step, isOpen(step.call_id)),
     [END_CUT_OFF, endedWallMs, endedWallMs, endedWallMs, step.call_id],

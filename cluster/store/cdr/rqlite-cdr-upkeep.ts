@@ -32,6 +32,12 @@ const OLD = `SELECT call_id FROM calls WHERE opened_wall_ms < ? AND revision < ?
   AND recording IS NOT 1 ORDER BY opened_wall_ms, call_id LIMIT ?`;
 /** `calls` comes last, because it selects the rows of the other tables. */
 const TABLES = ['call_steps', 'trigger_log', 'queue_entries', 'call_patients', 'call_notes', 'calls'];
+/** The details behind the reports are kept as long as the CDRs of their time. The daily roll-ups stay. */
+const OLD_REPORT_ROWS = [
+  'report_segments WHERE wall_ms',
+  'agent_states WHERE from_wall_ms',
+  'report_periods WHERE start_wall_ms',
+];
 /** Kept small because a delete blocks all other writes. */
 const BATCH = 100;
 
@@ -69,7 +75,9 @@ export class RqliteRecordUpkeep {
     const old = await store.query([OLD, ...which], 'weak', deadlineMs);
     if (old.length === 0) return false;
     const forget = (table: string): Statement => [`DELETE FROM ${table} WHERE call_id IN (${OLD})`, ...which];
-    await store.execute(TABLES.map(forget), deadlineMs);
+    const newest = `(SELECT MAX(opened_wall_ms) FROM calls WHERE call_id IN (${OLD}))`;
+    const reportRows = OLD_REPORT_ROWS.map((rows): Statement => [`DELETE FROM ${rows} < ${newest}`, ...which]);
+    await store.execute([...reportRows, ...TABLES.map(forget)], deadlineMs);
     return old.length === BATCH;
   }
 

@@ -123,6 +123,7 @@ export class FakeCallNode {
       isDrSite: id === 'd',
       isStandby: () => this.isStandby,
       onLogin: (login) => void this.logins.push(login),
+      onAgentState: () => undefined,
       serviceAddresses: id === 'd' ? DR_ADDRESSES : SERVICE_ADDRESSES,
       telephony,
       routing,

@@ -332,6 +332,7 @@ export class SipLab {
         onCallback: ignore,
       },
       onLogin: ignore,
+      onAgentState: ignore,
       onReplicas: ignore,
       liveRecords: this.#liveRecords,
       nextCallId: () => `a${String((this.#count += 1))}`,

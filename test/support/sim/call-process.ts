@@ -146,6 +146,7 @@ export class CallProcess {
       isDrSite: false,
       isStandby: () => false,
       onLogin: () => undefined,
+      onAgentState: () => undefined,
       credentialsOf: () => undefined,
       isIsolated: () => Promise.resolve(false),
       isFenced: () => false,

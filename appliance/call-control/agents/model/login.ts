@@ -2,6 +2,7 @@
  * The part of a seat's state that is written to the store: the agent, and whether the agent is ready. Calls do not
  * change it. Of two versions, the one with the higher revision wins, whichever site wrote it. Pure.
  */
+import type { AgentStateRecord } from '../../../../cluster/store/cdr/cdr-port.js';
 import type { LoginRecord } from '../../../../cluster/store/cdr/site-recovery-port.js';
 import { openSeat, type AgentState } from './agent-state.js';
 
@@ -30,4 +31,19 @@ export function stateOfLogin(login: LoginRecord, nowWallMs: number): AgentState 
   if (agentId === null) return empty;
   if (notReadyReason === null) return { ...empty, agentId, name: 'ready' };
   return { ...empty, agentId, name: 'notReady', reason: notReadyReason };
+}
+
+/** Returns the interval that ends with a transition, for occupancy and adherence. Time logged out is not recorded. */
+export function findEndedState(before: AgentState, after: AgentState): AgentStateRecord | undefined {
+  const { seatId, agentId, name, reason, callId, sinceWallMs } = before;
+  if (agentId === undefined || after.sinceWallMs <= sinceWallMs) return undefined;
+  return {
+    seatId,
+    agentId,
+    state: name,
+    reason: name === 'notReady' ? (reason ?? null) : null,
+    callId: name === 'wrapUp' ? (callId ?? null) : null,
+    fromWallMs: sinceWallMs,
+    toWallMs: after.sinceWallMs,
+  };
 }

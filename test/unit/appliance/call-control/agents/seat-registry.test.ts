@@ -47,6 +47,7 @@ function openRegistry(
       onPersist: (seatId, seat) => kept.set(seatId, seat),
       onPinAttempts: () => undefined,
       onLogin: () => undefined,
+      onStateEnded: () => undefined,
       onMirrored: () => undefined,
       onPhoneStateUncertain: (seatId) => doubted.push(seatId),
       onDisposition: (callId, code) => noted.push(`${callId} ${code ?? 'none'}`),
