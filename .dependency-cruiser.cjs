@@ -65,7 +65,7 @@ const PANEL_IMPORTS = [
   `^cluster/.*${PORT}`,
   '^cluster/pki/(credentials|signature)[.]ts$',
   '^cluster/store/(cdr/call-numbers|retry-during-election)[.]ts$',
-  '^cluster/(conversations|tickets)/',
+  '^cluster/(conversations|qualifications|tickets)/',
   '^cluster/dr/(errors|preconditions)[.]ts$',
 ];
 const NPM = ['npm', 'npm-dev', 'npm-optional', 'npm-peer', 'npm-bundled', 'npm-no-pkg', 'npm-unknown'];

@@ -66,6 +66,8 @@ import { RtpengineMedia } from './media/rtpengine-media.js';
 import { checkInWorker } from './config/validate-in-worker.js';
 import { openConfig, type RuntimeConfig, type OpenConfigOptions } from './config/open-config.js';
 import { EnginePeers } from './config/engine-peers.js';
+import { QualificationFollower } from './config/qualification-follower.js';
+import { SignedFile } from '../../cluster/store/config/signed-file.js';
 import { StoredCallbacks } from './callbacks/callback-recovery.js';
 import { openEnginePort, Takeover } from './failover/takeover.js';
 import { closeLeftOver, recoverAfterRestart } from './failover/restart-recovery.js';
@@ -334,6 +336,22 @@ async function openDurable(
   return { store, runtimeConfig };
 }
 
+async function followQualifications(
+  { node }: ApplianceConfigs,
+  { control, store, clock, log }: Omit<StoredParts, 'takeover'>,
+): Promise<QualificationFollower> {
+  const folder = `${node.paths.data}/calls`;
+  const follower = new QualificationFollower({
+    store: store.tables,
+    file: await SignedFile.open(`${folder}/accepted-qualifications.json`, `${folder}/accepted-key.pem`),
+    onPoll: control.eligibility.update.bind(control.eligibility),
+    clock,
+    log,
+  });
+  await follower.start();
+  return follower;
+}
+
 function openEnginePeers(
   { site, node }: ApplianceConfigs,
   { telephony, routing }: RuntimeConfig,
@@ -443,6 +461,7 @@ async function main(): Promise<void> {
         own.publicAddress === undefined ? undefined : own.serviceAddress,
       ),
   });
+  const qualifications = await followQualifications(configs, { control, store, clock, log });
   await media.start();
   startCalls(control, clock);
   await Promise.all([liveRecords.open(), generation.open()]);
@@ -547,8 +566,9 @@ async function main(): Promise<void> {
   });
 
   const calls = [selfTest, siteRecovery, phones, stored, control, signalling, media, generation, partner];
-  stopOnSignal([notify, engine, runtimeConfig, enginePeers, reconciler, counters, recordings, ...calls], () =>
-    Promise.all([liveRecords.close(), admin.close(), store.stop()]),
+  stopOnSignal(
+    [notify, engine, runtimeConfig, qualifications, enginePeers, reconciler, counters, recordings, ...calls],
+    () => Promise.all([liveRecords.close(), admin.close(), store.stop()]),
   );
 }
 

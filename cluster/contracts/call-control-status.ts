@@ -80,6 +80,8 @@ export interface ControlSeat {
   readonly stateSinceWallMs?: number;
   readonly reason?: string;
   readonly departmentIds: readonly string[];
+  /** Those of `departmentIds` for which the agent lacks a licence or course. Absent if there are none. */
+  readonly barredDepartmentIds?: readonly string[];
   readonly takesEmergencies: boolean;
   readonly isReachable: boolean;
   /** The agent is logged out when the current call ends. Absent in older releases. */

@@ -18,6 +18,8 @@ export const ENCRYPTED_FIELDS = [
   'his_outbox.sealed',
   'his_patients.fields',
   'outbound_calls.sealed',
+  'licences.sealed',
+  'qualification_settings.json',
   'quality_reviews.comment',
   'queue_entries.number',
   'sms_messages.sealed',

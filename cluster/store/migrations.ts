@@ -12,6 +12,7 @@ import { HIS_TABLES } from './his-tables.js';
 import { DIALER_TABLES } from './dialer-tables.js';
 import { KNOWLEDGE_TABLES } from './knowledge-tables.js';
 import { REPORT_TABLES } from './report-tables.js';
+import { QUALIFICATION_TABLES } from './qualification-tables.js';
 import { SMS_TABLES } from './sms-tables.js';
 import type { Statement, StorePort } from './store-port.js';
 import { SUPERVISION_TABLES } from './supervision-tables.js';
@@ -478,6 +479,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 25, statements: DIALER_TABLES },
   { version: 26, statements: CONVERSATION_TABLES },
   { version: 27, statements: REPORT_TABLES },
+  { version: 28, statements: QUALIFICATION_TABLES },
 ];
 
 const SCHEMA_VERSION =

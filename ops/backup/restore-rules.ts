@@ -41,6 +41,7 @@ export const SETTINGS: readonly string[] = [
   'department_settings',
   'drill_schedules',
   'failback_setting',
+  'qualification_settings',
   'ticket_targets',
 ];
 

@@ -72,6 +72,8 @@ function planSimulation({ seats, agents }: Telephony, nowWallMs: number): readon
     ['DELETE FROM queue_entries'],
     ["UPDATE calls SET caller = '' WHERE ended_wall_ms IS NULL"],
     ['DELETE FROM seat_logins'],
+    // The simulated agents have no licences or courses.
+    ['DELETE FROM qualification_settings'],
     ...seats.map(({ id }, index): Statement => [login, id, Math.floor(nowWallMs), agents[index]?.id ?? null]),
   ];
 }

@@ -340,6 +340,7 @@ function mergeSeats(
         extension,
         state,
         departmentIds,
+        ...(seat.barredDepartmentIds === undefined ? {} : { barredDepartmentIds: seat.barredDepartmentIds }),
         takesEmergencies,
         isReachable,
         agentId: agentId ?? null,
@@ -382,7 +383,10 @@ function queueOf(
   // A dropped emergency call still counts as waiting. Other callback requests are not urgent and are counted
   // separately.
   const waiting = all.filter(({ callback, emergency }) => callback === undefined || emergency !== null);
-  const members = seats.filter((seat) => seat.departmentIds.includes(departmentId));
+  const members = seats.filter(
+    (seat) =>
+      seat.departmentIds.includes(departmentId) && seat.barredDepartmentIds?.includes(departmentId) !== true,
+  );
   const since = waiting.map(({ waitingSinceWallMs }) => waitingSinceWallMs ?? Infinity);
   return {
     departmentId,

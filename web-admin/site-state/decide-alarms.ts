@@ -16,6 +16,7 @@ type AlarmCode =
   | 'emergencyWaiting'
   | 'emergencyUnreached'
   | 'emergencyUnstaffed'
+  | 'noQualifiedAgent'
   | 'phonesUnreachable'
   | 'addressUnassigned'
   | 'primarySiteDown'
@@ -416,6 +417,18 @@ function emergencyAlarms({
   ];
 }
 
+/** Returns an alarm for each queue in which agents are logged in, but all of them lack a licence or course. */
+function qualificationAlarms({ seats }: AlarmInput): readonly Alarm[] {
+  const isServed = (id: string): boolean =>
+    seats.some(
+      ({ agentId, departmentIds, barredDepartmentIds = [] }) =>
+        agentId !== null && departmentIds.includes(id) && !barredDepartmentIds.includes(id),
+    );
+  return [...new Set(seats.flatMap(({ barredDepartmentIds = [] }) => barredDepartmentIds))]
+    .filter((id) => !isServed(id))
+    .map((department) => alarm('noQualifiedAgent', 'critical', { department }));
+}
+
 /** Returns an alarm for logged-in agents whose phones are unreachable and so cannot receive calls. */
 function phoneAlarms({ seats, emergencyDepartmentIds, nowWallMs }: AlarmInput): readonly Alarm[] {
   const staffed = seats.filter(({ agentId, isLeaving }) => agentId !== null && !isLeaving);
@@ -462,6 +475,7 @@ export function decideAlarms(input: AlarmInput): readonly Alarm[] {
     ...emergencyAlarms(input),
     ...unreachedCallerAlarms(calls),
     ...phoneAlarms(input),
+    ...qualificationAlarms(input),
     ...addresses.filter(({ homeNodeId }) => !covered.has(homeNodeId)).flatMap(addressAlarms),
     ...others.flatMap((node) => nodeAlarms(node, node === nodeWithoutPanel, nowWallMs)),
     ...others.flatMap((node) => clockAlarms(node, input.node)),

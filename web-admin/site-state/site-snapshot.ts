@@ -146,7 +146,9 @@ const PartyView = Type.Object({
 
 const GuestView = Type.Object({
   guestId: Type.String(),
-  role: Type.String({ description: '`participant`, or the mode of a supervisor: `listen`, `whisper` or `barge`.' }),
+  role: Type.String({
+    description: '`participant`, or the mode of a supervisor: `listen`, `whisper` or `barge`.',
+  }),
   party: PartyView,
   isAnswered: Type.Boolean(),
   isOnCall: flag("The guest is a department's on-call doctor."),
@@ -239,6 +241,11 @@ const SeatView = Type.Object({
   stateSinceWallMs: Type.Optional(wallMs('When the current state began')),
   reason: orNull(Type.String()),
   departmentIds: Type.Array(Type.String()),
+  barredDepartmentIds: Type.Optional(
+    Type.Array(Type.String(), {
+      description: 'Those departments for which the agent lacks a licence or course.',
+    }),
+  ),
   takesEmergencies: Type.Boolean(),
   isReachable: Type.Boolean(),
   isLeaving: flag('The agent will be logged out when the call ends, and may already be logged in elsewhere.'),

@@ -131,6 +131,13 @@ export class SeatRegistry {
     void this.#watch();
   }
 
+  /** Reports every seat to the ACD again. */
+  reportAll(): void {
+    this.batch(() => {
+      for (const entry of this.#seats.values()) this.#notifyAcd(entry);
+    });
+  }
+
   stop(): void {
     this.#isStopped = true;
   }

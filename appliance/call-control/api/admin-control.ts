@@ -1,6 +1,7 @@
 /** The parts of call control that the admin socket reads and commands. */
 import type { AcdBridge } from '../acd/acd-bridge.js';
 import type { Acd } from '../acd/acd.js';
+import type { AgentEligibility } from '../agents/agent-eligibility.js';
 import type { BlfNotifier } from '../agents/blf-notifier.js';
 import type { PhoneRequests } from '../agents/phone-requests.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
@@ -32,6 +33,7 @@ export interface AdminControl {
   readonly conferenceCommands: ConferenceCommands;
   readonly conferences: Pick<Conferences, 'alarms' | 'describe'>;
   readonly dialPlan: Pick<DialPlan, 'routing'>;
+  readonly eligibility: Pick<AgentEligibility, 'barredFrom'>;
   readonly engine: Pick<EngineStatus, 'isConnected'>;
   readonly hasPartner: boolean;
   readonly lines: Pick<TrunkCapacity, 'fullSinceWallMs' | 'inUse'>;

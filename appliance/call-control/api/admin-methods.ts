@@ -10,6 +10,7 @@ import type { ControlDirectory } from '../../../cluster/contracts/call-control-c
 import type {
   ControlCall,
   ControlDrStatus,
+  ControlSeat,
   ControlStatus,
   ControlTrunk,
 } from '../../../cluster/contracts/call-control-status.js';
@@ -313,6 +314,13 @@ function trunksOf({ trunks, lines, registrar }: AdminControl): Unserialised<Cont
   }));
 }
 
+function seatsOf({ seats, eligibility }: AdminControl): Unserialised<ControlSeat[]> {
+  return seats.list().map((seat) => {
+    const barred = eligibility.barredFrom(seat.agentId).filter((id) => seat.departmentIds.includes(id));
+    return barred.length === 0 ? seat : { ...seat, barredDepartmentIds: barred };
+  });
+}
+
 type SnapshotMethod = 'status' | 'calls' | 'seats' | 'trunks' | 'queue' | 'snapshot';
 
 function snapshotMethods(parts: AdminParts): Pick<Handlers<CallControlContract>, SnapshotMethod> {
@@ -320,7 +328,7 @@ function snapshotMethods(parts: AdminParts): Pick<Handlers<CallControlContract>,
   const methods = {
     status: () => ({ ...statusOf(parts), rejectedMedia: parts.rejectedMedia.list() }),
     calls: () => control.calls.states.map((call) => describeCall(call, control)),
-    seats: () => control.seats.list(),
+    seats: () => seatsOf(control),
     trunks: () => trunksOf(control),
     queue: () => control.queue.waiting,
   };

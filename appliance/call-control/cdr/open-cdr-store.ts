@@ -43,6 +43,8 @@ export interface OpenedRecords {
   readonly recovery: SiteRecoveryPort;
   readonly past: CdrReadPort;
   readonly configVersions: ConfigVersionsPort;
+  /** Reads tables that other processes own. */
+  readonly tables: Pick<StorePort, 'query'>;
   status(): { readonly backlog: Backlog; readonly journal: OutboxStatus };
   stop(): Promise<void>;
 }
@@ -92,6 +94,7 @@ export async function openRecords(options: OpenRecordsOptions): Promise<OpenedRe
     recovery: new RqliteSiteRecovery(read),
     past: new RqliteCdrs(read),
     configVersions: new RqliteConfigVersions({ ...read, clock }),
+    tables: store,
     status: () => ({ backlog: writer.backlog(), journal: outbox.status() }),
     stop: async () => {
       stopping.abort();

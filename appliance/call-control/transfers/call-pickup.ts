@@ -5,6 +5,7 @@
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { Telephony, TelephonySeat } from '../../../firmware-config/schema/telephony.js';
+import type { AgentEligibility } from '../agents/agent-eligibility.js';
 import type { SeatRegistry } from '../agents/seat-registry.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { LegRouter } from '../calls/leg-router.js';
@@ -33,7 +34,8 @@ export interface CallPickupOptions {
   readonly telephony: Pick<Telephony, 'featureCodes'>;
   readonly calls: Pick<CallRegistry, 'newMediaCallId' | 'sessions'>;
   readonly legs: Pick<LegRouter, 'attach'>;
-  readonly seats: Pick<SeatRegistry, 'departmentsOf' | 'findByExtension'>;
+  readonly seats: Pick<SeatRegistry, 'agentOf' | 'departmentsOf' | 'findByExtension'>;
+  readonly eligibility: Pick<AgentEligibility, 'barredFrom'>;
   readonly partner: { requestPickup(request: PickupRequest): Promise<RingingCall | undefined> };
   readonly media: Pick<MediaPort, 'close' | 'offerAlone' | 'openAlone'>;
   readonly signalling: Pick<
@@ -151,7 +153,11 @@ export class CallPickup {
   }
 
   #findCall({ seatId, fromSeatId }: PickupRequest): CallState | undefined {
-    const { calls, seats } = this.#options;
+    const { calls, seats, eligibility } = this.#options;
+    // At a phone without an agent, the user is unknown and so has no licence.
+    const barred = eligibility.barredFrom(seats.agentOf(seatId) ?? '');
+    const isAllowed = (state: CallState): boolean =>
+      isUrgent(state) || !barred.includes(state.queuePosition?.departmentId ?? '');
     const departments = seats.departmentsOf(seatId);
     const isWanted = (ringingSeatId: string): boolean =>
       fromSeatId === undefined
@@ -161,7 +167,9 @@ export class CallPickup {
       name === 'waiting' &&
       ![caller, other].some((leg) => leg?.party.kind === 'seat' && leg.party.seatId === seatId) &&
       Object.values(ringing).some(({ target }) => target.kind === 'seat' && isWanted(target.seatId));
-    const found = [...calls.sessions.values()].map(({ state }) => state).filter(isPickable);
+    const found = [...calls.sessions.values()]
+      .map(({ state }) => state)
+      .filter((state) => isPickable(state) && isAllowed(state));
     return found.sort((a, b) => compareCalls(this.#describe(a), this.#describe(b)))[0];
   }
 

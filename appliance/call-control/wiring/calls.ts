@@ -78,6 +78,7 @@ export function wireInbound(
     | 'calls'
     | 'legs'
     | 'seats'
+    | 'eligibility'
     | 'peers'
     | 'dialPlan'
     | 'lines'
@@ -140,7 +141,18 @@ export function wireInbound(
     liveRecords,
     log,
   });
-  const pickup = new CallPickup({ telephony, calls, legs, seats, partner, media, signalling, clock, log });
+  const pickup = new CallPickup({
+    telephony,
+    calls,
+    legs,
+    seats,
+    eligibility: parts.eligibility,
+    partner,
+    media,
+    signalling,
+    clock,
+    log,
+  });
   const rejectedEmergencies = new RejectedEmergencies({ callbacks: parts.callbacks, clock, log });
   const inbound = new InboundHandler({
     rejectedEmergencies,

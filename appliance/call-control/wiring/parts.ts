@@ -13,6 +13,7 @@ import type { AcdBridge } from '../acd/acd-bridge.js';
 import type { Acd } from '../acd/acd.js';
 import type { AfterHours } from '../acd/after-hours.js';
 import type { DispatchSettings } from '../acd/model/dispatch-settings.js';
+import type { AgentEligibility } from '../agents/agent-eligibility.js';
 import type { BlfNotifier } from '../agents/blf-notifier.js';
 import type { ConnectedIdentity } from '../agents/connected-identity.js';
 import type { PhoneRequests } from '../agents/phone-requests.js';
@@ -122,6 +123,7 @@ export interface Parts {
   readonly conferences: Conferences;
   readonly destinations: DestinationResolver;
   readonly dialPlan: DialPlan;
+  readonly eligibility: AgentEligibility;
   readonly engine: EngineStatus;
   readonly hasPartner: boolean;
   readonly identity: ConnectedIdentity;

@@ -3,6 +3,7 @@ import type { TelephonyTrunk } from '../../../firmware-config/schema/telephony.j
 import { AcdBridge } from '../acd/acd-bridge.js';
 import { Acd } from '../acd/acd.js';
 import { AfterHours } from '../acd/after-hours.js';
+import { AgentEligibility } from '../agents/agent-eligibility.js';
 import { SeatRegistry } from '../agents/seat-registry.js';
 import { Peers } from '../inbound/caller-identification.js';
 import { DestinationResolver } from '../routing/destination-resolver.js';
@@ -19,7 +20,7 @@ export function wireSeats(
   options: CallControlOptions,
   parts: Pick<Parts, 'calls' | 'legs'>,
   later: Later,
-): Pick<Parts, 'acd' | 'seats'> {
+): Pick<Parts, 'acd' | 'eligibility' | 'seats'> {
   const { calls, legs } = parts;
   const { node, telephony, isDrSite, observer, liveRecords, clock, log } = options;
   const acd = new Acd({
@@ -42,6 +43,14 @@ export function wireSeats(
     clock,
     log,
   });
+  const eligibility = new AgentEligibility({
+    routing: () => later().dialPlan.routing,
+    onChange: () => {
+      later().seats.reportAll();
+    },
+    clock,
+    log,
+  });
   const seats = new SeatRegistry({
     telephony,
     node,
@@ -54,7 +63,7 @@ export function wireSeats(
         later().partner.send(message);
       },
       onSeats: (changed) => {
-        acd.apply({ kind: 'seatsChanged', seats: changed });
+        acd.apply({ kind: 'seatsChanged', seats: changed.map((seat) => eligibility.restrict(seat)) });
         later().blf.scheduleUpdate();
       },
       onRemoved: (seatId) => {
@@ -86,7 +95,7 @@ export function wireSeats(
     clock,
     log,
   });
-  return { acd, seats };
+  return { acd, eligibility, seats };
 }
 
 /** Creates the parts that decide where a call goes. */

@@ -48,6 +48,9 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.emergencyUnreached': 'An emergency call dropped and repeated callbacks failed',
   'alarm.emergencyUnreached.next':
     'A duty manager, supervisor or agent should open the call under Calls, dial the number or send help, then select “Handle manually”.',
+  'alarm.noQualifiedAgent': 'No logged-in agent has the licence or courses that {department} requires',
+  'alarm.noQualifiedAgent.next':
+    'Log in a qualified agent, or grant an override under Qualifications. Emergency calls still ring.',
   'alarm.emergencyUnstaffed': 'No agents logged in to {department}, which takes emergency calls',
   'alarm.emergencyUnstaffed.next':
     'Have an agent log in to this department now. Until then, its emergency calls ring elsewhere.',

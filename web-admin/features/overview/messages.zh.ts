@@ -46,6 +46,8 @@ export const zh = {
   'alarm.emergencyUnreached': '急救来电中断，多次回拨均未接通',
   'alarm.emergencyUnreached.next':
     '请值班主任、主管或坐席在“通话”页打开该来电，再次拨打或派人前往，然后点击“人工处理”。',
+  'alarm.noQualifiedAgent': '{department}已签入的坐席均不具备所需的执业证书或培训',
+  'alarm.noQualifiedAgent.next': '请安排具备资质的坐席签入，或在“资质与培训”中临时授权。急救来电仍会振铃。',
   'alarm.emergencyUnstaffed': '{department}负责接听急救来电，但当前无坐席签入',
   'alarm.emergencyUnstaffed.next': '请立即安排该科室的坐席签入。在此之前，急救来电将转至别处振铃。',
   'alarm.phonesUnreachable': '已签入的 {all} 部话机中有 {phones} 部未注册，无法接听来电',

@@ -119,10 +119,13 @@ function firstSeat(draft: DispatchDraft, entry: QueueEntry, ringing: readonly Se
   const { nowWallMs } = draft;
   const nonRinging = draft.nonRingingSeats();
   const partners = draft.nonRingingPartnerSeats();
-  return (
-    chooseEmergencySeat(entry, nonRinging.filter(takesEmergencies), nowWallMs) ??
+  const choose = (isSuitable: (seat: Seat) => boolean): Seat | undefined =>
+    chooseEmergencySeat(entry, nonRinging.filter(isSuitable), nowWallMs) ??
     // The partner's seat is rung without asking (continuity rule 19a). At worst it is busy and the next seat rings.
-    chooseEmergencySeat(entry, partners.filter(takesEmergencies), nowWallMs) ??
+    chooseEmergencySeat(entry, partners.filter(isSuitable), nowWallMs);
+  return (
+    choose((seat) => takesEmergencies(seat) && seat.isUnqualifiedForEmergencies !== true) ??
+    choose(takesEmergencies) ??
     takeFromOrdinary(draft, entry) ??
     // A seat that is not meant for emergencies is better than none.
     (ringing.length === 0 ? chooseEmergencySeat(entry, [...nonRinging, ...partners], nowWallMs) : undefined)

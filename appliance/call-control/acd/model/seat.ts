@@ -21,6 +21,8 @@ export interface Seat {
   readonly skills: Readonly<Record<string, number>>;
   /** Whether the seat is preferred for emergencies and counts towards the reserve. */
   readonly takesEmergencies: boolean;
+  /** The agent lacks a licence or course of an emergency queue, so another emergency seat is rung first. */
+  readonly isUnqualifiedForEmergencies?: true;
   /** The phone is registered. */
   readonly isReachable: boolean;
   /** The only node that offers calls to this seat (continuity rule 16). */
