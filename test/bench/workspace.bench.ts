@@ -4,12 +4,17 @@
  */
 import { seededRng } from '../../cluster/base/rng.js';
 import { DataKey } from '../../cluster/store/data-key.js';
-import type { StorePort } from '../../cluster/store/store-port.js';
+import type { Statement, StorePort } from '../../cluster/store/store-port.js';
 import type { Box } from '../../ops/lab/box.js';
 import { ArticleStore } from '../../web-admin/features/knowledge/article-store.js';
 import { isOver, rings } from '../support/box/call-lab.js';
 import { clock, requestStore } from '../support/box/test-box.js';
-import { logInToDemo, openWorkspaceSite, requestInPage, type WorkspaceSite } from '../support/browser/workspace-site.js';
+import {
+  logInToDemo,
+  openWorkspaceSite,
+  requestInPage,
+  type WorkspaceSite,
+} from '../support/browser/workspace-site.js';
 import { measureMixerCores } from '../support/media-lab/mixer-load.js';
 import { MAIN_NUMBER } from '../support/site/story.js';
 import { seedTickets, TICKET_LIST_QUERIES } from '../support/tickets/seed-tickets.js';
@@ -18,9 +23,15 @@ import type { BenchContext } from './frame.js';
 
 export const name = 'workspace';
 export const metrics: Metrics = {
-  searchMs: { unit: 'ms', help: 'response time of an article search in Chinese, pinyin or initials, in the browser' },
+  searchMs: {
+    unit: 'ms',
+    help: 'response time of an article search in Chinese, pinyin or initials, in the browser',
+  },
   ticketListMs: { unit: 'ms', help: "response time of a supervisor's ticket list or search, in the browser" },
-  controlMs: { unit: 'ms', help: 'time from a click on Answer or Hang up until the phone has the SIP request' },
+  controlMs: {
+    unit: 'ms',
+    help: 'time from a click on Answer or Hang up until the phone has the SIP request',
+  },
   mixerCoresAt10: { unit: 'cores', help: 'CPU of the mixer process with ten three-party conferences' },
 };
 /** Rounds of all queries, and calls. */
@@ -31,15 +42,34 @@ const ARTICLES = 5000;
 const SENTENCES = 40;
 
 const COMMON = '患者 医生 门诊 检查 预约 报告 住院 费用 医保 用药 复诊 注意 建议 及时 携带 症状'.split(' ');
-const SUBJECTS = `胸痛 发热 咳嗽 头晕 腹泻 皮疹 骨折 哮喘 失眠 贫血 高血压 糖尿病 心内科 呼吸困难 胃镜 超声 核磁共振 疫苗 体检
-  产检 化疗 透析 输血 麻醉 康复 病理 探视 陪护 押金 退费 挂号 转诊 过敏 空腹 造影 视力 牙痛 中医 针灸 营养`.split(/\s+/);
+const SUBJECTS =
+  `胸痛 发热 咳嗽 头晕 腹泻 皮疹 骨折 哮喘 失眠 贫血 高血压 糖尿病 心内科 呼吸困难 胃镜 超声 核磁共振 疫苗 体检
+  产检 化疗 透析 输血 麻醉 康复 病理 探视 陪护 押金 退费 挂号 转诊 过敏 空腹 造影 视力 牙痛 中医 针灸 营养`.split(
+    /\s+/,
+  );
 /** The text is repetitive, so each of these matches between a tenth of the articles and all of them. */
-const QUERIES = ['胸痛', '痛', '患者', '呼吸困难', '医保 报告', 'xiongtong', 'huanzhe', 'tangniaob', 'gxy', '发热了怎么办'];
+const QUERIES = [
+  '胸痛',
+  '痛',
+  '患者',
+  '呼吸困难',
+  '医保 报告',
+  'xiongtong',
+  'huanzhe',
+  'tangniaob',
+  'gxy',
+  '发热了怎么办',
+];
 
 function openWriter(box: Box): StorePort {
   return {
     execute: async (statements) => {
-      const answer = await requestStore(box, 'a', { path: 'db/execute?transaction', body: statements, user: 'admin', seconds: 60 });
+      const answer = await requestStore(box, 'a', {
+        path: 'db/execute?transaction',
+        body: statements,
+        user: 'admin',
+        seconds: 60,
+      });
       if (!answer.startsWith('{"results":[{') || answer.includes('"error"')) throw new Error(answer);
     },
     query: () => Promise.reject(new Error('the seeds only write')),
@@ -52,7 +82,8 @@ async function seedArticles(store: StorePort): Promise<void> {
   const pick = (words: readonly string[]): string => words[rng.integer(0, words.length - 1)] ?? '';
   const versions = Array.from({ length: ARTICLES }, (_, index) => {
     const subjects = Array.from({ length: 5 }, () => pick(SUBJECTS));
-    const sentence = (): string => `${pick(subjects)}${Array.from({ length: 6 }, () => pick(COMMON)).join('')}。`;
+    const sentence = (): string =>
+      `${pick(subjects)}${Array.from({ length: 6 }, () => pick(COMMON)).join('')}。`;
     return {
       articleId: `seed-${String(index)}`,
       state: 'published' as const,
@@ -64,7 +95,11 @@ async function seedArticles(store: StorePort): Promise<void> {
       isMedication: false,
     };
   });
-  await new ArticleStore({ store, clock, zone: 'Asia/Shanghai', nameOf: String }).add(versions);
+  // Each request starts curl, so the article store's small batches are combined.
+  const batches: (readonly Statement[])[] = [];
+  const collector: StorePort = { ...store, execute: (batch) => Promise.resolve(void batches.push(batch)) };
+  await new ArticleStore({ store: collector, clock, zone: 'Asia/Shanghai', nameOf: String }).add(versions);
+  while (batches.length > 0) await store.execute(batches.splice(0, 20).flat(), 60_000);
 }
 
 async function measureQueries(context: BenchContext, { browser }: WorkspaceSite): Promise<void> {
@@ -73,24 +108,39 @@ async function measureQueries(context: BenchContext, { browser }: WorkspaceSite)
   await supervisor.goTo('knowledge');
   for (let trial = 0; trial < context.trials && !context.signal.aborted; trial += 1) {
     for (const text of QUERIES) {
-      const { answer, ms } = await requestInPage<{ total: number }>(browser.page, 'POST', 'articles/search', { text });
-      if (answer.total < ARTICLES / 100) throw new Error(`${text} finds only ${String(answer.total)} articles`);
+      const { answer, ms } = await requestInPage<{ total: number }>(browser.page, 'POST', 'articles/search', {
+        text,
+      });
+      if (answer.total < ARTICLES / 100)
+        throw new Error(`${text} finds only ${String(answer.total)} articles`);
       context.add('searchMs', ms);
     }
     for (const filter of TICKET_LIST_QUERIES)
-      context.add('ticketListMs', (await requestInPage(supervisor.page, 'POST', 'tickets/search', filter)).ms);
+      context.add(
+        'ticketListMs',
+        (await requestInPage(supervisor.page, 'POST', 'tickets/search', filter)).ms,
+      );
   }
   await supervisor.page.close();
 }
 
 /** The softphone answers as soon as it has the NOTIFY. The browser shares the host's clock. */
-async function measureControl(context: BenchContext, { lab, phone, browser: { page } }: WorkspaceSite): Promise<void> {
+async function measureControl(
+  context: BenchContext,
+  { lab, phone, browser: { page } }: WorkspaceSite,
+): Promise<void> {
   await page.evaluate(
     "addEventListener('click', (event) => (globalThis.clickWallMs = Date.now() - performance.now() + event.timeStamp), true)",
   );
   const click = async (keys: string, call: string, moment: 'up' | 'over'): Promise<void> => {
     await page.locator(`button[aria-keyshortcuts="${keys}"]`).click();
-    const { times } = await lab.until(lab.phones, phone.extension, call, ({ progress }) => progress === moment, `the call is ${moment}`);
+    const { times } = await lab.until(
+      lab.phones,
+      phone.extension,
+      call,
+      ({ progress }) => progress === moment,
+      `the call is ${moment}`,
+    );
     const sinceMs = (await lab.phones.nowMs()) - (times[moment] ?? 0);
     const arrivedWallMs = clock.wallMs() - sinceMs;
     context.add('controlMs', arrivedWallMs - (await page.evaluate<number>('clickWallMs')));

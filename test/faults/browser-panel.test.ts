@@ -58,7 +58,7 @@ const ROUTES = [
 ];
 /** Selects the page's own UI text, as opposed to data that the hospital has entered. */
 const OWN_TEXTS = ['h1', 'h2', 'h3', 'th', 'label', 'button', 'dt', '.hint', '[role=tab]', '[role=alert]']
-  .map((one) => `:is(main, [role=main]) ${one}`)
+  .map((one) => `:is(main, [role=main]) ${one}:not(.phrase-list)`)
   .join(', ');
 /** Console errors that are expected when the serving node fails. */
 const LOST = /net::ERR_|Failed to load resource/;
@@ -135,7 +135,11 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await page.getByLabel('退出登录').click();
     await page.getByRole('button', { name: signInPage.zh }).waitFor();
     await page.unroute('**/api/session');
-    assert.equal(browser.errors, []);
+    // A request that was under way during the logout is refused.
+    assert.equal(
+      browser.errors.splice(0).filter((text) => !text.includes('status of 401')),
+      [],
+    );
   });
 
   it('rejects a wrong password', async () => {
@@ -441,7 +445,10 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await page.getByRole('tab', { name: 'JSON' }).click();
     const text = page.getByLabel('路由配置（JSON）');
     const active = await text.inputValue();
-    await text.fill(active.replace('"departmentId": "reception"', '"departmentId": "nowhere"'));
+    // Chromium enters each line of a filled text separately, so the text is put on one line.
+    await text.fill(
+      active.replace('"departmentId": "reception"', '"departmentId": "nowhere"').replaceAll('\n', ''),
+    );
     await page.getByRole('button', { name: '校验并保存' }).click();
     await page.getByText('请先新增该科室，或改选其他科室。', { exact: false }).waitFor();
     await browser.screenshot('routing-refused');

@@ -136,6 +136,7 @@ spec('phrases in the panel', { deadlineMs: 120_000 }, (it, before) => {
       await pages.page.keyboard.press('Enter');
       await see(result);
     }
+    assert.equal(pages.errors, []);
   });
 
   it('shows a keyword alert on any page until it is gone', async () => {

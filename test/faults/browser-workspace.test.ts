@@ -163,7 +163,8 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
       pages.page.evaluate<boolean>("'wardline.seat' in localStorage"),
     );
     await pages.page.evaluate("sessionStorage.setItem('wardline.isNewLogin', 'true')");
-    for (const _ of ['after the login', 'after a reload']) {
+    // Once after the login, and once after a reload.
+    for (let round = 0; round < 2; round += 1) {
       await pages.page.reload();
       await show({ state: 'loggedOut', agentId: undefined });
       await see('.seat-login');
@@ -258,7 +259,7 @@ spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
       assert.equal(await findViolations(page), []);
       await page.keyboard.press('Alt+X');
       await see('.directory input:focus');
-      for (const _ of [1, 2, 3]) await page.keyboard.press('ArrowDown');
+      for (let row = 0; row < 3; row += 1) await page.keyboard.press('ArrowDown');
       await shoot('workspace-transfer');
       assert.equal(await findViolations(page), []);
       await page.keyboard.press('Escape');

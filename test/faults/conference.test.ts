@@ -314,7 +314,7 @@ spec('a supervisor', { deadlineMs: 150_000 }, (it) => {
     const levels = lists.flat().map((packet) => levelOf(samplesOf(packet), SUPERVISOR));
     assert.ok(
       levels.length > 50 && Math.max(...levels) < 500,
-      `the caller heard level ${Math.max(...levels)}`,
+      `the caller heard level ${String(Math.max(...levels))}`,
     );
 
     await scene.monitor('barge');

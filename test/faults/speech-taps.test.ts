@@ -41,9 +41,14 @@ async function openScene(t: TestContext): Promise<Scene> {
     log: openLog({ name: 'speech', level: 'silent' }),
   });
   await service.check();
-  const rtp = createSocket('udp4', (packet, { address, port }) => service.streams.receive(packet, address, port));
+  const rtp = createSocket('udp4', (packet, { address, port }) =>
+    service.streams.receive(packet, address, port),
+  );
   await once(rtp.bind(0, '127.0.0.1'), 'listening');
-  t.defer(() => [rtp.close(), clock.stop()]);
+  t.defer(() => {
+    rtp.close();
+    clock.stop();
+  });
   const lab = await SipLab.open(t, {
     speech: {
       isEnabled: () => true,
@@ -77,7 +82,8 @@ spec('the taps of speech recognition', { deadlineMs: 120_000 }, (it) => {
   it('hear a queued caller, also after a takeover, and leave the music and DTMF intact', async (t) => {
     const { lab, hear } = await openScene(t);
     const callers = new Map<string, SipParty>();
-    for (const [name, options] of Object.entries(CALLERS)) callers.set(name, lab.callIn(await lab.openRtp(options)));
+    for (const [name, options] of Object.entries(CALLERS))
+      callers.set(name, lab.callIn(await lab.openRtp(options)));
     const check = async (caller: SipParty): Promise<void> => {
       const { text, speaker, priority } = await hear(caller);
       assert.equal([text, speaker, priority], ['你好', 'caller', 'waiting']);

@@ -5,7 +5,7 @@ import type { Routing } from '../../firmware-config/schema/routing.js';
 import { linkDemoAgent } from '../../ops/lab/demo-login.js';
 import type { TicketSummary, TicketView } from '../../web-admin/features/tickets/api.js';
 import type { MissedCall } from '../../web-admin/features/voicemail/api.js';
-import { CallLab, CARRIER_HZ, rings } from '../support/box/call-lab.js';
+import { CallLab, CARRIER_HZ } from '../support/box/call-lab.js';
 import { clock, makeTestBox, RELAXED_TIMERS, SERVICE_ADDRESSES } from '../support/box/test-box.js';
 import { parseExampleCalls } from '../support/example-calls.js';
 import { mainToneOf, RecordingClient } from '../support/panel/recording-client.js';
@@ -159,8 +159,8 @@ spec('tickets and voicemail in the lab', { deadlineMs: 120_000 }, (it, before) =
       () => dial().then(({ outcome }) => outcome === 'done' || notYet(outcome), notYet),
       SLOW,
     );
-    const { id } = await lab.until(lab.phones, '8001', undefined, rings, "the agent's phone rings");
-    await lab.phones.command({ do: 'answer', call: id });
+    const isUp = ({ progress }: { progress: string }): boolean => progress === 'up';
+    const { id } = await lab.until(lab.phones, '8001', undefined, isUp, "the agent's phone answers itself");
     await waitFor('the list is empty', async () => (await list()).length === 0 || notYet(await list()), SLOW);
     await lab.phones.command({ do: 'hangUp', call: id });
   });

@@ -154,7 +154,7 @@ spec('the transcript of a call in the lab', { deadlineMs: 90_000 }, (it, before)
     await waitFor(
       'the transcript parts of both nodes are indexed',
       async () => {
-        const [{ parts = [] } = {}] = await client.search({ callId });
+        const parts = (await client.search({ callId }))[0]?.parts ?? [];
         return (
           new Set(parts.flatMap(({ isTranscript, node }) => (isTranscript ? node : []))).size === 2 ||
           notYet(parts)

@@ -91,7 +91,11 @@ export class MediaTaps implements CallTaps {
     const call = this.#call.state();
     if (!this.#mayHaveCopies || connectedLegs(call).length > 0 || isTakingMessage(call)) return offer();
     this.#drop(this.#streams);
-    return this.#call.logOnError(async () => void (await this.#removeUnlisted())).then(offer);
+    return this.#call
+      .logOnError(async () => {
+        await this.#removeUnlisted();
+      })
+      .then(offer);
   }
 
   update(): void {

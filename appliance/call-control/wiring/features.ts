@@ -51,6 +51,8 @@ export function wireCallbacks(
     },
     onRecord: (record) => {
       observer.onCallback(record);
+      // Pending callbacks light the message lamp.
+      later().blf.scheduleUpdate();
     },
     clock,
     log,

@@ -33,7 +33,8 @@ export async function openLocalModel(setting: LocalSetting): Promise<Recogniser>
   const recognizer = await sherpa.OfflineRecognizer.createAsync({
     modelConfig: { ...modelOf(setting), tokens: `${folder}/tokens.txt`, numThreads: 1 },
   });
-  const simplify = Converter({ from: 't', to: 'cn' });
+  // The package's types do not resolve under NodeNext.
+  const simplify = (Converter as (locales: object) => (text: string) => string)({ from: 't', to: 'cn' });
   return {
     // Half of the cores stay free for the calls.
     concurrency: Math.min(CONCURRENCY_MAX, Math.ceil(availableParallelism() / 2)),

@@ -44,7 +44,8 @@ export async function findClipped(page: Page, width: number, height: number): Pr
       const isOver = overflowX !== 'visible' && (left < edge.left - 1 || right > edge.right + 1);
       return isOver || isCutBy(around.parentElement, left, right);
     };
-    const cut = [...document.querySelectorAll('button')].filter((button) => {
+    // The flow editor's canvas is moved by dragging.
+    const cut = [...document.querySelectorAll('button:not(.react-flow__viewport *)')].filter((button) => {
       const { left, right } = button.getBoundingClientRect();
       const isSeen = right > left && getComputedStyle(button).visibility === 'visible';
       return isSeen && isCutBy(button.parentElement, left, right);

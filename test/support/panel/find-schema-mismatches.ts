@@ -9,7 +9,7 @@ function closed(schema: unknown): unknown {
   if (Array.isArray(schema)) return schema.map(closed);
   if (typeof schema !== 'object' || schema === null) return schema;
   const fields = Object.fromEntries(Object.entries(schema).map(([name, value]) => [name, closed(value)]));
-  return 'properties' in fields ? { ...fields, additionalProperties: false } : fields;
+  return 'properties' in fields ? { additionalProperties: false, ...fields } : fields;
 }
 
 /**

@@ -67,8 +67,12 @@ export class FakeFunAsr {
       if (message['is_speaking'] !== false) return;
       const audio = Buffer.concat(chunks);
       this.requests.push({ options, audio });
-      if (this.answer !== undefined) return this.answer(socket);
-      const knownBytes = 4 * (statSync(`${projectRoot}/artefacts/prompts/zh-CN/greeting.wav`).size - HEAD_BYTES);
+      if (this.answer !== undefined) {
+        this.answer(socket);
+        return;
+      }
+      const knownBytes =
+        4 * (statSync(`${projectRoot}/artefacts/prompts/zh-CN/greeting.wav`).size - HEAD_BYTES);
       const text = audio.length === knownBytes ? PROMPTS['greeting']?.zh : (this.script.shift() ?? '');
       socket.send(JSON.stringify({ mode: 'offline', wav_name: options['wav_name'], text, is_final: true }));
     });

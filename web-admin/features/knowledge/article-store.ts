@@ -1,11 +1,27 @@
 /** Reads and writes articles. Searches use this node's replica, so agents find articles without a quorum. */
 import { randomInt } from 'node:crypto';
+// eslint-disable-next-line no-restricted-imports -- it only yields to the event loop, and waits for no time
 import { setImmediate } from 'node:timers/promises';
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Row, SqlValue, Statement, StorePort } from '../../../cluster/store/store-port.js';
-import type { ArticleContent, ArticleSummary, ArticleView, Overview, SearchRequest, VersionView } from './api.js';
+import type {
+  ArticleContent,
+  ArticleSummary,
+  ArticleView,
+  Overview,
+  SearchRequest,
+  VersionView,
+} from './api.js';
 import { articleErrors } from './errors.js';
-import { ARTICLE_LIMITS, statesDosage, textOfHtml, TRANSITIONS, type ArticleAction, type ArticleList, type ArticleState } from './model/articles.js';
+import {
+  ARTICLE_LIMITS,
+  statesDosage,
+  textOfHtml,
+  TRANSITIONS,
+  type ArticleAction,
+  type ArticleList,
+  type ArticleState,
+} from './model/articles.js';
 import { excerptOf, matchAllWords, matchSubject, termsOf } from './model/search-terms.js';
 
 export interface ArticleStoreOptions {
@@ -89,7 +105,9 @@ export class ArticleStore {
     const { text = '' } = request;
     const exact = await this.#find(request, matchAllWords(text), ARTICLE_LIMITS.page);
     const subject = matchSubject(text);
-    return exact.total > 0 || subject === undefined ? exact : this.#find(request, subject, ARTICLE_LIMITS.page);
+    return exact.total > 0 || subject === undefined
+      ? exact
+      : this.#find(request, subject, ARTICLE_LIMITS.page);
   }
 
   async suggest(text: string): Promise<readonly ArticleSummary[]> {
@@ -110,7 +128,8 @@ export class ArticleStore {
    */
   async getVersion(articleId: string, versionId?: number): Promise<ArticleView> {
     const versions = await this.listVersions(articleId);
-    const wanted = versionId ?? (versions.find(({ state }) => state === 'published') ?? versions[0])?.versionId;
+    const wanted =
+      versionId ?? (versions.find(({ state }) => state === 'published') ?? versions[0])?.versionId;
     const sql = `SELECT ${SMALL_COLUMNS}, keywords, html FROM article_versions WHERE article_id = ? AND version_id = ?`;
     const [row] = await this.#read([sql, articleId, wanted ?? 0], true);
     return this.#articleOf(row, versions);
@@ -123,7 +142,8 @@ export class ArticleStore {
 
   /** Returns how many of the articles exist. */
   async countExisting(articleIds: readonly string[]): Promise<number> {
-    const sql = 'SELECT DISTINCT article_id FROM article_versions WHERE article_id IN (SELECT value FROM json_each(?))';
+    const sql =
+      'SELECT DISTINCT article_id FROM article_versions WHERE article_id IN (SELECT value FROM json_each(?))';
     return (await this.#read([sql, JSON.stringify(articleIds)], true)).length;
   }
 
@@ -159,7 +179,12 @@ export class ArticleStore {
   }
 
   /** Applies an action if the version's state still allows it. Publishing supersedes the published version. */
-  async change({ articleId, versionId }: VersionView, action: ArticleAction, accountId: string, comment: string): Promise<void> {
+  async change(
+    { articleId, versionId }: VersionView,
+    action: ArticleAction,
+    accountId: string,
+    comment: string,
+  ): Promise<void> {
     const { from, to } = TRANSITIONS[action];
     const nowMs = Math.floor(this.#options.clock.wallMs());
     const isReview = action === 'approve' || action === 'reject';
@@ -169,7 +194,9 @@ export class ArticleStore {
       WHERE version_id = ? AND state IN (SELECT value FROM json_each(?))`;
     const supersede = `${SUPERSEDE} AND state = 'published'
       AND (SELECT state FROM article_versions WHERE version_id = ?) = 'published'`;
-    const statements: Statement[] = [[update, to, isReview ? accountId : null, comment, nowMs, versionId, JSON.stringify(from)]];
+    const statements: Statement[] = [
+      [update, to, isReview ? accountId : null, comment, nowMs, versionId, JSON.stringify(from)],
+    ];
     if (action === 'approve') statements.push([supersede, nowMs, articleId, versionId, versionId]);
     await this.#write(statements);
   }
@@ -207,11 +234,22 @@ export class ArticleStore {
     ];
     return [
       [INSERT, versionId, articleId, articleId, ...values, articleId, version.latestVersionId ?? null],
-      [`${SUPERSEDE} AND state IN ('draft', 'review') AND ${LATEST} = ?`, nowMs, articleId, versionId, articleId, versionId],
+      [
+        `${SUPERSEDE} AND state IN ('draft', 'review') AND ${LATEST} = ?`,
+        nowMs,
+        articleId,
+        versionId,
+        articleId,
+        versionId,
+      ],
     ];
   }
 
-  async #find(request: SearchRequest, match: string | undefined, limit: number): Promise<{ articles: readonly ArticleSummary[]; total: number }> {
+  async #find(
+    request: SearchRequest,
+    match: string | undefined,
+    limit: number,
+  ): Promise<{ articles: readonly ArticleSummary[]; total: number }> {
     const { text = '', category = null, list = 'published', page = 1 } = request;
     const conditions: Readonly<Record<ArticleList, Statement>> = {
       published: [IS_VALID, this.dateIn(0)],
@@ -222,7 +260,8 @@ export class ArticleStore {
       archived: [`${IS_ARCHIVED} AND instr(title, ?)`, text.trim()],
     };
     const [condition, ...values] = conditions[list];
-    const [source, ...matched]: Statement = match === undefined || list === 'archived' ? ['article_versions v'] : [MATCHES, match];
+    const [source, ...matched]: Statement =
+      match === undefined || list === 'archived' ? ['article_versions v'] : [MATCHES, match];
     const rank = matched.length > 0 ? 'score' : '-changed_wall_ms';
     // The text is read only for the rows of the page.
     const sql = `SELECT ${SMALL_COLUMNS}, html, total FROM (
@@ -231,7 +270,10 @@ export class ArticleStore {
       JOIN article_versions USING (version_id) ORDER BY position, version_id`;
     const rows = await this.#read([sql, ...matched, ...values, category, limit, (page - 1) * limit]);
     return {
-      articles: rows.map((row) => ({ ...this.#versionOf(row), excerpt: excerptOf(textOfHtml(String(row['html'])), text) })),
+      articles: rows.map((row) => ({
+        ...this.#versionOf(row),
+        excerpt: excerptOf(textOfHtml(String(row['html'])), text),
+      })),
       total: Number(rows[0]?.['total'] ?? 0),
     };
   }
@@ -260,7 +302,12 @@ export class ArticleStore {
 
   #articleOf(row: Row | undefined, versions: readonly VersionView[]): ArticleView {
     if (row === undefined) throw articleErrors.ARTICLE_NOT_FOUND();
-    return { ...this.#versionOf(row), keywords: String(row['keywords']), html: String(row['html']), versions };
+    return {
+      ...this.#versionOf(row),
+      keywords: String(row['keywords']),
+      html: String(row['html']),
+      versions,
+    };
   }
 
   async #write(statements: readonly Statement[]): Promise<void> {

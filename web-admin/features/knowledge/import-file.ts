@@ -22,17 +22,24 @@ const LIMITS = { timeout: 10_000, killSignal: 'SIGKILL', maxBuffer: 16 * 1024 * 
 export async function convertFile(name: string, content: Buffer, category: string): Promise<Conversion> {
   const command = [process.execPath, '--max-old-space-size=256', PROGRAM, name, category];
   const conversion = await new Promise<string>((resolve, reject) => {
-    const child = execFile('/bin/sh', ['-c', LAUNCHER, 'sh', ...command], { ...LIMITS, env: {} }, (error, output) => {
-      if (error === null) resolve(output);
-      else reject(error as Error);
-    });
+    const child = execFile(
+      '/bin/sh',
+      ['-c', LAUNCHER, 'sh', ...command],
+      { ...LIMITS, env: {} },
+      (error, output) => {
+        if (error === null) resolve(output);
+        else reject(error);
+      },
+    );
     // The child may end before it has read its input. Its exit status reports that.
     child.stdin?.on('error', () => undefined).end(content);
-  }).then((output) => JSON.parse(output) as Conversion).catch(() => {
-    const problem = 'is damaged, too complex, or of another type';
-    const fix = 'Choose a .md, .html, .docx or .csv file of at most 5 MB.';
-    return { articles: [], imagesRemoved: 0, problems: [{ path: name, problem, fix }] };
-  });
+  })
+    .then((output) => JSON.parse(output) as Conversion)
+    .catch(() => {
+      const problem = 'is damaged, too complex, or of another type';
+      const fix = 'Choose a .md, .html, .docx or .csv file of at most 5 MB.';
+      return { articles: [], imagesRemoved: 0, problems: [{ path: name, problem, fix }] };
+    });
   if (conversion.problems.length > 0) throw articleErrors.ARTICLE_BAD_FILE({ problems: conversion.problems });
   return conversion;
 }

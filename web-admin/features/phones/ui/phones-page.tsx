@@ -205,8 +205,8 @@ function Phones({ devices }: { readonly devices: DevicesView }): ReactNode {
   );
   return (
     <>
+      {mayChange ? buttons : null}
       <Tabs
-        tabBarExtraContent={mayChange ? buttons : null}
         items={[
           {
             key: 'phones',

@@ -28,7 +28,7 @@ const routing = parseRouting({
 function openNode(id: 'a' | 'b' = 'a', clock = new FakeClock()) {
   const node = new FakeCallNode(id, clock);
   const { control } = node;
-  const events = control.events as CallEventEmitter;
+  const events: CallEventEmitter = control.events;
   const speech = { isAvailable: true };
   Object.defineProperty(control.speech, 'isAvailable', { get: () => speech.isAvailable });
   control.dialPlan.setRouting(routing);
