@@ -4,7 +4,7 @@
  */
 import { seededRng } from '../../cluster/base/rng.js';
 import { DataKey } from '../../cluster/store/data-key.js';
-import type { Statement, StorePort } from '../../cluster/store/store-port.js';
+import type { StorePort } from '../../cluster/store/store-port.js';
 import type { Box } from '../../ops/lab/box.js';
 import { ArticleStore } from '../../web-admin/features/knowledge/article-store.js';
 import { isOver, rings } from '../support/box/call-lab.js';
@@ -39,6 +39,8 @@ export const trials = { full: 20, quick: 4 };
 
 const TICKETS = 100_000;
 const ARTICLES = 5000;
+/** Finding an article's search terms takes about 20 ms, so the others are copies. */
+const DISTINCT_ARTICLES = 200;
 const SENTENCES = 40;
 
 const COMMON = '患者 医生 门诊 检查 预约 报告 住院 费用 医保 用药 复诊 注意 建议 及时 携带 症状'.split(' ');
@@ -80,7 +82,7 @@ function openWriter(box: Box): StorePort {
 async function seedArticles(store: StorePort): Promise<void> {
   const rng = seededRng('articles');
   const pick = (words: readonly string[]): string => words[rng.integer(0, words.length - 1)] ?? '';
-  const versions = Array.from({ length: ARTICLES }, (_, index) => {
+  const versions = Array.from({ length: DISTINCT_ARTICLES }, (_, index) => {
     const subjects = Array.from({ length: 5 }, () => pick(SUBJECTS));
     const sentence = (): string =>
       `${pick(subjects)}${Array.from({ length: 6 }, () => pick(COMMON)).join('')}。`;
@@ -95,11 +97,13 @@ async function seedArticles(store: StorePort): Promise<void> {
       isMedication: false,
     };
   });
-  // Each request starts curl, so the article store's small batches are combined.
-  const batches: (readonly Statement[])[] = [];
-  const collector: StorePort = { ...store, execute: (batch) => Promise.resolve(void batches.push(batch)) };
-  await new ArticleStore({ store: collector, clock, zone: 'Asia/Shanghai', nameOf: String }).add(versions);
-  while (batches.length > 0) await store.execute(batches.splice(0, 20).flat(), 60_000);
+  await new ArticleStore({ store, clock, zone: 'Asia/Shanghai', nameOf: String }).add(versions);
+  const columns = `number, state, revision, changed_wall_ms, saved_wall_ms, author, is_medication, category, title,
+    keywords, html, terms`;
+  const copy = `INSERT INTO article_versions (article_id, ${columns})
+    SELECT ? || article_id, ${columns} FROM article_versions WHERE article_id LIKE 'seed-%'`;
+  for (let copies = 1; copies < ARTICLES / DISTINCT_ARTICLES; copies += 1)
+    await store.execute([[copy, `copy-${String(copies)}-`]], 60_000);
 }
 
 async function measureQueries(context: BenchContext, { browser }: WorkspaceSite): Promise<void> {
