@@ -15,6 +15,7 @@ const PROGRAMS = {
   recorder: 'appliance/recorder/main',
   'rtp-worker-main': 'appliance/recorder/capture/rtp-worker-main',
   business: 'appliance/business/main',
+  public: 'appliance/public/main',
   speech: 'appliance/speech/main',
   mixer: 'appliance/mixer/main',
   vault: 'appliance/key-vault/main',
@@ -54,7 +55,17 @@ const shapes = {
   },
 };
 
-export default Object.entries(PROGRAMS).map(([name, main]) => ({
+/** The script that hospitals embed. The target is that of old phones and their built-in WeChat browser. */
+const widget = {
+  input: resolve(here, 'web-admin/features/chat/ui/widget/widget-main.ts'),
+  platform: 'browser',
+  output: { file: resolve(here, 'artefacts/programs/chat-widget.js'), format: 'iife', minify: true },
+  transform: { target: 'es2017' },
+  plugins: [],
+  logLevel: 'silent',
+};
+
+const programs = Object.entries(PROGRAMS).map(([name, main]) => ({
   input: resolve(here, `dist/${main}.js`),
   platform: 'node',
   // These packages load files from their own folders: WebAssembly, native addons and static assets.
@@ -75,3 +86,5 @@ export default Object.entries(PROGRAMS).map(([name, main]) => ({
   plugins: [quieten, shapes],
   logLevel: 'silent',
 }));
+
+export default [...programs, widget];

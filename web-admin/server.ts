@@ -29,6 +29,7 @@ import { addAccountRoutes } from './features/accounts/routes.js';
 import { addApprovalRoutes } from './features/accounts/approval-routes.js';
 import { addAlertRoutes } from './features/alerts/routes.js';
 import { addDrStatusRoutes } from './features/dr-status/routes.js';
+import { addChatRoutes } from './features/chat/routes.js';
 import { addSmsRoutes } from './features/sms/routes.js';
 import { addHisRoutes } from './features/his/routes.js';
 import { addMetricsRoutes } from './features/metrics/routes.js';
@@ -259,6 +260,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addApprovalRoutes(routes, parts);
     addAlertRoutes(routes, parts);
     addDrStatusRoutes(routes, parts);
+    addChatRoutes(routes, parts);
     addSmsRoutes(routes, parts);
     const business = addHisRoutes(routes, parts);
     addMetricsRoutes(routes, parts, business);

@@ -7,10 +7,12 @@ import {
   SELF_SERVICE_CONTRACT,
   type BusinessStatus,
 } from '../../cluster/contracts/business.js';
+import { PUBLIC_CONTRACT } from '../../cluster/contracts/chat.js';
 import { implement } from '../../cluster/contracts/contract.js';
 import { DIALER_CONTRACT } from '../../cluster/contracts/dialer.js';
 import type { InvalidParam } from '../../cluster/contracts/params.js';
 import type { Feature, FeatureContext } from './base/feature.js';
+import { ChatFeature } from './chat/chat-feature.js';
 import type { ChangeSignal } from './conversations/change-signal.js';
 import { Conversations } from './conversations/conversations.js';
 import { DialerFeature } from './dialer/dialer-feature.js';
@@ -22,6 +24,7 @@ import { TicketsFeature } from './tickets/tickets-feature.js';
 export interface Business {
   readonly callMethods: RpcMethods;
   readonly panelMethods: RpcMethods;
+  readonly publicMethods: RpcMethods;
   /** Runs the tick of every feature. Never rejects. */
   tick(): Promise<void>;
   stop(): Promise<void>;
@@ -43,7 +46,22 @@ export function composeBusiness(
   const sms = new SmsFeature(context);
   const conversations = new Conversations(context, options.signal);
   const dialer = new DialerFeature(context);
-  const features: readonly Feature[] = [conversations, sms, dialer, his, new TicketsFeature(context)];
+  const chat = new ChatFeature(context, {
+    conversations,
+    sms,
+    selfService: his.selfService,
+    findPatients: his.panel.patientCards,
+    queue: {
+      onPatientMessage: () => Promise.resolve({ isEmergency: false }),
+      handOver: (id) =>
+        conversations.write([
+          ["UPDATE conversations SET state = 'queued' WHERE id = ? AND state = 'bot'", id],
+        ]),
+      requestCallback: () => Promise.resolve(false),
+    },
+    offerRating: () => Promise.resolve(undefined),
+  });
+  const features: readonly Feature[] = [conversations, chat, sms, dialer, his, new TicketsFeature(context)];
 
   const errorLog = new PersistentErrorLog(clock, NO_STORE_ALARM_MS);
   let ownAlarms: BusinessStatus['alarms'] = [];
@@ -54,7 +72,8 @@ export function composeBusiness(
       interfaces,
       patientCount,
       sms: sms.status,
-      alarms: [...ownAlarms, ...alarms, ...sms.alarms],
+      chat: chat.status,
+      alarms: [...ownAlarms, ...alarms, ...sms.alarms, ...chat.alarms],
     };
   };
   return {
@@ -64,7 +83,12 @@ export function composeBusiness(
     },
     panelMethods: implement(
       BUSINESS_CONTRACT,
-      { status, ...his.panel, ...sms.panel, ...conversations.panel },
+      { status, ...his.panel, ...sms.panel, ...conversations.panel, ...chat.panel },
+      invalidParam,
+    ),
+    publicMethods: implement(
+      PUBLIC_CONTRACT,
+      { ...chat.publicMethods, surveyPage: () => ({ status: 404, html: '' }) },
       invalidParam,
     ),
     tick: async () => {

@@ -7,6 +7,16 @@ export const businessErrors = defineErrors({
     action: 'Correct the parameter and send the request again.',
     retryable: false,
   },
+  CHAT_SETTINGS_CHANGED: {
+    message: 'the web chat settings were changed by another user',
+    action: 'Reload them and make your change again.',
+    retryable: false,
+  },
+  CHAT_UNAVAILABLE: {
+    message: 'the chat request cannot be handled now: {reason}',
+    action: 'None: the widget repeats the request.',
+    retryable: true,
+  },
   HIS_CONFIG_CHANGED: {
     message: 'the interfaces were changed by another user',
     action: 'Reload them and make your change again.',

@@ -61,6 +61,7 @@ async function main(): Promise<void> {
   const servers = await Promise.all([
     serveRpc(files.callsSocket, business.callMethods, 0o660),
     serveRpc(files.adminSocket, business.panelMethods, 0o660),
+    serveRpc(files.publicSocket, business.publicMethods, 0o660),
   ]);
 
   const { NOTIFY_SOCKET, WATCHDOG_USEC } = process.env;

@@ -10,6 +10,7 @@ import type {
   InterfaceKind,
   InterfaceUse,
 } from '../../firmware-config/schema/interfaces.js';
+import { CHAT_CONTRACT, type ChatStatus } from './chat.js';
 import { method } from './contract.js';
 import { CONVERSATIONS_CONTRACT } from './conversations.js';
 import { anyValue, array, boolean, integer, object, oneOf, optional, string, text } from './params.js';
@@ -138,6 +139,7 @@ export interface PatientCard extends Freshness {
  * - `hisBacklog`: a write has been waiting for 15 minutes.
  * - `hisDeadLetters`: writes have failed or have an unknown outcome, and need a decision.
  * - `hisMessagesRefused`: inbound messages were refused within the last hour.
+ * - `publicListenerDown`: web chat is enabled, but this node's public listener is not running.
  * - `businessNoStore`: the store or the site data key cannot be used, so self-service is unavailable.
  */
 export type BusinessAlarmCode =
@@ -146,6 +148,7 @@ export type BusinessAlarmCode =
   | 'hisDeadLetters'
   | 'hisMessagesRefused'
   | 'smsGatewayDown'
+  | 'publicListenerDown'
   | 'businessNoStore';
 
 /** The backlog is that of the site. Everything else is as seen by this node since its process started. */
@@ -169,6 +172,7 @@ export interface BusinessStatus {
   readonly interfaces: readonly InterfaceStatus[];
   readonly patientCount: number;
   readonly sms?: SmsStatus;
+  readonly chat?: ChatStatus;
   readonly alarms: readonly ServiceAlarm<BusinessAlarmCode>[];
 }
 
@@ -243,6 +247,7 @@ interface Done {
 /** The panel checks roles and writes the audit entries. Any method but `status` may throw the errors of the store. */
 export const BUSINESS_CONTRACT = {
   ...SMS_CONTRACT,
+  ...CHAT_CONTRACT,
   ...CONVERSATIONS_CONTRACT,
   /** Answers from memory. */
   status: method({}).returns<BusinessStatus>(),

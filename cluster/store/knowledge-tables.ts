@@ -39,3 +39,6 @@ export const KNOWLEDGE_TABLES = [
   `CREATE TRIGGER article_search_insert AFTER INSERT ON article_versions BEGIN ${ADD} END`,
   `CREATE TRIGGER article_search_update AFTER UPDATE OF terms ON article_versions BEGIN ${REMOVE} ${ADD} END`,
 ];
+
+/** The chat bot shows only the articles that are marked as public. */
+export const PUBLIC_ARTICLES = 'ALTER TABLE article_versions ADD COLUMN is_public INTEGER NOT NULL DEFAULT 0';

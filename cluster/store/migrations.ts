@@ -10,7 +10,7 @@ import { isOperatingError } from '../base/errors.js';
 import { CONVERSATION_TABLES } from './conversation-tables.js';
 import { HIS_TABLES } from './his-tables.js';
 import { DIALER_TABLES } from './dialer-tables.js';
-import { KNOWLEDGE_TABLES } from './knowledge-tables.js';
+import { KNOWLEDGE_TABLES, PUBLIC_ARTICLES } from './knowledge-tables.js';
 import { REPORT_TABLES } from './report-tables.js';
 import { QUALIFICATION_TABLES } from './qualification-tables.js';
 import { SMS_TABLES } from './sms-tables.js';
@@ -477,7 +477,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 23, statements: SMS_TABLES },
   { version: 24, statements: SURVEY_TABLES },
   { version: 25, statements: DIALER_TABLES },
-  { version: 26, statements: CONVERSATION_TABLES },
+  { version: 26, statements: [...CONVERSATION_TABLES, PUBLIC_ARTICLES] },
   { version: 27, statements: REPORT_TABLES },
   { version: 28, statements: QUALIFICATION_TABLES },
 ];

@@ -54,6 +54,8 @@ export const DEFAULTS = {
     /** Link to the partner's call control. */
     callLink: 7444,
     panel: 8443,
+    /** HTTPS port of the public listener, for web chat and surveys. */
+    public: 8444,
     /** mTLS port of the recorder, for other recorders and the panels. */
     recorder: 7445,
     /** Loopback UDP port at which the recorder receives RTP copies. */

@@ -7,6 +7,8 @@ export interface BusinessFiles {
   readonly callsSocket: string;
   /** Serves `BUSINESS_CONTRACT` to the panel. */
   readonly adminSocket: string;
+  /** Serves `PUBLIC_CONTRACT` to the public listener. */
+  readonly publicSocket: string;
   /** Holds private copies of call control's store login and data key, which grant exactly what this process needs. */
   readonly secretsFolder: string;
   readonly storeLogin: ReturnType<typeof storeLogin>;
@@ -19,6 +21,7 @@ export function businessFiles(node: NodeConfig): BusinessFiles {
   return {
     callsSocket: `${run}/business-calls/admin.sock`,
     adminSocket: `${run}/business/admin.sock`,
+    publicSocket: `${run}/business-public/admin.sock`,
     secretsFolder,
     storeLogin: {
       ...storeLogin(node, 'calls'),

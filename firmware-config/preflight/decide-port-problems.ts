@@ -63,6 +63,7 @@ function wantedPorts(site: Site, node: NodeConfig): readonly WantedPort[] {
     wanted('mixerRtp', [LOOPBACK], 'udp'),
     ...vault,
     wanted('panel', [LOOPBACK, ...service, ...lan]),
+    wanted('public', [LOOPBACK, ...service, ...lan]),
     { ...media, addresses: service },
   ];
 }

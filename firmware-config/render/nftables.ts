@@ -143,6 +143,11 @@ function mediaChain(networks: readonly string[]): string[] {
   ];
 }
 
+/** Limits new connections to the public listener, because each TLS handshake costs CPU time. */
+function publicRule({ ports }: Site): string {
+  return `tcp dport ${String(ports.public)} limit rate 200/second burst 400 packets accept`;
+}
+
 function serviceChain(site: Site): string[] {
   const ports = callPorts(site);
   return [
@@ -154,6 +159,7 @@ function serviceChain(site: Site): string[] {
     '    # answers the latter with RST.',
     '    tcp flags & (syn | ack) != syn accept',
     `    ${ports.tcp} accept`,
+    `    ${publicRule(site)}`,
     '    drop',
     '  }',
   ];
@@ -165,6 +171,8 @@ function fullNodeRules(site: Site, node: NodeConfig): string[] {
   return [
     `    ip daddr ${address} ${ports.udp} accept`,
     `    ip daddr ${address} ${ports.tcp} accept`,
+    ...(hasOneAddress(site, node) ? [`    ip daddr ${address} ${publicRule(site)}`] : []),
+    '    # The business processes signal new chat messages to each other.',
     `    ip saddr @voters udp dport ${String(site.ports.nodeLink)} accept`,
     ...pairRules(site, node),
   ];

@@ -6,6 +6,7 @@ import type { Routing } from '../schema/routing.js';
 import type { Telephony } from '../schema/telephony.js';
 import { makePanelCertificate } from '../secrets/panel-certificate.js';
 import { panelFiles } from '../paths/panel-files.js';
+import { publicFiles } from '../paths/public-files.js';
 import { sipEngineFiles } from '../paths/sip-engine-files.js';
 import { liveStateFiles } from '../paths/live-state-files.js';
 import {
@@ -15,6 +16,7 @@ import {
   makeNonceKey,
   makeProxyKey,
   makePanelSeed,
+  makePublicListenerSeed,
   makeTicketKeys,
 } from '../secrets/telephony-secrets.js';
 import { renderKeepalivedConf } from './keepalived-conf.js';
@@ -47,6 +49,8 @@ function callFiles(site: Site, node: NodeConfig, { telephony, routing }: CallCon
   const files = sipEngineFiles(node);
   const panel = panelFiles(node);
   const panelCertificate = makePanelCertificate(makePanelSeed(telephony), site);
+  const listener = publicFiles(node);
+  const listenerCertificate = makePanelCertificate(makePublicListenerSeed(telephony), site);
   return [
     {
       path: `${config}/telephony.json`,
@@ -62,6 +66,8 @@ function callFiles(site: Site, node: NodeConfig, { telephony, routing }: CallCon
     { path: panel.siteTlsCertificate, content: panelCertificate.certificate },
     { path: panel.siteTlsKey, content: panelCertificate.key, isSecret: true },
     { path: panel.siteFirstCodeKey, content: makeFirstCodeKey(telephony), isSecret: true },
+    { path: listener.siteCertificate, content: listenerCertificate.certificate },
+    { path: listener.siteKey, content: listenerCertificate.key, isSecret: true },
   ];
 }
 

@@ -90,6 +90,10 @@ const NEEDS: Readonly<Record<SandboxNeed, Relaxation>> = {
     reason: 'The service handles unencrypted audio, which must not leave this machine.',
     lines: ['IPAddressDeny=any', 'IPAddressAllow=localhost'],
   },
+  noLoopback: {
+    reason: 'The service is exposed to the internet, and some loopback ports need no authentication.',
+    lines: ['IPAddressDeny=localhost'],
+  },
   sharedFiles: {
     reason: "Other users' processes read the files that this service writes.",
     lines: ['UMask=0022'],

@@ -13,6 +13,7 @@ export const RESTARTABLE = [
   'recorder',
   'mixer',
   'business',
+  'public',
   'admin',
 ] as const;
 

@@ -135,6 +135,7 @@ export const SiteConfigSchema = Type.Object(
         nodeLink: port(DEFAULTS.ports.nodeLink),
         callLink: port(DEFAULTS.ports.callLink),
         panel: port(DEFAULTS.ports.panel),
+        public: port(DEFAULTS.ports.public),
         recorder: port(DEFAULTS.ports.recorder),
         recorderRtp: port(DEFAULTS.ports.recorderRtp),
         mixerRtp: port(DEFAULTS.ports.mixerRtp),

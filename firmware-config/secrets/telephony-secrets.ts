@@ -163,6 +163,11 @@ export function makePanelSeed(telephony: Shared): Buffer {
   return makeSharedKey(telephony, 'panel certificate');
 }
 
+/** Derives the seed of the public listener's certificate, whose key must not let anyone pose as the panel. */
+export function makePublicListenerSeed(telephony: Shared): Buffer {
+  return makeSharedKey(telephony, 'public listener certificate');
+}
+
 /**
  * Derives the key for the one-time code that creates the first account, so that every node can verify the code.
  * @returns 64 hexadecimal digits.

@@ -3,6 +3,7 @@ import { dirname } from 'node:path';
 import { businessFiles } from '../paths/business-files.js';
 import { dataKeyFile, storeLogin } from '../paths/store-files.js';
 import type { NodeConfig } from '../schema/node.js';
+import { PUBLIC_USER } from './plan-public.js';
 import { CALLS_USER } from './plan-telephony.js';
 import {
   ADMIN_USER,
@@ -25,7 +26,7 @@ function copySecrets(node: NodeConfig): Command {
 }
 
 export function planBusiness(node: NodeConfig): ServiceSpec {
-  const { callsSocket, adminSocket, secretsFolder } = businessFiles(node);
+  const { callsSocket, adminSocket, publicSocket, secretsFolder } = businessFiles(node);
   return {
     ...COMMON,
     name: 'business',
@@ -40,13 +41,16 @@ export function planBusiness(node: NodeConfig): ServiceSpec {
     readiness: 'notify',
     // It is the first process to be starved on an overloaded node, where a restart would not help.
     watchdogSeconds: 3 * WATCHDOG_SECONDS,
+    // Each open chat holds a connection from the public listener.
+    openFilesMax: 16_384,
     after: ['node'],
     directories: [
       // Each socket inherits the group of its directory, so call control cannot use the panel's methods.
       { path: dirname(callsSocket), mode: 0o2750, owner: BUSINESS_USER, group: CALLS_USER },
       { path: dirname(adminSocket), mode: 0o2750, owner: BUSINESS_USER, group: ADMIN_USER },
+      { path: dirname(publicSocket), mode: 0o2750, owner: BUSINESS_USER, group: PUBLIC_USER },
       { path: secretsFolder, mode: 0o750, owner: 'root', group: BUSINESS_USER },
     ],
-    writablePaths: [dirname(callsSocket), dirname(adminSocket)],
+    writablePaths: [dirname(callsSocket), dirname(adminSocket), dirname(publicSocket)],
   };
 }

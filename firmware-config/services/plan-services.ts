@@ -1,7 +1,7 @@
 /**
  * Plans the processes that a node runs, in start order. Pure.
  *
- * - Full node: redis-own, raft-guard, rqlited, rtpengine, sip-engine, calls, recorder, node, mixer, business, admin. With a partner it also runs
+ * - Full node: redis-own, raft-guard, rqlited, rtpengine, sip-engine, calls, recorder, node, mixer, business, public, admin. With a partner it also runs
  *   redis-partner and keepalived. One node of a location runs the vault, unless that has a separate host.
  *   Speech runs where it is enabled. A DR node also runs shadow.
  * - Witness: raft-guard, rqlited.
@@ -22,6 +22,7 @@ import { rqlitedFiles } from '../paths/store-files.js';
 import { planBusiness } from './plan-business.js';
 import { planHost } from './plan-host.js';
 import { planMixer } from './plan-mixer.js';
+import { planPublic } from './plan-public.js';
 import { planRecorder, planVault } from './plan-recording.js';
 import { planShadow, shadowGatewayFolder } from './plan-shadow.js';
 import { planSpeech } from './plan-speech.js';
@@ -351,6 +352,7 @@ export function planServices(site: Site, node: NodeConfig): readonly ServiceSpec
     planSpeech(node),
     planMixer(node),
     planBusiness(node),
+    planPublic(node),
     planAdmin(site, node),
   ];
 }

@@ -4,7 +4,7 @@ import type { NodeConfig } from '../schema/node.js';
 import type { Command, ServiceSpec } from './service-spec.js';
 
 /**
- * OOM scores. A drill is killed first, then speech recognition, then the panel because users can do without it briefly, and then the store because calls never
+ * OOM scores. A drill is killed first, then the public listener and speech recognition, then the panel because users can do without it briefly, and then the store because calls never
  * wait for a durable write. keepalived is last, because nothing else can move addresses in time.
  */
 export const OUT_OF_MEMORY = {
@@ -19,6 +19,7 @@ export const OUT_OF_MEMORY = {
   business: 100,
   panel: 200,
   speech: 500,
+  public: 600,
   shadow: 800,
 };
 
@@ -38,6 +39,7 @@ export const NICENESS = {
   store: -5,
   business: 2,
   shadow: 5,
+  public: 6,
 } as const;
 
 /**
@@ -117,7 +119,19 @@ export const NODE_FLAGS = [...YOUNG_GENERATION, ONE_HELPER_THREAD];
  */
 export function ourProgram(
   node: NodeConfig,
-  name: 'admin' | 'business' | 'calls' | 'host' | 'mixer' | 'node' | 'recorder' | 'shadow' | 'sip-engine' | 'speech' | 'vault',
+  name:
+    | 'admin'
+    | 'business'
+    | 'calls'
+    | 'host'
+    | 'mixer'
+    | 'node'
+    | 'public'
+    | 'recorder'
+    | 'shadow'
+    | 'sip-engine'
+    | 'speech'
+    | 'vault',
   flags: readonly string[] = NODE_FLAGS,
 ): Command {
   return [node.paths.node, ...flags, `${node.paths.wardline}/artefacts/programs/${name}.js`];

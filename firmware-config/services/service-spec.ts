@@ -22,6 +22,7 @@ export interface DirectorySpec {
  * - otherProcesses: checks whether other users' processes are running.
  * - privateNetwork: must have no network but its own loopback interface. The lab enforces this too.
  * - loopbackOnly: must exchange packets only with this machine's loopback addresses.
+ * - noLoopback: must not reach the services that listen on this machine's loopback addresses.
  * - sharedFiles: writes files that other users' processes read.
  * - machineStatistics: reads the CPU, memory and network counters in /proc.
  */
@@ -33,6 +34,7 @@ export type SandboxNeed =
   | 'otherProcesses'
   | 'privateNetwork'
   | 'loopbackOnly'
+  | 'noLoopback'
   | 'sharedFiles'
   | 'machineStatistics';
 

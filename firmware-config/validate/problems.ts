@@ -26,6 +26,7 @@ export type ConfigKind =
   | 'devices'
   | 'interface'
   | 'flows'
+  | 'chat'
   | 'SMS';
 
 export function invalidConfig(config: ConfigKind, problems: readonly Problem[]): OperatingError {

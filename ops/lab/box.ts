@@ -51,6 +51,8 @@ export interface BoxOptions {
   readonly node?: object;
   /** Whether the panel offers one-click demo accounts. Defaults to false. */
   readonly hasDemoLogin?: boolean;
+  /** Runs the public listener, which web chat and survey links need. */
+  readonly hasPublicListener?: boolean;
   /** Enables speech recognition on every node. A model is read from the host's folder. */
   readonly speech?: RecogniserSetting | undefined;
   readonly clock: Clock;
@@ -528,6 +530,7 @@ export class Box {
         }),
         calls: this.#calls,
         hasDemoLogin: this.#options.hasDemoLogin ?? false,
+        hasPublicListener: this.#options.hasPublicListener ?? false,
         speech: this.#options.speech,
       },
       clock,

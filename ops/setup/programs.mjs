@@ -6,6 +6,8 @@ import { SetupProblem } from './problem.mjs';
 
 const STAMP = 'artefacts/programs/.made';
 const CONFIG = 'rolldown.config.mjs';
+/** The chat widget is browser code, so it is bundled from its sources and is not part of `built`. */
+const WIDGET = 'web-admin/features/chat/ui/widget';
 
 /** @typedef {import('./runner.mjs').Run} Run */
 
@@ -19,7 +21,9 @@ const CONFIG = 'rolldown.config.mjs';
  * @throws {SetupProblem}
  */
 export async function makePrograms({ run, folder, built, logPath }) {
-  const stamp = `${built}\n${fs.readFileSync(join(folder, CONFIG), 'utf8')}`;
+  const widget = fs.existsSync(join(folder, WIDGET)) ? fs.readdirSync(join(folder, WIDGET)) : [];
+  const inputs = [CONFIG, ...widget.map((name) => join(WIDGET, name))];
+  const stamp = [built, ...inputs.map((path) => fs.readFileSync(join(folder, path), 'utf8'))].join('\n');
   const stampPath = join(folder, STAMP);
   if (fs.existsSync(stampPath) && fs.readFileSync(stampPath, 'utf8') === stamp) return false;
   fs.rmSync(stampPath, { force: true });

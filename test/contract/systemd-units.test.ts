@@ -39,6 +39,7 @@ const EXPOSURE_MAX: Readonly<Record<string, number>> = {
   business: 15,
   speech: 15,
   mixer: 15,
+  public: 15,
   vault: 15,
   shadow: 15,
   rtpengine: 20,

@@ -35,6 +35,7 @@ const ROUTES = [
   'drills',
   'alerts',
   'interfaces',
+  'web-chat',
   'sms',
   'dr-status',
   'promotion',

@@ -199,6 +199,9 @@ spec('node units under systemd', { deadlineMs: 60_000 }, (it, before) => {
     assert.equal(await Promise.all(users.map((user) => reach(user, 'business-calls'))), [false, true]);
     assert.equal(await Promise.all(users.map((user) => reach(user, 'speech'))), [false, true]);
     assert.equal(await Promise.all(users.map((user) => reach(user, 'mixer'))), [false, true]);
+    const sockets = ['business-public', 'business', 'business-calls', 'calls'];
+    const fromListener = sockets.map((name) => reach('wardline-public', name));
+    assert.equal(await Promise.all(fromListener), [true, false, false, false]);
   });
 
   it('run keepalived and rtpengine at their real-time priorities', async () => {

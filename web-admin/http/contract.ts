@@ -1,6 +1,7 @@
 /** The contract of all panel API routes. The server registers no API route that is not listed here. */
 import { ACCOUNTS_API } from '../features/accounts/api.js';
 import { ALERTS_API } from '../features/alerts/api.js';
+import { CHAT_API } from '../features/chat/api.js';
 import { SMS_API } from '../features/sms/api.js';
 import { HIS_API } from '../features/his/api.js';
 import { DR_STATUS_API } from '../features/dr-status/api.js';
@@ -43,6 +44,7 @@ export const CONTRACT = {
   ...ACCOUNTS_API,
   ...ALERTS_API,
   ...HIS_API,
+  ...CHAT_API,
   ...SMS_API,
   ...DR_STATUS_API,
   ...METRICS_API,

@@ -37,6 +37,7 @@ import {
   SwapOutlined,
   TagsOutlined,
   TeamOutlined,
+  WechatOutlined,
 } from '@ant-design/icons';
 import { Badge, Button, Layout, Menu, Spin, Tooltip } from 'antd';
 import { Suspense, useEffect, useState, type ComponentType, type ReactNode } from 'react';
@@ -65,6 +66,7 @@ import { OPERATION_READERS } from '../features/operations/model/roles.ts';
 import { DEVICE_READERS } from '../features/phones/model/roles.ts';
 import { FLOW_READERS } from '../features/flows/model/roles.ts';
 import { INTERFACE_VIEWERS } from '../features/his/model/roles.ts';
+import { CHAT_VIEWERS } from '../features/chat/model/roles.ts';
 import { SMS_VIEWERS } from '../features/sms/model/roles.ts';
 import { KEY_READER_ROLES } from '../features/keys/model/key-roles.ts';
 import { ARTICLE_READERS } from '../features/knowledge/model/articles.ts';
@@ -273,6 +275,14 @@ const PAGES: readonly Page[] = [
     icon: <MedicineBoxOutlined />,
     component: lazyPage(() => import('../features/his/ui/interfaces-page.tsx')),
     roles: INTERFACE_VIEWERS,
+  },
+  {
+    route: 'web-chat',
+    group: 'configuration',
+    title: 'nav.webChat',
+    icon: <WechatOutlined />,
+    component: lazyPage(() => import('../features/chat/ui/chat-page.tsx')),
+    roles: CHAT_VIEWERS,
   },
   {
     route: 'sms',

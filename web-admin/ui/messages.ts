@@ -10,6 +10,8 @@ import { en as agentsEn } from '../features/agents/messages.en.js';
 import { zh as agentsZh } from '../features/agents/messages.zh.js';
 import { en as alertsEn } from '../features/alerts/messages.en.js';
 import { zh as alertsZh } from '../features/alerts/messages.zh.js';
+import { en as chatEn } from '../features/chat/messages.en.js';
+import { zh as chatZh } from '../features/chat/messages.zh.js';
 import { en as smsEn } from '../features/sms/messages.en.js';
 import { zh as smsZh } from '../features/sms/messages.zh.js';
 import { en as hisEn } from '../features/his/messages.en.js';
@@ -93,6 +95,7 @@ export const zh = {
   ...agentsZh,
   ...alertsZh,
   ...hisZh,
+  ...chatZh,
   ...smsZh,
   ...drStatusZh,
   ...auditZh,
@@ -139,6 +142,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...agentsEn,
   ...alertsEn,
   ...hisEn,
+  ...chatEn,
   ...smsEn,
   ...drStatusEn,
   ...auditEn,

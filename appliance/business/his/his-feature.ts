@@ -5,6 +5,7 @@ import type {
   InterfaceList,
   SelfServiceContract,
 } from '../../../cluster/contracts/business.js';
+import type { ChatContract } from '../../../cluster/contracts/chat.js';
 import type { Handlers } from '../../../cluster/contracts/contract.js';
 import type { ConversationsContract } from '../../../cluster/contracts/conversations.js';
 import type { SmsContract } from '../../../cluster/contracts/sms.js';
@@ -95,7 +96,10 @@ export class HisFeature implements Feature {
     };
   }
 
-  get panel(): Omit<Handlers<BusinessContract>, 'status' | keyof SmsContract | keyof ConversationsContract> {
+  get panel(): Omit<
+    Handlers<BusinessContract>,
+    'status' | keyof SmsContract | keyof ConversationsContract | keyof ChatContract
+  > {
     const [configs, links, messages, table, cards] = [
       this.#configs,
       this.#links,

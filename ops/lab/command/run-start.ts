@@ -13,6 +13,7 @@ import type { RecogniserSetting } from '../../../firmware-config/speech/recognis
 import { applyAttach, checkAttach, planAttach, undoAttach } from '../attach.js';
 import { inspectBox, type BoxStatus } from '../box-status.js';
 import { Box } from '../box.js';
+import { LabChat } from '../chat/lab-chat.js';
 import { demoPatient } from '../his/demo-patients.js';
 import { LabHis } from '../his/lab-his.js';
 import { sendDemoSms } from '../sms/demo-sms.js';
@@ -55,6 +56,7 @@ const IVR_SHARE = 0.25;
 const TALK_MS_MEAN = 14_000;
 /** The site looks up the other patients when they call. */
 const FED_PATIENTS = 20;
+const SAMPLE_PAGE_PORT = 8080;
 const IVR_NUMBER = '01065129100';
 
 /** Returns the host addresses that the panel listens on. Pure. */
@@ -94,6 +96,8 @@ class BoxStart {
   readonly #box: Box;
   readonly #panel: PanelForwarder;
   readonly #his: LabHis;
+  readonly #chat: LabChat;
+  #sampleUrl: string | undefined;
   #panelUrls: readonly string[] = [];
   #firstCode: string | undefined;
   #commands: RpcServer | undefined;
@@ -112,6 +116,7 @@ class BoxStart {
       ...(args.attach === undefined ? {} : { attach: args.attach.interface }),
       guestNetwork: args.attach?.address,
       speech: options.speech,
+      hasPublicListener: true,
       hasDemoLogin: decideDemoLogin(args),
       nodeProgram,
       projectRoot,
@@ -121,6 +126,7 @@ class BoxStart {
       },
     });
     this.#his = new LabHis(this.#box, clock);
+    this.#chat = new LabChat(this.#box, clock, this.#his);
     const addresses = site.nodes.flatMap(({ serviceAddress }) => serviceAddress ?? []);
     const { panel: port } = site.ports;
     this.#panel = new PanelForwarder({
@@ -151,6 +157,7 @@ class BoxStart {
       this.#options.print(`          anyone who can reach ${address} can try to log in there`);
     }
     await this.#step(() => this.#startHis());
+    await this.#step(() => this.#startChat());
     await this.#openCommands();
     await this.#step(() => this.#startTraffic());
     const status = await this.#firstStatus();
@@ -178,6 +185,7 @@ class BoxStart {
     this.#options.showLive([]);
     await this.#traffic?.stop();
     await this.#commands?.close();
+    await this.#chat.stop();
     await this.#his.stop();
     await this.#panel.close();
     if (this.#isAttached) {
@@ -247,6 +255,16 @@ class BoxStart {
       this.#printEvent(describe(error));
     });
     return 'demo HIS: invented patients, connected by HL7 v2; demo SMS centre';
+  }
+
+  /** Never rejects: calls do not depend on the web chat. */
+  async #startChat(): Promise<string> {
+    try {
+      this.#sampleUrl = await this.#chat.start(SAMPLE_PAGE_PORT, this.#options.args.panelListen?.address);
+      return `sample hospital page: ${this.#sampleUrl}`;
+    } catch (error) {
+      return `sample hospital page: not started: ${describeErrorChain(error)}`;
+    }
   }
 
   async #startTraffic(): Promise<string> {
@@ -342,6 +360,12 @@ class BoxStart {
       ...(this.#firstCode === undefined
         ? []
         : [['', `one-time code ${this.#firstCode} makes the first account`] as const]),
+      [
+        'chat',
+        this.#sampleUrl === undefined
+          ? 'not started'
+          : `${this.#sampleUrl} is a hospital page with the chat widget`,
+      ],
       [
         'IVR',
         `dial ${IVR_NUMBER} as patient ${family}${given}: press 2, then ${phones[0] ?? ''}# and ${birthDate}`,

@@ -16,6 +16,7 @@ export interface MachineConfigs {
   readonly pki: readonly RenderedFile[];
   /** Whether the supervisor starts the panel and the vault in demo mode. */
   readonly hasDemoLogin?: boolean;
+  readonly hasPublicListener?: boolean;
   /** The recogniser with which a new disk starts. */
   readonly speech?: RecogniserSetting | undefined;
 }

@@ -15,6 +15,7 @@ import { restartFolder } from '../../../firmware-config/paths/restart-commands.j
 import { speechFiles } from '../../../firmware-config/paths/speech-files.js';
 import { writeSetting } from '../../../firmware-config/speech/recogniser-setting.js';
 import { planServices } from '../../../firmware-config/services/plan-services.js';
+import type { ServiceSpec } from '../../../firmware-config/services/service-spec.js';
 import type { ServiceAction } from '../../host/service-manager-port.js';
 import { enableDemoLogin, skipKeyCeremony } from '../demo-login.js';
 import { run } from '../shell.js';
@@ -41,11 +42,18 @@ function emit(event: object): void {
   process.stdout.write(`${JSON.stringify(event)}\n`);
 }
 
+/** Saves the memory and start time of a service that a test does not use. Upgrades and status pages still see it run. */
+function asPlaceholder({ watchdogSeconds: _unused, ...service }: ServiceSpec): ServiceSpec {
+  return { ...service, command: ['/bin/sleep', 'infinity'], prepare: [], readiness: 'started' };
+}
+
 const configs = JSON.parse(await readFile(layout.configs, 'utf8')) as MachineConfigs;
-const { site, node, calls, pki, speech, hasDemoLogin = false } = configs;
-const planned = skipKeyCeremony(planServices(site, node)).map((service) =>
-  service.name === 'host' ? { ...service, environment: { WARDLINE_LAB_MACHINE: stateFolder } } : service,
-);
+const { site, node, calls, pki, speech, hasDemoLogin = false, hasPublicListener = false } = configs;
+const planned = skipKeyCeremony(planServices(site, node))
+  .map((service) => (service.name === 'public' && !hasPublicListener ? asPlaceholder(service) : service))
+  .map((service) =>
+    service.name === 'host' ? { ...service, environment: { WARDLINE_LAB_MACHINE: stateFolder } } : service,
+  );
 const services = hasDemoLogin ? enableDemoLogin(planned) : planned;
 
 const users = await openUserTable(

@@ -10,7 +10,7 @@ import { fileURLToPath } from 'node:url';
 import type { Clock } from '../../../cluster/base/clock.js';
 import { opsErrors } from '../../errors.js';
 import { diesWithParent, inNamespace } from '../shell.js';
-import { createStreamProxy } from './stream-proxy.js';
+import { createStreamProxy, type StreamProxyLimits } from './stream-proxy.js';
 
 /** The argument of panel-hub-main.ts. */
 export interface PanelHubArguments {
@@ -18,6 +18,7 @@ export interface PanelHubArguments {
   /** Service addresses, tried in this order. */
   readonly addresses: readonly string[];
   readonly port: number;
+  readonly limits?: Partial<StreamProxyLimits>;
 }
 
 export interface PanelForwarderOptions {

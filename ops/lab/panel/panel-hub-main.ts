@@ -9,13 +9,13 @@ import { RealClock } from '../../../cluster/base/clock.js';
 import type { PanelHubArguments } from './panel-forwarder.js';
 import { createStreamProxy } from './stream-proxy.js';
 
-const { socket, addresses, port } = JSON.parse(process.argv[2] ?? '{}') as PanelHubArguments;
+const { socket, addresses, port, limits = {} } = JSON.parse(process.argv[2] ?? '{}') as PanelHubArguments;
 const refusal = [
   `No panel answers on port ${String(port)} of ${addresses.join(', ')}.`,
   'The box may be starting, or every node may be off. See: npm run lab -- status\n',
 ].join('\n');
 const targets = addresses.map((host) => ({ host, port }));
-const server = createStreamProxy({ targets, refusal, clock: new RealClock() });
+const server = createStreamProxy({ targets, refusal, limits, clock: new RealClock() });
 // Remove the socket of a killed predecessor.
 rmSync(socket, { force: true });
 server.listen(socket, () => {

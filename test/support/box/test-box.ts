@@ -46,6 +46,8 @@ export interface TestBoxOptions {
   readonly rqlited?: string;
   /** Enables the demo accounts, whose approval keys the vaults pin at once. */
   readonly hasDemoLogin?: boolean;
+  /** Runs the public listener, which web chat and survey links need. */
+  readonly hasPublicListener?: boolean;
   /** Overrides for the site configuration, such as relaxed timers. */
   readonly site?: object;
   /** Enables speech recognition on every node. */
@@ -71,6 +73,7 @@ export function makeTestBox(options: TestBoxOptions = {}): TestBox {
     calls: calls ?? parseExampleCalls(site, isAllDay, options.hasRecordingPolicy),
     node,
     hasDemoLogin: options.hasDemoLogin ?? false,
+    hasPublicListener: options.hasPublicListener ?? false,
     speech: options.speech,
     clock,
     rqlited: rqlited ?? findRqlited(undefined, projectRoot),
@@ -174,7 +177,12 @@ function nodeAt(nodeAddress: string): string {
 export async function requestStore(
   box: Box,
   nodeId: string,
-  request: { readonly path: string; readonly body?: unknown; readonly user?: StoreUser; readonly seconds?: number },
+  request: {
+    readonly path: string;
+    readonly body?: unknown;
+    readonly user?: StoreUser;
+    readonly seconds?: number;
+  },
 ): Promise<string> {
   const { path, body, user = 'operator', seconds = 5 } = request;
   const script =
@@ -187,7 +195,11 @@ export async function requestStore(
     `https://store.${nodeId}:4001/${path}`,
   ];
   const command = await box.commandOn(nodeId, ['sh', '-c', script, user, ...json, ...target]);
-  return run(diesWithParent(command), { clock, input: body === undefined ? '' : JSON.stringify(body), deadlineMs: (seconds + 10) * 1000 });
+  return run(diesWithParent(command), {
+    clock,
+    input: body === undefined ? '' : JSON.stringify(body),
+    deadlineMs: (seconds + 10) * 1000,
+  });
 }
 
 /** Uses readyz?sync to check that the node has a leader and has applied everything committed before the request. */

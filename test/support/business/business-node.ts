@@ -1,6 +1,7 @@
 /** Runs the features of the business process in the test's own process, on a real store. */
 import { BusinessStore } from '../../../appliance/business/base/business-store.js';
 import { composeBusiness, type Business } from '../../../appliance/business/compose.js';
+import type { ChangeSignal } from '../../../appliance/business/conversations/change-signal.js';
 import type { HisOptions } from '../../../appliance/business/his/his-feature.js';
 import { RealClock } from '../../../cluster/base/clock.js';
 import type { RpcMethods } from '../../../cluster/base/local-rpc.js';
@@ -31,6 +32,7 @@ class ShiftedClock extends RealClock {
 export async function resetStore(store: StorePort): Promise<void> {
   await applyMigrations(store, { nowWallMs: 0, deadlineMs: DEADLINE_MS });
   const tables = [
+    'conversations',
     'his_patients',
     'his_lookup',
     'his_items',
@@ -50,7 +52,7 @@ export async function resetStore(store: StorePort): Promise<void> {
   await versions.addFirst('routing', sealConfig('routing', exampleRouting), 'test');
 }
 
-function clientOf<C extends Contract>(methods: RpcMethods): Client<C> {
+export function clientOf<C extends Contract>(methods: RpcMethods): Client<C> {
   return createClient<C>(
     async (name, params) => JSON.parse(JSON.stringify(await methods[name]?.(params))) as unknown,
   );
@@ -71,6 +73,7 @@ export class BusinessNode {
     store: StorePort,
     createAdapter: HisOptions['createAdapter'],
     key: DataKeyPort = dataKey,
+    signal?: ChangeSignal,
   ) {
     // This error is not retried, which keeps the tests short.
     const fail = (): Promise<never> => Promise.reject(clusterErrors.STORE_CLOSED());
@@ -94,7 +97,7 @@ export class BusinessNode {
         clock: this.clock,
         log: openLog({ name: 'business', level: 'silent' }),
       },
-      { his: { createAdapter, breakerOpenMs: 300 } },
+      { his: { createAdapter, breakerOpenMs: 300 }, ...(signal && { signal }) },
     );
     this.call = clientOf(this.business.callMethods);
     this.panel = clientOf(this.business.panelMethods);

@@ -1,7 +1,14 @@
 /** API contract of the knowledge base. */
 import Type, { type Static } from 'typebox';
 import { frozen, nullable, strict, text, type Endpoint } from '../../http/endpoint.js';
-import { ACTIONS, ARTICLE_EDITORS, ARTICLE_LIMITS, ARTICLE_READERS, LISTS, STATES } from './model/articles.js';
+import {
+  ACTIONS,
+  ARTICLE_EDITORS,
+  ARTICLE_LIMITS,
+  ARTICLE_READERS,
+  LISTS,
+  STATES,
+} from './model/articles.js';
 
 const flag = Type.Boolean({ description: 'Use true or false.' });
 const filled = (lengthMax: number, description: string) =>
@@ -24,6 +31,7 @@ const content = {
   keywords: text(ARTICLE_LIMITS.keywords, 'Enter keywords of at most 200 characters in total.', 0),
   html: text(ARTICLE_LIMITS.html, 'Enter the text of the article, and split it if it is very long.'),
   isMedication: flag,
+  isPublic: Type.Optional(flag),
   expiresOn: Type.Optional(
     Type.String({
       pattern: '^\\d{4}-\\d\\d-\\d\\d$',
@@ -42,6 +50,7 @@ const version = {
   title: Type.String(),
   category: Type.String(),
   isMedication: Type.Boolean(),
+  isPublic: Type.Boolean({ description: 'Whether the chat bot shows the article to anyone who asks.' }),
   expiresOn: nullable(Type.String({ description: 'The last day on which agents see the article.' })),
   isExpired: Type.Boolean(),
   authorId: Type.String(),
@@ -61,7 +70,9 @@ const ArticleView = frozen(
     ...version,
     keywords: Type.String(),
     html: Type.String({ description: 'Sanitised HTML.' }),
-    versions: Type.Array(VersionView, { description: 'The latest 100, newest first. Empty except for editors.' }),
+    versions: Type.Array(VersionView, {
+      description: 'The latest 100, newest first. Empty except for editors.',
+    }),
   }),
 );
 export type ArticleView = Static<typeof ArticleView>;
@@ -106,13 +117,17 @@ export const KNOWLEDGE_API = {
     response: frozen(Type.Object({ articles: Type.Array(ArticleSummary) })),
   },
   'POST /api/articles/import': {
-    summary: 'Import a Markdown, HTML, DOCX or CSV file as drafts; importing the same file again adds nothing',
+    summary:
+      'Import a Markdown, HTML, DOCX or CSV file as drafts; importing the same file again adds nothing',
     access: ARTICLE_EDITORS,
     bodyBytesMax: Math.ceil(1.4 * ARTICLE_LIMITS.fileBytes),
     body: Type.Object(
       {
         name: text(255, 'Choose a .md, .html, .docx or .csv file of at most 5 MB.'),
-        base64: text(4 * Math.ceil(ARTICLE_LIMITS.fileBytes / 3), 'Choose a .md, .html, .docx or .csv file of at most 5 MB.'),
+        base64: text(
+          4 * Math.ceil(ARTICLE_LIMITS.fileBytes / 3),
+          'Choose a .md, .html, .docx or .csv file of at most 5 MB.',
+        ),
         category,
         submit: Type.Optional(flag),
       },
@@ -132,11 +147,15 @@ export const KNOWLEDGE_API = {
     response: ArticleView,
   },
   'POST /api/articles/:articleId/versions': {
-    summary: 'Save a new version after latestVersionId, or without it create an article with an ID of your choice',
+    summary:
+      'Save a new version after latestVersionId, or without it create an article with an ID of your choice',
     access: ARTICLE_EDITORS,
     params: articleParams,
     bodyBytesMax: 8 * ARTICLE_LIMITS.html,
-    body: Type.Object({ ...content, latestVersionId: Type.Optional(versionId), submit: Type.Optional(flag) }, strict),
+    body: Type.Object(
+      { ...content, latestVersionId: Type.Optional(versionId), submit: Type.Optional(flag) },
+      strict,
+    ),
     response: ArticleView,
   },
   'POST /api/articles/:articleId/versions/:versionId': {
@@ -145,7 +164,9 @@ export const KNOWLEDGE_API = {
     params: Type.Object({ articleId, versionId }, strict),
     body: Type.Object(
       {
-        action: Type.Enum([...ACTIONS], { description: 'Choose submit, approve, reject, discard or withdraw.' }),
+        action: Type.Enum([...ACTIONS], {
+          description: 'Choose submit, approve, reject, discard or withdraw.',
+        }),
         comment: Type.Optional(text(500, 'Give a reason of at most 500 characters.')),
       },
       strict,

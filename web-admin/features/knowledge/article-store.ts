@@ -4,6 +4,13 @@ import { randomInt } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Row, SqlValue, Statement, StorePort } from '../../../cluster/store/store-port.js';
+import { textOfHtml } from '../../../firmware-config/knowledge/model/article-text.js';
+import {
+  excerptOf,
+  matchAllWords,
+  matchSubject,
+  termsOf,
+} from '../../../firmware-config/knowledge/model/search-terms.js';
 import type {
   ArticleContent,
   ArticleSummary,
@@ -16,13 +23,11 @@ import { articleErrors } from './errors.js';
 import {
   ARTICLE_LIMITS,
   statesDosage,
-  textOfHtml,
   TRANSITIONS,
   type ArticleAction,
   type ArticleList,
   type ArticleState,
 } from './model/articles.js';
-import { excerptOf, matchAllWords, matchSubject, termsOf } from './model/search-terms.js';
 
 export interface ArticleStoreOptions {
   readonly store: StorePort;
@@ -50,7 +55,7 @@ const SUGGESTIONS_MAX = 3;
 const BATCH_CHARACTERS = 100_000;
 
 const SMALL_COLUMNS = `version_id, article_id, number, state, saved_wall_ms, author, reviewer, expires_on, is_medication,
-  category, title, comment`;
+  is_public, category, title, comment`;
 const NEWEST_FIRST = 'ORDER BY number DESC, version_id DESC';
 const LATEST = `(SELECT version_id FROM article_versions WHERE article_id = ? ${NEWEST_FIRST} LIMIT 1)`;
 const IS_VALID = "state = 'published' AND COALESCE(expires_on, '9') >= ?";
@@ -62,8 +67,8 @@ const MATCHES = `(SELECT rowid AS id, bm25(article_search, 10, 1, 8, 0.5, 4) AS 
 const SUPERSEDE = `UPDATE article_versions SET state = 'superseded', terms = NULL, revision = revision + 1,
   changed_wall_ms = ? WHERE article_id = ? AND version_id <> ?`;
 const INSERT = `INSERT INTO article_versions (version_id, article_id, number, state, revision, changed_wall_ms,
-    saved_wall_ms, author, reviewer, expires_on, is_medication, category, title, keywords, html, terms)
-  SELECT ?, ?, (SELECT COALESCE(MAX(number), 0) + 1 FROM article_versions WHERE article_id = ?), ?, 1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?
+    saved_wall_ms, author, reviewer, expires_on, is_medication, is_public, category, title, keywords, html, terms)
+  SELECT ?, ?, (SELECT COALESCE(MAX(number), 0) + 1 FROM article_versions WHERE article_id = ?), ?, 1, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?
   WHERE ${LATEST} IS ?`;
 
 const textOrNull = (value: unknown): string | null => (typeof value === 'string' ? value : null);
@@ -226,6 +231,7 @@ export class ArticleStore {
       version.reviewer ?? null,
       version.expiresOn ?? null,
       Number(version.isMedication || statesDosage(`${heading}\n${body}`)),
+      Number(version.isPublic === true),
       version.category.trim(),
       title.trim(),
       keywords.trim(),
@@ -290,6 +296,7 @@ export class ArticleStore {
       title: String(row['title']),
       category: String(row['category']),
       isMedication: row['is_medication'] === 1,
+      isPublic: row['is_public'] === 1,
       expiresOn,
       isExpired: expiresOn !== null && expiresOn < this.dateIn(0),
       authorId: String(row['author']),

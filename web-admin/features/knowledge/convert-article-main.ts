@@ -11,16 +11,18 @@ import Type from 'typebox';
 import { readCsv } from '../phones/read-csv.js';
 import { ArticleContent } from './api.js';
 import type { Conversion } from './import-file.js';
-import { ARTICLE_LIMITS, textOfHtml } from './model/articles.js';
+import { textOfHtml } from '../../../firmware-config/knowledge/model/article-text.js';
+import { ARTICLE_LIMITS } from './model/articles.js';
 import { sanitise } from './sanitise.js';
 
-const { title, category, keywords, html, isMedication, expiresOn } = ArticleContent.properties;
+const { title, category, keywords, html, isMedication, isPublic, expiresOn } = ArticleContent.properties;
 const CsvArticle = Type.Object({
   title,
   text: html,
   category: Type.Optional(category),
   keywords: Type.Optional(keywords),
   isMedication: Type.Optional(isMedication),
+  isPublic,
   expiresOn,
 });
 
@@ -67,7 +69,11 @@ async function fromCsv(csv: string): Promise<readonly Found[]> {
   for (const { line, column, problem, fix } of read.problems)
     problems.push({ path: `${pathOf(line)} ${column}`.trim(), problem, fix });
   if (read.rows.length > ARTICLE_LIMITS.fileArticles) {
-    problems.push({ path: name, problem: 'has too many articles', fix: 'Import at most 200 articles per file.' });
+    problems.push({
+      path: name,
+      problem: 'has too many articles',
+      fix: 'Import at most 200 articles per file.',
+    });
     return [];
   }
   return read.rows.map(({ line, value: { text, ...fields } }) => ({
@@ -91,7 +97,11 @@ async function readArticles(content: Buffer): Promise<readonly Found[]> {
     case '.docx': {
       // Images are only counted, so their data is never unpacked.
       const convertImage = mammoth.images.imgElement(() => Promise.resolve({ src: '' }));
-      const options = { convertImage, externalFileAccess: false, styleMap: ["p[style-name='Title'] => h1:fresh"] };
+      const options = {
+        convertImage,
+        externalFileAccess: false,
+        styleMap: ["p[style-name='Title'] => h1:fresh"],
+      };
       return fromDocument((await mammoth.convertToHtml({ buffer: content }, options)).value);
     }
     default:

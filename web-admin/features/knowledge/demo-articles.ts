@@ -39,6 +39,7 @@ function samplesOf(articles: ArticleStore): Readonly<Record<string, Sample>> {
     },
     appointments: {
       title: '预约挂号、改约与退号',
+      isPublic: true,
       category: '门诊服务',
       keywords: '挂号 专家号 取消预约 appointment',
       html: `<p>每天 8:00 放出 7 天后的号源。预约需要患者姓名、证件号码和手机号。</p><h2>改约与退号</h2>${list(
@@ -49,6 +50,7 @@ function samplesOf(articles: ArticleStore): Readonly<Record<string, Sample>> {
     },
     hours: {
       title: '门诊时间与科室位置',
+      isPublic: true,
       category: '门诊服务',
       keywords: '几点 上班 周末 在哪 opening hours',
       html: table(
@@ -66,9 +68,15 @@ function samplesOf(articles: ArticleStore): Readonly<Record<string, Sample>> {
     },
     'contrast-ct': {
       title: 'CT 增强检查前的准备',
+      isPublic: true,
       category: '检查检验',
       keywords: '造影剂 空腹 过敏',
-      html: list('ul', '检查前 4 小时禁食，可少量饮水。', '携带近期的肾功能结果，由家属陪同。', '有过敏史或正在服药的患者，请提前告知开单医生。'),
+      html: list(
+        'ul',
+        '检查前 4 小时禁食，可少量饮水。',
+        '携带近期的肾功能结果，由家属陪同。',
+        '有过敏史或正在服药的患者，请提前告知开单医生。',
+      ),
     },
     reports: {
       title: '检验报告查询与领取',
@@ -88,10 +96,16 @@ function samplesOf(articles: ArticleStore): Readonly<Record<string, Sample>> {
       title: '投诉受理规范',
       category: '投诉建议',
       keywords: '态度 不满 打不通 complaint',
-      html: list('ol', '耐心听完并致歉，不争辩。', '记录时间、科室、经过和诉求，创建投诉工单。', '告知工单号和答复期限。'),
+      html: list(
+        'ol',
+        '耐心听完并致歉，不争辩。',
+        '记录时间、科室、经过和诉求，创建投诉工单。',
+        '告知工单号和答复期限。',
+      ),
     },
     'flu-vaccine': {
       title: '本季流感疫苗接种安排',
+      isPublic: true,
       category: '门诊服务',
       keywords: '打疫苗 预防针 vaccine',
       expiresOn: articles.dateIn(14 * DAY_MS),
@@ -107,6 +121,7 @@ function samplesOf(articles: ArticleStore): Readonly<Record<string, Sample>> {
     },
     parking: {
       title: '停车与公共交通',
+      isPublic: true,
       category: '门诊服务',
       keywords: '停车场 地铁 公交 parking',
       state: 'review',
@@ -117,16 +132,14 @@ function samplesOf(articles: ArticleStore): Readonly<Record<string, Sample>> {
 
 /** Adds the samples that do not exist yet. The authors are the demo accounts (auth/demo-accounts.ts). */
 export async function addDemoArticles(articles: ArticleStore): Promise<void> {
-  const versions = Object.entries(samplesOf(articles)).map(
-    ([id, sample]): NewVersion => ({
-      articleId: `demo-${id}`,
-      state: 'published',
-      author: 'demo-supervisor',
-      isMedication: false,
-      ...(sample.state === undefined ? { reviewer: 'demo-dutyManager' } : {}),
-      ...sample,
-    }),
-  );
+  const versions = Object.entries(samplesOf(articles)).map(([id, sample]): NewVersion => ({
+    articleId: `demo-${id}`,
+    state: 'published',
+    author: 'demo-supervisor',
+    isMedication: false,
+    ...(sample.state === undefined ? { reviewer: 'demo-dutyManager' } : {}),
+    ...sample,
+  }));
   const existing = await articles.countExisting(versions.map(({ articleId }) => articleId));
   if (existing < versions.length) await articles.add(versions);
 }

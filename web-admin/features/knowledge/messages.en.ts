@@ -9,7 +9,8 @@ export const en: Record<keyof typeof zh, string> = {
   'article.suggested': 'Suggested for this call',
   'article.back': 'Back',
   'article.noMatch': 'No article was found. Try a shorter word or a synonym.',
-  'article.nonePublished': 'No article is published yet. A supervisor can write or import some on the Knowledge base page.',
+  'article.nonePublished':
+    'No article is published yet. A supervisor can write or import some on the Knowledge base page.',
   'article.none': 'There are no articles in this list.',
   'article.choose': 'Choose an article from the list.',
   'article.allCategories': 'All categories',
@@ -25,14 +26,20 @@ export const en: Record<keyof typeof zh, string> = {
   'article.expiresOn': 'Valid until (optional)',
   'article.text': 'Article text',
   'article.textRequired': 'Enter the text of the article.',
+  'article.public': 'Public',
+  'article.isPublic': 'Public: the chat bot may show this article to anyone',
+  'article.publicHelp':
+    'Write it for patients, with no internal instructions. The bot finds it by title and keywords.',
   'article.isMedication': 'Contains medication advice, which a pharmacist must approve',
-  'article.medicationHelp': 'An article that states a dosage is marked automatically. Only a pharmacist can remove the mark.',
+  'article.medicationHelp':
+    'An article that states a dosage is marked automatically. Only a pharmacist can remove the mark.',
   'article.medication': 'Medication',
   'article.saveDraft': 'Save draft',
   'article.cancel': 'Cancel',
   'article.cancelSure': 'Discard your unsaved changes?',
   'article.conflict': '{name} has saved version {number} in the meantime',
-  'article.conflictHelp': 'Your text is still in the editor, and is not saved yet. Copy what you need from below, then save again. Their version stays in the history.',
+  'article.conflictHelp':
+    'Your text is still in the editor, and is not saved yet. Copy what you need from below, then save again. Their version stays in the history.',
   'article.theirs': 'Their version',
   'article.versions': 'Versions',
   'article.version': 'Version {number}',
@@ -73,7 +80,8 @@ export const en: Record<keyof typeof zh, string> = {
   'articleImport.submit': 'Submit the articles for review instead of saving drafts',
   'articleImport.choose': 'Click to choose files, or drop them here',
   'articleImport.busy': 'Importing…',
-  'articleImport.help': 'Markdown, HTML, Word (.docx) or CSV, up to 5 MB each, without images. A CSV file has up to 200 articles, with the columns title and text, and optionally category, keywords, isMedication and expiresOn.',
+  'articleImport.help':
+    'Markdown, HTML, Word (.docx) or CSV, up to 5 MB each, without images. A CSV file has up to 200 articles, with the columns title and text, and optionally category, keywords, isMedication and expiresOn.',
   'articleImport.badSize': 'The file is empty or larger than 5 MB.',
   'articleImport.added': 'Articles imported: {count}.',
   'articleImport.existing': 'Already imported from this file: {count}.',
@@ -103,11 +111,13 @@ export const en: Record<keyof typeof zh, string> = {
   'auditDetail.articleId': 'Article ID: {value}',
   'auditDetail.articleVersion': 'Version: {value}',
   'auditDetail.articleCount': 'Articles: {value}',
-  'error.ARTICLE_NOT_FOUND': 'The article does not exist, is not published, or has expired. Search again, or ask a supervisor.',
+  'error.ARTICLE_NOT_FOUND':
+    'The article does not exist, is not published, or has expired. Search again, or ask a supervisor.',
   'error.ARTICLE_CONFLICT': 'Another user has changed the article. Read the latest version, then try again.',
   'error.ARTICLE_BAD_TEXT': 'The article has no text, or is too long.',
   'error.ARTICLE_OWN_VERSION': 'You saved this version, so another person must approve it.',
-  'error.ARTICLE_NEEDS_PHARMACIST': 'This article contains medication advice, so a pharmacist must approve it.',
+  'error.ARTICLE_NEEDS_PHARMACIST':
+    'This article contains medication advice, so a pharmacist must approve it.',
   'error.ARTICLE_EXPIRED': 'The expiry date is invalid or in the past. Edit the article and change it.',
   'error.ARTICLE_BAD_FILE': 'The file cannot be imported. No article was added.',
   'error.ARTICLE_IMPORT_BUSY': 'Another file is being converted. Try again in a few seconds.',

@@ -2,9 +2,11 @@
  * Chinese translations of the English validation hints, which are a field's `description` or a problem's `fix`. A `*`
  * matches any text, which is inserted as $1, $2 and so on. Pure.
  */
+import { CHAT_FIXES } from '../../features/chat/model/fixes-zh.js';
 import { SMS_FIXES } from '../../features/sms/model/fixes-zh.js';
 
 const FIXES: Readonly<Record<string, string>> = {
+  ...CHAT_FIXES,
   ...SMS_FIXES,
   // Recording storage.
   'Enter an address without a path, such as https://s3.example.org:9000.':

@@ -102,7 +102,17 @@ spec('rendered configuration', (it) => {
       'recorder',
       'keepalived',
     ];
-    assert.equal(names('a'), [...engines, 'host', 'node', 'vault', 'speech', 'mixer', 'business', 'admin']);
+    assert.equal(names('a'), [
+      ...engines,
+      'host',
+      'node',
+      'vault',
+      'speech',
+      'mixer',
+      'business',
+      'public',
+      'admin',
+    ]);
     assert.equal(names('d'), [
       'redis-own',
       'raft-guard',
@@ -118,6 +128,7 @@ spec('rendered configuration', (it) => {
       'speech',
       'mixer',
       'business',
+      'public',
       'admin',
     ]);
     assert.throws(() => renderKeepalivedConf(site, node('d')), /no partner/);

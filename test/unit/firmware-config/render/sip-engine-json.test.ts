@@ -159,7 +159,14 @@ spec('files of a full node', (it) => {
     const live = ['redis-own.conf', 'rtpengine.conf', 'node-live-state.password'];
     const ofPair = ['redis-partner.conf', 'sip-live-state.password', 'live-state-key.pem'];
     const ofCalls = ['telephony.json', 'sip-users.json', 'sip-nonce.key', 'sip-tickets.key', 'sip-proxy.key'];
-    assert.equal(secret, [...live, ...ofPair, ...ofCalls, 'panel-key.pem', 'panel-first-code-key']);
+    assert.equal(secret, [
+      ...live,
+      ...ofPair,
+      ...ofCalls,
+      'panel-key.pem',
+      'panel-first-code-key',
+      'public-listener-key.pem',
+    ]);
     const password = makeLiveStatePassword(calls.telephony);
     for (const { content, isSecret } of files) assert.ok(isSecret === true || !content.includes(password));
     const { ha1, user } = calls.telephony.seats[0]!;

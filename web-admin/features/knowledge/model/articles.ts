@@ -4,7 +4,11 @@ import type { Role } from '../../../../firmware-config/schema/roles.js';
 /** Roles that write and review articles. */
 export const ARTICLE_EDITORS = ['supervisor', 'dutyManager', 'pharmacist'] as const satisfies readonly Role[];
 /** Roles that read published articles. */
-export const ARTICLE_READERS = [...ARTICLE_EDITORS, 'agent', 'complianceOfficer'] as const satisfies readonly Role[];
+export const ARTICLE_READERS = [
+  ...ARTICLE_EDITORS,
+  'agent',
+  'complianceOfficer',
+] as const satisfies readonly Role[];
 
 export const ARTICLE_LIMITS = {
   title: 120,
@@ -25,7 +29,9 @@ export type ArticleList = (typeof LISTS)[number];
 export const ACTIONS = ['submit', 'approve', 'reject', 'discard', 'withdraw'] as const;
 export type ArticleAction = (typeof ACTIONS)[number];
 
-export const TRANSITIONS: Readonly<Record<ArticleAction, { readonly from: readonly ArticleState[]; readonly to: ArticleState }>> = {
+export const TRANSITIONS: Readonly<
+  Record<ArticleAction, { readonly from: readonly ArticleState[]; readonly to: ArticleState }>
+> = {
   submit: { from: ['draft'], to: 'review' },
   approve: { from: ['review'], to: 'published' },
   reject: { from: ['review'], to: 'draft' },
@@ -48,20 +54,10 @@ export function findApprovalObstacle(
 }
 
 /** A strength such as 500 mg, but not a laboratory value such as 90 mg/dL; or a dose such as 每次两片. */
-const DOSAGE = /\d ?(?:mg|mcg|μg|毫克|微克)(?![a-z]| ?\/ ?(?:[dm]?l\b|分?升))|[每一]次(?:服用?|口服)? ?[\d一二两三四半]{1,3} ?[片粒丸袋支滴喷]/iu;
+const DOSAGE =
+  /\d ?(?:mg|mcg|μg|毫克|微克)(?![a-z]| ?\/ ?(?:[dm]?l\b|分?升))|[每一]次(?:服用?|口服)? ?[\d一二两三四半]{1,3} ?[片粒丸袋支滴喷]/iu;
 
 /** An article that states a dosage counts as medication advice, whether or not its author has marked it. */
 export function statesDosage(text: string): boolean {
   return DOSAGE.test(text.normalize('NFKC'));
-}
-
-const ENTITIES: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"' };
-
-/** Returns the text of sanitised HTML, with one line for each block. */
-export function textOfHtml(html: string): string {
-  return html
-    .replaceAll(/<\/?(?:strong|em|u|s|code|a|sup|sub)\b[^>]*>/g, '')
-    .replaceAll(/(?:<[^>]*>)+/g, '\n')
-    .replaceAll(/&(amp|lt|gt|quot);/g, (_, name: string) => ENTITIES[name] ?? '')
-    .trim();
 }

@@ -10,7 +10,7 @@ import { QueryResult } from '../../../ui/notice.tsx';
 import { useSite } from '../../../ui/site-context.ts';
 import type { ArticleView } from '../api.ts';
 import { findApprovalObstacle, TRANSITIONS, type ArticleAction } from '../model/articles.ts';
-import { ArticleText, MedicationTag, StateTag } from './article-parts.tsx';
+import { ArticleText, ArticleTags, StateTag } from './article-parts.tsx';
 
 interface Handlers {
   readonly show: (articleId: string, versionId: number) => void;
@@ -18,7 +18,12 @@ interface Handlers {
   readonly onChanged: () => void;
 }
 
-function Actions({ article, show, edit, onChanged }: Handlers & { readonly article: ArticleView }): ReactNode {
+function Actions({
+  article,
+  show,
+  edit,
+  onChanged,
+}: Handlers & { readonly article: ArticleView }): ReactNode {
   const t = useTexts();
   const { message } = App.useApp();
   const { account, settings } = useSite();
@@ -30,10 +35,16 @@ function Actions({ article, show, edit, onChanged }: Handlers & { readonly artic
     await callApi('POST /api/articles/:articleId/versions/:versionId', input).finally(onChanged);
     void message.success(t(`articleDone.${action}`));
   };
-  const run = (action: ArticleAction): void => send(() => act(action), () => undefined);
+  const run = (action: ArticleAction): void =>
+    send(
+      () => act(action),
+      () => undefined,
+    );
   const allows = (action: ArticleAction): boolean => TRANSITIONS[action].from.includes(state);
   const obstacle = allows('approve') ? findApprovalObstacle(article, account) : undefined;
-  const newer = versions.find((one) => one.number > article.number && ['draft', 'review'].includes(one.state));
+  const newer = versions.find(
+    (one) => one.number > article.number && ['draft', 'review'].includes(one.state),
+  );
   return (
     <>
       <div className="article-actions">
@@ -57,11 +68,19 @@ function Actions({ article, show, edit, onChanged }: Handlers & { readonly artic
           {t(['draft', 'review', 'published'].includes(state) ? 'article.edit' : 'article.restore')}
         </Button>
         {(['submit', 'approve'] as const).filter(allows).map((action) => (
-          <Button key={action} type="primary" loading={isBusy} disabled={obstacle !== undefined} onClick={() => run(action)}>
+          <Button
+            key={action}
+            type="primary"
+            loading={isBusy}
+            disabled={obstacle !== undefined}
+            onClick={() => run(action)}
+          >
             {t(`articleAction.${action}`)}
           </Button>
         ))}
-        {allows('reject') ? <Button onClick={() => setRejecting(true)}>{t('articleAction.reject')}</Button> : null}
+        {allows('reject') ? (
+          <Button onClick={() => setRejecting(true)}>{t('articleAction.reject')}</Button>
+        ) : null}
         {(['discard', 'withdraw'] as const).filter(allows).map((action) => (
           <Popconfirm key={action} title={t(`articleSure.${action}`)} onConfirm={() => run(action)}>
             <Button>{t(`articleAction.${action}`)}</Button>
@@ -83,7 +102,11 @@ function Actions({ article, show, edit, onChanged }: Handlers & { readonly artic
         />
       )}
       {state === 'draft' && article.comment !== '' ? (
-        <Alert type="warning" showIcon title={t('article.rejectedBy', { name: article.reviewer ?? '', reason: article.comment })} />
+        <Alert
+          type="warning"
+          showIcon
+          title={t('article.rejectedBy', { name: article.reviewer ?? '', reason: article.comment })}
+        />
       ) : null}
       {isRejecting ? (
         <FormFrame<{ comment: string }>
@@ -93,7 +116,11 @@ function Actions({ article, show, edit, onChanged }: Handlers & { readonly artic
           send={(reason) => act('reject', reason)}
           close={() => setRejecting(false)}
         >
-          <Form.Item name="comment" label={t('article.reason')} rules={[{ required: true, whitespace: true }]}>
+          <Form.Item
+            name="comment"
+            label={t('article.reason')}
+            rules={[{ required: true, whitespace: true }]}
+          >
             <Input.TextArea rows={3} maxLength={500} autoFocus />
           </Form.Item>
         </FormFrame>
@@ -102,13 +129,20 @@ function Actions({ article, show, edit, onChanged }: Handlers & { readonly artic
   );
 }
 
-export function ArticleDetail({ articleId, versionId, ...handlers }: Handlers & { readonly articleId: string; readonly versionId: number | undefined }): ReactNode {
+export function ArticleDetail({
+  articleId,
+  versionId,
+  ...handlers
+}: Handlers & { readonly articleId: string; readonly versionId: number | undefined }): ReactNode {
   const t = useTexts();
   const { zone } = useSite().settings;
   const query = useQuery({
     queryKey: ['articles', articleId, versionId],
     queryFn: () =>
-      callApi('GET /api/articles/:articleId', { params: { articleId }, query: versionId === undefined ? {} : { versionId } }),
+      callApi('GET /api/articles/:articleId', {
+        params: { articleId },
+        query: versionId === undefined ? {} : { versionId },
+      }),
   });
   return (
     <QueryResult query={query}>
@@ -125,7 +159,7 @@ export function ArticleDetail({ articleId, versionId, ...handlers }: Handlers & 
             {article.versions.length === 0 ? null : <Actions article={article} {...handlers} />}
             <header>
               <h2>
-                {title} <StateTag version={article} /> <MedicationTag version={article} />
+                {title} <StateTag version={article} /> <ArticleTags version={article} />
               </h2>
               <div className="hint">{facts.filter(Boolean).join(' · ')}</div>
               {keywords === '' ? null : <div className="hint">{t('article.keywordList', { keywords })}</div>}

@@ -66,7 +66,10 @@ export default function ArticleEditor({ edit, categories, close }: EditorProps):
     close(saved);
   };
   /** Resolves to undefined after a conflict. */
-  const save = async ({ expiresOn, ...fields }: Fields, submit: boolean): Promise<ArticleView | undefined> => {
+  const save = async (
+    { expiresOn, ...fields }: Fields,
+    submit: boolean,
+  ): Promise<ArticleView | undefined> => {
     const body = {
       ...fields,
       submit,
@@ -83,7 +86,11 @@ export default function ArticleEditor({ edit, categories, close }: EditorProps):
   };
   const validateAndSave = (submit: boolean): void => {
     form.validateFields().then(
-      (fields) => send(() => save(fields, submit), (saved) => saved && finish(saved)),
+      (fields) =>
+        send(
+          () => save(fields, submit),
+          (saved) => saved && finish(saved),
+        ),
       // The form shows the errors.
       () => undefined,
     );
@@ -119,7 +126,10 @@ export default function ArticleEditor({ edit, categories, close }: EditorProps):
               <Input maxLength={ARTICLE_LIMITS.title} autoFocus />
             </Form.Item>
             <Form.Item name="category" label={t('article.category')} rules={required}>
-              <AutoComplete maxLength={ARTICLE_LIMITS.category} options={categories.map((value) => ({ value }))} />
+              <AutoComplete
+                maxLength={ARTICLE_LIMITS.category}
+                options={categories.map((value) => ({ value }))}
+              />
             </Form.Item>
             <Form.Item name="keywords" label={t('article.keywords')}>
               <Input maxLength={ARTICLE_LIMITS.keywords} placeholder={t('article.keywordsHelp')} />
@@ -133,6 +143,9 @@ export default function ArticleEditor({ edit, categories, close }: EditorProps):
           </Form.Item>
           <Form.Item name="isMedication" valuePropName="checked" extra={t('article.medicationHelp')}>
             <Checkbox>{t('article.isMedication')}</Checkbox>
+          </Form.Item>
+          <Form.Item name="isPublic" valuePropName="checked" extra={t('article.publicHelp')}>
+            <Checkbox>{t('article.isPublic')}</Checkbox>
           </Form.Item>
         </Form>
         {other === undefined ? null : <Conflict other={other} />}

@@ -24,14 +24,23 @@ export function ArticleText({ html }: { readonly html: string }): ReactNode {
   return <div className="article-text" dangerouslySetInnerHTML={{ __html: html }} />;
 }
 
-export function StateTag({ version: { state, isExpired, comment } }: { readonly version: VersionView }): ReactNode {
+export function StateTag({
+  version: { state, isExpired, comment },
+}: {
+  readonly version: VersionView;
+}): ReactNode {
   const t = useTexts();
   if (state === 'published' && isExpired) return <Tag color="red">{t('article.expired')}</Tag>;
   if (state === 'draft' && comment !== '') return <Tag color="red">{t('article.rejected')}</Tag>;
   return <Tag color={COLOURS[state] ?? 'default'}>{t(`articleState.${state}`)}</Tag>;
 }
 
-export function MedicationTag({ version }: { readonly version: VersionView }): ReactNode {
+export function ArticleTags({ version }: { readonly version: VersionView }): ReactNode {
   const t = useTexts();
-  return version.isMedication ? <Tag color="cyan">{t('article.medication')}</Tag> : null;
+  return (
+    <>
+      {version.isMedication && <Tag color="cyan">{t('article.medication')}</Tag>}{' '}
+      {version.isPublic && <Tag>{t('article.public')}</Tag>}
+    </>
+  );
 }

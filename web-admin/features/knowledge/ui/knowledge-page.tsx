@@ -12,18 +12,18 @@ import type { ArticleView, SearchRequest } from '../api.ts';
 import { ARTICLE_LIMITS, isEditor, LISTS, type ArticleList } from '../model/articles.ts';
 import { ArticleDetail } from './article-detail.tsx';
 import type { Edit } from './article-editor.tsx';
-import { MedicationTag, StateTag, useSettled } from './article-parts.tsx';
+import { ArticleTags, StateTag, useSettled } from './article-parts.tsx';
 import { ImportDialog } from './import-dialog.tsx';
 
 /** Agents never load the editor's libraries. */
 const ArticleEditor = lazy(() => import('./article-editor.tsx'));
 
 function editOf(article: ArticleView): Edit {
-  const { articleId, title, category, keywords, html, isMedication, expiresOn, versions } = article;
+  const { articleId, title, category, keywords, html, isMedication, isPublic, expiresOn, versions } = article;
   return {
     articleId,
     latestVersionId: versions[0]?.versionId,
-    fields: { title, category, keywords, html, isMedication, expiresOn: expiresOn ?? '' },
+    fields: { title, category, keywords, html, isMedication, isPublic, expiresOn: expiresOn ?? '' },
   };
 }
 
@@ -31,11 +31,25 @@ function newEdit(category = ''): Edit {
   return {
     articleId: crypto.randomUUID(),
     latestVersionId: undefined,
-    fields: { title: '', category, keywords: '', html: '', isMedication: false, expiresOn: '' },
+    fields: {
+      title: '',
+      category,
+      keywords: '',
+      html: '',
+      isMedication: false,
+      isPublic: false,
+      expiresOn: '',
+    },
   };
 }
 
-function ArticleLinks({ request, shownId }: { readonly request: SearchRequest; readonly shownId: string | undefined }): ReactNode {
+function ArticleLinks({
+  request,
+  shownId,
+}: {
+  readonly request: SearchRequest;
+  readonly shownId: string | undefined;
+}): ReactNode {
   const t = useTexts();
   const requestKey = JSON.stringify(request);
   const [paging, setPaging] = useState({ requestKey, page: 1 });
@@ -46,17 +60,26 @@ function ArticleLinks({ request, shownId }: { readonly request: SearchRequest; r
     placeholderData: keepPreviousData,
   });
   // The last article of the last page has moved to another list.
-  if (page > 1 && !query.isPlaceholderData && query.data?.total === 0) setPaging({ requestKey, page: page - 1 });
+  if (page > 1 && !query.isPlaceholderData && query.data?.total === 0)
+    setPaging({ requestKey, page: page - 1 });
   return (
-    <QueryResult query={query} isEmpty={({ total }) => total === 0} emptyText={t(request.text === '' ? 'article.none' : 'article.noMatch')}>
+    <QueryResult
+      query={query}
+      isEmpty={({ total }) => total === 0}
+      emptyText={t(request.text === '' ? 'article.none' : 'article.noMatch')}
+    >
       {({ articles, total }) => (
         <>
           <ul className="article-links">
             {articles.map((article) => (
               <li key={article.versionId}>
-                <a href={`#/knowledge/${article.articleId}/${String(article.versionId)}`} aria-current={article.articleId === shownId}>
-                  <b>{article.title}</b> {request.list === 'published' ? null : <StateTag version={article} />}{' '}
-                  <MedicationTag version={article} />
+                <a
+                  href={`#/knowledge/${article.articleId}/${String(article.versionId)}`}
+                  aria-current={article.articleId === shownId}
+                >
+                  <b>{article.title}</b>{' '}
+                  {request.list === 'published' ? null : <StateTag version={article} />}{' '}
+                  <ArticleTags version={article} />
                   <span className="hint">
                     {article.category} · {article.excerpt}
                   </span>
@@ -93,7 +116,10 @@ export default function KnowledgePage(): ReactNode {
   const [category, setCategory] = useState<string>();
   const [isImporting, setImporting] = useState(false);
   const [edit, setEdit] = useState(() => findUnsavedInput('article', account.accountId) as Edit | undefined);
-  const { data: overview } = useQuery({ queryKey: ['articles'], queryFn: () => callApi('GET /api/articles') });
+  const { data: overview } = useQuery({
+    queryKey: ['articles'],
+    queryFn: () => callApi('GET /api/articles'),
+  });
   const categories = overview?.categories.map(({ name }) => name) ?? [];
   const reload = (): void => void client.invalidateQueries({ queryKey: ['articles'] });
   const show = (id: string, version: number): void => navigate(`/knowledge/${id}/${String(version)}`);
@@ -121,7 +147,11 @@ export default function KnowledgePage(): ReactNode {
         <h1>{t('nav.knowledge')}</h1>
         {isEditor(account.roles) ? (
           <span className="row-acts">
-            <Segmented value={list} onChange={setList} options={LISTS.map((value) => ({ value, label: labelOf(value) }))} />
+            <Segmented
+              value={list}
+              onChange={setList}
+              options={LISTS.map((value) => ({ value, label: labelOf(value) }))}
+            />
             <Button onClick={() => setImporting(true)}>{t('articleImport.title')}</Button>
             <Button type="primary" onClick={() => setEdit(newEdit(category))}>
               {t('article.new')}
@@ -154,7 +184,10 @@ export default function KnowledgePage(): ReactNode {
               ]}
             />
           </div>
-          <ArticleLinks request={{ text, list, ...(category === undefined ? {} : { category }) }} shownId={articleId} />
+          <ArticleLinks
+            request={{ text, list, ...(category === undefined ? {} : { category }) }}
+            shownId={articleId}
+          />
         </section>
         {/* Focusable, so that it can be scrolled with the keyboard. */}
         <section className="article-card" aria-label={t('article.text')} tabIndex={0}>

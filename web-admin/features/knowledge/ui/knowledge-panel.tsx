@@ -8,7 +8,7 @@ import { QueryResult } from '../../../ui/notice.tsx';
 import { useContact } from '../../agents/ui/use-contact.ts';
 import { WorkspacePanel } from '../../agents/ui/workspace-panel.tsx';
 import type { ArticleSummary } from '../api.ts';
-import { ArticleText, MedicationTag, useSettled } from './article-parts.tsx';
+import { ArticleText, ArticleTags, useSettled } from './article-parts.tsx';
 import { useSuggestions } from './use-suggestions.ts';
 
 function Reader({ articleId, close }: { readonly articleId: string; readonly close: () => void }): ReactNode {
@@ -29,7 +29,7 @@ function Reader({ articleId, close }: { readonly articleId: string; readonly clo
         {(article) => (
           <>
             <h3>
-              {article.title} <MedicationTag version={article} />
+              {article.title} <ArticleTags version={article} />
             </h3>
             <ArticleText html={article.html} />
           </>
@@ -61,7 +61,7 @@ function Results({ id, articles, active, open }: ResultsProps): ReactNode {
           aria-selected={index === active}
           onClick={() => open(article.articleId)}
         >
-          <b>{article.title}</b> <MedicationTag version={article} />
+          <b>{article.title}</b> <ArticleTags version={article} />
           <div className="hint">{article.excerpt}</div>
         </li>
       ))}
@@ -87,7 +87,8 @@ export function KnowledgePanel(): ReactNode {
   const suggestions = useSuggestions();
   const isSuggesting = typed.trim() === '' && suggestions.length > 0;
   const articles = isSuggesting ? suggestions : (search.data?.articles ?? []);
-  const isSearching = !isSuggesting && (text !== typed.trim() || search.isPlaceholderData || search.isPending);
+  const isSearching =
+    !isSuggesting && (text !== typed.trim() || search.isPlaceholderData || search.isPending);
   const active = Math.min(selected, articles.length - 1);
   if (opened === 'first' && !isSearching) setOpened(articles[0]);
   const type = (value: string): void => {
@@ -116,8 +117,16 @@ export function KnowledgePanel(): ReactNode {
   };
   const isListed = typeof opened !== 'object' && articles.length > 0;
   const renderBody = (): ReactNode => {
-    if (typeof opened === 'object') return <Reader key={opened.articleId} articleId={opened.articleId} close={close} />;
-    const results = <Results id={listId} articles={articles} active={active} open={(articleId) => setOpened({ articleId })} />;
+    if (typeof opened === 'object')
+      return <Reader key={opened.articleId} articleId={opened.articleId} close={close} />;
+    const results = (
+      <Results
+        id={listId}
+        articles={articles}
+        active={active}
+        open={(articleId) => setOpened({ articleId })}
+      />
+    );
     if (isSuggesting)
       return (
         <>
@@ -127,7 +136,13 @@ export function KnowledgePanel(): ReactNode {
       );
     return (
       <QueryResult query={search}>
-        {() => (isListed ? results : <p className="hint">{t(text === '' ? 'article.nonePublished' : 'article.noMatch')}</p>)}
+        {() =>
+          isListed ? (
+            results
+          ) : (
+            <p className="hint">{t(text === '' ? 'article.nonePublished' : 'article.noMatch')}</p>
+          )
+        }
       </QueryResult>
     );
   };

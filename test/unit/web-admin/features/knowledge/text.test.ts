@@ -1,10 +1,11 @@
 /** The text rules of the knowledge base. test/faults/knowledge-base.test.ts runs the queries against SQLite. */
-import { statesDosage, textOfHtml } from '../../../../../web-admin/features/knowledge/model/articles.js';
+import { textOfHtml } from '../../../../../firmware-config/knowledge/model/article-text.js';
+import { statesDosage } from '../../../../../web-admin/features/knowledge/model/articles.js';
 import {
   excerptOf,
   matchAllWords,
   matchSubject,
-} from '../../../../../web-admin/features/knowledge/model/search-terms.js';
+} from '../../../../../firmware-config/knowledge/model/search-terms.js';
 import { sanitise } from '../../../../../web-admin/features/knowledge/sanitise.js';
 import { assert, spec } from '../../../../support/spec.js';
 

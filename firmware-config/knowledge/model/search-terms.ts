@@ -19,7 +19,8 @@ const SYLLABLE_LETTERS_MAX = 6;
 const READINGS_MAX = 4;
 const PAIRS_MAX = 60;
 /** Words that occur in any conversation, and so say nothing about its subject. */
-const FILLERS = /请问|怎么办|怎么样|怎么|什么|如何|可以|需要|一下|医院|今天|现在|没有|[的了吗呢啊吧嗯我你您他她们是在和想这那个]/gu;
+const FILLERS =
+  /请问|怎么办|怎么样|怎么|什么|如何|可以|需要|一下|医院|今天|现在|没有|[的了吗呢啊吧嗯我你您他她们是在和想这那个]/gu;
 
 const runsOf = (text: string): readonly string[] => text.normalize('NFKC').toLowerCase().match(RUNS) ?? [];
 const isWord = (run: string): boolean => /[\p{L}\p{N}]/u.test(run);
@@ -106,7 +107,9 @@ const EXCERPT = { before: 12, length: 90 };
 export function excerptOf(text: string, input: string): string {
   const line = text.replaceAll(/\s+/g, ' ');
   const lower = line.toLowerCase();
-  const positions = runsOf(input).filter(isWord).map((word) => lower.indexOf(word));
+  const positions = runsOf(input)
+    .filter(isWord)
+    .map((word) => lower.indexOf(word));
   const start = Math.max(0, (positions.find((position) => position >= 0) ?? 0) - EXCERPT.before);
   const end = start + EXCERPT.length;
   return `${start > 0 ? '…' : ''}${line.slice(start, end)}${end < line.length ? '…' : ''}`;

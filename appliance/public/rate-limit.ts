@@ -1,0 +1,35 @@
+import type { Clock } from '../../cluster/base/clock.js';
+
+/** Bounds the memory that many addresses can use. The key that was used longest ago is forgotten. */
+const KEYS_MAX = 20_000;
+
+/** A token bucket for each key. */
+export class RateLimit {
+  readonly #clock: Clock;
+  readonly #perSecond: number;
+  readonly #burst: number;
+  readonly #buckets = new Map<string, { readonly tokens: number; readonly atMs: number }>();
+
+  constructor(clock: Clock, perSecond: number, burst: number) {
+    this.#clock = clock;
+    this.#perSecond = perSecond;
+    this.#burst = burst;
+  }
+
+  left(key: string): number {
+    const bucket = this.#buckets.get(key);
+    if (bucket === undefined) return this.#burst;
+    const earned = ((this.#clock.monotonicMs() - bucket.atMs) / 1000) * this.#perSecond;
+    return Math.min(this.#burst, bucket.tokens + earned);
+  }
+
+  /** Takes the tokens, if there are enough. */
+  take(key: string, cost = 1): boolean {
+    const tokens = this.left(key) - cost;
+    if (tokens < 0) return false;
+    this.#buckets.delete(key);
+    this.#buckets.set(key, { tokens, atMs: this.#clock.monotonicMs() });
+    if (this.#buckets.size > KEYS_MAX) this.#buckets.delete(this.#buckets.keys().next().value ?? '');
+    return true;
+  }
+}

@@ -1,0 +1,108 @@
+/** The web chat's methods of the business process (docs/developer/chat.md). */
+import type { ChatSettings } from '../../firmware-config/schema/chat.js';
+import { method } from './contract.js';
+import type {
+  Conversation,
+  ConversationLanguage,
+  ConversationMessage,
+  MessageBody,
+} from './conversations.js';
+import { anyValue, boolean, integer, oneOf, optional, string, text, type Schema } from './params.js';
+
+export interface WidgetConfig extends Pick<ChatSettings, 'isEnabled' | 'title' | 'colour'> {
+  readonly greeting: Readonly<Record<ConversationLanguage, MessageBody>>;
+}
+
+export interface PublicSettings extends Pick<ChatSettings, 'allowedOrigins' | 'trustedProxies'> {
+  readonly widget: WidgetConfig;
+}
+
+/** A patient's message has the ID that the browser chose, prefixed with `p-`. */
+export type ChatMessage = Omit<ConversationMessage, 'author'>;
+
+/** What the patient's browser may know of its conversation. */
+export interface ChatView extends Pick<Conversation, 'revision' | 'callback'> {
+  /** `new`: the token has no conversation, or that ended more than an hour ago. */
+  readonly state: Conversation['state'] | 'new';
+  /** How many of the browser's messages stay valid. `messages` follow them. */
+  readonly kept: number;
+  readonly messages: readonly ChatMessage[];
+  /** The rating form of a conversation that has ended. */
+  readonly ratingPath?: string;
+}
+
+/** Only with `opened` and `stored` is the message kept. `full` concerns the site, and `tooLong` the conversation. */
+export type SendOutcome = 'opened' | 'stored' | 'ended' | 'disabled' | 'full' | 'tooLong';
+
+export interface ChatStatus {
+  /** Whether this node's public listener has made contact in the last 30 s. */
+  readonly isListening: boolean;
+  /** Requests and connections that the listener has refused since the business process started. */
+  readonly refused: number;
+}
+
+interface Done {
+  readonly done: true;
+}
+
+/** Chosen at random by the browser. It is the only credential of a conversation, whose ID is its hash. */
+const token: Schema<string> = {
+  type: 'string',
+  minLength: 32,
+  maxLength: 64,
+  description: 'a random string of 32 to 64 characters',
+};
+
+/**
+ * Everything that the public listener can do. It is not trusted, so no method lists conversations or names one other than
+ * by its token. Every method is safe to repeat, on any node.
+ */
+export const PUBLIC_CONTRACT = {
+  /** @param refused The number of refusals since the last call. */
+  publicSettings: method({ refused: integer(0) }).returns<PublicSettings>(),
+  /**
+   * Stores a patient's message, and then the bot's reply. The first message opens the conversation.
+   * @param choice The value of the button that was pressed.
+   * @param mayOpen False if the sender's address has opened too many conversations.
+   * @throws CHAT_UNAVAILABLE
+   */
+  chatSend: method({
+    token,
+    id: text(40),
+    text: text(1000),
+    choice: optional(text(60)),
+    language: oneOf('zh', 'en'),
+    mayOpen: boolean,
+  }).returns<{ readonly outcome: SendOutcome }>(),
+  /**
+   * Answers when the conversation's revision differs from `revision`, or after 10 s.
+   * @param lastId The last message that the browser has.
+   */
+  chatWait: method({ token, revision: integer(0), lastId: optional(text(100)) }).returns<ChatView>(),
+  chatEnd: method({ token }).returns<Done>(),
+  /** Accepts the offer of an emergency callback. */
+  chatCallback: method({ token, number: text(40) }).returns<{ readonly isValid: boolean }>(),
+  /** Serves a path below `/s/`. `body` is a URL-encoded form. */
+  surveyPage: method({
+    method: oneOf('GET', 'POST'),
+    path: text(200),
+    body: string,
+    acceptLanguage: string,
+  }).returns<{ readonly status: number; readonly html: string }>(),
+};
+
+export type PublicContract = typeof PUBLIC_CONTRACT;
+
+/** The panel's methods. */
+export const CHAT_CONTRACT = {
+  /** `version` is 0 until the settings are saved for the first time. */
+  chatSettings: method({}).returns<{ readonly version: number; readonly settings: ChatSettings }>(),
+  /**
+   * @param settings Must match `ChatSettingsSchema`.
+   * @throws CONFIG_INVALID, CHAT_SETTINGS_CHANGED
+   */
+  putChatSettings: method({ settings: anyValue, version: integer(0), by: text(200) }).returns<Done>(),
+  chatCounts: method({}).returns<{ readonly openChats: number; readonly publicArticles: number }>(),
+};
+
+export type ChatContract = typeof CHAT_CONTRACT;

@@ -1,0 +1,132 @@
+/** Two nodes' business processes and public listeners on one real store, with a fake HIS and an SMS centre. */
+import { once } from 'node:events';
+import { mkdtemp, readFile, rm } from 'node:fs/promises';
+import type { Server } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { openChangeSignal } from '../../../appliance/business/conversations/change-signal.js';
+import { PublicListener } from '../../../appliance/public/public-listener.js';
+import { RealClock, type Clock } from '../../../cluster/base/clock.js';
+import { openLog } from '../../../cluster/base/log.js';
+import type { StorePort } from '../../../cluster/store/store-port.js';
+import type { ChatSettings } from '../../../firmware-config/schema/chat.js';
+import { createSampleSite } from '../../../ops/lab/chat/sample-site.js';
+import { DemoSmsCentre } from '../../../ops/lab/sms/demo-sms-centre.js';
+import { DEMO_SMS_LOGIN } from '../../../ops/lab/sms/sms-centre-contract.js';
+import { ArticleStore } from '../../../web-admin/features/knowledge/article-store.js';
+import { addDemoArticles } from '../../../web-admin/features/knowledge/demo-articles.js';
+import { makeLoopbackCertificate } from '../panel/loopback-certificate.js';
+import { projectRoot } from '../project-files.js';
+import type { TestContext } from '../spec.js';
+import { waitFor } from '../wait.js';
+import { BusinessNode, clientOf, resetStore } from './business-node.js';
+import { FakeHis } from './fake-his.js';
+import { APPOINTMENT, INTERFACE, PATIENT } from './his-scene.js';
+
+const HOST = '127.0.0.1';
+const clock = new RealClock();
+const log = openLog({ name: 'public', level: 'silent' });
+
+export interface ChatNode {
+  readonly node: BusinessNode;
+  readonly listener: PublicListener;
+  readonly port: number;
+  /** A sample hospital page whose proxy leads to this node. */
+  readonly url: string;
+}
+
+export interface ChatScene {
+  readonly a: ChatNode;
+  readonly b: ChatNode;
+  readonly his: FakeHis;
+  readonly centre: DemoSmsCentre;
+  readonly configure: (change: Partial<ChatSettings>) => Promise<void>;
+  /** Makes node A's sample page lead to node B, as a takeover of the service address does. */
+  readonly failOver: () => void;
+  /** Waits until the SMS centre has this many messages, and returns the code in the last one. */
+  readonly readCode: (count: number) => Promise<string>;
+}
+
+async function listen(t: TestContext, server: Server): Promise<number> {
+  await once(server.listen(0, HOST), 'listening');
+  t.defer(() => server.close().closeAllConnections());
+  return (server.address() as AddressInfo).port;
+}
+
+/** @param listenerClock A clock that stands still makes the rate limits exact. */
+export async function openChatScene(
+  t: TestContext,
+  store: StorePort,
+  listenerClock: Clock = clock,
+): Promise<ChatScene> {
+  await resetStore(store);
+  await addDemoArticles(new ArticleStore({ store, clock, zone: 'Asia/Shanghai', nameOf: String }));
+  const folder = await mkdtemp(join(tmpdir(), 'wardline-chat-'));
+  t.defer(() => rm(folder, { recursive: true }));
+  const { key, certificate } = makeLoopbackCertificate(folder);
+  const tls = { key: await readFile(key), cert: await readFile(certificate) };
+  const widget = await readFile(join(projectRoot, 'artefacts/programs/chat-widget.js'));
+  const his = new FakeHis();
+  his.patients = [PATIENT];
+  his.appointments = [APPOINTMENT];
+  const centre = new DemoSmsCentre();
+  t.defer(() => centre.close());
+  const smsPort = await centre.listen(HOST, 0);
+
+  const targets = new Map<string, number>();
+  const openNode = async (own: string, peer: string): Promise<ChatNode> => {
+    const signal = openChangeSignal({ address: own, port: smsPort }, [{ address: peer, port: smsPort }], log);
+    const node = new BusinessNode(
+      t,
+      store,
+      () => Promise.resolve(his.createAdapter(false)),
+      undefined,
+      signal,
+    );
+    const listener = new PublicListener({
+      tls,
+      widget,
+      business: clientOf(node.business.publicMethods),
+      clock: listenerClock,
+      log,
+    });
+    const port = await listen(t, listener.server);
+    targets.set(own, port);
+    const site = createSampleSite({
+      target: () => ({ host: HOST, port: targets.get(own) }),
+      readSms: async () => centre.smsReceived().at(-1)?.text ?? '',
+    });
+    return { node, listener, port, url: `http://${HOST}:${await listen(t, site)}/` };
+  };
+  const [a, b] = [await openNode('127.0.0.2', '127.0.0.3'), await openNode('127.0.0.3', '127.0.0.2')];
+
+  await a.node.panel('putInterface', { config: INTERFACE, by: 'test' });
+  const sms = await a.node.panel('smsSettings');
+  const gateway = { kind: 'smpp', host: HOST, port: smsPort, ...DEMO_SMS_LOGIN };
+  await a.node.panel('putSmsSettings', {
+    settings: { ...sms.settings, isEnabled: true, gateway },
+    version: 0,
+    by: 'test',
+  });
+  const configure = async (change: Partial<ChatSettings>): Promise<void> => {
+    const { settings, version } = await a.node.panel('chatSettings');
+    await a.node.panel('putChatSettings', { settings: { ...settings, ...change }, version, by: 'test' });
+    for (const { node, listener } of [a, b]) await node.business.tick().then(() => listener.refresh());
+  };
+  await configure({ isEnabled: true, publicUrl: 'https://chat.hospital.example', trustedProxies: [HOST] });
+  return {
+    a,
+    b,
+    his,
+    centre,
+    configure,
+    failOver: () => {
+      targets.set('127.0.0.2', b.port);
+      a.node.storeState = 'lost';
+      a.listener.server.closeAllConnections();
+    },
+    readCode: (count) =>
+      waitFor('the code arrives', () => /\d{6}/.exec(centre.smsReceived()[count - 1]?.text ?? '')?.[0]),
+  };
+}

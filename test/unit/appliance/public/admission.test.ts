@@ -1,0 +1,50 @@
+import { Admission, clientKeyOf } from '../../../../appliance/public/admission.js';
+import { FakeClock } from '../../../../cluster/base/clock.js';
+import { assert, spec } from '../../../support/spec.js';
+
+const PROXY = '10.20.0.8';
+
+const countAdmitted = (count: number, admit: (index: number) => boolean): number =>
+  Array.from({ length: count }, (_, index) => admit(index)).filter(Boolean).length;
+
+spec('admission to the public listener', (it) => {
+  it('takes the client from X-Forwarded-For only where a trusted proxy wrote it', () => {
+    const keyOf = (forwardedFor: string, peer = PROXY): string => clientKeyOf(peer, forwardedFor, [PROXY]);
+    assert.is(keyOf('192.0.2.1', '203.0.113.9'), '203.0.113.9');
+    assert.is(keyOf('192.0.2.1, 203.0.113.9'), '203.0.113.9');
+    assert.is(keyOf('::ffff:203.0.113.9'), '203.0.113.9');
+    assert.equal([keyOf(''), keyOf('unknown')], [PROXY, PROXY]);
+    assert.is(keyOf('2001:db8::1'), keyOf('2001:0DB8:0:0:1:2:3:4'));
+    assert.is.not(keyOf('2001:db8::1'), keyOf('2001:db8:0:1::1'));
+  });
+
+  it("limits the writes of one address without using up the node's, and those of many addresses together", async () => {
+    const clock = new FakeClock();
+    const admission = new Admission(clock);
+    assert.is(
+      countAdmitted(1000, () => admission.admitWrite('flooder', 100)),
+      40,
+    );
+    assert.is(
+      countAdmitted(1000, (index) => admission.admitWrite(String(index), 100)),
+      160,
+    );
+    await clock.advance(2000);
+    assert.is(
+      countAdmitted(1000, () => admission.admitWrite('flooder', 100)),
+      2,
+    );
+  });
+
+  it('limits the connections of one address until one closes', () => {
+    const { connections } = new Admission(new FakeClock());
+    const free = connections.take('flooder');
+    assert.is(
+      countAdmitted(1000, () => connections.take('flooder') !== undefined),
+      199,
+    );
+    assert.ok(connections.take('patient'));
+    free?.();
+    assert.ok(connections.take('flooder'));
+  });
+});
