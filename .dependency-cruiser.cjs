@@ -43,6 +43,7 @@ const CALL_CONTROL_FOLDERS = [
   'transcripts',
   'conference',
   'dialer',
+  'surge',
   'inbound',
   'replication',
   'failover',

@@ -31,6 +31,7 @@ import { addAlertRoutes } from './features/alerts/routes.js';
 import { addDrStatusRoutes } from './features/dr-status/routes.js';
 import { addChatRoutes } from './features/chat/routes.js';
 import { addSmsRoutes } from './features/sms/routes.js';
+import { addSurgeRoutes } from './features/surge/routes.js';
 import { addHisRoutes } from './features/his/routes.js';
 import { addMetricsRoutes } from './features/metrics/routes.js';
 import { addAuditRoutes } from './features/audit/routes.js';
@@ -262,6 +263,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addDrStatusRoutes(routes, parts);
     addChatRoutes(routes, parts);
     addSmsRoutes(routes, parts);
+    addSurgeRoutes(routes, parts);
     const business = addHisRoutes(routes, parts);
     addMetricsRoutes(routes, parts, business);
     addAuditRoutes(routes, parts);

@@ -11,6 +11,7 @@ import { PUBLIC_CONTRACT } from '../../cluster/contracts/chat.js';
 import { implement } from '../../cluster/contracts/contract.js';
 import { DIALER_CONTRACT } from '../../cluster/contracts/dialer.js';
 import type { InvalidParam } from '../../cluster/contracts/params.js';
+import { LOAD_CONTRACT } from '../../cluster/contracts/surge.js';
 import type { Feature, FeatureContext } from './base/feature.js';
 import { ChatFeature } from './chat/chat-feature.js';
 import type { ChangeSignal } from './conversations/change-signal.js';
@@ -19,6 +20,7 @@ import { DialerFeature } from './dialer/dialer-feature.js';
 import { businessErrors } from './errors.js';
 import { HisFeature, type HisOptions } from './his/his-feature.js';
 import { SmsFeature } from './sms/sms-feature.js';
+import { SurgeFeature } from './surge/surge-feature.js';
 import { TicketsFeature } from './tickets/tickets-feature.js';
 
 export interface Business {
@@ -42,8 +44,8 @@ export function composeBusiness(
   options: { readonly his: HisOptions; readonly signal?: ChangeSignal },
 ): Business {
   const { nodeId, clock, log } = context;
-  const his = new HisFeature(context, options.his);
   const sms = new SmsFeature(context);
+  const his = new HisFeature(context, options.his, sms.sendReportLink.bind(sms));
   const conversations = new Conversations(context, options.signal);
   const dialer = new DialerFeature(context);
   const chat = new ChatFeature(context, {
@@ -61,7 +63,16 @@ export function composeBusiness(
     },
     offerRating: () => Promise.resolve(undefined),
   });
-  const features: readonly Feature[] = [conversations, chat, sms, dialer, his, new TicketsFeature(context)];
+  const surge = new SurgeFeature(context, { sms, dialer });
+  const features: readonly Feature[] = [
+    conversations,
+    chat,
+    sms,
+    dialer,
+    surge,
+    his,
+    new TicketsFeature(context),
+  ];
 
   const errorLog = new PersistentErrorLog(clock, NO_STORE_ALARM_MS);
   let ownAlarms: BusinessStatus['alarms'] = [];
@@ -73,17 +84,18 @@ export function composeBusiness(
       patientCount,
       sms: sms.status,
       chat: chat.status,
-      alarms: [...ownAlarms, ...alarms, ...sms.alarms, ...chat.alarms],
+      alarms: [...ownAlarms, ...alarms, ...sms.alarms, ...surge.alarms, ...chat.alarms],
     };
   };
   return {
     callMethods: {
       ...implement(SELF_SERVICE_CONTRACT, his.selfService, invalidParam),
       ...implement(DIALER_CONTRACT, dialer.callMethods, invalidParam),
+      ...implement(LOAD_CONTRACT, surge.callMethods, invalidParam),
     },
     panelMethods: implement(
       BUSINESS_CONTRACT,
-      { status, ...his.panel, ...sms.panel, ...conversations.panel, ...chat.panel },
+      { status, ...his.panel, ...sms.panel, ...surge.panel, ...conversations.panel, ...chat.panel },
       invalidParam,
     ),
     publicMethods: implement(

@@ -57,6 +57,16 @@ export const businessErrors = defineErrors({
     action: 'Reload them and make your change again.',
     retryable: false,
   },
+  SURGE_PLAN_CHANGED: {
+    message: 'the surge plan was changed by another user',
+    action: 'Reload it and make your change again.',
+    retryable: false,
+  },
+  SURGE_NOT_SERVING: {
+    message: 'this node is on standby or isolated, so it cannot start or end the surge plan',
+    action: 'Open the panel of the site that serves the hospital.',
+    retryable: false,
+  },
   HIS_OVERLOADED: {
     message: '{count} messages are already waiting for the store',
     action: 'Check the store on the Nodes page. The sender repeats the message.',

@@ -20,6 +20,7 @@ import {
   wireTriggers,
 } from './wiring/features.js';
 import { createSignallingListener, subscribeToCallEvents } from './wiring/listeners.js';
+import { wireDialer, wireSurge } from './wiring/outbound.js';
 import { wireAttendedTransfers, wirePartner, wireRecovery } from './wiring/partner.js';
 import { Wiring, type CallControlOptions, type Parts } from './wiring/parts.js';
 import { wirePhoneControl } from './wiring/phone-control.js';
@@ -50,6 +51,8 @@ function createParts(options: CallControlOptions): Parts {
     .add(wireRecording)
     .add(wireSpeech)
     .add(wireTranscripts)
+    .add(wireDialer)
+    .add(wireSurge)
     .add(wireIvr).parts;
   return parts;
 }
@@ -93,12 +96,12 @@ export function composeCallControl(options: CallControlOptions): CallControlPart
     ...parts,
     sip: createSignallingListener(parts),
     start: () => {
-      for (const part of [seats, load, lines, afterHours, speech]) part.start();
+      for (const part of [seats, load, lines, afterHours, speech, parts.dialer, parts.surge]) part.start();
     },
     stop: () => {
       for (const part of [seats, trunks, lines, afterHours, registrar, load, blf, acd, speech, recording])
         part.stop();
-      parts.conferences.stop();
+      for (const part of [parts.conferences, parts.dialer, parts.surge]) part.stop();
     },
     onClockSet: (byMs) => {
       options.log.warn({ byMs }, 'the system clock was stepped');

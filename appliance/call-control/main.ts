@@ -61,6 +61,7 @@ import {
   type AddressOwnershipOptions,
 } from './replication/address-ownership.js';
 import { SELF_SERVICE_DEADLINE_MS } from './ivr/self-service.js';
+import { DIALER_DEADLINE_MS } from './dialer/dialer.js';
 import { ToneParty } from './media/tone-party.js';
 import { RtpengineMedia } from './media/rtpengine-media.js';
 import { checkInWorker } from './config/validate-in-worker.js';
@@ -447,6 +448,7 @@ async function main(): Promise<void> {
       deadlineMs: SELF_SERVICE_DEADLINE_MS,
       clock,
     }),
+    business: socketClient({ path: businessFiles(node).callsSocket, deadlineMs: DIALER_DEADLINE_MS, clock }),
     recorder: openRecorder(configs, clock),
     speech: openSpeech(configs, clock),
     credentialsOf: (id) => secrets.find(id),

@@ -17,6 +17,7 @@ import { anyValue, array, boolean, integer, object, oneOf, optional, string, tex
 import type { Appointment, Medication, Patient, Report, Slot } from './patient.js';
 import type { ServiceAlarm } from './recorder.js';
 import { SMS_CONTRACT, type SmsStatus } from './sms.js';
+import { SURGE_CONTRACT } from './surge.js';
 
 /** A record without the HIS's ID. */
 export type Referenced<Item> = Omit<Item, 'id'> & { readonly ref: string };
@@ -101,6 +102,12 @@ export const SELF_SERVICE_CONTRACT = {
     >
   >(),
 
+  /**
+   * Sends an expiring link to the report portal by SMS, to a registered mobile number of the verified patient.
+   * `callerNumber` is preferred if it is one.
+   */
+  sendReportLink: method({ callId, requestKey, callerNumber: string, deadlineMs }).returns<WriteResult>(),
+
   /** Sends one of the requests configured in an interface of kind `http`. `refused` is a 4xx response. */
   httpRequest: method({
     callId,
@@ -140,6 +147,7 @@ export interface PatientCard extends Freshness {
  * - `hisDeadLetters`: writes have failed or have an unknown outcome, and need a decision.
  * - `hisMessagesRefused`: inbound messages were refused within the last hour.
  * - `publicListenerDown`: web chat is enabled, but this node's public listener is not running.
+ * - `surgeRunning`: the surge plan is running.
  * - `businessNoStore`: the store or the site data key cannot be used, so self-service is unavailable.
  */
 export type BusinessAlarmCode =
@@ -149,6 +157,7 @@ export type BusinessAlarmCode =
   | 'hisMessagesRefused'
   | 'smsGatewayDown'
   | 'publicListenerDown'
+  | 'surgeRunning'
   | 'businessNoStore';
 
 /** The backlog is that of the site. Everything else is as seen by this node since its process started. */
@@ -248,6 +257,7 @@ interface Done {
 export const BUSINESS_CONTRACT = {
   ...SMS_CONTRACT,
   ...CHAT_CONTRACT,
+  ...SURGE_CONTRACT,
   ...CONVERSATIONS_CONTRACT,
   /** Answers from memory. */
   status: method({}).returns<BusinessStatus>(),

@@ -3,7 +3,7 @@
  * lines for from its node's business process, on the socket of `SELF_SERVICE_CONTRACT`.
  */
 import type { SpeechSegment } from '../../firmware-config/speech/model/speech-segment.js';
-import { method } from './contract.js';
+import { method, type ParamsOf } from './contract.js';
 import { array, integer, object, oneOf, optional, text } from './params.js';
 
 /** Most urgent first. Only `surge` calls continue at full speed while inbound callers wait. */
@@ -72,3 +72,4 @@ export const DIALER_CONTRACT = {
 };
 
 export type DialerContract = typeof DIALER_CONTRACT;
+export type OutboundReport = ParamsOf<DialerContract['reportOutboundCalls']>['results'][number];

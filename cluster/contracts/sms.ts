@@ -33,9 +33,10 @@ export interface SmsStatus {
 export interface SmsSettingsView {
   /** 0 until the settings are saved for the first time. */
   readonly version: number;
-  /** Without the gateway's secret. */
+  /** Without the gateway's secret and the report portal's key. */
   readonly settings: SmsSettings;
   readonly hasSecret: boolean;
+  readonly hasPortalKey?: boolean;
   /** Authenticates an HTTP gateway's callbacks. Empty until the settings are saved. */
   readonly callbackToken: string;
 }

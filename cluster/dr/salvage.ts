@@ -85,6 +85,7 @@ const IGNORED = [
   'his_messages',
   'sms_parts',
   'sms_receipts',
+  'surges',
 ];
 
 /** How far before the last replicated call the history tables are compared. Older rows had reached the DR site. */

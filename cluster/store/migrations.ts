@@ -16,6 +16,7 @@ import { QUALIFICATION_TABLES } from './qualification-tables.js';
 import { SMS_TABLES } from './sms-tables.js';
 import type { Statement, StorePort } from './store-port.js';
 import { SUPERVISION_TABLES } from './supervision-tables.js';
+import { SURGE_TABLES } from './surge-tables.js';
 import { SURVEY_TABLES } from './survey-tables.js';
 import { TICKET_TABLES } from './ticket-tables.js';
 
@@ -480,6 +481,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 26, statements: [...CONVERSATION_TABLES, PUBLIC_ARTICLES] },
   { version: 27, statements: REPORT_TABLES },
   { version: 28, statements: QUALIFICATION_TABLES },
+  { version: 29, statements: SURGE_TABLES },
 ];
 
 const SCHEMA_VERSION =

@@ -117,6 +117,7 @@ const FlowStepSchema = Type.Union(
           'bookSlot',
           'firstReport',
           'nextReport',
+          'sendReportLink',
         ],
         { description: 'Choose a HIS operation such as "firstAppointment".' },
       ),

@@ -85,6 +85,34 @@ const TemplateSchema = Type.Object(
   strict,
 );
 
+/** Without a URL, callers cannot get the link. */
+const ReportPortalSchema = Type.Object(
+  {
+    url: Type.Optional(
+      Type.String({
+        pattern: '^https://[^\\s/?#@{}]+[/?#][^\\s{}]*\\{token\\}[^\\s{}]*$',
+        maxLength: 200,
+        description: 'Enter a URL that starts with https:// and contains {token}.',
+      }),
+    ),
+    /** Encrypts the token. It is never returned. */
+    key: Type.Optional(
+      Type.String({
+        pattern: '^[0-9a-fA-F]{64}$',
+        description:
+          "Enter the portal's key of 64 hex digits. It must be entered again when the URL changes.",
+      }),
+    ),
+    validMinutes: Type.Optional(
+      Type.Integer({ minimum: 5, maximum: 1440, description: 'Enter a number from 5 to 1440.' }),
+    ),
+    templateId: Type.Optional(
+      text(32, 'Choose a template that uses {link}, and no other variable than {minutes}.'),
+    ),
+  },
+  { ...strict, description: 'Enter a URL that starts with https:// and contains {token}.' },
+);
+
 export const SmsSettingsSchema = Type.Object(
   {
     /** While it is false, new messages are refused and waiting ones are not sent. */
@@ -95,6 +123,7 @@ export const SmsSettingsSchema = Type.Object(
     /** For the whole site. A long message counts once. */
     perSecond: Type.Integer({ minimum: 1, maximum: 500, description: 'Enter a number from 1 to 500.' }),
     perNumberPerDay: Type.Integer({ minimum: 1, maximum: 100, description: 'Enter a number from 1 to 100.' }),
+    reportPortal: Type.Optional(ReportPortalSchema),
     templates: Type.Array(TemplateSchema, { maxItems: 100, description: 'Keep at most 100 templates.' }),
   },
   strict,

@@ -27,6 +27,7 @@ export type ConfigKind =
   | 'interface'
   | 'flows'
   | 'chat'
+  | 'surge'
   | 'SMS';
 
 export function invalidConfig(config: ConfigKind, problems: readonly Problem[]): OperatingError {

@@ -77,6 +77,7 @@ export const DROP_UNFINISHED: readonly string[] = [
   "UPDATE outbound_calls SET state = 'unknown', problem = 'restored from a backup' WHERE state IN ('waiting', 'calling')",
   "UPDATE conversations SET state = 'ended', ended_by = 'timeout', ended_wall_ms = changed_wall_ms, callback = NULL WHERE state <> 'ended'",
   'UPDATE report_schedules SET due_wall_ms = 0',
+  "UPDATE surges SET ended_wall_ms = COALESCE(ended_wall_ms, started_wall_ms), notified = 'end'",
   "DELETE FROM retention_changes WHERE state = 'pending'",
   "DELETE FROM backup_settings WHERE name <> 'schedule'",
   "UPDATE alerts SET body = json_set(body, '$.clearedWallMs', raised_wall_ms) WHERE json_extract(body, '$.clearedWallMs') IS NULL",

@@ -37,6 +37,7 @@ const ROUTES = [
   'interfaces',
   'web-chat',
   'sms',
+  'surge',
   'dr-status',
   'promotion',
   'routing',

@@ -3,6 +3,7 @@ import { ACCOUNTS_API } from '../features/accounts/api.js';
 import { ALERTS_API } from '../features/alerts/api.js';
 import { CHAT_API } from '../features/chat/api.js';
 import { SMS_API } from '../features/sms/api.js';
+import { SURGE_API } from '../features/surge/api.js';
 import { HIS_API } from '../features/his/api.js';
 import { DR_STATUS_API } from '../features/dr-status/api.js';
 import { METRICS_API } from '../features/metrics/api.js';
@@ -46,6 +47,7 @@ export const CONTRACT = {
   ...HIS_API,
   ...CHAT_API,
   ...SMS_API,
+  ...SURGE_API,
   ...DR_STATUS_API,
   ...METRICS_API,
   ...AUDIT_API,

@@ -28,6 +28,7 @@ import {
   PlayCircleOutlined,
   ProfileOutlined,
   ReadOutlined,
+  RiseOutlined,
   RollbackOutlined,
   SaveOutlined,
   SettingOutlined,
@@ -68,6 +69,7 @@ import { FLOW_READERS } from '../features/flows/model/roles.ts';
 import { INTERFACE_VIEWERS } from '../features/his/model/roles.ts';
 import { CHAT_VIEWERS } from '../features/chat/model/roles.ts';
 import { SMS_VIEWERS } from '../features/sms/model/roles.ts';
+import { SURGE_MANAGERS } from '../features/surge/model/roles.ts';
 import { KEY_READER_ROLES } from '../features/keys/model/key-roles.ts';
 import { ARTICLE_READERS } from '../features/knowledge/model/articles.ts';
 import { RETENTION_READER_ROLES } from '../features/retention/model/retention-rules.ts';
@@ -194,6 +196,14 @@ const PAGES: readonly Page[] = [
     icon: <CustomerServiceOutlined />,
     component: lazyPage(() => import('../features/agents/ui/agents-page.tsx')),
     isLive: true,
+  },
+  {
+    route: 'surge',
+    group: 'supervision',
+    title: 'nav.surge',
+    icon: <RiseOutlined />,
+    component: lazyPage(() => import('../features/surge/ui/surge-page.tsx')),
+    roles: SURGE_MANAGERS,
   },
   {
     route: 'quality',

@@ -14,6 +14,8 @@ import { en as chatEn } from '../features/chat/messages.en.js';
 import { zh as chatZh } from '../features/chat/messages.zh.js';
 import { en as smsEn } from '../features/sms/messages.en.js';
 import { zh as smsZh } from '../features/sms/messages.zh.js';
+import { en as surgeEn } from '../features/surge/messages.en.js';
+import { zh as surgeZh } from '../features/surge/messages.zh.js';
 import { en as hisEn } from '../features/his/messages.en.js';
 import { zh as hisZh } from '../features/his/messages.zh.js';
 import { en as drStatusEn } from '../features/dr-status/messages.en.js';
@@ -97,6 +99,7 @@ export const zh = {
   ...hisZh,
   ...chatZh,
   ...smsZh,
+  ...surgeZh,
   ...drStatusZh,
   ...auditZh,
   ...backupsZh,
@@ -144,6 +147,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...hisEn,
   ...chatEn,
   ...smsEn,
+  ...surgeEn,
   ...drStatusEn,
   ...auditEn,
   ...backupsEn,

@@ -9,6 +9,7 @@ import type { ChatContract } from '../../../cluster/contracts/chat.js';
 import type { Handlers } from '../../../cluster/contracts/contract.js';
 import type { ConversationsContract } from '../../../cluster/contracts/conversations.js';
 import type { SmsContract } from '../../../cluster/contracts/sms.js';
+import type { SurgeContract } from '../../../cluster/contracts/surge.js';
 import type { InterfaceConfig } from '../../../firmware-config/schema/interfaces.js';
 import { BackgroundTask } from '../base/background-task.js';
 import type { Feature, FeatureContext } from '../base/feature.js';
@@ -27,7 +28,7 @@ import { PatientCards } from './patients/patient-cards.js';
 import { PatientDirectory } from './patients/patient-directory.js';
 import { deleteExpired } from './retention.js';
 import { IdentityChecks } from './self-service/identity-checks.js';
-import { SelfService } from './self-service/self-service.js';
+import { SelfService, type SendReportLink } from './self-service/self-service.js';
 
 export type HisOptions = Pick<InterfaceLinksOptions, 'createAdapter' | 'breakerOpenMs'>;
 
@@ -52,7 +53,7 @@ export class HisFeature implements Feature {
   #upkeepMs = -Infinity;
   #isStopped = false;
 
-  constructor(context: FeatureContext, options: HisOptions) {
+  constructor(context: FeatureContext, options: HisOptions, sendReportLink: SendReportLink) {
     this.#context = context;
     this.#configs = new InterfaceConfigs(context);
     this.#numberPlan = new NumberPlanSource(context.store);
@@ -79,7 +80,14 @@ export class HisFeature implements Feature {
     this.#table = table;
     this.#outbox = outbox;
     this.#cards = new PatientCards(context, { keys, directory, identity });
-    this.selfService = new SelfService(context, { keys, links, directory, identity, outbox }).handlers;
+    this.selfService = new SelfService(context, {
+      keys,
+      links,
+      directory,
+      identity,
+      outbox,
+      sendReportLink,
+    }).handlers;
     this.#upkeep = new BackgroundTask('maintain the HIS tables', context.log, async () => {
       await outbox.reconcileRecent();
       await deleteExpired(context);
@@ -98,7 +106,7 @@ export class HisFeature implements Feature {
 
   get panel(): Omit<
     Handlers<BusinessContract>,
-    'status' | keyof SmsContract | keyof ConversationsContract | keyof ChatContract
+    'status' | keyof SmsContract | keyof SurgeContract | keyof ConversationsContract | keyof ChatContract
   > {
     const [configs, links, messages, table, cards] = [
       this.#configs,

@@ -2,6 +2,7 @@
 import { randomUUID, timingSafeEqual } from 'node:crypto';
 import {
   fillVariables,
+  isMobileNumber,
   listVariables,
   SMS_PARTS_MAX,
   splitSms,
@@ -11,6 +12,7 @@ import { normaliseNumber } from '../../../cluster/base/telephone-number.js';
 import type { BusinessStatus } from '../../../cluster/contracts/business.js';
 import type { Handlers, ParamsOf, ResultOf } from '../../../cluster/contracts/contract.js';
 import type { SmsContract, SmsStatus } from '../../../cluster/contracts/sms.js';
+import type { Patient } from '../../../cluster/contracts/patient.js';
 import type { SmsSettings } from '../../../firmware-config/schema/sms.js';
 import { BackgroundTask } from '../base/background-task.js';
 import type { Feature, FeatureContext } from '../base/feature.js';
@@ -18,6 +20,7 @@ import { NumberPlanSource } from '../base/number-plan-source.js';
 import { businessErrors } from '../errors.js';
 import { findFinalStatus } from './gateways/http-gateway.js';
 import type { SmsContent } from './gateways/sms-gateway.js';
+import { makeReportLink } from './report-link.js';
 import { SmsHistory } from './sms-history.js';
 import { idOf, SmsInbox } from './sms-inbox.js';
 import { SmsOutbox, type Backlog } from './sms-outbox.js';
@@ -29,6 +32,7 @@ type Draft = Omit<ParamsOf<SmsContract['sendSmsNow']>, 'purpose'>;
 const QUEUED_AT_ONCE_MAX = 500;
 const UPKEEP_INTERVAL_MS = 60_000;
 const DOWN_ALARM_MS = 60_000;
+const REPORT_LINK_MINUTES = 30;
 const DONE = { done: true } as const;
 
 function invalid(field: string, fix: string): Error {
@@ -133,6 +137,37 @@ export class SmsFeature implements Feature {
     return outgoing.map(({ id }) => id);
   }
 
+  /**
+   * Sends a verified patient the link to the report portal. It goes only to a registered mobile number, which is the
+   * calling number if that is one.
+   * @returns `refused` if there is no portal, gateway or mobile number, or the number has reached its daily limit.
+   */
+  async sendReportLink(patient: Patient, callerNumber: string, key: string): Promise<'done' | 'refused'> {
+    const { store, clock } = this.#context;
+    const {
+      url,
+      key: portalKey,
+      validMinutes = REPORT_LINK_MINUTES,
+      templateId,
+    } = this.#findLink()?.settings.reportPortal ?? {};
+    const mobiles = (patient.phones ?? [])
+      .flatMap((phone) => this.#findNumber(phone) ?? [])
+      .filter(isMobileNumber);
+    const number = mobiles.find((one) => one === this.#findNumber(callerNumber)) ?? mobiles[0];
+    if (url === undefined || portalKey === undefined || number === undefined || this.status.health === 'down')
+      return 'refused';
+    const validMs = validMinutes * 60_000;
+    const link = makeReportLink({ url, key: portalKey }, patient.id, clock.wallMs() + validMs);
+    const minutes = String(validMinutes);
+    const text = `请在${minutes}分钟内打开链接查看您的报告，请勿转发：${link}`;
+    const values = Object.entries({ link, minutes, text }).map(([name, value]) => ({ name, value }));
+    const message = { key: `report ${key}`, number, values, ...(templateId !== undefined && { templateId }) };
+    // The purpose `code` also hides the link in the panel.
+    const [id = ''] = await this.queue({ purpose: 'code', validMs: validMs / 2, messages: [message] });
+    const [row] = await store.read(['SELECT state FROM sms_messages WHERE id = ?', id]);
+    return row?.['state'] === 'limited' ? 'refused' : 'done';
+  }
+
   /** Until SMS is set up, this is one query of the local replica. */
   async tick(): Promise<void> {
     const { isServing, clock } = this.#context;
@@ -186,7 +221,7 @@ export class SmsFeature implements Feature {
   /** @throws SMS_INVALID */
   #getNumber(written: string): string {
     const number = this.#findNumber(written);
-    if (number === undefined || /^\+86(?!1[3-9]\d{9}$)/.test(number))
+    if (number === undefined || !isMobileNumber(number))
       throw invalid('number', 'Enter a whole mobile number.');
     return number;
   }

@@ -94,6 +94,19 @@ function findProblems({ isEnabled, gateway, signature, templates }: SmsSettings)
   return problems;
 }
 
+function findPortalProblems({ reportPortal = {}, templates }: SmsSettings): readonly Problem[] {
+  const { url, key, templateId } = reportPortal;
+  if (url !== undefined && key === undefined) {
+    const fix = "Enter the portal's key of 64 hex digits. It must be entered again when the URL changes.";
+    return [{ path: 'reportPortal.key', problem: 'is missing', fix }];
+  }
+  const used = listVariables(templates.find(({ id }) => id === templateId)?.text ?? '');
+  const isUsable = used.includes('link') && used.every((name) => name === 'link' || name === 'minutes');
+  if (templateId === undefined || isUsable) return [];
+  const fix = 'Choose a template that uses {link}, and no other variable than {minutes}.';
+  return [{ path: 'reportPortal.templateId', problem: 'cannot be used', fix }];
+}
+
 export class SmsSettingsStore {
   readonly #versions: ConfigVersionsPort;
   active = INITIAL;
@@ -105,7 +118,13 @@ export class SmsSettingsStore {
   get view(): SmsSettingsView {
     const { settings } = this.active;
     const { secret, ...gateway } = settings.gateway;
-    return { ...this.active, settings: { ...settings, gateway }, hasSecret: secret !== undefined };
+    const { key, ...reportPortal } = settings.reportPortal ?? {};
+    return {
+      ...this.active,
+      settings: { ...settings, gateway, reportPortal },
+      hasSecret: secret !== undefined,
+      hasPortalKey: key !== undefined,
+    };
   }
 
   /** Reads the active version. A change is confirmed at the leader, because the replica may be behind. */
@@ -130,8 +149,13 @@ export class SmsSettingsStore {
       if (version !== editedVersion) throw businessErrors.SMS_SETTINGS_CHANGED();
       // Sending the saved secret to a new address would disclose it.
       const secret = addressOf(input.gateway) === addressOf(saved.gateway) ? saved.gateway.secret : undefined;
-      const settings = { ...input, gateway: { ...(secret !== undefined && { secret }), ...input.gateway } };
-      const problems = findProblems(settings);
+      const key = input.reportPortal?.url === saved.reportPortal?.url ? saved.reportPortal?.key : undefined;
+      const settings = {
+        ...input,
+        gateway: { ...(secret !== undefined && { secret }), ...input.gateway },
+        reportPortal: { ...(key !== undefined && { key }), ...input.reportPortal },
+      };
+      const problems = [...findProblems(settings), ...findPortalProblems(settings)];
       if (problems.length > 0) throw invalidConfig('SMS', problems);
       return JSON.stringify({
         settings,

@@ -21,6 +21,8 @@ export interface CdrWriterOptions {
 
 type CdrFields = CallAttributes & Pick<OpenedCall, 'openedWallMs'>;
 
+const AUTOMATED_CALLER = 'dialer';
+
 function nameOf(party: Party): string {
   return party.kind === 'trunk' ? party.number : party.seatId;
 }
@@ -93,7 +95,8 @@ export class CdrWriter implements CallObserver {
   #open(state: CallState, fields: Partial<CdrFields>): void {
     const { callId, direction, caller, dialled, openedWallMs } = state;
     const { records, generation } = this.#options;
-    const opened = { callId, direction, dialled, openedWallMs, caller: nameOf(caller.party) };
+    const from = state.automated === undefined ? nameOf(caller.party) : AUTOMATED_CALLER;
+    const opened = { callId, direction, dialled, openedWallMs, caller: from };
     const trunk = caller.party.kind === 'trunk' ? { trunkId: caller.party.trunkId } : {};
     records.open({ ...opened, ...trunk, generation: generation(), ...fields });
   }

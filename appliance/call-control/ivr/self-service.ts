@@ -71,6 +71,10 @@ export class SelfService {
 
   async #his(step: StepOf<'his'>, variables: Variables, params: Params): Promise<FlowAnswer> {
     const { operation } = step;
+    if (operation === 'sendReportLink')
+      return answerWrite(
+        await this.#client(operation, { ...params, callerNumber: variables['caller'] ?? '' }),
+      );
     if (operation === 'confirmAppointment' || operation === 'cancelAppointment' || operation === 'bookSlot') {
       const ref = variables[operation === 'bookSlot' ? 'slot.ref' : 'appointment.ref'] ?? '';
       return answerWrite(await this.#client(operation, { ...params, ref }));

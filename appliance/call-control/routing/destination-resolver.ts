@@ -3,7 +3,7 @@ import { normaliseNumber, type NumberPlan } from '../../../cluster/base/telephon
 import { writeNumber } from '../../../firmware-config/derive/dialled-forms.js';
 import type { Telephony, TelephonyTrunk, TelephonySeat } from '../../../firmware-config/schema/telephony.js';
 import { trunkUri } from '../../../firmware-config/derive/trunk-uri.js';
-import type { CallState, Leg, Target } from '../calls/model/call-types.js';
+import type { CallState, Leg, Party, Target } from '../calls/model/call-types.js';
 import { connectedParty, isUrgent, shownNumber } from '../calls/model/shown-number.js';
 import type { Credentials, Identity } from '../ports/signalling-port.js';
 import type { RoutingConfig } from './model/routing-types.js';
@@ -52,7 +52,17 @@ export class DestinationResolver {
 
   /** Resolves a target; returns undefined if it is currently unreachable. */
   find(target: Target, state: CallState): Route | undefined {
-    return target.kind === 'seat' ? this.#findSeat(target.seatId, state) : this.#findTrunk(target, state);
+    if (target.kind === 'seat') return this.#findSeat(target.seatId, state);
+    return this.#findTrunk(target, state.homeNodeId, state.caller.party);
+  }
+
+  /** Resolves the callee of an automated call, who sees the hospital's caller ID. */
+  findAutomated({
+    trunkId,
+    number,
+    homeNodeId,
+  }: Readonly<Record<'trunkId' | 'number' | 'homeNodeId', string>>): Route | undefined {
+    return this.#findTrunk({ kind: 'trunk', trunkIds: [trunkId], number }, homeNodeId, undefined);
   }
 
   /** Describes a party for the phone that is connected to it. */
@@ -85,7 +95,8 @@ export class DestinationResolver {
 
   #findTrunk(
     { trunkIds, number, redirect }: Extract<Target, { kind: 'trunk' }>,
-    { caller, homeNodeId }: CallState,
+    homeNodeId: string,
+    caller: Party | undefined,
   ): Route | undefined {
     const { telephony, routing, addresses, credentialsOf } = this.#options;
     const trunk = telephony.trunks.find(({ id }) => id === trunkIds[0]);
@@ -95,7 +106,7 @@ export class DestinationResolver {
     const { host, port } = redirect ?? trunk;
     // A forwarded external caller is presented with the original number or anonymously; a seat with the hospital's
     // caller ID.
-    const shown = caller.party.kind === 'trunk' ? caller.party.number : trunk.callerId;
+    const shown = caller?.kind === 'trunk' ? caller.number : trunk.callerId;
     return {
       ...routeOverTrunk({ ...trunk, host, port }, dialled, shown, routing().numberPlan),
       localAddress: addresses.get(homeNodeId),

@@ -4,6 +4,7 @@ import { normaliseNumber } from '../../../cluster/base/telephone-number.js';
 import type { Telephony, TelephonySeat } from '../../../firmware-config/schema/telephony.js';
 import { localTimeOf } from './local-time.js';
 import { closedUntil } from '../../../cluster/base/business-hours.js';
+import { decideOutbound } from './model/decide-route.js';
 import type { Peer } from './model/peer.js';
 import {
   mayCallBack,
@@ -70,6 +71,14 @@ export class DialPlan {
 
   mayRedirect(number: string, isUrgent: boolean): boolean {
     return mayRedirect(this.#query(number, '', undefined), isUrgent);
+  }
+
+  /** Routes an automated call. Like a carrier's redirect, it may reach only a domestic number that a rule allows. */
+  findAutomatedRoute(
+    written: string,
+  ): { readonly number: string; readonly trunkIds: readonly string[] } | undefined {
+    const route = decideOutbound(this.#routing, written);
+    return route.kind === 'trunks' && this.mayRedirect(written, false) ? route : undefined;
   }
 
   /** Returns the wall-clock time in milliseconds at which the department next opens; undefined if it is open. */

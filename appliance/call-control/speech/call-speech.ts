@@ -157,7 +157,8 @@ export class CallSpeech {
     if (access === undefined || taps === undefined || call.name === 'ended') return;
     // A waiting emergency cannot be raised further, and a tap would delay each offer to a seat.
     const isRaised = call.queuePosition?.trigger !== undefined && connectedLegs(call).length === 0;
-    if (this.#report === undefined || isRaised) taps.remove(SPEECH_TAP);
+    // The echo of a broadcast that lists symptoms must not raise an emergency for each recipient.
+    if (this.#report === undefined || isRaised || call.automated !== undefined) taps.remove(SPEECH_TAP);
     else {
       const { destination } = access;
       taps.add(SPEECH_TAP, { destination, includesWaiting: true, announce: () => this.#sync() });

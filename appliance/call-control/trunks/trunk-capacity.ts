@@ -18,6 +18,8 @@ export interface TrunkCapacityOptions {
   readonly reserve: number;
   readonly watch: Pick<TrunkMonitor, 'inOrder'>;
   readonly calls: () => readonly CallState[];
+  /** Returns the trunk of each automated call that is ringing, and is therefore not a call yet. */
+  readonly ringing: () => readonly string[];
   readonly isPartnerUp: () => boolean;
   readonly onPublish: (lines: LinesInUse) => void;
   readonly clock: Clock;
@@ -31,6 +33,8 @@ export class TrunkCapacity {
   #partners: LinesInUse = {};
   /** When each full trunk became full, as of the last poll. */
   #full: ReadonlyMap<string, number> = new Map();
+  #preferred: readonly string[] = [];
+  #published = '{}';
   #isStopped = false;
 
   constructor(options: TrunkCapacityOptions) {
@@ -48,12 +52,36 @@ export class TrunkCapacity {
   /** The lines that this node's calls use. */
   get inUse(): LinesInUse {
     const lines: Record<string, number> = {};
-    for (const trunkId of trunksOf(this.#options.calls())) lines[trunkId] = (lines[trunkId] ?? 0) + 1;
+    const { calls, ringing } = this.#options;
+    for (const trunkId of [...trunksOf(calls()), ...ringing()]) lines[trunkId] = (lines[trunkId] ?? 0) + 1;
     return lines;
   }
 
   onPartner(lines: LinesInUse): void {
     this.#partners = lines;
+  }
+
+  /** Tells the partner this node's counts, if they have changed. */
+  publish(): void {
+    const lines = this.inUse;
+    const text = JSON.stringify(lines);
+    if (text !== this.#published) this.#options.onPublish(lines);
+    this.#published = text;
+  }
+
+  /** Sets the backup trunks that ordinary calls try first, which leaves the other trunks to inbound callers. */
+  prefer(trunkIds: readonly string[]): void {
+    this.#preferred = trunkIds;
+  }
+
+  /** Counts a trunk's calls on both nodes, and its lines outside the emergency reserve. */
+  countLines(trunkId: string): { readonly used: number; readonly ordinary: number } {
+    const { trunks, reserve, isPartnerUp } = this.#options;
+    const { callsMax = 0, isEmergencyTrunk = false } = trunks.find(({ id }) => id === trunkId) ?? {};
+    return {
+      used: (this.inUse[trunkId] ?? 0) + (isPartnerUp() ? (this.#partners[trunkId] ?? 0) : 0),
+      ordinary: Math.max(0, isEmergencyTrunk ? callsMax - reserve : callsMax),
+    };
   }
 
   /** Whether the trunk has no line for an ordinary call. */
@@ -74,7 +102,8 @@ export class TrunkCapacity {
     const { watch } = this.#options;
     const all = [...new Set(trunkIds.flatMap((id) => [id, ...this.#backupsOf(id)]))];
     const full = this.#findFull(this.inUse);
-    const free = watch.inOrder(all.filter((id) => !full.has(id)));
+    const first = isEmergency ? [] : all.filter((id) => this.#preferred.includes(id));
+    const free = watch.inOrder([...new Set([...first, ...all])].filter((id) => !full.has(id)));
     return isEmergency ? [...free, ...watch.inOrder(all.filter((id) => full.has(id)))] : free;
   }
 
@@ -96,16 +125,12 @@ export class TrunkCapacity {
   }
 
   async #poll(): Promise<void> {
-    const { clock, onPublish } = this.#options;
-    let published = '{}';
+    const { clock } = this.#options;
     while (!this.#isStopped) {
       await clock.sleep(PUBLISH_INTERVAL_MS);
-      const lines = this.inUse;
-      const full = [...this.#findFull(lines)];
+      const full = [...this.#findFull(this.inUse)];
       this.#full = new Map(full.map((id) => [id, this.#full.get(id) ?? clock.wallMs()]));
-      const text = JSON.stringify(lines);
-      if (text !== published) onPublish(lines);
-      published = text;
+      this.publish();
     }
   }
 }
@@ -113,7 +138,8 @@ export class TrunkCapacity {
 function* trunksOf(calls: readonly CallState[]): Generator<string> {
   for (const call of calls) {
     const { caller, other, joining, ringing } = call;
-    for (const leg of [caller, other, joining?.leg, ...guestLegsOf(call)]) if (leg?.party.kind === 'trunk') yield leg.party.trunkId;
+    for (const leg of [caller, other, joining?.leg, ...guestLegsOf(call)])
+      if (leg?.party.kind === 'trunk') yield leg.party.trunkId;
     for (const { target } of Object.values(ringing))
       if (target.kind === 'trunk') yield target.trunkIds[0] ?? '';
   }

@@ -4,6 +4,8 @@ import type { Log } from '../../../cluster/base/log.js';
 import type { Rng } from '../../../cluster/base/rng.js';
 import type { SelfServiceContract } from '../../../cluster/contracts/business.js';
 import type { Client } from '../../../cluster/contracts/contract.js';
+import type { DialerContract } from '../../../cluster/contracts/dialer.js';
+import type { LoadContract } from '../../../cluster/contracts/surge.js';
 import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
 import type { AgentStateRecord } from '../../../cluster/store/cdr/cdr-port.js';
 import type { LoginRecord } from '../../../cluster/store/cdr/site-recovery-port.js';
@@ -29,6 +31,8 @@ import type { ConferenceCommands } from '../conference/conference-commands.js';
 import type { Conferences, MixerAccess } from '../conference/conferences.js';
 import type { FlowSource } from '../config/flow-config.js';
 import type { TestCalls, TonePartyPort } from '../diagnostics/test-calls.js';
+import type { Dialer } from '../dialer/dialer.js';
+import type { OutboundRings } from '../dialer/outbound-rings.js';
 import type { CallRecovery } from '../failover/call-recovery.js';
 import type { Admission } from '../inbound/admission.js';
 import type { Peers } from '../inbound/caller-identification.js';
@@ -49,6 +53,7 @@ import type { SpokenTriggers } from '../routing/spoken-triggers.js';
 import type { Triggers } from '../routing/triggers.js';
 import type { EngineStatus } from '../signalling/engine-status.js';
 import type { CallSpeech, SpeechAccess } from '../speech/call-speech.js';
+import type { SurgeMeasures } from '../surge/surge-measures.js';
 import type { Transcripts } from '../transcripts/transcripts.js';
 import type { AttendedTransfers } from '../transfers/attended-transfer.js';
 import type { CallPickup } from '../transfers/call-pickup.js';
@@ -83,6 +88,8 @@ export interface CallControlOptions {
   readonly flows: FlowSource;
   /** The client of this node's business process. */
   readonly selfService: Client<SelfServiceContract>;
+  /** The same process, for the requests for which no caller waits. */
+  readonly business: Client<DialerContract & LoadContract>;
   readonly observer: CallObserver;
   /** Writes an agent's login to the store, without waiting. */
   readonly onLogin: (login: LoginRecord) => void;
@@ -122,6 +129,7 @@ export interface Parts {
   readonly conferenceCommands: ConferenceCommands;
   readonly conferences: Conferences;
   readonly destinations: DestinationResolver;
+  readonly dialer: Dialer;
   readonly dialPlan: DialPlan;
   readonly eligibility: AgentEligibility;
   readonly engine: EngineStatus;
@@ -132,6 +140,7 @@ export interface Parts {
   readonly legs: LegRouter;
   readonly lines: TrunkCapacity;
   readonly load: OverloadControl;
+  readonly outboundRings: OutboundRings;
   readonly partner: Partner;
   readonly peers: Peers;
   readonly phoneControl: PhoneControl;
@@ -146,6 +155,7 @@ export interface Parts {
   readonly rejectedEmergencies: RejectedEmergencies;
   readonly seats: SeatRegistry;
   readonly speech: CallSpeech;
+  readonly surge: SurgeMeasures;
   readonly tests: TestCalls;
   readonly transcripts: Transcripts;
   readonly transfers: AttendedTransfers;

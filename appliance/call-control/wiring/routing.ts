@@ -196,6 +196,7 @@ export function wireTrunks(
       return telephony.dispatch.reserve;
     },
     calls: () => calls.states,
+    ringing: () => later().outboundRings.trunkIds,
     isPartnerUp: () => later().partner.isUp,
     onPublish: (lines) => {
       later().partner.send({ kind: 'lines', lines });

@@ -35,6 +35,7 @@ export const HIS_OPERATIONS: Readonly<Record<HisOperation, OperationInfo>> = {
   bookSlot: { exits: WRITE, reads: ['slot.date'], sets: [] },
   firstReport: { exits: LOOKUP, reads: [], sets: REPORT },
   nextReport: { exits: LOOKUP, reads: ['report.date'], sets: REPORT },
+  sendReportLink: { exits: WRITE, reads: [], sets: [] },
 };
 
 /** Whether a variable describes the identified patient. The names that a flow chooses contain no dot. */

@@ -17,7 +17,8 @@ export type HisOperation =
   | 'nextSlot'
   | 'bookSlot'
   | 'firstReport'
-  | 'nextReport';
+  | 'nextReport'
+  | 'sendReportLink';
 
 interface StepBase {
   readonly id: string;

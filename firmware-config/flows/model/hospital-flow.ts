@@ -41,9 +41,13 @@ function change(id: string, operation: HisOperation, done: string, refused = 'no
   return { id, kind: 'his', operation, exits: { done, refused, unavailable: 'notConfirmed' } };
 }
 
-function reportMenu(id: string, promptId: string): FlowStep {
-  const say = [prompt('ivrReportOf'), { kind: 'date', variable: 'report.date' } as const, prompt(promptId)];
-  return menu(id, [...say, prompt('ivrReportMenu')], { 2: 'nextReport', 5: 'services' });
+function reportMenu(id: string, promptIds: readonly string[], options: Exits = {}): FlowStep {
+  const say = [
+    prompt('ivrReportOf'),
+    { kind: 'date', variable: 'report.date' } as const,
+    ...promptIds.map(prompt),
+  ];
+  return menu(id, [...say, prompt('ivrReportMenu')], { 2: 'nextReport', ...options, 5: 'services' });
 }
 
 const APPOINTMENTS = [
@@ -97,8 +101,16 @@ const REPORTS = [
     value: 'ready',
     exits: { yes: 'reportReady', no: 'reportPending' },
   } satisfies FlowStep,
-  reportMenu('reportReady', 'ivrReportReady'),
-  reportMenu('reportPending', 'ivrReportPending'),
+  reportMenu('reportReady', ['ivrReportReady', 'ivrReportLinkOffer'], { 3: 'sendLink' }),
+  reportMenu('reportPending', ['ivrReportPending']),
+  {
+    id: 'sendLink',
+    kind: 'his',
+    operation: 'sendReportLink',
+    exits: { done: 'linkSent', refused: 'linkNotSent', unavailable: 'linkNotSent' },
+  } satisfies FlowStep,
+  play('linkSent', 'ivrReportLinkSent', 'services'),
+  play('linkNotSent', 'ivrReportLinkNotSent', 'services'),
   lookup('nextReport', 'nextReport', 'isReportReady', 'noMore'),
   play('noReport', 'ivrNoReport', 'services'),
 ];

@@ -51,3 +51,8 @@ export function findOptOut(reply: string): boolean | undefined {
   if (['TD', 'T', 'R', 'STOP', '退订', '拒收'].includes(word)) return true;
   return ['DY', 'START', '订阅'].includes(word) ? false : undefined;
 }
+
+/** Whether a normalised number can receive SMS. Only China's landlines are recognised. */
+export function isMobileNumber(number: string): boolean {
+  return number.startsWith('+') && !/^\+86(?!1[3-9]\d{9}$)/.test(number);
+}

@@ -45,6 +45,18 @@ export const HOSPITAL_FLOW_PROMPTS = {
     zh: '收听下一条，请按二。返回，请按五。',
     en: 'For the next report, press two. To go back, press five.',
   },
+  ivrReportLinkOffer: {
+    zh: '通过短信获取报告链接，请按三。',
+    en: 'For a link to the report by text message, press three.',
+  },
+  ivrReportLinkSent: {
+    zh: '链接将发送到您在医院登记的手机，请尽快打开。',
+    en: 'We are sending the link to your registered mobile number. Please open it soon.',
+  },
+  ivrReportLinkNotSent: {
+    zh: '很抱歉，现在无法发送链接，请到医院领取报告。',
+    en: 'Sorry, we cannot send the link now. Please collect the report from the hospital.',
+  },
   ivrNoReport: { zh: '没有查到您近期的报告。', en: 'We found no recent report.' },
   ivrNoMore: { zh: '没有更多记录了。', en: 'There are no more.' },
   ivrPharmacyClosed: {

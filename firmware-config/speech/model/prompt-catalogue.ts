@@ -49,7 +49,10 @@ export const PROMPTS: Readonly<Record<string, PromptText>> = {
   ivrInvalid: { zh: '输入有误，请重新输入。', en: 'That entry is not valid. Please try again.' },
   ivrNoInput: { zh: '没有收到您的按键。', en: 'We did not receive your entry.' },
   ivrSayNeed: { zh: '请说出您的需求。', en: 'Please say what you need.' },
-  ivrSayAgain: { zh: '抱歉，没有听清，请再说一遍。', en: 'Sorry, we did not understand. Please say that again.' },
+  ivrSayAgain: {
+    zh: '抱歉，没有听清，请再说一遍。',
+    en: 'Sorry, we did not understand. Please say that again.',
+  },
   ivrEnterPhone: {
     zh: '请输入您在医院登记的电话号码，按井号键结束。如果就是本机号码，请直接按井号键。',
     en: 'Enter the phone number registered with the hospital, then press hash. If you are calling from that number, just press hash.',
@@ -74,6 +77,15 @@ export const PROMPTS: Readonly<Record<string, PromptText>> = {
     zh: '如果是急症，请按一。请在提示音后留言，留言结束，请按井号键或挂机，我们会给您回电。',
     en: 'In an emergency, press one. Please record your message after the tone, then press hash or hang up. We will call you back.',
   },
+  surge: {
+    zh: '目前来电较多，等待时间较长，我们正在增加人手，请您谅解。',
+    en: 'We are receiving many calls, and the wait is longer than usual. More staff are on their way.',
+  },
+  dialerRecorded: {
+    zh: '已收到您的选择，谢谢，再见。',
+    en: 'We have received your choice. Thank you. Goodbye.',
+  },
+  dialerGoodbye: { zh: '感谢您的接听，再见。', en: 'Thank you for listening. Goodbye.' },
   loginOk: { zh: '签入成功，已示闲。', en: 'You are logged in and ready.' },
   loginWrong: { zh: '工号或密码错误。', en: 'Incorrect agent number or PIN.' },
   loginLocked: {

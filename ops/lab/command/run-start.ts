@@ -17,6 +17,7 @@ import { LabChat } from '../chat/lab-chat.js';
 import { demoPatient } from '../his/demo-patients.js';
 import { LabHis } from '../his/lab-his.js';
 import { sendDemoSms } from '../sms/demo-sms.js';
+import { saveDemoSurgePlan } from '../traffic/demo-surge.js';
 import { EVERY_ADDRESS, LOOPBACK, PanelForwarder, type PanelListen } from '../panel/panel-forwarder.js';
 import { commandSocketOf, panelSocketOf } from '../state-folder.js';
 import { renderStatus } from '../status-table.js';
@@ -251,6 +252,9 @@ class BoxStart {
     } catch (error) {
       return describe(error);
     }
+    saveDemoSurgePlan(this.#box).catch((error: unknown) => {
+      this.#printEvent(describe(error));
+    });
     this.#his.ask('feed', { patients: FED_PATIENTS }).catch((error: unknown) => {
       this.#printEvent(describe(error));
     });

@@ -79,8 +79,9 @@ export class LabHis {
     const host = getSpace(plan, 'his').addresses[0]?.split('/')[0];
     const { settings, version } = await this.#box.requestBusiness(nodeId, 'smsSettings');
     const gateway = { kind: 'smpp', host, port: DEMO_SMS_PORT, ...DEMO_SMS_LOGIN };
+    const reportPortal = { url: 'https://reports.hospital.example/open?t={token}', key: 'de'.repeat(32) };
     await this.#box.requestBusiness(nodeId, 'putSmsSettings', {
-      settings: { ...settings, isEnabled: true, gateway, signature: '示范医院', perSecond },
+      settings: { ...settings, isEnabled: true, gateway, signature: '示范医院', perSecond, reportPortal },
       version,
       by: 'lab',
     });

@@ -12,6 +12,7 @@ import type { HostPort } from '../../softphone/sip-wire.js';
 import type { CallReport } from '../../softphone/ua-call.js';
 import { UaFarm } from '../../softphone/ua-farm.js';
 import type { DemoSpeech } from './demo-speech.js';
+import { answerMobiles } from './demo-surge.js';
 import { planEmergency, planOrdinaryCall, type PlannedCall, type TrafficSettings } from './plan-traffic.js';
 import type { SeatLine, TrafficReport } from './traffic-report.js';
 
@@ -107,6 +108,7 @@ export class HospitalTraffic {
         fallbacks: this.#fallbacksOf(address),
       });
     }
+    if (this.#hasCallers) answerMobiles(this.#trunk, clock);
     void this.#run();
     const callers = this.#hasCallers ? `callers on ${Object.keys(addresses).join(' and ')}` : 'no callers';
     return `hospital: ${String(seats.length)} agents at their phones, ${callers}`;

@@ -22,6 +22,17 @@ const DEADLINE_MS = 10_000;
 
 class ShiftedClock extends RealClock {
   shiftMs = 0;
+  #skippedMs = 0;
+
+  /** Moves the time of day and the monotonic time forward. Timers are not affected. */
+  skipMs(ms: number): void {
+    this.shiftMs += ms;
+    this.#skippedMs += ms;
+  }
+
+  override monotonicMs(): number {
+    return super.monotonicMs() + this.#skippedMs;
+  }
 
   override wallMs(): number {
     return super.wallMs() + this.shiftMs;
@@ -43,6 +54,8 @@ export async function resetStore(store: StorePort): Promise<void> {
     'sms_opt_outs',
     'sms_parts',
     'sms_receipts',
+    'outbound_calls',
+    'surges',
   ];
   await store.execute(
     [...tables, 'config_versions'].map((table) => [`DELETE FROM ${table}`]),

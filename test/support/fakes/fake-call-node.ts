@@ -76,6 +76,7 @@ export class FakeCallNode {
   mixerClient = noIvr.mixer.client;
   flows = noIvr.flows;
   selfService = noIvr.selfService;
+  business = noIvr.business;
   /** The names of the prompts played, and `stop` for each stopped playback. */
   readonly played: string[] = [];
   canPlay = true;
@@ -117,6 +118,7 @@ export class FakeCallNode {
         findRevision: (id) => this.flows.findRevision(id),
       },
       selfService: (name, ...params) => this.selfService(name, ...params),
+      business: (name, ...params) => this.business(name, ...params),
       readings,
       mixer: { ...noIvr.mixer, client: (name, ...params) => this.mixerClient(name, ...params) },
       node: id,
@@ -334,7 +336,7 @@ export class FakeCallNode {
     const done = (): Promise<void> => Promise.resolve();
     return {
       taps: noopTaps,
-...noopMixing,
+      ...noopMixing,
       isHung: false,
       readSlownessMs: () => this.relayMs,
       adopt: () => undefined,

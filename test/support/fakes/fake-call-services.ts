@@ -76,10 +76,14 @@ export const noopTaps: TapPort = {
 };
 
 /** For a node that has no IVR flows, no business process and no mixer. */
-export const noIvr: Pick<CallControlOptions, 'flows' | 'mixer' | 'readings' | 'selfService'> = {
+export const noIvr: Pick<CallControlOptions, 'business' | 'flows' | 'mixer' | 'readings' | 'selfService'> = {
   readings: () => undefined,
-  mixer: { client: () => Promise.reject(new Error('there is no mixer')), endpoint: { address: '127.0.0.1', port: 7010 } },
+  mixer: {
+    client: () => Promise.reject(new Error('there is no mixer')),
+    endpoint: { address: '127.0.0.1', port: 7010 },
+  },
   flows: { findActive: () => undefined, findRevision: () => undefined },
+  business: () => Promise.reject(new Error('there is no business process')),
   selfService: () => Promise.reject(new Error('there is no business process')),
 };
 

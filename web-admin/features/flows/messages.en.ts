@@ -121,7 +121,8 @@ export const en: Record<keyof typeof zh, string> = {
   'flowHelp.play': 'Plays an announcement and continues.',
   'flowHelp.menu':
     'Reads out options and waits for one key. The emergency and agent keys are announced automatically.',
-  'flowHelp.intent': 'Asks what the caller needs and routes by the rules on the Phrases page. A key, silence or repeated misunderstanding takes the “Use keys” exit. Without speech recognition the step is skipped.',
+  'flowHelp.intent':
+    'Asks what the caller needs and routes by the rules on the Phrases page. A key, silence or repeated misunderstanding takes the “Use keys” exit. Without speech recognition the step is skipped.',
   'flowHelp.collect': 'Collects digits, ended by #. Here, * is the emergency key.',
   'flowHelp.hours': 'Branches on whether a department is open. Its hours are set on the Routing page.',
   'flowHelp.condition': 'Branches by comparing a variable with a value.',
@@ -193,6 +194,7 @@ export const en: Record<keyof typeof zh, string> = {
   'flowOperation.nextSlot': 'Move to the following free slot',
   'flowOperation.bookSlot': 'Book the slot found',
   'flowOperation.firstReport': 'Find the status of the latest report',
+  'flowOperation.sendReportLink': 'Send the report portal link by SMS',
   'flowOperation.nextReport': 'Move to the following report',
   'flowVariable.caller': 'Caller’s number',
   'flowVariable.dialled': 'Called number',
@@ -317,6 +319,9 @@ export const en: Record<keyof typeof zh, string> = {
   'flowTemplate.isReportReady': 'Report ready?',
   'flowTemplate.reportReady': 'Report ready',
   'flowTemplate.reportPending': 'Report pending',
+  'flowTemplate.sendLink': 'Send report link',
+  'flowTemplate.linkSent': 'Link sent',
+  'flowTemplate.linkNotSent': 'Link not sent',
   'flowTemplate.nextReport': 'Next report',
   'flowTemplate.noReport': 'No report',
   'flowTemplate.noMore': 'No more records',

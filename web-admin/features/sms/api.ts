@@ -58,6 +58,7 @@ export const SMS_API = {
       version: Type.Integer(),
       settings: SmsSettingsSchema,
       hasSecret: Type.Boolean(),
+      hasPortalKey: Type.Optional(Type.Boolean()),
       callbackToken: Type.String(),
     }),
   },

@@ -36,6 +36,7 @@ function addSettingsRoutes(routes: RouteRegistry, parts: RouteParts): void {
   routes.add('POST /api/sms/settings', async ({ body: { version, ...settings }, session: { account } }) => {
     await commands.ask('business', 'putSmsSettings', { settings, version, by: account.name });
     const { kind, host, url = '' } = settings.gateway;
+    const portal = settings.reportPortal?.url;
     identity.audit(
       account.accountId,
       'smsSettingsSaved',
@@ -43,6 +44,7 @@ function addSettingsRoutes(routes: RouteRegistry, parts: RouteParts): void {
       'done',
       {
         destination: `${kind} ${host ?? (URL.canParse(url) ? new URL(url).origin : '')}`.trim(),
+        ...(portal !== undefined && { reportPortal: portal }),
       },
     );
     return { done: true };

@@ -11,7 +11,9 @@ import type { MissedCall } from './api.js';
 import { markCall } from './voicemail-store.js';
 
 const LISTED_MS = 7 * 24 * 3_600_000;
-const SAME_PARTY = 'later.party_hash = missed.party_hash AND later.opened_wall_ms >= missed.opened_wall_ms';
+/** An automated call, such as a reminder, does not return a missed call. */
+const SAME_PARTY = `later.party_hash = missed.party_hash AND later.opened_wall_ms >= missed.opened_wall_ms
+  AND NOT EXISTS (SELECT 1 FROM call_steps WHERE call_id = later.call_id AND kind = 'announcementEnded')`;
 
 /** A caller who has left a message, or is due for an automatic callback, is followed up there. */
 const MISSED = `SELECT call_id, MAX(opened_wall_ms) AS wall_ms, department, caller, end_reason, COUNT(*) AS calls,

@@ -4,7 +4,7 @@
  */
 import type { Personal, SelfServiceContract, WriteResult } from '../../../../cluster/contracts/business.js';
 import type { Handlers, ParamsOf, ResultOf } from '../../../../cluster/contracts/contract.js';
-import type { Appointment, Slot } from '../../../../cluster/contracts/patient.js';
+import type { Appointment, Patient, Slot } from '../../../../cluster/contracts/patient.js';
 import { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { HisError } from '../his-adapter.js';
@@ -18,12 +18,19 @@ import { referenced } from '../patients/patient-cards.js';
 import type { PatientDirectory } from '../patients/patient-directory.js';
 import type { IdentityChecks } from './identity-checks.js';
 
+export type SendReportLink = (
+  patient: Patient,
+  callerNumber: string,
+  key: string,
+) => Promise<'done' | 'refused'>;
+
 interface Parts {
   readonly keys: IndexKeys;
   readonly links: InterfaceLinks;
   readonly directory: PatientDirectory;
   readonly identity: IdentityChecks;
   readonly outbox: WriteOutbox;
+  readonly sendReportLink: SendReportLink;
 }
 
 type Params<Name extends keyof SelfServiceContract> = ParamsOf<SelfServiceContract[Name]>;
@@ -76,6 +83,10 @@ export class SelfService {
       confirmAppointment: (params) => this.#change('confirm', params),
       cancelAppointment: (params) => this.#change('cancel', params),
       bookSlot: (params) => this.#book(params),
+      sendReportLink: (params) =>
+        this.#forPatient(params, UNKNOWN, async ({ patient }) => ({
+          outcome: await this.#parts.sendReportLink(patient, params.callerNumber, params.requestKey),
+        })),
       httpRequest: (params) => this.#httpRequest(params),
     };
   }

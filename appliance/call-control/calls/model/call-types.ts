@@ -296,6 +296,8 @@ export interface CallState {
   readonly application?: CallApplicationState | undefined;
   /** The queue that gets the caller if the application fails, or if a target that it has dialled does not answer. */
   readonly fallback?: QueuePosition | undefined;
+  /** Set on a call that the dialer has placed. Its `caller` leg is the callee. */
+  readonly automated?: { readonly id: string; readonly claim: string };
   /** Set on a callback call: the request that it serves. */
   readonly callback?: CallbackRequest;
   /** Set for a queue call, which requires wrap-up by the seat that answered it. */
@@ -605,6 +607,7 @@ export interface CallStep {
     | 'guestLeft'
     | 'guestTookOver'
     | 'voicemailExit'
+    | 'announcementEnded'
     | 'ended';
   readonly detail: Readonly<Record<string, string>>;
 }

@@ -40,6 +40,9 @@ const DETAILS: Readonly<Record<string, (value: string, translator: Translator) =
   answer: (answer, { word }) => word('consent', answer),
   notice: (notice, { t }) => (notice === '' ? '' : t('detail.notice', { notice })),
   cause: (cause, { word }) => word('recordingCause', cause),
+  purpose: (purpose, { word }) => word('dialerPurpose', purpose),
+  outcome: (outcome, { word }) => word('dialerState', outcome),
+  key: (key, { t }) => t('dialer.key', { key }),
 };
 
 export function describeStep({ detail }: Pick<RecordedStep, 'detail'>, translator: Translator): string {

@@ -12,7 +12,7 @@ import type { SiteSnapshot, SnapshotQueue } from '../../../site-state/site-snaps
 import { timeText, useNow, useTimeOfDay } from '../../../ui/clock.ts';
 import { useI18n, useTexts } from '../../../ui/i18n.tsx';
 import { LinkStrip } from '../../../ui/link-strip.tsx';
-import { useLive } from '../../../ui/live.ts';
+import { useLive, useLivePart } from '../../../ui/live.ts';
 import { useSite } from '../../../ui/site-context.ts';
 import { StaleOverlay } from '../../../ui/stale-overlay.tsx';
 import { useLogOut } from '../../login/ui/use-log-out.ts';
@@ -81,6 +81,9 @@ function Head(): ReactNode {
   const { t, language } = useI18n();
   const { account, settings, directory } = useSite();
   const nowMs = useTimeOfDay();
+  const isSurge = useLivePart(({ snapshot }) =>
+    snapshot?.alarms.some(({ code }) => code === 'business.surgeRunning'),
+  );
   const [date = '', time = ''] = timeText(nowMs, settings.zone, true).split(' ');
   return (
     <header className="wall-head">
@@ -88,6 +91,7 @@ function Head(): ReactNode {
         <span className="brand-mark" aria-hidden="true" />{' '}
         {directory.hospital?.[language] ?? t('overview.title')}
       </h1>
+      {isSurge === true && <strong className="wall-surge">{t('surge.wall')}</strong>}
       <LinkStrip />
       <span className="wall-date">{date}</span>
       <time className="wall-time">{time}</time>

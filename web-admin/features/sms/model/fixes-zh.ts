@@ -30,6 +30,13 @@ export const SMS_FIXES: Readonly<Record<string, string>> = {
   'Enter a number from 1 to 500.': '请填写 1 至 500 之间的数。',
   'Enter a number from 1 to 100.': '请填写 1 至 100 之间的数。',
   'Keep at most 100 templates.': '最多保留 100 个模板。',
+  'Enter a URL that starts with https:// and contains {token}.':
+    '请填写以 https:// 开头且包含 {token} 的地址。',
+  "Enter the portal's key of 64 hex digits. It must be entered again when the URL changes.":
+    '请填写门户的 64 位十六进制密钥。地址变更后须重新填写。',
+  'Enter a number from 5 to 1440.': '请填写 5 至 1440 之间的数。',
+  'Choose a template that uses {link}, and no other variable than {minutes}.':
+    '请选择包含 {link} 的模板，其他变量只能使用 {minutes}。',
   'Choose another ID.': '请改用其他编号。',
   'This gateway needs it. Enter the value from the provider.': '此网关需要该项，请填写服务商提供的值。',
   'Use {number} and {text} in the URL or the body. The others are {id}, {account}, {secret} and {sender}.':

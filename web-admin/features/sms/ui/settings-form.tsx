@@ -131,6 +131,42 @@ function Templates(): ReactNode {
   );
 }
 
+function ReportPortal({ hasKey }: { readonly hasKey: boolean }): ReactNode {
+  const t = useTexts();
+  return (
+    <>
+      <h2>{t('sms.portal')}</h2>
+      <p className="hint">{t('sms.portalHelp', { token: '{token}' })}</p>
+      <Row gutter={16}>
+        <Col span={9}>
+          <Form.Item name={['reportPortal', 'url']} label={t('sms.portalUrl')}>
+            <Input placeholder="https://reports.example.org/open?t={token}" />
+          </Form.Item>
+        </Col>
+        <Col span={7}>
+          <Form.Item
+            name={['reportPortal', 'key']}
+            label={t('sms.portalKey')}
+            extra={hasKey ? t('sms.secretKept') : undefined}
+          >
+            <Input.Password autoComplete="new-password" />
+          </Form.Item>
+        </Col>
+        <Col span={4}>
+          <Form.Item name={['reportPortal', 'validMinutes']} label={t('sms.portalMinutes')}>
+            <InputNumber precision={0} placeholder="30" />
+          </Form.Item>
+        </Col>
+        <Col span={4}>
+          <Form.Item name={['reportPortal', 'templateId']} label={t('sms.portalTemplate')}>
+            <Input />
+          </Form.Item>
+        </Col>
+      </Row>
+    </>
+  );
+}
+
 function TestDialog({
   settings,
   close,
@@ -174,6 +210,7 @@ export function SettingsForm({ view }: { readonly view: SmsSettingsView }): Reac
   const onSaved = (saved: number): void => {
     setVersion(saved);
     form.setFieldValue(['gateway', 'secret'], '');
+    form.setFieldValue(['reportPortal', 'key'], '');
     void message.success(t('sms.saved'));
   };
   return (
@@ -211,6 +248,7 @@ export function SettingsForm({ view }: { readonly view: SmsSettingsView }): Reac
         </Space>
         <GatewayFields kind={kind} view={view} />
         <Templates />
+        <ReportPortal hasKey={view.hasPortalKey === true} />
         {notice}
         <div>
           <Space>

@@ -41,6 +41,7 @@ class Bench {
   readonly lines = new TrunkCapacity({
     trunks,
     reserve: 1,
+    ringing: () => [],
     clock: this.clock,
     watch: {
       inOrder: (ids) =>

@@ -1,0 +1,40 @@
+/** Gives the demo a surge plan, and callees who answer automated calls. */
+import type { Clock } from '../../../cluster/base/clock.js';
+import type { UaFarm } from '../../softphone/ua-farm.js';
+import type { Box } from '../box.js';
+
+const AGENTS = [
+  { name: '周敏', number: '13700000001', way: 'both' },
+  { name: '吴强', number: '13700000002', way: 'call' },
+  { name: '郑丽', number: '13700000003', way: 'sms' },
+];
+const MOBILE_NUMBER = /^(\+86)?1\d{10}$/;
+const ANSWER_AFTER_MS = 2000;
+const PRESS_AFTER_MS = 9000;
+const HANG_UP_AFTER_MS = 40_000;
+
+export async function saveDemoSurgePlan(box: Box): Promise<void> {
+  const nodeId = box.site.nodes[0]?.id ?? '';
+  const { plan, version } = await box.requestBusiness(nodeId, 'surgePlan');
+  await box.requestBusiness(nodeId, 'putSurgePlan', {
+    plan: { ...plan, isAutomatic: true, agents: AGENTS, trunkIds: ['backup'] },
+    version,
+    by: 'lab',
+  });
+}
+
+/** Each mobile phone answers and presses 1, or 2 if its number ends in 2. */
+export function answerMobiles(trunk: UaFarm, clock: Clock): void {
+  trunk.onEvent((event) => {
+    if (event.event !== 'incoming' || !MOBILE_NUMBER.test(event.dialled)) return;
+    const { call, dialled } = event;
+    const steps = [
+      [ANSWER_AFTER_MS, { do: 'answer', call }],
+      [PRESS_AFTER_MS, { do: 'press', call, keys: dialled.endsWith('2') ? '2' : '1' }],
+      [HANG_UP_AFTER_MS, { do: 'hangUp', call }],
+    ] as const;
+    // The call may have ended by then.
+    for (const [afterMs, command] of steps)
+      clock.schedule(afterMs, () => void trunk.command(command).catch(() => undefined));
+  });
+}

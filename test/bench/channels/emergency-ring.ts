@@ -1,0 +1,25 @@
+/** Measures `emergencyRingDuringBroadcastMs` while both nodes play a voice broadcast at their full rate. */
+import { openCarriers, staffSeats, withBenchBox } from '../../support/box/bench-box.js';
+import { largeHospital } from '../../support/box/large-hospital.js';
+import { clock } from '../../support/box/test-box.js';
+import { startBroadcast, timeEmergency } from '../../support/box/voice-broadcast.js';
+import type { BenchContext } from '../frame.js';
+
+const SEATS = 4;
+/** The nodes are still starting calls then, up to 80 together. */
+const LISTENING = 40;
+const EMERGENCIES = { full: 100, quick: 20 };
+const PAUSE_MS = 300;
+
+export async function measureEmergencyRing(context: BenchContext): Promise<void> {
+  await withBenchBox(largeHospital(SEATS, SEATS / 2), async (box, phones, trunk) => {
+    await staffSeats(phones, SEATS);
+    await openCarriers(trunk);
+    await startBroadcast(box, trunk, LISTENING);
+    const count = context.quick ? EMERGENCIES.quick : EMERGENCIES.full;
+    for (let index = 0; index < count && !context.signal.aborted; index += 1) {
+      context.add('emergencyRingDuringBroadcastMs', await timeEmergency(phones, trunk, index));
+      await clock.sleep(PAUSE_MS);
+    }
+  });
+}
