@@ -170,9 +170,10 @@ spec('web chat in a browser', { deadlineMs: DEADLINE_MS }, (it, before) => {
     const { node, listener } = scene.b;
     await listener.refresh();
     for (const name of ['status', 'smsSettings', 'chatSettings', 'chatCounts', 'putChatSettings'])
-      panel.answers.set(name, (params: Record<string, unknown>) =>
-        node.business.panelMethods[name]?.(params),
-      );
+      panel.answers.set(name, () => node.business.panelMethods[name]?.(panel.commands.at(-1)?.params ?? {}));
+    for (const peer of ['b', 'd']) panel.answers.set(`${peer} status`, await node.panel('status'));
+    const heartbeat = setInterval(() => void listener.refresh(), 5000);
+    t.defer(() => clearInterval(heartbeat));
     await pages.goTo('web-chat');
     await pages.setLanguage('en');
     await pages.show({});

@@ -45,6 +45,7 @@ export const en: Record<keyof typeof zh, string> = {
   'daemonRole.rtpengine': 'Media relay',
   'daemonRole.calls': 'Call control',
   'daemonRole.sip-engine': 'SIP signalling',
+  'daemonRole.public': 'Public listener for web chat and surveys',
   'daemonRole.business': 'HIS interfaces and self-service',
   'daemonRole.recorder': 'Call recorder',
   'daemonRole.vault': 'Key vault',
@@ -98,6 +99,7 @@ export const en: Record<keyof typeof zh, string> = {
     'Active calls continue and queued callers keep their position. This node connects no new calls for about 2 seconds; emergency calls go through the partner.',
   'restart.effect.sip-engine':
     'Active calls continue. Phones on this node cannot dial or hang up for about 2 seconds.',
+  'restart.effect.public': 'Calls continue. Web chats reconnect within seconds, and no message is lost.',
   'restart.effect.business':
     'Calls continue. For a few seconds the IVR offers an agent instead of self-service.',
   'restart.effect.recorder': 'Active calls continue. Their recordings get a gap of a few seconds.',

@@ -43,6 +43,7 @@ export const zh = {
   'daemonRole.rtpengine': '媒体转发',
   'daemonRole.calls': '呼叫控制',
   'daemonRole.sip-engine': 'SIP 信令',
+  'daemonRole.public': '在线咨询与问卷的公网服务',
   'daemonRole.business': 'HIS 接口与自助服务',
   'daemonRole.recorder': '通话录音',
   'daemonRole.vault': '密钥库',
@@ -90,6 +91,7 @@ export const zh = {
   'restart.effect.calls':
     '现有通话不受影响，排队位置保留。约 2 秒内本节点不接通新来电，急救来电由对端节点接入。',
   'restart.effect.sip-engine': '现有通话不受影响。约 2 秒内本节点的话机无法拨号或挂机。',
+  'restart.effect.public': '通话不受影响。在线咨询将在数秒内重新连接，消息不会丢失。',
   'restart.effect.business': '通话不受影响。数秒内 IVR 自助服务不可用，来电将转人工。',
   'restart.effect.recorder': '现有通话不受影响，其录音将出现数秒的缺口。',
   'restart.effect.rtpengine': '本节点的通话将静音约 1 秒，随后自动恢复。',

@@ -111,9 +111,8 @@ export class ChatSession {
     void this.#flush();
   }
 
-  /** Resolves to false if the request has failed. */
-  async end(): Promise<boolean> {
-    return (await this.#ask('end', {})) !== undefined;
+  async end(): Promise<void> {
+    if ((await this.#ask('end', {})) === undefined) this.#report('offline');
   }
 
   /** Resolves to whether the number is valid, or to undefined if the request has failed. */

@@ -282,6 +282,8 @@ export class ChatWidget {
       this.#rows.set(message.id, row);
       const isPending = message.sender === 'patient' && message.wallMs === undefined;
       setText(row.firstChild ?? row, isPending ? this.#texts.sending : this.#texts.sender[message.sender]);
+      // The stored text differs from the typed one if it is a code or a date of birth.
+      if (message.sender === 'patient') setText(row.lastChild ?? row, message.text);
       const present = this.#log.children.item(index);
       if (present !== row) this.#log.insertBefore(row, present);
     });
