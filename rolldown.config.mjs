@@ -16,6 +16,8 @@ const PROGRAMS = {
   'rtp-worker-main': 'appliance/recorder/capture/rtp-worker-main',
   business: 'appliance/business/main',
   public: 'appliance/public/main',
+  // It runs outside the hospital, and is not a service of a node.
+  'survey-service': 'appliance/survey-service/main',
   speech: 'appliance/speech/main',
   mixer: 'appliance/mixer/main',
   vault: 'appliance/key-vault/main',

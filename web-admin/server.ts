@@ -32,6 +32,7 @@ import { addDrStatusRoutes } from './features/dr-status/routes.js';
 import { addChatRoutes } from './features/chat/routes.js';
 import { addSmsRoutes } from './features/sms/routes.js';
 import { addSurgeRoutes } from './features/surge/routes.js';
+import { addSurveyRoutes } from './features/surveys/routes.js';
 import { addHisRoutes } from './features/his/routes.js';
 import { addMetricsRoutes } from './features/metrics/routes.js';
 import { addAuditRoutes } from './features/audit/routes.js';
@@ -264,6 +265,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addChatRoutes(routes, parts);
     addSmsRoutes(routes, parts);
     addSurgeRoutes(routes, parts);
+    addSurveyRoutes(routes, parts);
     const business = addHisRoutes(routes, parts);
     addMetricsRoutes(routes, parts, business);
     addAuditRoutes(routes, parts);

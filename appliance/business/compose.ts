@@ -12,6 +12,7 @@ import { implement } from '../../cluster/contracts/contract.js';
 import { DIALER_CONTRACT } from '../../cluster/contracts/dialer.js';
 import type { InvalidParam } from '../../cluster/contracts/params.js';
 import { LOAD_CONTRACT } from '../../cluster/contracts/surge.js';
+import { CALL_SURVEY_CONTRACT } from '../../cluster/contracts/surveys.js';
 import type { Feature, FeatureContext } from './base/feature.js';
 import { ChatFeature } from './chat/chat-feature.js';
 import type { ChangeSignal } from './conversations/change-signal.js';
@@ -21,6 +22,7 @@ import { businessErrors } from './errors.js';
 import { HisFeature, type HisOptions } from './his/his-feature.js';
 import { SmsFeature } from './sms/sms-feature.js';
 import { SurgeFeature } from './surge/surge-feature.js';
+import { SurveysFeature } from './surveys/surveys-feature.js';
 import { TicketsFeature } from './tickets/tickets-feature.js';
 
 export interface Business {
@@ -46,6 +48,7 @@ export function composeBusiness(
   const { nodeId, clock, log } = context;
   const sms = new SmsFeature(context);
   const his = new HisFeature(context, options.his, sms.sendReportLink.bind(sms));
+  const surveys = new SurveysFeature(context, sms);
   const conversations = new Conversations(context, options.signal);
   const dialer = new DialerFeature(context);
   const chat = new ChatFeature(context, {
@@ -61,7 +64,7 @@ export function composeBusiness(
         ]),
       requestCallback: () => Promise.resolve(false),
     },
-    offerRating: () => Promise.resolve(undefined),
+    offerRating: (conversation) => surveys.inviteChat(conversation),
   });
   const surge = new SurgeFeature(context, { sms, dialer });
   const features: readonly Feature[] = [
@@ -71,6 +74,7 @@ export function composeBusiness(
     dialer,
     surge,
     his,
+    surveys,
     new TicketsFeature(context),
   ];
 
@@ -84,23 +88,24 @@ export function composeBusiness(
       patientCount,
       sms: sms.status,
       chat: chat.status,
-      alarms: [...ownAlarms, ...alarms, ...sms.alarms, ...surge.alarms, ...chat.alarms],
+      alarms: [...ownAlarms, ...alarms, ...sms.alarms, ...surveys.alarms, ...surge.alarms, ...chat.alarms],
     };
   };
   return {
     callMethods: {
       ...implement(SELF_SERVICE_CONTRACT, his.selfService, invalidParam),
+      ...implement(CALL_SURVEY_CONTRACT, surveys.calls, invalidParam),
       ...implement(DIALER_CONTRACT, dialer.callMethods, invalidParam),
       ...implement(LOAD_CONTRACT, surge.callMethods, invalidParam),
     },
     panelMethods: implement(
       BUSINESS_CONTRACT,
-      { status, ...his.panel, ...sms.panel, ...surge.panel, ...conversations.panel, ...chat.panel },
+      { status, ...his.panel, ...sms.panel, ...surveys.panel, ...surge.panel, ...conversations.panel, ...chat.panel },
       invalidParam,
     ),
     publicMethods: implement(
       PUBLIC_CONTRACT,
-      { ...chat.publicMethods, surveyPage: () => ({ status: 404, html: '' }) },
+      { ...chat.publicMethods, surveyPage: (request) => surveys.surveyPage(request) },
       invalidParam,
     ),
     tick: async () => {

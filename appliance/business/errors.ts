@@ -67,6 +67,16 @@ export const businessErrors = defineErrors({
     action: 'Open the panel of the site that serves the hospital.',
     retryable: false,
   },
+  SURVEY_SETTINGS_CHANGED: {
+    message: 'the survey settings were changed by another user',
+    action: 'Reload them and make your change again.',
+    retryable: false,
+  },
+  SURVEY_SERVICE_FAILED: {
+    message: 'the request to the outside survey service failed: {problem}',
+    action: 'Check the address and the access key on the Surveys page.',
+    retryable: true,
+  },
   HIS_OVERLOADED: {
     message: '{count} messages are already waiting for the store',
     action: 'Check the store on the Nodes page. The sender repeats the message.',

@@ -252,13 +252,14 @@ export class PublicListener {
 
   async #serveSurvey(request: IncomingMessage, client: string, path: string): Promise<Answer> {
     const { allowedOrigins } = await this.#getSettings();
+    const chosenLanguage = /[?&]lang=(zh|en)/.exec(request.url ?? '')?.[1];
     const body = request.method === 'POST' ? await readBody(request, FORM_BYTES_MAX) : undefined;
     const { status, html } = await this.#pass(client, body, () =>
       this.#options.business('surveyPage', {
         method: body === undefined ? 'GET' : 'POST',
         path,
         body: body?.toString() ?? '',
-        acceptLanguage: request.headers['accept-language'] ?? '',
+        acceptLanguage: chosenLanguage ?? request.headers['accept-language'] ?? '',
       }),
     );
     return page(status, html, ["frame-ancestors 'self'", ...allowedOrigins].join(' '));

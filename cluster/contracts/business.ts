@@ -18,6 +18,7 @@ import type { Appointment, Medication, Patient, Report, Slot } from './patient.j
 import type { ServiceAlarm } from './recorder.js';
 import { SMS_CONTRACT, type SmsStatus } from './sms.js';
 import { SURGE_CONTRACT } from './surge.js';
+import { SURVEY_CONTRACT } from './surveys.js';
 
 /** A record without the HIS's ID. */
 export type Referenced<Item> = Omit<Item, 'id'> & { readonly ref: string };
@@ -148,6 +149,7 @@ export interface PatientCard extends Freshness {
  * - `hisMessagesRefused`: inbound messages were refused within the last hour.
  * - `publicListenerDown`: web chat is enabled, but this node's public listener is not running.
  * - `surgeRunning`: the surge plan is running.
+ * - `surveyLinksStalled`: for 10 minutes, survey links could not be sent or their answers not fetched.
  * - `businessNoStore`: the store or the site data key cannot be used, so self-service is unavailable.
  */
 export type BusinessAlarmCode =
@@ -158,6 +160,7 @@ export type BusinessAlarmCode =
   | 'smsGatewayDown'
   | 'publicListenerDown'
   | 'surgeRunning'
+  | 'surveyLinksStalled'
   | 'businessNoStore';
 
 /** The backlog is that of the site. Everything else is as seen by this node since its process started. */
@@ -258,6 +261,7 @@ export const BUSINESS_CONTRACT = {
   ...SMS_CONTRACT,
   ...CHAT_CONTRACT,
   ...SURGE_CONTRACT,
+  ...SURVEY_CONTRACT,
   ...CONVERSATIONS_CONTRACT,
   /** Answers from memory. */
   status: method({}).returns<BusinessStatus>(),

@@ -31,5 +31,5 @@ export const SURVEY_TABLES: readonly string[] = [
   sealed TEXT NOT NULL)`,
   'CREATE INDEX survey_links_token ON survey_links (token_hash)',
   'CREATE INDEX survey_links_state ON survey_links (state, expires_wall_ms)',
-  "CREATE INDEX call_steps_survey ON call_steps (wall_ms) WHERE kind = 'surveyStarted'",
+  "CREATE INDEX call_steps_survey ON call_steps (wall_ms) WHERE kind = 'surveyExit'",
 ];

@@ -28,6 +28,7 @@ export type ConfigKind =
   | 'flows'
   | 'chat'
   | 'surge'
+  | 'survey'
   | 'SMS';
 
 export function invalidConfig(config: ConfigKind, problems: readonly Problem[]): OperatingError {

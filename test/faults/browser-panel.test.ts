@@ -38,6 +38,7 @@ const ROUTES = [
   'web-chat',
   'sms',
   'surge',
+  'surveys',
   'dr-status',
   'promotion',
   'routing',

@@ -4,6 +4,7 @@ import { ALERTS_API } from '../features/alerts/api.js';
 import { CHAT_API } from '../features/chat/api.js';
 import { SMS_API } from '../features/sms/api.js';
 import { SURGE_API } from '../features/surge/api.js';
+import { SURVEYS_API } from '../features/surveys/api.js';
 import { HIS_API } from '../features/his/api.js';
 import { DR_STATUS_API } from '../features/dr-status/api.js';
 import { METRICS_API } from '../features/metrics/api.js';
@@ -48,6 +49,7 @@ export const CONTRACT = {
   ...CHAT_API,
   ...SMS_API,
   ...SURGE_API,
+  ...SURVEYS_API,
   ...DR_STATUS_API,
   ...METRICS_API,
   ...AUDIT_API,

@@ -32,6 +32,7 @@ import {
   RollbackOutlined,
   SaveOutlined,
   SettingOutlined,
+  SmileOutlined,
   SoundOutlined,
   StarOutlined,
   SunOutlined,
@@ -70,6 +71,7 @@ import { INTERFACE_VIEWERS } from '../features/his/model/roles.ts';
 import { CHAT_VIEWERS } from '../features/chat/model/roles.ts';
 import { SMS_VIEWERS } from '../features/sms/model/roles.ts';
 import { SURGE_MANAGERS } from '../features/surge/model/roles.ts';
+import { SURVEY_VIEWERS } from '../features/surveys/model/roles.ts';
 import { KEY_READER_ROLES } from '../features/keys/model/key-roles.ts';
 import { ARTICLE_READERS } from '../features/knowledge/model/articles.ts';
 import { RETENTION_READER_ROLES } from '../features/retention/model/retention-rules.ts';
@@ -212,6 +214,14 @@ const PAGES: readonly Page[] = [
     icon: <StarOutlined />,
     component: lazyPage(() => import('../features/quality/ui/quality-page.tsx')),
     roles: REVIEW_READERS,
+  },
+  {
+    route: 'surveys',
+    group: 'outreach',
+    title: 'nav.surveys',
+    icon: <SmileOutlined />,
+    component: lazyPage(() => import('../features/surveys/ui/surveys-page.tsx')),
+    roles: SURVEY_VIEWERS,
   },
   {
     route: 'approvals',

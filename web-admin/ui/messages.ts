@@ -16,6 +16,8 @@ import { en as smsEn } from '../features/sms/messages.en.js';
 import { zh as smsZh } from '../features/sms/messages.zh.js';
 import { en as surgeEn } from '../features/surge/messages.en.js';
 import { zh as surgeZh } from '../features/surge/messages.zh.js';
+import { en as surveysEn } from '../features/surveys/messages.en.js';
+import { zh as surveysZh } from '../features/surveys/messages.zh.js';
 import { en as hisEn } from '../features/his/messages.en.js';
 import { zh as hisZh } from '../features/his/messages.zh.js';
 import { en as drStatusEn } from '../features/dr-status/messages.en.js';
@@ -100,6 +102,7 @@ export const zh = {
   ...chatZh,
   ...smsZh,
   ...surgeZh,
+  ...surveysZh,
   ...drStatusZh,
   ...auditZh,
   ...backupsZh,
@@ -148,6 +151,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...chatEn,
   ...smsEn,
   ...surgeEn,
+  ...surveysEn,
   ...drStatusEn,
   ...auditEn,
   ...backupsEn,

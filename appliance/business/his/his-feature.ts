@@ -10,6 +10,7 @@ import type { Handlers } from '../../../cluster/contracts/contract.js';
 import type { ConversationsContract } from '../../../cluster/contracts/conversations.js';
 import type { SmsContract } from '../../../cluster/contracts/sms.js';
 import type { SurgeContract } from '../../../cluster/contracts/surge.js';
+import type { SurveyContract } from '../../../cluster/contracts/surveys.js';
 import type { InterfaceConfig } from '../../../firmware-config/schema/interfaces.js';
 import { BackgroundTask } from '../base/background-task.js';
 import type { Feature, FeatureContext } from '../base/feature.js';
@@ -106,7 +107,7 @@ export class HisFeature implements Feature {
 
   get panel(): Omit<
     Handlers<BusinessContract>,
-    'status' | keyof SmsContract | keyof SurgeContract | keyof ConversationsContract | keyof ChatContract
+    'status' | keyof SmsContract | keyof SurgeContract | keyof ConversationsContract | keyof ChatContract | keyof SurveyContract
   > {
     const [configs, links, messages, table, cards] = [
       this.#configs,

@@ -1,6 +1,7 @@
 /** Connects calls to the ACD: turns their queue requests into ACD events, and ACD decisions into call events. */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Telephony } from '../../../firmware-config/schema/telephony.js';
+import { findTalkEndWallMs } from '../calls/model/call-survey.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { QueueServices, RefusalReason } from '../calls/call-services.js';
 import type { CallEvent, CallState, QueuePosition, RingingLeg, Target } from '../calls/model/call-types.js';
@@ -115,11 +116,12 @@ export class AcdBridge implements QueueServices {
   }
 
   /** Reports the handling time of an ended queue call, from which waiting times are estimated. */
-  reportHandled({ answeredWallMs, departmentId }: CallState): void {
+  reportHandled(call: CallState): void {
+    const { answeredWallMs, departmentId } = call;
     if (answeredWallMs === undefined || departmentId === undefined) return;
     const { clock, telephony } = this.#options;
     // Handling time includes the wrap-up time that the agent gets before the next call.
-    const durationMs = clock.wallMs() - answeredWallMs + telephony.wrapUpMs;
+    const durationMs = (findTalkEndWallMs(call) ?? clock.wallMs()) - answeredWallMs + telephony.wrapUpMs;
     this.#options.acd.apply({ kind: 'callHandled', departmentId, durationMs });
   }
 

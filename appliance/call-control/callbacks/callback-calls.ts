@@ -6,6 +6,7 @@ import type { Log } from '../../../cluster/base/log.js';
 import type { WaitingVoicemail } from '../../../cluster/contracts/call-control.js';
 import type { Acd } from '../acd/acd.js';
 import type { QueueEntry } from '../acd/model/queue-entry.js';
+import { findTalkEndWallMs } from '../calls/model/call-survey.js';
 import type { CallRegistry } from '../calls/call-registry.js';
 import type { CallSession } from '../calls/call-session.js';
 import type { LegEnded, LegRouter } from '../calls/leg-router.js';
@@ -159,6 +160,8 @@ export class CallbackCalls {
 /**
  * Whether this is an emergency that no agent has answered. A caller who abandons such a call may be unable to speak.
  */
-function isUnansweredEmergency({ queuePosition, answeredWallMs }: CallState): boolean {
-  return queuePosition?.trigger !== undefined && answeredWallMs === undefined;
+/** Includes an emergency that was raised in the survey after a conversation. */
+function isUnansweredEmergency(call: CallState): boolean {
+  const isUnheard = call.answeredWallMs === undefined || findTalkEndWallMs(call) !== undefined;
+  return call.queuePosition?.trigger !== undefined && isUnheard;
 }

@@ -14,6 +14,7 @@
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
+import { SURVEY_APPLICATION } from '../calls/model/call-survey.js';
 import type { CallbackRecord } from '../../../cluster/store/cdr/cdr-port.js';
 import { ANY_HOME_NODE, type CutOffCall } from '../../../cluster/store/cdr/site-recovery-port.js';
 import type { CallState, CallbackRequest, QueuePosition, Target } from '../calls/model/call-types.js';
@@ -204,7 +205,8 @@ export class CallbackService implements LegOwner {
   /** Creates a callback for a call that was dropped, for example by a node failure. */
   requestForLostCall(state: CallState): void {
     const { departmentId, openedWallMs, direction } = state;
-    if (departmentId === undefined || direction !== 'inbound') return;
+    const isServed = state.application?.name === SURVEY_APPLICATION && !state.isEmergency;
+    if (departmentId === undefined || direction !== 'inbound' || isServed) return;
     const known = state.queuePosition ?? {
       departmentId,
       priority: 0,

@@ -3,6 +3,7 @@
  * the call. Each change in between is written once.
  */
 import type { CallAttributes, CdrPort, OpenedCall } from '../../../cluster/store/cdr/cdr-port.js';
+import { findTalkEndWallMs } from '../calls/model/call-survey.js';
 import type { CallState, CallStep, EndReason, Leg, Party } from '../calls/model/call-types.js';
 import { profileOf } from '../media/sdp.js';
 import type { MediaStatistics } from '../ports/media-port.js';
@@ -89,7 +90,13 @@ export class CdrWriter implements CallObserver {
     const mos = worstMos(statistics);
     const detail = { ...this.#endDetails.get(callId), reason };
     this.#endDetails.delete(callId);
-    this.#options.records.close(callId, { reason, detail, ...(mos === undefined ? {} : { mos }) });
+    const talkEndWallMs = findTalkEndWallMs(state);
+    this.#options.records.close(callId, {
+      reason,
+      detail,
+      ...(mos === undefined ? {} : { mos }),
+      ...(talkEndWallMs === undefined ? {} : { talkEndWallMs }),
+    });
   }
 
   #open(state: CallState, fields: Partial<CdrFields>): void {
@@ -156,11 +163,12 @@ export class CdrWriter implements CallObserver {
       other,
       caller,
       recording,
+      survey,
     }: CallState,
     before: CdrFields | undefined,
   ): CdrFields {
     const seat = [other, caller].find((leg) => leg?.party.kind === 'seat')?.party;
-    const seatId = seat?.kind === 'seat' ? seat.seatId : (before?.seat ?? null);
+    const seatId = seat?.kind === 'seat' ? seat.seatId : (before?.seat ?? survey?.seatId ?? null);
     const known = before?.seat === seatId ? before.agent : null;
     return {
       department: departmentId ?? null,

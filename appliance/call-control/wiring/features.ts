@@ -10,6 +10,7 @@ import { IntentListener } from '../ivr/intent-listener.js';
 import { IvrApplication } from '../ivr/ivr-application.js';
 import { MailboxApplication } from '../ivr/mailbox-application.js';
 import { SelfService } from '../ivr/self-service.js';
+import { SurveyApplication } from '../ivr/survey-application.js';
 import { CallRecording } from '../recording/call-recording.js';
 import { VoicemailRecorder } from '../recording/voicemail-recorder.js';
 import { localTimeOf } from '../routing/local-time.js';
@@ -196,7 +197,7 @@ export function wireConnectedIdentity(
   return { identity: new ConnectedIdentity({ events, calls, destinations, signalling, clock, log }) };
 }
 
-/** Creates the IVR and voicemail. */
+/** Creates the IVR, voicemail and the keypad survey. */
 export function wireIvr(
   options: CallControlOptions,
   parts: Pick<
@@ -204,6 +205,7 @@ export function wireIvr(
     | 'applications'
     | 'callbackCalls'
     | 'callbacks'
+    | 'calls'
     | 'dialPlan'
     | 'events'
     | 'inbound'
@@ -219,6 +221,18 @@ export function wireIvr(
   const destinations = new FlowDestinations({ dialPlan, triggers, callbackCalls, applyPlan, clock });
   const voicemail = new VoicemailRecorder({ events, recording, prompts, clock });
   applications.register(new MailboxApplication({ voicemail, destinations, prompts }));
+  applications.register(
+    new SurveyApplication({
+      events,
+      calls: parts.calls,
+      business: options.business,
+      triggers,
+      destinations,
+      prompts,
+      clock,
+      log,
+    }),
+  );
   const ivr = new IvrApplication({
     applications,
     flows,

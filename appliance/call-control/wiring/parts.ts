@@ -6,6 +6,7 @@ import type { SelfServiceContract } from '../../../cluster/contracts/business.js
 import type { Client } from '../../../cluster/contracts/contract.js';
 import type { DialerContract } from '../../../cluster/contracts/dialer.js';
 import type { LoadContract } from '../../../cluster/contracts/surge.js';
+import type { CallSurveyContract } from '../../../cluster/contracts/surveys.js';
 import type { LiveRecordsPort } from '../../../cluster/live-state/live-records-port.js';
 import type { AgentStateRecord } from '../../../cluster/store/cdr/cdr-port.js';
 import type { LoginRecord } from '../../../cluster/store/cdr/site-recovery-port.js';
@@ -89,7 +90,7 @@ export interface CallControlOptions {
   /** The client of this node's business process. */
   readonly selfService: Client<SelfServiceContract>;
   /** The same process, for the requests for which no caller waits. */
-  readonly business: Client<DialerContract & LoadContract>;
+  readonly business: Client<DialerContract & LoadContract & CallSurveyContract>;
   readonly observer: CallObserver;
   /** Writes an agent's login to the store, without waiting. */
   readonly onLogin: (login: LoginRecord) => void;

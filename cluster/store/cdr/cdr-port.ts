@@ -57,6 +57,8 @@ export interface CallEnd {
   readonly reason: string;
   /** MOS of the worse leg, from 1.0 to 5.0. Undefined if unknown. */
   readonly mos?: number;
+  /** When the conversation ended, if the caller stayed on the line for a survey. */
+  readonly talkEndWallMs?: number;
   /** Further details for the final step. */
   readonly detail?: CallStepRecord['detail'];
 }

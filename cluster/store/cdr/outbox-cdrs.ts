@@ -162,7 +162,7 @@ export class OutboxCdrs implements CdrPort {
     return orphans;
   }
 
-  #end(row: CallRow, { reason, mos, detail }: CallEnd, endedWallMs: number): void {
+  #end(row: CallRow, { reason, mos, detail, talkEndWallMs }: CallEnd, endedWallMs: number): void {
     const { call_id, answered_wall_ms, opened_wall_ms } = row;
     const answeredMs = answered_wall_ms ?? endedWallMs;
     const ended: CallRow = {
@@ -172,7 +172,7 @@ export class OutboxCdrs implements CdrPort {
       end_reason: reason,
       // Avoid negative durations if the wall clock was stepped back.
       waited_ms: Math.max(0, answeredMs - opened_wall_ms),
-      talked_ms: Math.max(0, endedWallMs - answeredMs),
+      talked_ms: Math.max(0, Math.floor(talkEndWallMs ?? endedWallMs) - answeredMs),
       mos: mos ?? null,
     };
     this.#open.delete(call_id);

@@ -86,6 +86,18 @@ export const PROMPTS: Readonly<Record<string, PromptText>> = {
     en: 'We have received your choice. Thank you. Goodbye.',
   },
   dialerGoodbye: { zh: '感谢您的接听，再见。', en: 'Thank you for listening. Goodbye.' },
+  surveyIntro: {
+    zh: '请评价本次服务。如果是急症，请按一。',
+    en: 'Please stay for a short survey. In an emergency, press one.',
+  },
+  surveyOverall: { zh: '您对本次服务满意吗？', en: 'How would you rate our service?' },
+  surveyResolved: { zh: '您的问题解决了吗？', en: 'Was your request resolved?' },
+  surveyRatingKeys: {
+    zh: '非常满意请按五，满意请按四，一般请按三，不满意请按二，很不满意请按零。',
+    en: 'Press five for very good, four for good, three for fair, two for poor, or zero for very poor.',
+  },
+  surveyYesNoKeys: { zh: '是，请按二。否，请按三。', en: 'Press two for yes, or three for no.' },
+  surveyThanks: { zh: '感谢您的参与，再见。', en: 'Thank you for your time. Goodbye.' },
   loginOk: { zh: '签入成功，已示闲。', en: 'You are logged in and ready.' },
   loginWrong: { zh: '工号或密码错误。', en: 'Incorrect agent number or PIN.' },
   loginLocked: {

@@ -18,6 +18,7 @@ import { demoPatient } from '../his/demo-patients.js';
 import { LabHis } from '../his/lab-his.js';
 import { sendDemoSms } from '../sms/demo-sms.js';
 import { saveDemoSurgePlan } from '../traffic/demo-surge.js';
+import { enableDemoSurveys } from '../surveys/demo-surveys.js';
 import { EVERY_ADDRESS, LOOPBACK, PanelForwarder, type PanelListen } from '../panel/panel-forwarder.js';
 import { commandSocketOf, panelSocketOf } from '../state-folder.js';
 import { renderStatus } from '../status-table.js';
@@ -265,6 +266,7 @@ class BoxStart {
   async #startChat(): Promise<string> {
     try {
       this.#sampleUrl = await this.#chat.start(SAMPLE_PAGE_PORT, this.#options.args.panelListen?.address);
+      await enableDemoSurveys(this.#box, this.#sampleUrl);
       return `sample hospital page: ${this.#sampleUrl}`;
     } catch (error) {
       return `sample hospital page: not started: ${describeErrorChain(error)}`;

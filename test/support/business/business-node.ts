@@ -56,6 +56,8 @@ export async function resetStore(store: StorePort): Promise<void> {
     'sms_receipts',
     'outbound_calls',
     'surges',
+    'survey_links',
+    'survey_responses',
   ];
   await store.execute(
     [...tables, 'config_versions'].map((table) => [`DELETE FROM ${table}`]),

@@ -68,6 +68,7 @@ export interface SipLabOptions {
   /** The flow that answers `IVR_NUMBER`. */
   readonly flow?: Flow;
   readonly mixer?: MixerAccess;
+  readonly business?: typeof noIvr.business;
   /** The files of prompts such as `zh-CN/greeting`. Any other prompt is the music. */
   readonly recordings?: ReadonlyMap<string, string>;
   readonly speech?: SpeechAccess;
@@ -301,6 +302,7 @@ export class SipLab {
     const control: CallControlParts = composeCallControl({
       ...noIvr,
       mixer: this.#options.mixer ?? noIvr.mixer,
+      business: this.#options.business ?? noIvr.business,
       flows: { findActive: () => flow && { flow, revision: '1' }, findRevision: () => flow },
       node: 'a',
       isDrSite: false,

@@ -118,7 +118,9 @@ async function getHistory(parts: RouteParts, session: Session, callId: string): 
   const history = await parts.records.findCall(callId);
   if (history === undefined || !maySee(parts, session, history))
     throw panelErrors.PANEL_NOT_FOUND({ what: 'call', id: callId });
-  return history;
+  // Agents read CDRs, and must not see how a caller has rated them.
+  const steps = history.steps.map((step) => (step.kind === 'surveyExit' ? { ...step, detail: {} } : step));
+  return { ...history, steps };
 }
 
 /** @throws PANEL_NOT_FOUND if the account may not reveal the number of this call. */

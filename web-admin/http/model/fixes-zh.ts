@@ -5,11 +5,13 @@
 import { CHAT_FIXES } from '../../features/chat/model/fixes-zh.js';
 import { SMS_FIXES } from '../../features/sms/model/fixes-zh.js';
 import { SURGE_FIXES } from '../../features/surge/model/fixes-zh.js';
+import { SURVEY_FIXES } from '../../features/surveys/model/fixes-zh.js';
 
 const FIXES: Readonly<Record<string, string>> = {
   ...CHAT_FIXES,
   ...SMS_FIXES,
   ...SURGE_FIXES,
+  ...SURVEY_FIXES,
   // Recording storage.
   'Enter an address without a path, such as https://s3.example.org:9000.':
     '请填写不含路径的地址，例如 https://s3.example.org:9000。',

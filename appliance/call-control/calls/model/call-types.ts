@@ -4,6 +4,7 @@
  */
 import type { GuestRole } from '../../../../cluster/contracts/call-control-conference.js';
 import type { RetentionClass } from '../../../../cluster/contracts/recorder.js';
+import type { KeypadSurvey } from '../../../../cluster/contracts/surveys.js';
 import type { EarlyMedia } from '../../ports/signalling-port.js';
 import type { RtpEndpoint } from '../../ports/tap-port.js';
 
@@ -233,6 +234,23 @@ export interface CallApplicationState {
   readonly endReason?: EndReason;
 }
 
+/** The survey that the caller gets when this agent hangs up (call-survey.ts). */
+export interface PlannedSurvey extends KeypadSurvey {
+  readonly departmentId: string;
+  readonly agentLegId: string;
+  /** Keeps the agent in the CDR if another process adopts the call during the survey. */
+  readonly seatId: string;
+  readonly startedWallMs?: number;
+}
+
+/** The state of the survey's call application. */
+export interface SurveyProgress {
+  readonly answers: readonly number[];
+  /** How often the current question has gone unanswered. */
+  readonly misses: number;
+  readonly isOver: boolean;
+}
+
 export interface CallState {
   readonly callId: string;
   /** Call-ID of the initial INVITE. */
@@ -286,6 +304,7 @@ export interface CallState {
   readonly tapStreams?: readonly TapStream[];
   readonly recording?: CallRecordingState;
   readonly conference?: ConferenceState;
+  readonly survey?: PlannedSurvey;
   readonly mixing?: MixingState | undefined;
   /**
    * Set once the caller has started to leave a message.
@@ -492,6 +511,7 @@ export type CallEvent =
   | { readonly kind: 'mixingChanged'; readonly mixing: MixingState | undefined }
   | { readonly kind: 'voicemailStarted'; readonly queuePosition: QueuePosition }
   | { readonly kind: 'voicemailEnded' }
+  | { readonly kind: 'surveyPlanned'; readonly survey: PlannedSurvey }
   | { readonly kind: 'closeAsked'; readonly reason: EndReason };
 
 export type CallEffect =
@@ -608,6 +628,8 @@ export interface CallStep {
     | 'guestTookOver'
     | 'voicemailExit'
     | 'announcementEnded'
+    | 'surveyStarted'
+    | 'surveyExit'
     | 'ended';
   readonly detail: Readonly<Record<string, string>>;
 }

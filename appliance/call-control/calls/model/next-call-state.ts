@@ -13,7 +13,8 @@
  *   ringback, or music on hold once the INVITE is answered. After `transferRequested` the transferor is still present as
  *   `other`. Before that, a call application such as the IVR may talk to the caller.
  * - connecting: a leg has answered. The ACD confirms that the seat gets the call, then rtpengine bridges the legs.
- * - talking: two parties are connected; either may put the call on hold.
+ * - talking: two parties are connected; either may put the call on hold. If the agent hangs up, the call may return to
+ *   `waiting` for a survey.
  * - ended: the CDR is closed. A leg that answers afterwards is hung up.
  *
  * Invariants: every leg that rang or answered is ended or moves to another call; `close` is emitted once and last; a
@@ -40,6 +41,7 @@ import {
 import { identityReceived } from './call-identity.js';
 import { applyToGuests, handOverToGuest } from './call-guests.js';
 import { resume } from './resume-call.js';
+import { startSurvey } from './call-survey.js';
 import { applyTransfer, leaveTransfer } from './call-transfer.js';
 import type { CallDirection, CallEvent, CallState, CallTransition, Leg, Party } from './call-types.js';
 
@@ -265,6 +267,11 @@ const HANDLERS: Handlers = {
   },
   voicemailStarted: applyToVoicemail,
   voicemailEnded: applyToVoicemail,
+  surveyPlanned: (draft, event) => {
+    const { survey } = event;
+    if (draft.state.other?.legId === survey.agentLegId) draft.change({ survey });
+    else draft.ignore(event, 'the agent has left the call');
+  },
   closeAsked: (draft, { reason }) => {
     draft.end(reason);
   },
@@ -320,8 +327,9 @@ function legEnded(draft: CallDraft, event: Extract<CallEvent, { kind: 'legEnded'
     draft.dismiss(joining.leg, false);
     returnToWaiting(draft);
   } else if (other?.legId !== legId) draft.ignore(event, 'the leg is not part of the call');
-  else if (name === 'talking') draft.end('completed', legId);
-  else {
+  else if (name === 'talking') {
+    if (!startSurvey(draft)) draft.end('completed', legId);
+  } else {
     // The transferor hung up before the target answered; the transfer continues.
     draft.dismiss(other, false);
     draft.change({ other: undefined });

@@ -504,7 +504,12 @@ const leg: Leg = {
 };
 
 /** One event of each kind, except those of conferences, which change no state name. Any may arrive in any state. */
-const EVENTS: { readonly [K in Exclude<CallEvent['kind'], `guest${string}` | 'mixingChanged'>]: Extract<CallEvent, { kind: K }> } = {
+const EVENTS: {
+  readonly [K in Exclude<CallEvent['kind'], `guest${string}` | 'mixingChanged'>]: Extract<
+    CallEvent,
+    { kind: K }
+  >;
+} = {
   queued: { kind: 'queued', queuePosition: queuePosition() },
   dialled: { kind: 'dialled', target: external },
   externalRequested: { kind: 'externalRequested', target: external },
@@ -577,6 +582,10 @@ const EVENTS: { readonly [K in Exclude<CallEvent['kind'], `guest${string}` | 'mi
   applicationFailed: { kind: 'applicationFailed' },
   voicemailStarted: { kind: 'voicemailStarted', queuePosition: queuePosition() },
   voicemailEnded: { kind: 'voicemailEnded' },
+  surveyPlanned: {
+    kind: 'surveyPlanned',
+    survey: { questionnaireId: 'q', questions: [], departmentId: 'd', agentLegId: 'gone', seatId: 's' },
+  },
   holdRequested: { kind: 'holdRequested', legId: 'c-1', isHold: true },
   consultationStarted: { kind: 'consultationStarted', legId: 'c-1', consultationCallId: 'd' },
   consultationEnded: { kind: 'consultationEnded', handover: undefined },
@@ -606,6 +615,7 @@ const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> =
     applicationFailed: 'ignored',
     voicemailStarted: 'ignored',
     voicemailEnded: 'ignored',
+    surveyPlanned: 'ignored',
     legRedirected: 'ignored',
     identityReceived: 'ignored',
     pickedUp: 'connecting',
@@ -634,6 +644,7 @@ const MATRIX: Readonly<Record<CallStateName, Row & { readonly '*': Outcome }>> =
     applicationFailed: 'ignored',
     voicemailStarted: 'ignored',
     voicemailEnded: 'ignored',
+    surveyPlanned: 'ignored',
     legRedirected: 'ignored',
     identityReceived: 'ignored',
     pickedUp: 'ignored',

@@ -1,0 +1,49 @@
+/** The codes of surveys, and the data that leaves the hospital. Pure; the browser code imports it too. */
+
+/** `call` is a keypad survey after a call, and `sms` a link that is sent after a call. */
+export const SURVEY_CHANNELS = ['call', 'chat', 'sms'] as const;
+export type SurveyChannel = (typeof SURVEY_CHANNELS)[number];
+
+/** A `rating` is 1 (worst) to 5, and `yesNo` is 1 or 0. A `comment` is text, which a keypad survey leaves out. */
+export const QUESTION_KINDS = ['rating', 'yesNo', 'comment'] as const;
+export type QuestionKind = (typeof QUESTION_KINDS)[number];
+
+export const QUESTIONS_MAX = 10;
+
+/** A question as the web form shows it. */
+export interface FormQuestion {
+  readonly kind: QuestionKind;
+  readonly texts: { readonly zh: string; readonly en: string };
+}
+
+export interface OutboundInvitation {
+  /** The SHA-256 of the link's random token, in hexadecimal. */
+  readonly tokenHash: string;
+  /** A whole hour, so that it does not reveal the time of the call. */
+  readonly expiresWallMs: number;
+  readonly questions: readonly FormQuestion[];
+}
+
+/** The body of the only request that the appliance sends to an outside survey service. */
+export interface OutboundRequest {
+  /** The key for which the service encrypts the answers. */
+  readonly publicKey: string;
+  readonly invitations: readonly OutboundInvitation[];
+  /** The token hashes of the answers that are stored, which the service then deletes. */
+  readonly received: readonly string[];
+}
+
+/** Every field of `OutboundRequest`, for the panel. A test compares this list with the requests that are sent. */
+export const OUTBOUND_FIELDS = [
+  'invitations.tokenHash',
+  'invitations.expiresWallMs',
+  'invitations.questions.kind',
+  'invitations.questions.texts.zh',
+  'invitations.questions.texts.en',
+  'publicKey',
+  'received',
+] as const;
+
+export function surveyTicketId(contactId: string): string {
+  return `survey-${contactId}`;
+}
