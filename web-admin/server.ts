@@ -44,6 +44,7 @@ import { addFlowRoutes } from './features/flows/routes.js';
 import { addMembershipRoutes } from './features/membership/routes.js';
 import { addMachineRoutes } from './features/machines/routes.js';
 import { addUpgradeRoutes } from './features/upgrade/routes.js';
+import { addInboxRoutes } from './features/inbox/routes.js';
 import { addKeyRoutes } from './features/keys/routes.js';
 import { addKnowledgeRoutes } from './features/knowledge/routes.js';
 import { addOperationRoutes } from './features/operations/routes.js';
@@ -274,6 +275,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addConferenceRoutes(routes, parts);
     addDrillRoutes(routes, parts);
     addFlowRoutes(routes, parts);
+    addInboxRoutes(routes, parts);
     addKeyRoutes(routes, parts);
     addKnowledgeRoutes(routes, parts);
     addMembershipRoutes(routes, parts);

@@ -20,6 +20,7 @@ import { Conversations } from './conversations/conversations.js';
 import { DialerFeature } from './dialer/dialer-feature.js';
 import { businessErrors } from './errors.js';
 import { HisFeature, type HisOptions } from './his/his-feature.js';
+import { InboxFeature } from './inbox/inbox-feature.js';
 import { SmsFeature } from './sms/sms-feature.js';
 import { SurgeFeature } from './surge/surge-feature.js';
 import { SurveysFeature } from './surveys/surveys-feature.js';
@@ -50,25 +51,20 @@ export function composeBusiness(
   const his = new HisFeature(context, options.his, sms.sendReportLink.bind(sms));
   const surveys = new SurveysFeature(context, sms);
   const conversations = new Conversations(context, options.signal);
+  const inbox = new InboxFeature(context, conversations, sms);
   const dialer = new DialerFeature(context);
   const chat = new ChatFeature(context, {
     conversations,
     sms,
     selfService: his.selfService,
     findPatients: his.panel.patientCards,
-    queue: {
-      onPatientMessage: () => Promise.resolve({ isEmergency: false }),
-      handOver: (id) =>
-        conversations.write([
-          ["UPDATE conversations SET state = 'queued' WHERE id = ? AND state = 'bot'", id],
-        ]),
-      requestCallback: () => Promise.resolve(false),
-    },
+    queue: inbox,
     offerRating: (conversation) => surveys.inviteChat(conversation),
   });
   const surge = new SurgeFeature(context, { sms, dialer });
   const features: readonly Feature[] = [
     conversations,
+    inbox,
     chat,
     sms,
     dialer,
@@ -100,7 +96,15 @@ export function composeBusiness(
     },
     panelMethods: implement(
       BUSINESS_CONTRACT,
-      { status, ...his.panel, ...sms.panel, ...surveys.panel, ...surge.panel, ...conversations.panel, ...chat.panel },
+      {
+        status,
+        ...his.panel,
+        ...sms.panel,
+        ...surveys.panel,
+        ...surge.panel,
+        ...conversations.panel,
+        ...chat.panel,
+      },
       invalidParam,
     ),
     publicMethods: implement(

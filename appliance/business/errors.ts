@@ -17,6 +17,11 @@ export const businessErrors = defineErrors({
     action: 'None: the widget repeats the request.',
     retryable: true,
   },
+  BUSINESS_NO_ROUTING: {
+    message: 'the store has no routing config yet',
+    action: 'Wait until call control has started, and try again.',
+    retryable: true,
+  },
   HIS_CONFIG_CHANGED: {
     message: 'the interfaces were changed by another user',
     action: 'Reload them and make your change again.',

@@ -17,6 +17,7 @@ import type {
   ControlTrunk,
 } from './call-control-status.js';
 import { CONFERENCE_METHODS } from './call-control-conference.js';
+import { CONVERSATION_METHODS } from './call-control-conversations.js';
 import { DEVICE_METHODS } from './call-control-devices.js';
 import { method } from './contract.js';
 import {
@@ -190,6 +191,7 @@ export const CALL_CONTROL_CONTRACT = {
 
   ...DEVICE_METHODS,
   ...CONFERENCE_METHODS,
+  ...CONVERSATION_METHODS,
 };
 
 export type CallControlContract = typeof CALL_CONTROL_CONTRACT;

@@ -52,7 +52,10 @@ export const CONVERSATION_TABLES: readonly string[] = [
   WHEN new.revision = old.revision AND new.seen_wall_ms = old.seen_wall_ms BEGIN
   UPDATE conversations SET ${NEXT_REVISION} WHERE id = new.id; END`,
   `CREATE TRIGGER conversations_delete AFTER DELETE ON conversations BEGIN
-  DELETE FROM conversation_messages WHERE conversation_id = old.id; END`,
+  DELETE FROM conversation_messages WHERE conversation_id = old.id;
+  DELETE FROM call_patients WHERE call_id = old.id;
+  DELETE FROM call_notes WHERE call_id = old.id;
+  DELETE FROM queue_entries WHERE call_id = old.id; END`,
   `CREATE TRIGGER conversation_messages_insert AFTER INSERT ON conversation_messages BEGIN
   UPDATE conversations SET ${NEXT_REVISION}, changed_wall_ms = MAX(changed_wall_ms, new.wall_ms)
   WHERE id = new.conversation_id; END`,

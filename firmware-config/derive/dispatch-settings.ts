@@ -46,7 +46,7 @@ export function dispatchNodeOfSeat(
 }
 
 /** Returns the department for calls that no other takes, most likely the switchboard. */
-function mainDepartmentOf({ otherwise, numbers, departments }: Routing): string {
+export function mainDepartmentOf({ otherwise, numbers, departments }: Routing): string {
   const main = otherwise ?? numbers.find(({ isEmergency }) => !isEmergency) ?? numbers[0];
   return main?.departmentId ?? departments[0]?.id ?? '';
 }

@@ -27,6 +27,7 @@ const WINDOWS = [
 const ROUTES = [
   'overview',
   'supervisor',
+  'conversations',
   'calls',
   'quality',
   'agents',

@@ -154,7 +154,7 @@ spec('screen pop in a browser', { deadlineMs: 120_000 }, (it, before) => {
       { deadlineMs: 15_000 },
     );
     await lab.trunk.command({ do: 'press', call: leg, keys: '0' });
-    await card(agent, 7).getByText('已通过 IVR 身份验证').waitFor();
+    await card(agent, 7).getByText('已通过身份验证').waitFor();
     await button(agent, nameOf(6)).waitFor();
     await agent.screenshot('screen-pop-verified');
   });

@@ -34,6 +34,7 @@ import { VOICEMAIL_API } from '../features/voicemail/api.js';
 import { RECORDING_STORAGE_API } from '../features/recording-storage/api.js';
 import { RECORDINGS_API } from '../features/recordings/api.js';
 import { ROUTING_API } from '../features/routing/api.js';
+import { INBOX_API } from '../features/inbox/api.js';
 import { SCREEN_POP_API } from '../features/screen-pop/api.js';
 import { SESSION_API } from '../features/login/api.js';
 import { SETTINGS_API } from '../features/settings/api.js';
@@ -80,6 +81,7 @@ export const CONTRACT = {
   ...PROMPTS_API,
   ...TICKETS_API,
   ...VOICEMAIL_API,
+  ...INBOX_API,
   ...SCREEN_POP_API,
   ...STAFF_API,
 } as const;

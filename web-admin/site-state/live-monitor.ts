@@ -11,6 +11,7 @@ import { callerScopeOf, isWallBoard, AGENT_ROLES } from '../auth/model/roles.js'
 import type { IdentityCache } from '../auth/identity-cache.js';
 import { maskLiveCalls, seesFullNumbers } from '../features/calls/model/mask-numbers.js';
 import { mayMonitor, withoutListeners } from '../features/conference/model/conference-rules.js';
+import { WorkspacePresence } from '../features/inbox/workspace-presence.js';
 import type { PromptsPort } from '../features/prompts/prompt-port.js';
 import { HelpRequests } from '../features/supervision/help-requests.js';
 import { supervises } from '../features/supervision/model/supervised.js';
@@ -72,6 +73,7 @@ const NO_DIRECTORY: Directory = {
 
 export class LiveMonitor {
   readonly helpRequests: HelpRequests;
+  readonly workspaces: WorkspacePresence;
   readonly #options: LiveMonitorOptions;
   readonly #seen = new Map<string, SeenNode>();
   readonly #misses = new Map<string, number>();
@@ -89,6 +91,7 @@ export class LiveMonitor {
   constructor(options: LiveMonitorOptions) {
     this.#options = options;
     this.helpRequests = new HelpRequests(options.clock);
+    this.workspaces = new WorkspacePresence(options.clock);
   }
 
   start(): void {
@@ -160,7 +163,9 @@ export class LiveMonitor {
     const masked = seesFullNumbers(account.roles)
       ? inScope
       : { ...inScope, calls: maskLiveCalls(inScope.calls, account.roles) };
-    const seen = mayMonitor(account.roles) ? masked : { ...masked, calls: masked.calls.map(withoutListeners) };
+    const seen = mayMonitor(account.roles)
+      ? masked
+      : { ...masked, calls: masked.calls.map(withoutListeners) };
     if (isWallBoard(account.roles)) return withoutStaff(seen);
     const approvals = approvalsFor(snapshot, account);
     const { helpRequests: allRequests = [] } = snapshot;
@@ -198,6 +203,7 @@ export class LiveMonitor {
       promptsAwaited: prompts.awaited,
       machine: machine.facts,
       helpRequests: this.helpRequests.all,
+      workspaceAgentIds: this.workspaces.local,
       alarms: this.#alarmSources.flatMap((source) => source()),
     };
   }
@@ -259,6 +265,7 @@ export class LiveMonitor {
       this.#misses.set(id, 0);
       if (id !== this.#options.node) cache.merge(snapshot);
       this.helpRequests.merge(snapshot.helpRequests ?? []);
+      this.workspaces.merge(snapshot.workspaceAgentIds ?? []);
     } catch (error) {
       this.#noteMiss(id, error);
     }

@@ -21,6 +21,8 @@ export interface NodeSnapshot {
   readonly machine?: MachineStatus;
   /** Absent in older releases. */
   readonly helpRequests?: readonly SnapshotHelpRequest[];
+  /** The agents whose workspace is open at this panel. Absent in older releases. */
+  readonly workspaceAgentIds?: readonly string[];
   /** Alarms raised by the features of the node's panel. Absent in older releases. */
   readonly alarms?: readonly FeatureAlarm[];
 }

@@ -19,6 +19,7 @@ import {
   DatabaseOutlined,
   FileProtectOutlined,
   InboxOutlined,
+  InteractionOutlined,
   LogoutOutlined,
   MedicineBoxOutlined,
   MessageOutlined,
@@ -148,6 +149,14 @@ const PAGES: readonly Page[] = [
     component: lazyPage(() => import('../features/calls/ui/calls-page.tsx')),
     roles: CALL_ROLES,
     isLive: true,
+  },
+  {
+    route: 'conversations',
+    group: 'supervision',
+    title: 'nav.conversations',
+    icon: <InteractionOutlined />,
+    component: lazyPage(() => import('../features/inbox/ui/conversations-page.tsx')),
+    roles: SUPERVISOR_ROLES,
   },
   {
     route: 'seat',

@@ -12,6 +12,8 @@ import { en as alertsEn } from '../features/alerts/messages.en.js';
 import { zh as alertsZh } from '../features/alerts/messages.zh.js';
 import { en as chatEn } from '../features/chat/messages.en.js';
 import { zh as chatZh } from '../features/chat/messages.zh.js';
+import { en as inboxEn } from '../features/inbox/messages.en.js';
+import { zh as inboxZh } from '../features/inbox/messages.zh.js';
 import { en as smsEn } from '../features/sms/messages.en.js';
 import { zh as smsZh } from '../features/sms/messages.zh.js';
 import { en as surgeEn } from '../features/surge/messages.en.js';
@@ -100,6 +102,7 @@ export const zh = {
   ...alertsZh,
   ...hisZh,
   ...chatZh,
+  ...inboxZh,
   ...smsZh,
   ...surgeZh,
   ...surveysZh,
@@ -149,6 +152,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...alertsEn,
   ...hisEn,
   ...chatEn,
+  ...inboxEn,
   ...smsEn,
   ...surgeEn,
   ...surveysEn,

@@ -3,21 +3,25 @@ import { openSealed } from '../../../firmware-config/load/sealed-config.js';
 import type { Routing } from '../../../firmware-config/schema/routing.js';
 import type { BusinessStore } from './business-store.js';
 
-/** Follows the number plan of the active routing config. */
+/** Follows the active routing config and its number plan. */
 export class NumberPlanSource {
   readonly #store: BusinessStore;
   #sha256 = '';
   /** Undefined until it has been read. */
-  current: NumberPlan | undefined;
+  routing: Routing | undefined;
 
   constructor(store: BusinessStore) {
     this.#store = store;
   }
 
+  get current(): NumberPlan | undefined {
+    return this.routing?.numberPlan;
+  }
+
   async poll(): Promise<void> {
     const active = await this.#store.configVersions.findActive('routing');
     if (active === undefined || active.sha256 === this.#sha256) return;
-    this.current = (openSealed('routing', JSON.parse(active.json)).config as Routing).numberPlan;
+    this.routing = openSealed('routing', JSON.parse(active.json)).config as Routing;
     this.#sha256 = active.sha256;
   }
 }

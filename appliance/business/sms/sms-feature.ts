@@ -123,6 +123,11 @@ export class SmsFeature implements Feature {
     };
   }
 
+  /** Sets the listener that is called after this node has stored a reply, or a part of one. */
+  onReceived(listener: () => void): void {
+    this.#inbox.onReceived = listener;
+  }
+
   /** See `queueSms` in the contract. */
   async queue({ purpose, validMs, messages }: ParamsOf<SmsContract['queueSms']>): Promise<readonly string[]> {
     const { settings } = await this.#getLink();

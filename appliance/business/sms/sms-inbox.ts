@@ -22,6 +22,7 @@ const DROP_WAITING = `UPDATE sms_messages SET state = 'optedOut'
 export const idOf = (key: string): string => createHash('sha256').update(key).digest('hex').slice(0, 32);
 
 export class SmsInbox implements InboundSink {
+  onReceived: (() => void) | undefined;
   readonly #context: FeatureContext;
   readonly #normalise: (written: string) => string;
   /** The statements that wait for the running commit to end, and their own commit. */
@@ -37,7 +38,12 @@ export class SmsInbox implements InboundSink {
     return this.#write(planReceipt(gatewayId, status, this.#nowWallMs()));
   }
 
-  async receive({ from, text, gatewayId, part }: InboundSms): Promise<void> {
+  async receive(sms: InboundSms): Promise<void> {
+    await this.#store(sms);
+    this.onReceived?.();
+  }
+
+  async #store({ from, text, gatewayId, part }: InboundSms): Promise<void> {
     const { store, dataKey } = this.#context;
     if (part === undefined)
       return this.#write(this.#planReply(idOf(`in ${gatewayId ?? randomUUID()}`), { from, text }));

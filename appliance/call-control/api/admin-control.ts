@@ -28,7 +28,7 @@ export interface AdminControl {
   readonly acd: Pick<Acd, 'state'>;
   readonly admission: Pick<Admission, 'drain' | 'isDraining' | 'isDrServing'>;
   readonly blf: Pick<BlfNotifier, 'setVoicemails'>;
-  readonly callbacks: Pick<CallbackService, 'giveUp'>;
+  readonly callbacks: Pick<CallbackService, 'giveUp' | 'requestForConversation'>;
   readonly calls: Pick<CallRegistry, 'opened' | 'states'>;
   readonly conferenceCommands: ConferenceCommands;
   readonly conferences: Pick<Conferences, 'alarms' | 'describe'>;
@@ -43,7 +43,7 @@ export interface AdminControl {
   readonly queue: Pick<AcdBridge, 'waiting'>;
   readonly recording: Pick<CallRecording, 'alarms' | 'statusOf'>;
   readonly registrar: Pick<TrunkRegistrar, 'list'>;
-  readonly seats: Pick<SeatRegistry, 'findSeat' | 'list' | 'nodes' | 'ownDevicesOf'>;
+  readonly seats: Pick<SeatRegistry, 'findSeat' | 'isHolder' | 'list' | 'nodes' | 'ownDevicesOf'>;
   readonly rejectedEmergencies: Pick<RejectedEmergencies, 'alarms'>;
   readonly speech: Pick<CallSpeech, 'report'>;
   readonly tests: Pick<TestCalls, 'list' | 'run' | 'runToSite'>;

@@ -28,6 +28,7 @@ import type { StaffChange, Telephony } from '../../../firmware-config/schema/tel
 import { makePinHash } from '../../../firmware-config/secrets/telephony-secrets.js';
 import { applianceErrors } from '../errors.js';
 import type { AdminControl } from './admin-control.js';
+import { conversationMethods } from './conversation-methods.js';
 import { deviceAlarms, deviceMethods, type DeviceParts } from './device-methods.js';
 import { flowAlarms, flowMethods, type FlowParts } from './flow-methods.js';
 import type { DialogSyncMonitor } from '../replication/dialog-sync-monitor.js';
@@ -354,6 +355,7 @@ export function adminMethods(parts: AdminParts): RpcMethods {
     ...snapshotMethods(parts),
     ...deviceMethods(parts),
     ...flowMethods(parts),
+    ...conversationMethods(control, () => parts.clock.wallMs()),
     commandSeat: (params) => commandSeat(control, params.seat, commandOf(params)),
     controlPhone: (params) => commandSeat(control, params.seat, phoneCommandOf(params)),
     addGuest: (params) => control.conferenceCommands.addGuest(params),

@@ -243,6 +243,22 @@ export class CallbackService implements LegOwner {
     return true;
   }
 
+  /**
+   * Creates an emergency callback for a patient who has written an emergency phrase in a chat or an SMS.
+   * @returns false if the number cannot be called. The outbound rules apply, because the patient may have typed it.
+   */
+  requestForConversation(
+    departmentId: string,
+    via: Pick<Callback, 'number' | 'ofCallId' | 'trunkId' | 'homeNodeId'>,
+  ): boolean {
+    if (!this.#isCallable(via.number, false)) return false;
+    const { nextCallId, clock } = this.#options;
+    const nowWallMs = clock.wallMs();
+    const queuePosition = { departmentId, priority: 0, skills: [], arrivedWallMs: nowWallMs, trigger: 'text' };
+    this.#add(nextCallId(), queuePosition, { ...via, reason: 'requested', attempts: 0, dueWallMs: nowWallMs });
+    return true;
+  }
+
   /** Leaves the waiting requests in the store for the primary site, on failback. */
   giveBack(): void {
     for (const kept of [...this.#pending.values()]) {

@@ -25,6 +25,7 @@ import { renderStatus } from '../status-table.js';
 import { systemRng } from '../../../cluster/base/rng.js';
 import { prepareDemoSpeech } from '../traffic/demo-speech.js';
 import { HospitalTraffic } from '../traffic/hospital-traffic.js';
+import { TextTraffic } from '../traffic/text-traffic.js';
 import { renderTraffic } from '../traffic/traffic-report.js';
 import { LabMethods } from './lab-methods.js';
 import type { StartArguments } from './start-arguments.js';
@@ -105,6 +106,7 @@ class BoxStart {
   #commands: RpcServer | undefined;
   #isAttached = false;
   #traffic: HospitalTraffic | undefined;
+  #texts: TextTraffic | undefined;
 
   constructor(options: StartOptions) {
     const { boxId, site, args, rqlited, rqlitedMajor, nodeProgram, projectRoot, clock } = options;
@@ -185,6 +187,7 @@ class BoxStart {
     if (!this.#box.exists) return;
     const startMs = clock.monotonicMs();
     this.#options.showLive([]);
+    this.#texts?.stop();
     await this.#traffic?.stop();
     await this.#commands?.close();
     await this.#chat.stop();
@@ -296,6 +299,10 @@ class BoxStart {
         this.#printEvent(message);
       },
     });
+    if (args.callsPerMinute > 0) {
+      this.#texts = new TextTraffic({ url: this.#sampleUrl, his: this.#his, clock, rng: systemRng() });
+      this.#texts.start();
+    }
     return this.#traffic.start();
   }
 

@@ -57,6 +57,7 @@ export async function requestInPage<T>(
 /** @param defer Registers clean-up, which must run in reverse order. */
 export async function openWorkspaceSite(
   defer: (cleanUp: () => Promise<void>) => void,
+  options: { readonly hasPublicListener?: boolean } = {},
 ): Promise<WorkspaceSite> {
   const { routing, telephony } = parseExampleCalls(parseSite(labSite()), true);
   const staffed = {
@@ -69,6 +70,7 @@ export async function openWorkspaceSite(
     ],
   };
   const { box } = makeTestBox({
+    ...options,
     hasDemoLogin: true,
     calls: { routing, telephony: staffed },
     site: RELAXED_TIMERS,

@@ -14,6 +14,7 @@ import type { DataKeyPort } from '../../../cluster/store/data-key-port.js';
 import { applyMigrations } from '../../../cluster/store/migrations.js';
 import type { StorePort } from '../../../cluster/store/store-port.js';
 import { exampleRouting } from '../../../firmware-config/defaults/example-routing.js';
+import { parseRouting } from '../../../firmware-config/load/parse-routing.js';
 import { sealConfig } from '../../../firmware-config/load/sealed-config.js';
 import type { TestContext } from '../spec.js';
 import { dataKey } from '../store/test-data-key.js';
@@ -64,7 +65,7 @@ export async function resetStore(store: StorePort): Promise<void> {
     DEADLINE_MS,
   );
   const versions = new RqliteConfigVersions({ store, clock: new RealClock(), deadlineMs: DEADLINE_MS });
-  await versions.addFirst('routing', sealConfig('routing', exampleRouting), 'test');
+  await versions.addFirst('routing', sealConfig('routing', parseRouting(exampleRouting)), 'test');
 }
 
 export function clientOf<C extends Contract>(methods: RpcMethods): Client<C> {

@@ -1,4 +1,4 @@
-/** API contract for the screen pop. Every route is limited to the call that the logged-in agent is serving. */
+/** API contract for the screen pop. Every route is limited to a call or conversation that the agent is serving. */
 import Type, { type Static } from 'typebox';
 import { AGENT_ROLES } from '../../auth/model/roles.js';
 import { Done, frozen, nullable, strict, text, type Endpoint, type Frozen } from '../../http/endpoint.js';
@@ -17,7 +17,7 @@ const PatientSummary = Type.Object({
   patientId: Type.String({ description: "The hospital's patient ID, masked." }),
   idNumber: Type.String({ description: 'Masked; empty if unknown.' }),
   phones: Type.Array(Type.String({ description: 'Masked.' })),
-  isVerified: Type.Boolean({ description: 'The caller proved to be this patient in the IVR.' }),
+  isVerified: Type.Boolean({ description: 'The patient proved this identity in the IVR or the chat.' }),
 });
 export type PatientSummary = Frozen<Static<typeof PatientSummary>>;
 
@@ -85,7 +85,8 @@ const NoteDraft = Type.Object({
 export type NoteDraft = Frozen<Static<typeof NoteDraft>>;
 
 const ContactView = Type.Object({
-  callId: Type.String(),
+  callId: Type.String({ description: 'The ID of the call or conversation.' }),
+  channel: Type.Enum(['call', 'chat', 'sms']),
   wallMs: Type.Number(),
   direction: Type.String(),
   department: nullable(Type.String()),
@@ -124,7 +125,7 @@ export const SCREEN_POP_API = {
     response: Type.Object({ found: nullable(PopView) }),
   },
   'GET /api/calls/:callId/contacts': {
-    summary: 'List the notes of this call, and the earlier calls of its patient or number',
+    summary: 'List the notes of this call, and the earlier calls, chats and SMS of its patient or number',
     access: AGENT_ROLES,
     params: callParams,
     response: frozen(Type.Object({ notes: Type.Array(NoteView), earlier: Type.Array(ContactView) })),

@@ -1,9 +1,11 @@
 /** Decides whose call an agent may see patient data for. Every refusal is audited. */
+import type { Conversation } from '../../../cluster/contracts/conversations.js';
 import type { Cdr } from '../../../cluster/store/cdr/cdr-read-port.js';
 import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
 import type { RouteParts } from '../../http/route-registry.js';
 import { findAgent, findOwnSeat } from '../../site-state/model/own-seat.js';
 import { findExternalNumber, findRecordedNumber } from '../calls/model/mask-numbers.js';
+import { findConversation, isHandledBy } from '../inbox/conversation-store.js';
 import { screenPopErrors } from './errors.js';
 import { findServedCall } from './model/served-call.js';
 
@@ -20,6 +22,8 @@ export interface AgentCall {
   /** False if the agent dialled the number, rather than a patient calling or asking for a callback. */
   readonly isFromPatient: boolean;
   readonly isRecorded: boolean;
+  /** Present if the contact is a chat or an SMS conversation, whose ID then takes the place of the call ID. */
+  readonly conversation?: Conversation;
 }
 
 /** Audits a refusal and returns its error. */
@@ -42,15 +46,38 @@ function agentCallOf(account: AccountRecord, cdr: Cdr): AgentCall {
   };
 }
 
-async function findServed(
-  { live, records }: RouteParts,
+async function findServedConversation(
+  parts: RouteParts,
   account: AccountRecord,
   callId: string,
 ): Promise<AgentCall | undefined> {
+  const { live, clock } = parts;
+  // A note on a call that has ended must not fail with the store.
+  const conversation = await findConversation(parts, callId).catch(() => undefined);
+  const agentId = findAgent(live.directory, account.name)?.id;
+  if (conversation === undefined || !isHandledBy(conversation, agentId, clock.wallMs())) return undefined;
+  return {
+    account,
+    callId,
+    number: conversation.phone ?? '',
+    openedWallMs: conversation.createdWallMs,
+    isAnswered: true,
+    isFromPatient: true,
+    isRecorded: false,
+    conversation,
+  };
+}
+
+async function findServed(
+  parts: RouteParts,
+  account: AccountRecord,
+  callId: string,
+): Promise<AgentCall | undefined> {
+  const { live, records } = parts;
   const snapshot = live.siteSnapshot();
   const seat = findOwnSeat(live.directory, snapshot, account.name);
   const served = seat && findServedCall(snapshot.calls, seat);
-  if (served?.callId !== callId) return undefined;
+  if (served?.callId !== callId) return findServedConversation(parts, account, callId);
   const { live: call, isAnswered } = served;
   if (call === undefined) {
     const history = await records.findCall(callId);
@@ -67,7 +94,10 @@ async function findServed(
   };
 }
 
-/** @throws PATIENT_NOT_SERVED unless the call is ringing at the agent's seat, connected to it, or in wrap-up. */
+/**
+ * @param callId The ID of a call, or of one of the agent's conversations.
+ * @throws PATIENT_NOT_SERVED unless the call is ringing at the agent's seat, connected to it, or in wrap-up.
+ */
 export async function getServedCall(
   parts: RouteParts,
   account: AccountRecord,

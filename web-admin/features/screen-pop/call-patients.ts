@@ -40,12 +40,19 @@ export class CallPatients {
    * @param refresh Whether to ask the HIS first.
    * @throws The business process's error.
    */
-  async find({ callId, number }: AgentCall, refresh = false): Promise<Candidates> {
+  async find({ callId, number, conversation }: AgentCall, refresh = false): Promise<Candidates> {
     const { commands } = this.#parts;
-    const [found, chosenRef] = await Promise.all([
+    const [byNumber, storedRef] = await Promise.all([
       commands.ask('business', 'patientCards', { callId, refresh, ...(number === '' ? {} : { number }) }),
       this.#findChoice(callId),
     ]);
+    // The patient of a chat has proved this identity with a one-time code.
+    const provedRef = conversation?.patientRef ?? '';
+    const found = {
+      ...byNumber,
+      cards: byNumber.cards.map((card) => (hasRef(card, provedRef) ? { ...card, isVerified: true } : card)),
+    };
+    const chosenRef = storedRef ?? conversation?.patientRef ?? undefined;
     const chosen =
       chosenRef === undefined
         ? undefined

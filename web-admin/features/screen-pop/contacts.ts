@@ -1,6 +1,7 @@
 /** Call notes and earlier contacts. A note is kept encrypted beside its CDR, and a copy goes to the HIS. */
 import { isOperatingError } from '../../../cluster/base/errors.js';
 import type { PatientCard } from '../../../cluster/contracts/business.js';
+import { partyHashes } from '../../../cluster/store/cdr/call-numbers.js';
 import type { Row, Statement } from '../../../cluster/store/store-port.js';
 import type { RouteParts } from '../../http/route-registry.js';
 import { digitsOfNumber } from '../calls/number-search.js';
@@ -28,7 +29,17 @@ const CONTACTS = `SELECT call_id, opened_wall_ms, direction, department, agent, 
     UNION SELECT call_id FROM call_notes WHERE patient_ref IN ${LISTED}
     UNION SELECT value FROM json_each(?) WHERE NOT EXISTS (SELECT 1 FROM call_patients WHERE call_id = value))
   ORDER BY opened_wall_ms DESC LIMIT ?`;
+/** The same for conversations. Those of a number are found at any age, because its hash is indexed. */
+const CONVERSATIONS = `SELECT id, channel, created_wall_ms, department, agent, disposition FROM conversations
+  WHERE id <> ? AND id IN (
+    SELECT id FROM conversations WHERE patient_ref IN ${LISTED}
+    UNION SELECT call_id FROM call_patients WHERE patient_ref IN ${LISTED}
+    UNION SELECT id FROM conversations c WHERE phone_hash IN ${LISTED} AND patient_ref IS NULL
+      AND NOT EXISTS (SELECT 1 FROM call_patients WHERE call_id = c.id))
+  ORDER BY created_wall_ms DESC LIMIT ?`;
 
+const refsOf = (card: PatientCard | undefined): string =>
+  JSON.stringify(card === undefined ? [] : [card.ref, ...card.mergedRefs]);
 const textOrNull = (value: unknown): string | null => (typeof value === 'string' ? value : null);
 
 /**
@@ -81,6 +92,27 @@ async function findCallsOfNumber(parts: RouteParts, number: string): Promise<rea
   return (await parts.records.findCalls(filter)).map(({ callId }) => callId);
 }
 
+/** Returns the other chats and SMS conversations of a contact's patient or number, newest first. */
+export async function findEarlierConversations(
+  { store, dataKey }: RouteParts,
+  { callId, number }: AgentCall,
+  card: PatientCard | undefined,
+): Promise<readonly ContactView[]> {
+  const numbers = number === '' ? (card?.patient.phones ?? []) : [number];
+  const hashes = JSON.stringify(numbers.flatMap((one) => partyHashes(dataKey, one)));
+  const statement: Statement = [CONVERSATIONS, callId, refsOf(card), refsOf(card), hashes, CONTACTS_MAX];
+  return (await store.query(statement, 'none', STORE_TIMEOUT_MS)).map((row) => ({
+    callId: String(row['id']),
+    channel: row['channel'] === 'sms' ? 'sms' : 'chat',
+    wallMs: Number(row['created_wall_ms']),
+    direction: 'inbound',
+    department: textOrNull(row['department']),
+    agent: textOrNull(row['agent']),
+    disposition: row['disposition'] === '' ? null : textOrNull(row['disposition']),
+    notes: [],
+  }));
+}
+
 /**
  * Returns the notes of a call and the contacts before it, newest first.
  * @param card Undefined for an unidentified caller, whose contacts are the calls of the number that have no patient.
@@ -88,13 +120,16 @@ async function findCallsOfNumber(parts: RouteParts, number: string): Promise<rea
  */
 export async function findContacts(
   parts: RouteParts,
-  { account, callId, number }: AgentCall,
+  call: AgentCall,
   card: PatientCard | undefined,
 ): Promise<{ readonly notes: readonly NoteView[]; readonly earlier: readonly ContactView[] }> {
   const { store, dataKey, identity, commands } = parts;
+  const { account, callId, conversation } = call;
+  // A chat has no number until its patient has entered a one-time code.
+  const number = conversation?.phone === null ? (card?.patient.phones?.[0] ?? '') : call.number;
   const query = (statement: Statement): Promise<readonly Row[]> =>
     store.query(statement, 'none', STORE_TIMEOUT_MS);
-  const refs = JSON.stringify(card === undefined ? [] : [card.ref, ...card.mergedRefs]);
+  const refs = refsOf(card);
   const ofNumber = JSON.stringify(await findCallsOfNumber(parts, number));
   const calls = await query([CONTACTS, callId, refs, refs, ofNumber, CONTACTS_MAX]);
   const callIds = JSON.stringify([callId, ...calls.map((row) => row['call_id'])]);
@@ -117,16 +152,16 @@ export async function findContacts(
         delivery: deliveryOf(row),
       }))
       .filter(({ text }) => text !== '');
-  return {
-    notes: notesOf(callId),
-    earlier: calls.map((row) => ({
-      callId: String(row['call_id']),
-      wallMs: Number(row['opened_wall_ms']),
-      direction: String(row['direction']),
-      department: textOrNull(row['department']),
-      agent: textOrNull(row['agent']),
-      disposition: textOrNull(row['disposition']),
-      notes: notesOf(row['call_id']),
-    })),
-  };
+  const earlierCalls = calls.map((row): ContactView => ({
+    callId: String(row['call_id']),
+    channel: 'call',
+    wallMs: Number(row['opened_wall_ms']),
+    direction: String(row['direction']),
+    department: textOrNull(row['department']),
+    agent: textOrNull(row['agent']),
+    disposition: textOrNull(row['disposition']),
+    notes: notesOf(row['call_id']),
+  }));
+  const earlier = [...earlierCalls, ...(await findEarlierConversations(parts, call, card))];
+  return { notes: notesOf(callId), earlier: earlier.toSorted((a, b) => b.wallMs - a.wallMs) };
 }

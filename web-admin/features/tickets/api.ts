@@ -79,7 +79,7 @@ const TicketView = frozen(
   Type.Object({
     ...TicketSummary.properties,
     description: Type.String(),
-    channel: Type.String({ description: 'call, voicemail or manual' }),
+    channel: Type.String({ description: 'call, chat, sms, voicemail or manual' }),
     contactId: nullable(Type.String()),
     patientName: nullable(Type.String()),
     respondedWallMs: nullable(Type.Number()),

@@ -85,6 +85,8 @@ export const en: Record<keyof typeof zh, string> = {
   'ticketStatus.resolved': 'Resolved',
   'ticketStatus.closed': 'Closed',
   'ticketChannel.call': 'Call',
+  'ticketChannel.chat': 'Chat',
+  'ticketChannel.sms': 'SMS',
   'ticketChannel.voicemail': 'Voicemail',
   'ticketChannel.manual': 'Entered by hand',
   'ticketEvent.created': 'Created',

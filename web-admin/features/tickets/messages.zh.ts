@@ -80,6 +80,8 @@ export const zh = {
   'ticketStatus.resolved': '待回访',
   'ticketStatus.closed': '已关闭',
   'ticketChannel.call': '电话',
+  'ticketChannel.chat': '在线咨询',
+  'ticketChannel.sms': '短信',
   'ticketChannel.voicemail': '语音留言',
   'ticketChannel.manual': '手工录入',
   'ticketEvent.created': '创建工单',

@@ -66,7 +66,7 @@ async function openTicket(
     priority: body.priority ?? 'normal',
     department,
     assignee: assignee === '' ? undefined : assignee,
-    channel: call === undefined ? 'manual' : 'call',
+    channel: call === undefined ? 'manual' : (call.conversation?.channel ?? 'call'),
     contactId: callId,
     patientRef: patient?.ref,
     phone: normalisePhone(parts, phone === '' ? (call?.number ?? '') : phone),
@@ -144,7 +144,11 @@ function addListRoutes(routes: RouteRegistry, parts: RouteParts): void {
     return {
       tickets: own.slice(0, CALLER_TICKETS_MAX).map((row) => summaryOf(parts, account, row)),
       elsewhere: rows.filter((row) => !own.includes(row) && row.status !== 'closed').length,
-      department: liveCall?.departmentId ?? (await records.findCall(callId))?.call.department ?? null,
+      department:
+        call.conversation?.department ??
+        liveCall?.departmentId ??
+        (await records.findCall(callId))?.call.department ??
+        null,
     };
   });
 }

@@ -8,6 +8,9 @@ import { useLivePart } from '../../../ui/live.ts';
 import { ShortcutHelp } from '../../../ui/shortcuts.tsx';
 import { useSite } from '../../../ui/site-context.ts';
 import { ConferenceControls } from '../../conference/ui/conference-controls.tsx';
+import { ConversationPanel } from '../../inbox/ui/conversation-panel.tsx';
+import { ConversationTabs, useSelection } from '../../inbox/ui/conversation-tabs.tsx';
+import { useInbox, useReplies } from '../../inbox/ui/use-inbox.ts';
 import { KnowledgePanel } from '../../knowledge/ui/knowledge-panel.tsx';
 import { HistoryPanel } from '../../screen-pop/ui/history-panel.tsx';
 import { NotesPanel } from '../../screen-pop/ui/notes-panel.tsx';
@@ -21,7 +24,7 @@ import { HelpButton } from '../../supervision/ui/help.tsx';
 import { OwnKeywordAlert } from '../../speech/ui/keyword-alert.tsx';
 import { SuggestedDisposition } from '../../speech/ui/suggested-disposition.tsx';
 import { TranscriptPanel } from '../../speech/ui/transcript-panel.tsx';
-import { useContact } from './use-contact.ts';
+import { ShownConversation, useServedCall } from './use-contact.ts';
 import { WrapUpPanel } from './wrap-up-panel.tsx';
 import './workspace.css';
 
@@ -45,9 +48,13 @@ function useKeepSessionAlive(isAtPhone: boolean): void {
 }
 
 function Workspace(): ReactNode {
-  const contact = useContact();
+  const call = useServedCall();
+  const inbox = useInbox();
+  const replies = useReplies();
+  const selection = useSelection(inbox, call?.callId, replies);
+  const { shown } = selection;
   return (
-    <div className="workspace">
+    <div className={shown === undefined ? 'workspace' : 'workspace workspace-conversation'}>
       <PhoneBar />
       <div className="workspace-tools">
         <CallTools />
@@ -59,28 +66,43 @@ function Workspace(): ReactNode {
       </div>
       <div className="workspace-alerts">
         <OwnKeywordAlert />
+        {inbox === undefined ? null : (
+          <ConversationTabs
+            {...selection}
+            inbox={inbox}
+            isOnCall={call !== undefined && call.phase !== 'wrapUp'}
+          />
+        )}
       </div>
-      <div className="workspace-column">
-        <ScreenPop
-          callId={contact?.callId}
-          isAnswered={contact !== undefined && contact.phase !== 'ringing'}
-        />
-        <HistoryPanel />
-      </div>
-      <div className="workspace-column">
-        <TranscriptPanel />
+      <ShownConversation value={shown}>
+        <div className="workspace-column">
+          <ScreenPop
+            callId={shown?.conversationId ?? call?.callId}
+            isAnswered={shown !== undefined || (call !== undefined && call.phase !== 'ringing')}
+          />
+          <HistoryPanel />
+        </div>
+        {shown === undefined ? (
+          <div className="workspace-column">
+            <TranscriptPanel />
 
-        <NotesPanel />
+            <NotesPanel />
 
-        <WrapUpPanel>
-          <SuggestedDisposition />
-        </WrapUpPanel>
-      </div>
-      <div className="workspace-column">
-        <KnowledgePanel />
+            <WrapUpPanel>
+              <SuggestedDisposition />
+            </WrapUpPanel>
+          </div>
+        ) : (
+          <div key={shown.conversationId} className="workspace-column">
+            <ConversationPanel conversation={shown} replies={replies} />
+          </div>
+        )}
+        <div className="workspace-column">
+          <KnowledgePanel />
 
-        <ContactTickets />
-      </div>
+          <ContactTickets />
+        </div>
+      </ShownConversation>
     </div>
   );
 }

@@ -1,14 +1,16 @@
 /** What the workspace's panels know about the agent's seat and current contact. */
 import { notifyManager, useQueryClient } from '@tanstack/react-query';
-import { useCallback, useMemo, useSyncExternalStore } from 'react';
+import { createContext, useCallback, useContext, useMemo, useSyncExternalStore } from 'react';
 import { findOwnSeat } from '../../../site-state/model/own-seat.ts';
 import type { SiteSnapshot, SnapshotSeat } from '../../../site-state/site-snapshot.ts';
 import { useLivePart } from '../../../ui/live.ts';
 import { useSite } from '../../../ui/site-context.ts';
+import type { ConversationSummary } from '../../inbox/api.ts';
 import type { PopView } from '../../screen-pop/api.ts';
 import { findServedCall } from '../../screen-pop/model/served-call.ts';
 
 export interface Contact {
+  /** The ID of the call, or of the conversation that the workspace shows. */
   readonly callId: string;
   /** `talking` includes hold and consultation. `wrapUp` begins when the call ends or is transferred. */
   readonly phase: 'ringing' | 'talking' | 'wrapUp';
@@ -34,13 +36,26 @@ export function useOwnSeat(): SnapshotSeat | undefined {
 }
 
 /** Returns the call with an external party that the seat is serving (`findServedCall`), or undefined if there is none. */
-export function useContact(): Contact | undefined {
-  const served = useSeatPart((seat, { calls }): Omit<Contact, 'patientRef'> | undefined => {
+export function useServedCall(): Omit<Contact, 'patientRef'> | undefined {
+  return useSeatPart((seat, { calls }): Omit<Contact, 'patientRef'> | undefined => {
     const call = findServedCall(calls, seat);
     if (call === undefined) return undefined;
     if (!call.isAnswered) return { callId: call.callId, phase: 'ringing' };
     return { callId: call.callId, phase: seat.state === 'wrapUp' ? 'wrapUp' : 'talking' };
   });
+}
+
+/** The conversation that the workspace shows instead of the seat's call. */
+export const ShownConversation = createContext<ConversationSummary | undefined>(undefined);
+
+/** Returns the conversation or call that the workspace shows, or undefined if there is none. */
+export function useContact(): Contact | undefined {
+  const call = useServedCall();
+  const conversationId = useContext(ShownConversation)?.conversationId;
+  const served = useMemo(
+    () => (conversationId === undefined ? call : { callId: conversationId, phase: 'talking' as const }),
+    [call, conversationId],
+  );
   const client = useQueryClient();
   const subscribe = useCallback(
     (onChange: () => void) => client.getQueryCache().subscribe(notifyManager.batchCalls(onChange)),

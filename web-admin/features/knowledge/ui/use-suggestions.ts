@@ -1,9 +1,10 @@
 /** Suggests articles for the caller's intent and latest words. */
 import { useQuery } from '@tanstack/react-query';
-import { useState } from 'react';
+import { useContext, useState } from 'react';
 import { callApi } from '../../../ui/api.ts';
 import { useLivePart } from '../../../ui/live.ts';
-import { useContact } from '../../agents/ui/use-contact.ts';
+import { ShownConversation, useContact } from '../../agents/ui/use-contact.ts';
+import { useMessages } from '../../inbox/ui/transcript.tsx';
 import { useTranscript } from '../../speech/ui/use-transcript.ts';
 import type { ArticleSummary } from '../api.ts';
 
@@ -14,8 +15,14 @@ const LINES_USED = 3;
 export function useSuggestions(): readonly ArticleSummary[] {
   const contact = useContact();
   const callId = contact?.callId;
-  const lines = useTranscript(contact?.phase === 'ringing' ? undefined : callId).data?.lines ?? [];
-  const said = lines.filter(({ speaker }) => speaker === 'caller').slice(-LINES_USED);
+  const conversation = useContext(ShownConversation);
+  const isSpoken = conversation === undefined && contact?.phase !== 'ringing';
+  const lines = useTranscript(isSpoken ? callId : undefined).data?.lines ?? [];
+  const messages = useMessages(conversation).data?.messages ?? [];
+  const said = [
+    ...lines.filter(({ speaker }) => speaker === 'caller'),
+    ...messages.filter(({ sender }) => sender === 'patient'),
+  ].slice(-LINES_USED);
   const intent = useLivePart(({ snapshot }) => {
     const call = snapshot?.calls.find((one) => one.callId === callId);
     return [call?.intent?.phrase, call?.keywordAlert?.phrase].join('\n');
@@ -27,7 +34,10 @@ export function useSuggestions(): readonly ArticleSummary[] {
     queryFn: () => callApi('POST /api/articles/suggestions', { body: { text } }),
     enabled: text !== '',
   });
-  const [last, setLast] = useState<{ readonly callId: string | undefined; readonly articles: readonly ArticleSummary[] }>();
+  const [last, setLast] = useState<{
+    readonly callId: string | undefined;
+    readonly articles: readonly ArticleSummary[];
+  }>();
   if (data !== undefined && data.articles.length > 0 && data.articles !== last?.articles)
     setLast({ callId, articles: data.articles });
   return last !== undefined && last.callId === callId ? last.articles : [];

@@ -1,13 +1,14 @@
-/** The caller's history: the other notes of this call, and the earlier calls of the patient or, without one, of the number. */
+/** The caller's history: the other notes of this call, and the earlier contacts of the patient or, without one, of the number. */
 import { useQuery } from '@tanstack/react-query';
-import { Tag } from 'antd';
-import type { ReactNode } from 'react';
+import { Button, Modal, Tag } from 'antd';
+import { useState, type ReactNode } from 'react';
 import { callApi } from '../../../ui/api.ts';
 import { codeText, useI18n, useTexts } from '../../../ui/i18n.tsx';
 import { QueryResult } from '../../../ui/notice.tsx';
 import { agentName, departmentName, useSite } from '../../../ui/site-context.ts';
 import { useContact, type Contact } from '../../agents/ui/use-contact.ts';
 import { WorkspacePanel } from '../../agents/ui/workspace-panel.tsx';
+import { EarlierTranscript } from '../../inbox/ui/transcript.tsx';
 import type { ContactView, NoteView } from '../api.ts';
 import { useMinuteText } from './patient-card.tsx';
 
@@ -28,14 +29,23 @@ function Notes({ notes }: { readonly notes: readonly NoteView[] }): ReactNode {
   ));
 }
 
-function EarlierContact({ contact }: { readonly contact: ContactView }): ReactNode {
+function EarlierContact({
+  contact,
+  callId,
+}: {
+  readonly contact: ContactView;
+  readonly callId: string;
+}): ReactNode {
   const { t, language } = useI18n();
   const { directory } = useSite();
   const at = useMinuteText();
-  const { wallMs, direction, department, agent, disposition, notes } = contact;
+  const [isOpen, setOpen] = useState(false);
+  const { channel, wallMs, direction, department, agent, disposition, notes } = contact;
   const facts = [
     at(wallMs),
-    t(direction === 'inbound' ? 'patient.calledUs' : 'patient.weCalled'),
+    channel === 'call'
+      ? t(direction === 'inbound' ? 'patient.calledUs' : 'patient.weCalled')
+      : t(`conversationChannel.${channel}`),
     departmentName(directory, department, language),
     agentName(directory, agent),
   ];
@@ -43,8 +53,20 @@ function EarlierContact({ contact }: { readonly contact: ContactView }): ReactNo
     <li>
       <span className="hint">{facts.filter(Boolean).join(' · ')}</span>{' '}
       {disposition === null ? null : (
-        <Tag>{directory.dispositions.find(({ code }) => code === disposition)?.names[language] ?? disposition}</Tag>
+        <Tag>
+          {directory.dispositions.find(({ code }) => code === disposition)?.names[language] ?? disposition}
+        </Tag>
       )}
+      {channel === 'call' ? null : (
+        <Button type="link" size="small" onClick={() => setOpen(true)}>
+          {t('inbox.read')}
+        </Button>
+      )}
+      {isOpen ? (
+        <Modal open title={t('inbox.historyTitle')} footer={null} onCancel={() => setOpen(false)}>
+          <EarlierTranscript callId={callId} conversationId={contact.callId} />
+        </Modal>
+      ) : null}
       <Notes notes={notes} />
     </li>
   );
@@ -56,7 +78,8 @@ function History({ callId, patientRef }: Contact): ReactNode {
     queryKey: ['contacts', callId, patientRef],
     queryFn: () => callApi('GET /api/calls/:callId/contacts', { params: { callId } }),
     refetchInterval: ({ state: { status, data } }) =>
-      (status === 'error' || data?.notes.some(({ delivery }) => UNDELIVERED.includes(delivery)) === true) && POLL_MS,
+      (status === 'error' || data?.notes.some(({ delivery }) => UNDELIVERED.includes(delivery)) === true) &&
+      POLL_MS,
   });
   return (
     <QueryResult query={query}>
@@ -69,7 +92,7 @@ function History({ callId, patientRef }: Contact): ReactNode {
             </li>
           )}
           {earlier.map((contact) => (
-            <EarlierContact key={contact.callId} contact={contact} />
+            <EarlierContact key={contact.callId} contact={contact} callId={callId} />
           ))}
           {earlier.length === 0 ? <li className="hint">{t('patient.noContacts')}</li> : null}
         </ul>
