@@ -118,6 +118,7 @@ const PACKAGE_ROOMS = [
   { package: 'argon2', names: '@node-rs/argon2', room: '^web-admin/auth/passwords[.]ts$' },
   { package: 'cedar', names: '@cedar-policy/[^/]+', room: `${RECORDINGS}policy[.]ts$` },
   { package: 'pdfkit', names: 'pdfkit', room: '^web-admin/features/operations/report-pdf[.]ts$' },
+  { package: 'fflate', names: 'fflate', room: '^web-admin/features/reports/write-xlsx[.]ts$' },
   { package: 'jose', names: 'jose', room: '^web-admin/auth/session-tokens[.]ts$' },
   { package: 'ldapts', names: 'ldapts', room: '^web-admin/auth/ldap-directory[.]ts$' },
   { package: 'openid-client', names: 'openid-client', room: '^web-admin/auth/oidc-sign-in[.]ts$' },

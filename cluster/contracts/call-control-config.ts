@@ -46,6 +46,8 @@ export interface ControlDirectory {
   readonly trunks: readonly Pick<TelephonyTrunk, TrunkField | 'drWay' | 'isEmergencyTrunk' | 'backupFor'>[];
   readonly reasons: readonly { readonly code: string; readonly names: Names }[];
   readonly dispositions: readonly { readonly code: string; readonly names: Names }[];
+  /** The keyword rules that have names. Absent in older releases. */
+  readonly enquiries?: readonly { readonly code: string; readonly names: Names }[];
   readonly wrapUpMs?: number;
   readonly numberPlan: Routing['numberPlan'];
   /** Departments whose seats all belong to one node. */

@@ -52,6 +52,7 @@ const ROUTES = [
   'voicemail',
   'knowledge',
   'missed-calls',
+  'reports',
   'speech',
   'backups',
   'upgrade',

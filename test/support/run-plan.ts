@@ -24,9 +24,9 @@ const BATCH_FOLDER = /^test\/unit\/(?:appliance\/[^/]+|cluster|firmware-config|o
 const BATCH_FILES_MAX = 20;
 const TOGETHER_TIMEOUT_MS = 180_000;
 const ALONE_TIMEOUT_MS = 300_000;
-/** These files install whole machines, and the first one may have to build their image. */
-const CONTAINER_TESTS = 'test/faults/package-';
-const CONTAINER_TIMEOUT_MS = 1_800_000;
+/** These files install whole machines, and may have to build their image, or play a script of several minutes. */
+const LONG_TESTS = /^test\/faults\/(?:package-|reports-site)/;
+const LONG_TIMEOUT_MS = 1_800_000;
 
 function suiteOf(source: string): RunOptions['suite'] {
   return (['faults', 'interop'] as const).find((suite) => source.startsWith(`test/${suite}/`)) ?? 'main';
@@ -74,7 +74,7 @@ export function planRun(sources: readonly string[], options: RunOptions): RunPla
     return {
       together: [],
       alone: selected.map((source) =>
-        plan(source, source.startsWith(CONTAINER_TESTS) ? CONTAINER_TIMEOUT_MS : ALONE_TIMEOUT_MS),
+        plan(source, LONG_TESTS.test(source) ? LONG_TIMEOUT_MS : ALONE_TIMEOUT_MS),
       ),
     };
 

@@ -28,6 +28,7 @@ import { MEMBERSHIP_API } from '../features/membership/api.js';
 import { PROMOTION_API } from '../features/promotion/api.js';
 import { PROMPTS_API } from '../features/prompts/api.js';
 import { QUALITY_API } from '../features/quality/api.js';
+import { REPORTS_API } from '../features/reports/api.js';
 import { QUEUE_METRICS_API } from '../features/queue-metrics/api.js';
 import { SUPERVISION_API } from '../features/supervision/api.js';
 import { VOICEMAIL_API } from '../features/voicemail/api.js';
@@ -75,6 +76,7 @@ export const CONTRACT = {
   ...MEMBERSHIP_API,
   ...QUALITY_API,
   ...QUEUE_METRICS_API,
+  ...REPORTS_API,
   ...SUPERVISION_API,
   ...PROMOTION_API,
   ...SPEECH_API,

@@ -61,6 +61,7 @@ export const DirectoryView = frozen(
     ),
     reasons: coded,
     dispositions: coded,
+    enquiries: Type.Optional(coded),
     wrapUpMs: Type.Optional(Type.Number({ description: 'Longest wrap-up after a call.' })),
     oneSided: Type.Optional(
       Type.Array(

@@ -66,7 +66,7 @@ export async function errorOf(response: Response): Promise<ApiError> {
   }
 }
 
-async function send(key: string, given: AnyInput): Promise<Response> {
+async function send(key: string, given: AnyInput, timeoutMs = REQUEST_TIMEOUT_MS): Promise<Response> {
   const [method = 'GET', path = ''] = key.split(' ');
   const { body } = given;
   const isSound = body instanceof Uint8Array;
@@ -80,7 +80,7 @@ async function send(key: string, given: AnyInput): Promise<Response> {
         'x-wardline': '1',
         ...(body === undefined ? {} : { 'content-type': isSound ? 'audio/wav' : 'application/json' }),
       },
-      signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
+      signal: AbortSignal.timeout(timeoutMs),
       ...(body === undefined ? {} : { body: isSound ? new Blob([body as BlobPart]) : JSON.stringify(body) }),
     });
   } catch {
@@ -114,8 +114,13 @@ export async function fetchBlob<K extends ContractKey>(key: K, input: Input<K>):
  * Sends a request and downloads the response as a file.
  * @throws ApiError
  */
-export async function download<K extends ContractKey>(key: K, input: Input<K>, name: string): Promise<void> {
-  saveFile(await fetchBlob(key, input), name);
+export async function download<K extends ContractKey>(
+  key: K,
+  input: Input<K>,
+  name: string,
+  timeoutMs?: number,
+): Promise<void> {
+  saveFile(await (await send(key, input as AnyInput, timeoutMs)).blob(), name);
 }
 
 export function saveFile(content: Blob, name: string): void {

@@ -21,9 +21,11 @@ interface EChartProps {
   readonly label: string;
   /** The page's scale factor. The canvas resolution must match it or the chart is blurred. */
   readonly zoom?: number;
+  /** Called with the category of a bar or point that the user has clicked. */
+  readonly onPick?: (category: string) => void;
 }
 
-export function EChart({ option, label, zoom = 1 }: EChartProps): ReactNode {
+export function EChart({ option, label, zoom = 1, onPick }: EChartProps): ReactNode {
   const { isDark } = useSite();
   const container = useRef<HTMLDivElement>(null);
   const chart = useRef<ECharts>(undefined);
@@ -45,5 +47,9 @@ export function EChart({ option, label, zoom = 1 }: EChartProps): ReactNode {
   useEffect(() => {
     chart.current?.setOption({ animation: false, ...option }, { replaceMerge: 'series' });
   }, [option, isDark, zoom]);
+  useEffect(() => {
+    chart.current?.off('click');
+    if (onPick !== undefined) chart.current?.on('click', ({ name }) => onPick(name));
+  }, [onPick, isDark, zoom]);
   return <div ref={container} className="chart" role="img" aria-label={label} />;
 }

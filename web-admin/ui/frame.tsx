@@ -4,6 +4,7 @@ import {
   ApiOutlined,
   AudioOutlined,
   AuditOutlined,
+  BarChartOutlined,
   BellOutlined,
   BranchesOutlined,
   CloudSyncOutlined,
@@ -75,6 +76,7 @@ import { SURGE_MANAGERS } from '../features/surge/model/roles.ts';
 import { SURVEY_VIEWERS } from '../features/surveys/model/roles.ts';
 import { KEY_READER_ROLES } from '../features/keys/model/key-roles.ts';
 import { ARTICLE_READERS } from '../features/knowledge/model/articles.ts';
+import { REPORT_READERS } from '../features/reports/model/roles.ts';
 import { RETENTION_READER_ROLES } from '../features/retention/model/retention-rules.ts';
 import { TICKET_READERS } from '../features/tickets/model/ticket-rules.ts';
 import { SPEECH_VIEWERS } from '../features/speech/model/roles.ts';
@@ -239,6 +241,14 @@ const PAGES: readonly Page[] = [
     icon: <AuditOutlined />,
     component: lazyPage(() => import('../features/accounts/ui/approvals-page.tsx')),
     roles: APPROVAL_READERS,
+  },
+  {
+    route: 'reports',
+    group: 'reports',
+    title: 'nav.contactReports',
+    icon: <BarChartOutlined />,
+    component: lazyPage(() => import('../features/reports/ui/reports-page.tsx')),
+    roles: REPORT_READERS,
   },
   {
     route: 'speech',

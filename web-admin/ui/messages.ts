@@ -74,6 +74,8 @@ import { en as queueMetricsEn } from '../features/queue-metrics/messages.en.js';
 import { zh as queueMetricsZh } from '../features/queue-metrics/messages.zh.js';
 import { en as supervisionEn } from '../features/supervision/messages.en.js';
 import { zh as supervisionZh } from '../features/supervision/messages.zh.js';
+import { en as reportsEn } from '../features/reports/messages.en.js';
+import { zh as reportsZh } from '../features/reports/messages.zh.js';
 import { en as retentionEn } from '../features/retention/messages.en.js';
 import { zh as retentionZh } from '../features/retention/messages.zh.js';
 import { en as recordingsEn } from '../features/recordings/messages.en.js';
@@ -132,6 +134,7 @@ export const zh = {
   ...qualityZh,
   ...queueMetricsZh,
   ...supervisionZh,
+  ...reportsZh,
   ...retentionZh,
   ...recordingsZh,
   ...routingZh,
@@ -182,6 +185,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...qualityEn,
   ...queueMetricsEn,
   ...supervisionEn,
+  ...reportsEn,
   ...retentionEn,
   ...recordingsEn,
   ...routingEn,

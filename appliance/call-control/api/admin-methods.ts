@@ -150,6 +150,7 @@ function directoryOf(
     reasons: notReadyReasons,
     wrapUpMs: telephony.wrapUpMs,
     dispositions,
+    enquiries: routing.keywords.flatMap(({ id, names }) => (names === undefined ? [] : { code: id, names })),
     numberPlan: routing.numberPlan,
     oneSided: oneSided.map(({ departmentId, node, isOfEmergencies }) => ({
       departmentId,

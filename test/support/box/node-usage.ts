@@ -27,7 +27,7 @@ function listProcesses(namespace: string): readonly { readonly pid: string; read
     .map((pid) => ({ pid, name: nameOf(tryRead(() => readFileSync(`/proc/${pid}/cmdline`, 'utf8')) ?? '') }));
 }
 
-/** Returns CPU milliseconds by program: `sip-engine`, `calls`, `recorder`, `business`, `rtpengine`, `redis` and `other`. */
+/** Returns CPU milliseconds by program: `sip-engine`, `calls`, `recorder`, `business`, `admin`, `rtpengine`, `redis` and `other`. */
 export function readNodeUsage(namespace: string): Readonly<Record<string, number>> {
   const usage: Record<string, number> = {};
   for (const { pid, name } of listProcesses(namespace))
@@ -35,7 +35,7 @@ export function readNodeUsage(namespace: string): Readonly<Record<string, number
   return usage;
 }
 
-export function readRssMiB(namespace: string, program: 'recorder' | 'business'): number {
+export function readRssMiB(namespace: string, program: 'recorder' | 'business' | 'admin'): number {
   const sizesKiB = listProcesses(namespace)
     .filter(({ name }) => name === program)
     .map(({ pid }) => Number(/^VmRSS:\s+(\d+)/m.exec(readFileSync(`/proc/${pid}/status`, 'utf8'))?.[1]));
@@ -47,6 +47,7 @@ function nameOf(words: string): string {
   if (words.includes('programs/calls.js')) return 'calls';
   if (words.includes('programs/recorder.js')) return 'recorder';
   if (words.includes('programs/business.js')) return 'business';
+  if (words.includes('programs/admin.js')) return 'admin';
   if (words.includes('rtpengine')) return 'rtpengine';
   return words.includes('redis') ? 'redis' : 'other';
 }

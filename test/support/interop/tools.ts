@@ -1,6 +1,6 @@
 /**
- * Installs the third-party programs of `npm run test:interop` into `artefacts/interop`. Nothing is installed on the
- * machine itself.
+ * Installs the third-party programs of `npm run test:interop` into `artefacts/interop`. Only LibreOffice and
+ * Poppler are installed on the machine itself, because Debian's builds run nowhere else.
  */
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -178,6 +178,10 @@ function installWhisper(): void {
   run(join(WHISPER, 'bin/pip'), ['install', ...packages]);
 }
 
+function installOfficeTools(): void {
+  run('apt-get', ['install', '-y', '--no-install-recommends', 'libreoffice-calc-nogui', 'poppler-utils']);
+}
+
 /** @throws MissingToolError */
 export function installInteropTools(print: (lines: readonly string[]) => void): void {
   mkdirSync(FOLDER, { recursive: true });
@@ -193,9 +197,11 @@ export function installInteropTools(print: (lines: readonly string[]) => void): 
     { path: PROMTOOL, name: 'promtool and aiosmtpd from Debian', install: installMonitoringTools },
     { path: HAPI_HL7, name: 'HAPI HL7v2 from Maven Central', install: installHapiHl7 },
     { path: PYTHON_HL7, name: 'python3-hl7 from Debian', install: installPythonHl7 },
+    { path: '/usr/bin/soffice', name: 'LibreOffice from Debian', install: installOfficeTools },
+    { path: '/usr/bin/pdftoppm', name: 'Poppler from Debian', install: installOfficeTools },
   ];
-  for (const { name, install } of tools.filter(({ path }) => !existsSync(path))) {
-    print([`Installing ${name} into artefacts/interop`]);
+  for (const { path, name, install } of tools.filter(({ path }) => !existsSync(path))) {
+    print([`Installing ${name}${path.startsWith(FOLDER) ? ' into artefacts/interop' : ''}`]);
     install();
   }
 }

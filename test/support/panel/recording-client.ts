@@ -78,8 +78,9 @@ export class RecordingClient {
     return JSON.parse(response.body.toString()) as T;
   }
 
-  async download(role: DemoRole, path: string): Promise<Buffer> {
-    return (await this.#send(role, path, [])).body;
+  /** Sends a GET, or a POST if there is a body. */
+  async download(role: DemoRole, path: string, body?: object): Promise<Buffer> {
+    return (await this.#send(role, path, body === undefined ? [] : ['--json', JSON.stringify(body)])).body;
   }
 
   search(filter: Partial<Body<'POST /api/recordings/search'>> = {}): Promise<readonly RecordingView[]> {

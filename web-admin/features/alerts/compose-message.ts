@@ -11,6 +11,8 @@ export interface Message {
   readonly text: string;
   /** The body of a generic webhook (docs/integrator/monitoring.md). */
   readonly json: object;
+  /** Only for e-mail. */
+  readonly attachments?: readonly { filename: string; contentType: string; content: Buffer }[];
 }
 
 export interface MessageContext {

@@ -46,6 +46,7 @@ async function sendMail(settings: ChannelInput, message: Message, signal: AbortS
       to,
       subject: message.subject,
       text: message.text,
+      attachments: [...(message.attachments ?? [])],
       messageId: `<${message.id}.${from}>`,
       headers: { 'Auto-Submitted': 'auto-generated' },
     });

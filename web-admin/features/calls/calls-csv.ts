@@ -4,7 +4,7 @@ import type { Cdr } from '../../../cluster/store/cdr/cdr-read-port.js';
 /** Spreadsheets treat text with these prefixes as a formula, and callers control their caller ID. */
 const FORMULA = /^[=+\-@\t\r]/;
 /** The byte order mark makes spreadsheets read the file as UTF-8. */
-const BOM = '\ufeff';
+export const BOM = '\ufeff';
 
 const CUT =
   '已达导出上限，更早的通话未导出，请缩小日期范围。 Export limit reached; older calls are not included. Select a shorter date range.';
@@ -15,7 +15,7 @@ function cell(value: string | number | boolean | null): string {
   return /[",\r\n]/.test(safe) ? `"${safe.replaceAll('"', '""')}"` : safe;
 }
 
-function line(cells: readonly Parameters<typeof cell>[0][]): string {
+export function csvLine(cells: readonly Parameters<typeof cell>[0][]): string {
   return `${cells.map(cell).join(',')}\r\n`;
 }
 
@@ -61,7 +61,7 @@ export class CallsCsv {
 
   constructor(zone: string) {
     this.#columns = columnsIn(zone);
-    this.#text = BOM + line(this.#columns.map(([name]) => name));
+    this.#text = BOM + csvLine(this.#columns.map(([name]) => name));
   }
 
   /** The number of calls added so far. */
@@ -70,7 +70,7 @@ export class CallsCsv {
   }
 
   add(calls: readonly Cdr[]): void {
-    this.#text += calls.map((call) => line(this.#columns.map(([, read]) => read(call)))).join('');
+    this.#text += calls.map((call) => csvLine(this.#columns.map(([, read]) => read(call)))).join('');
     this.#count += calls.length;
   }
 
@@ -79,6 +79,6 @@ export class CallsCsv {
    * @param isWhole False if older calls were omitted; a final line then says so.
    */
   end(isWhole: boolean): string {
-    return isWhole ? this.#text : this.#text + line([CUT]);
+    return isWhole ? this.#text : this.#text + csvLine([CUT]);
   }
 }

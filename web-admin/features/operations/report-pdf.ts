@@ -158,6 +158,29 @@ function addAudit(
 }
 
 /**
+ * Starts an A4 document in a font that has Chinese and Latin glyphs.
+ * @throws REPORT_FONT_MISSING
+ */
+export async function createPdf(
+  title: string,
+  language: string,
+  wallMs: number,
+): Promise<PDFKit.PDFDocument> {
+  if (!existsSync(REPORT_FONT.path)) throw reportErrors.REPORT_FONT_MISSING({ path: REPORT_FONT.path });
+  const { default: Document } = await import('pdfkit');
+  const pdf = new Document({
+    size: 'A4',
+    margin: MARGIN,
+    // Load no default font.
+    font: '',
+    bufferPages: true,
+    lang: language,
+    info: { Title: title, Creator: 'Wardline', CreationDate: new Date(wallMs) },
+  });
+  return pdf.font(REPORT_FONT.path, REPORT_FONT.name);
+}
+
+/**
  * Returns the PDF, ready for `signFile`.
  * @throws REPORT_FONT_MISSING
  */
@@ -171,22 +194,7 @@ export async function renderPdf(
 ): Promise<Buffer> {
   const { language, texts, cosigners } = options;
   const { operation } = report;
-  if (!existsSync(REPORT_FONT.path)) throw reportErrors.REPORT_FONT_MISSING({ path: REPORT_FONT.path });
-  const { default: Document } = await import('pdfkit');
-  const pdf = new Document({
-    size: 'A4',
-    margin: MARGIN,
-    // Load no default font.
-    font: '',
-    bufferPages: true,
-    lang: language,
-    info: {
-      Title: describeKind(operation, texts),
-      Creator: 'Wardline',
-      CreationDate: new Date(operation.proof.entry.wallMs),
-    },
-  });
-  pdf.font(REPORT_FONT.path, REPORT_FONT.name);
+  const pdf = await createPdf(describeKind(operation, texts), language, operation.proof.entry.wallMs);
   const page = new Layout(pdf, texts);
   addSummary(page, report, texts);
   for (const { id, clause, stepIds } of report.sections) {

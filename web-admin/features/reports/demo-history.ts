@@ -3,6 +3,7 @@ import { seededRng } from '../../../cluster/base/rng.js';
 import type { Statement } from '../../../cluster/store/store-port.js';
 import type { RouteParts } from '../../http/route-registry.js';
 import { periodOf } from '../calls/model/whole-days.js';
+import { ensureDemoSurveys } from '../surveys/demo-surveys.js';
 import { DemoDay } from './model/demo-day.js';
 import { addDays, dayOf, listDays } from './model/local-days.js';
 import { planDay, planSegments } from './plan-roll-up.js';
@@ -18,6 +19,10 @@ const STATES = `INSERT OR IGNORE INTO agent_states (seat, agent, state, reason, 
   SELECT 'demo-' || (value ->> 0), value ->> 0, value ->> 1, iif(value ->> 1 = 'notReady', '1', NULL), value ->> 2, value ->> 3
   FROM json_each(?)`;
 
+const RATINGS = `INSERT OR IGNORE INTO report_segments (wall_ms, contact_id, kind, part, channel, department, agent, outcome, score)
+  SELECT offered_wall_ms, contact_id, 'rating', 0, iif(channel = 'call', 'voice', channel), department, agent, 'rated', score
+  FROM survey_responses WHERE offered_wall_ms BETWEEN ? AND ? AND contact_id GLOB 'demo-*' AND score IS NOT NULL`;
+
 /** Each day has its own seed, so every node writes the same rows. */
 async function addMissingDays(parts: RouteParts): Promise<void> {
   const { store, live, settings, clock } = parts;
@@ -30,10 +35,17 @@ async function addMissingDays(parts: RouteParts): Promise<void> {
   const missing = listDays([addDays(today, -DAYS), addDays(today, -1)]).filter((day) =>
     present.every((row) => row['day'] !== day),
   );
+  await ensureDemoSurveys(parts);
   const rules = await readQueueRules(parts);
   const plan = (day: string): readonly Statement[] => {
-    const demo = new DemoDay(day, periodOf([day, day], zone).from, agents, rules, seededRng(day));
-    return [planSegments(null, demo.segments), [STATES, JSON.stringify(demo.states)], ...planDay(day, zone)];
+    const { from, to } = periodOf([day, day], zone);
+    const demo = new DemoDay(day, from, agents, rules, seededRng(day));
+    return [
+      planSegments(null, demo.segments),
+      [STATES, JSON.stringify(demo.states)],
+      [RATINGS, from, to],
+      ...planDay(day, zone),
+    ];
   };
   while (missing.length > 0) await store.execute(missing.splice(-DAYS_PER_WRITE).flatMap(plan), TIMEOUT_MS);
 }

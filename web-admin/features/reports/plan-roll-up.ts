@@ -18,10 +18,19 @@ export function planSegments(periodWallMs: number | null, segments: readonly Seg
   return [INSERT_SEGMENTS, periodWallMs, JSON.stringify(rows)];
 }
 
+/**
+ * Returns the SQL for the local half hour of a time.
+ * @param slots The SQL for the day's `slotsOf`, as JSON.
+ * @param midnight The SQL for the day's first millisecond.
+ */
+export function slotAt(time: string, slots: string, midnight: string): string {
+  return `${slots} ->> ((${time} - ${midnight}) / ${String(QUARTER_HOUR_MS)})`;
+}
+
 /** In these statements, ?1 is the day, ?2 and ?3 are its first and last millisecond, and ?4 is the result of `slotsOf`. */
 const OF_DAY = 'FROM report_segments WHERE wall_ms BETWEEN ?2 AND ?3';
 /** The offset keeps SQLite from evaluating the slot once for each use. */
-const WITH_SLOT = `(SELECT *, ?4 ->> ((wall_ms - ?2) / ${String(QUARTER_HOUR_MS)}) AS slot ${OF_DAY} LIMIT -1 OFFSET 0)`;
+const WITH_SLOT = `(SELECT *, ${slotAt('wall_ms', '?4', '?2')} AS slot ${OF_DAY} LIMIT -1 OFFSET 0)`;
 
 export const WAIT_COLUMNS = WAIT_CLASSES.map((_, at) => `wait${String(at)}`);
 export const HOUR_COLUMNS = Array.from({ length: 24 }, (_, hour) => `hour${String(hour)}`);
@@ -44,8 +53,9 @@ const labelsOf = (column: string): string => `INSERT INTO report_labels
   GROUP BY department, agent, channel, ${column}`;
 
 const timeIn = (states: string): string => sumOf(`iif(state IN (${states}), to_wall_ms - from_wall_ms, 0)`);
-const AGENT_DAYS = `INSERT INTO report_agent_days
-  SELECT ?1, agent, ${timeIn("'ready'")}, ${timeIn("'talking', 'wrapUp'")}, ${timeIn("'notReady'")}
+export const TIMES_IN_STATES = `${timeIn("'ready'")} AS readyMs, ${timeIn("'talking', 'wrapUp'")} AS busyMs,
+  ${timeIn("'notReady'")} AS notReadyMs`;
+const AGENT_DAYS = `INSERT INTO report_agent_days SELECT ?1, agent, ${TIMES_IN_STATES}
   FROM agent_states WHERE from_wall_ms BETWEEN ?2 AND ?3 GROUP BY agent`;
 
 /** Calls that began up to this long before midnight, or were queued this long after it, count towards a day's trunk use. */

@@ -34,7 +34,9 @@ type Parts = Pick<RouteParts, 'store' | 'clock' | 'settings' | 'live'>;
 
 export async function readQueueRules({ store, live }: Parts): Promise<QueueRules> {
   const targets = await new DepartmentSetting<ServiceTarget>(store, 'serviceTarget').readAll();
-  const emergencyIds = live.directory.departments.flatMap(({ id, isEmergency }) => (isEmergency === true ? id : []));
+  const emergencyIds = live.directory.departments.flatMap(({ id, isEmergency }) =>
+    isEmergency === true ? id : [],
+  );
   const isEmergency = (id: string): boolean => emergencyIds.includes(id);
   const targetMsOf = (id: string): number =>
     (targets.get(id)?.value ?? DEFAULT_TARGETS[isEmergency(id) ? 'emergency' : 'regular']).seconds * 1000;
@@ -43,7 +45,7 @@ export async function readQueueRules({ store, live }: Parts): Promise<QueueRules
 
 export class RollUp {
   readonly #parts: Parts;
-  #isZoneChecked = false;
+  #outdatedDays: string[] | undefined;
 
   constructor(parts: Parts) {
     this.#parts = parts;
@@ -81,14 +83,17 @@ export class RollUp {
       const start = Number(row['start_wall_ms']);
       const day = dayOf(start, settings.zone);
       if (segmentCount >= BATCH.segments || (days.size >= BATCH.days && !days.has(day))) break;
-      const segments = (await readSegments(store, [start, start + QUARTER_HOUR_MS - 1], rules)).map((one) => ({
-        ...one,
-        // The steps of a call that was taken over come from two clocks.
-        wallMs: Math.min(Math.max(one.wallMs, start), start + SPAN_MS),
-      }));
+      const segments = (await readSegments(store, [start, start + QUARTER_HOUR_MS - 1], rules)).map(
+        (one) => ({
+          ...one,
+          // The steps of a call that was taken over come from two clocks.
+          wallMs: Math.min(Math.max(one.wallMs, start), start + SPAN_MS),
+        }),
+      );
       const [stored] = await this.#read([LAST_STORED, start]);
       const lastWallMs = segments.reduce(
-        (last, { wallMs, trunkFromWallMs = 0, trunkMs = 0 }) => Math.max(last, wallMs, trunkFromWallMs + trunkMs),
+        (last, { wallMs, trunkFromWallMs = 0, trunkMs = 0 }) =>
+          Math.max(last, wallMs, trunkFromWallMs + trunkMs),
         Number(stored?.['last'] ?? start),
       );
       days.add(day);
@@ -101,22 +106,27 @@ export class RollUp {
       periods += 1;
       segmentCount += segments.length;
     }
-    await store.execute([...statements, ...[...days].flatMap((day) => planDay(day, settings.zone))], TIMEOUT_MS);
+    await store.execute(
+      [...statements, ...[...days].flatMap((day) => planDay(day, settings.zone))],
+      TIMEOUT_MS,
+    );
     return periods < pending.length || periods === BATCH.periods;
   }
 
-  /** Rebuilds a day that was rolled up in another time zone, and the neighbours into which its contacts may have moved. */
+  /** Rebuilds the days that were rolled up in another time zone, and the neighbours into which their contacts may have moved. */
   async #followZone(): Promise<boolean> {
     const { store, settings } = this.#parts;
-    if (this.#isZoneChecked) return false;
-    const [row] = await this.#read(['SELECT day FROM report_days WHERE zone <> ? LIMIT 1', settings.zone]);
-    this.#isZoneChecked = row === undefined;
-    if (row === undefined) return false;
-    const days = [-1, 0, 1].map((by) => addDays(String(row['day']), by));
-    await store.execute(
-      days.flatMap((day) => planDay(day, settings.zone)),
-      TIMEOUT_MS,
-    );
+    if (this.#outdatedDays === undefined) {
+      const rows = await this.#read(['SELECT DISTINCT day FROM report_days WHERE zone <> ?', settings.zone]);
+      const days = new Set(rows.map((row) => String(row['day'])));
+      const neighbours = [...days].flatMap((day) => [addDays(day, -1), addDays(day, 1)]);
+      // The neighbours come first, because after a restart only the other days would be found again.
+      this.#outdatedDays = [...neighbours.filter((day) => !days.has(day)), ...days];
+    }
+    const [day] = this.#outdatedDays;
+    if (day === undefined) return false;
+    await store.execute(planDay(day, settings.zone), TIMEOUT_MS);
+    this.#outdatedDays.shift();
     return true;
   }
 

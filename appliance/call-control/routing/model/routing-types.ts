@@ -65,6 +65,7 @@ export interface DtmfRule {
 }
 
 export interface KeywordRule extends IntentRule {
+  readonly names?: { readonly zh: string; readonly en: string };
   readonly action: TriggerAction;
   /** Minimum confidence, from 0 to 1, of a text that an external recogniser submits. A less certain match is only recorded. */
   readonly confidenceMin: number;

@@ -38,7 +38,13 @@ function queryOf({ days, number, department, isEmergency }: SearchValues, zone: 
   };
 }
 
-function CallSteps({ callId, close }: { readonly callId: string; readonly close: () => void }): ReactNode {
+export function CallSteps({
+  callId,
+  close,
+}: {
+  readonly callId: string;
+  readonly close: () => void;
+}): ReactNode {
   const translator = useTranslator();
   const { t, department, seat } = translator;
   const { account, settings } = useSite();

@@ -3,7 +3,14 @@ import { VISIT_STEPS, visitsOf, type QueueVisit } from '../../queue-metrics/mode
 import type { Segment } from './segment.js';
 
 /** The CDR steps that `segmentsOfCall` needs. */
-export const SEGMENT_STEPS = [...VISIT_STEPS, 'opened', 'transferRequested', 'ivrStep', 'ivrExit', 'surveyStarted'] as const;
+export const SEGMENT_STEPS = [
+  ...VISIT_STEPS,
+  'opened',
+  'transferRequested',
+  'ivrStep',
+  'ivrExit',
+  'surveyStarted',
+] as const;
 
 /** `subject` is the step's department or agent. `trunk` is set if the party of the step is external. */
 type Step = readonly [
@@ -50,7 +57,8 @@ function conversationFrom(call: EndedCall, answer: Step): Pick<Segment, 'talkMs'
     if (step === nextAnswer) break;
     if (kind === 'transferRequested') transfer = step;
     else if (kind === 'queued') queued ??= step;
-    else if (kind === 'transferFailed' || kind === 'emergencyUndone') [transfer, queued] = [undefined, undefined];
+    else if (kind === 'transferFailed' || kind === 'emergencyUndone')
+      [transfer, queued] = [undefined, undefined];
   }
   const survey = later.find(([kind]) => kind === 'surveyStarted');
   const endWallMs = (transfer ?? queued ?? nextAnswer ?? survey)?.[1] ?? call.endedWallMs;
@@ -89,7 +97,9 @@ function draftIncoming(call: EndedCall, rules: QueueRules): readonly Draft[] {
   const answers = new Set(call.steps.filter(([kind]) => kind === 'answered'));
   const queued = visits.map((visit): Draft => {
     const { departmentId, queuedWallMs, waitMs, outcome, agentId } = visit;
-    const answer = [...answers].find(([, wallMs]) => outcome === 'answered' && wallMs >= queuedWallMs + waitMs);
+    const answer = [...answers].find(
+      ([, wallMs]) => outcome === 'answered' && wallMs >= queuedWallMs + waitMs,
+    );
     if (answer !== undefined) answers.delete(answer);
     return {
       kind: 'queue',
@@ -107,7 +117,9 @@ function draftIncoming(call: EndedCall, rules: QueueRules): readonly Draft[] {
     const [, wallMs, agent] = answer;
     const department = visits.findLast(({ queuedWallMs }) => queuedWallMs <= wallMs)?.departmentId;
     if (agent === null || department === undefined) return [];
-    return [{ kind: 'direct', wallMs, department, agent, outcome: 'answered', ...conversationFrom(call, answer) }];
+    return [
+      { kind: 'direct', wallMs, department, agent, outcome: 'answered', ...conversationFrom(call, answer) },
+    ];
   });
   if (queued.length > 0 || call.direction !== 'inbound') return [...queued, ...direct];
   const { openedWallMs: wallMs, department, endReason: outcome } = call;
@@ -117,7 +129,9 @@ function draftIncoming(call: EndedCall, rules: QueueRules): readonly Draft[] {
 /** Each external party that Wardline has dialled uses a trunk channel from its answer until the call ends. */
 function draftOutgoing(call: EndedCall): readonly Draft[] {
   const { direction, department, agent, openedWallMs, endedWallMs } = call;
-  const answers = call.steps.filter(([kind, , , trunk]) => kind === 'answered' && trunk !== null);
+  // An automated call has a CDR only if it was answered, and no step for the answer.
+  const answerKinds = direction === 'outbound' ? ['answered', 'opened'] : ['answered'];
+  const answers = call.steps.filter(([kind, , , trunk]) => answerKinds.includes(kind) && trunk !== null);
   const party = { department: department ?? '', agent: '' };
   const drafts = answers.map(([, wallMs, , trunk]): Draft => ({
     ...party,

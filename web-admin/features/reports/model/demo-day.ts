@@ -133,12 +133,13 @@ export class DemoDay {
     const [first, ...rest] = this.#route(wallMs, enquiry, channel, usedIvr);
     if (first === undefined) return;
     const last = rest.findLast(({ kind }) => kind === 'queue') ?? first;
+    const endWallMs = last.wallMs + (last.waitMs ?? 50_000) + (last.talkMs ?? 0);
     const call = {
       usedIvr,
       isRepeat: this.#happens(0.09),
       trunk: this.#happens(0.97) ? 'main' : 'backup',
       trunkFromWallMs: wallMs,
-      trunkMs: last.wallMs - wallMs + (last.waitMs ?? 50_000) + (last.talkMs ?? 0),
+      trunkMs: Math.min(endWallMs, this.#fromWallMs + HOUR_SHARES.length * HOUR_MS - 1) - wallMs,
       mos: (this.#happens(0.02) ? this.#rng.integer(28, 36) : this.#rng.integer(41, 44)) / 10,
     };
     const contactId = `demo-${this.#day.replaceAll('-', '')}-${String(this.segments.length)}`;

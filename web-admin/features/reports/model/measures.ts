@@ -55,7 +55,9 @@ const AMOUNTS = {
   mosHundredths: sumOf('CAST(round(mos * 100) AS INTEGER)'),
 } as const;
 
-export type Measure = keyof typeof COUNTS | keyof typeof AMOUNTS;
+export type Count = keyof typeof COUNTS;
+export const COUNT_NAMES = Object.keys(COUNTS) as readonly Count[];
+type Measure = Count | keyof typeof AMOUNTS;
 export type Measures = Readonly<Record<Measure, number>>;
 
 /** The SQL aggregate of each measure. */

@@ -12,14 +12,14 @@ export type Channel = (typeof CHANNELS)[number];
  * - `rating`: a survey response, at the time when the survey was offered.
  * - `ticket`: a ticket, at the time of its creation.
  */
-type SegmentKind = 'queue' | 'direct' | 'unqueued' | 'callback' | 'outbound' | 'rating' | 'ticket';
+export const SEGMENT_KINDS = ['queue', 'direct', 'unqueued', 'callback', 'outbound', 'rating', 'ticket'] as const;
 
 /** One part of a contact. It holds no patient data. The columns of `report_segments` have these names in snake case. */
 export interface Segment {
   readonly wallMs: number;
   /** The ID of the call, conversation or ticket. */
   readonly contactId: string;
-  readonly kind: SegmentKind;
+  readonly kind: (typeof SEGMENT_KINDS)[number];
   /** Counts a contact's segments from 0. Facts about the whole contact are in the first. */
   readonly part: number;
   /** Empty for a ticket that was entered by hand. */

@@ -1,0 +1,90 @@
+/** A report's tables: by department, agent, channel and time, and the use of the trunks. */
+import { Card, Progress, Table, Tabs, type TableColumnType } from 'antd';
+import type { ReactNode } from 'react';
+import { column } from '../../quality/ui/parts.tsx';
+import type { Drill, Report } from '../api.ts';
+import { BREAKDOWNS, METRICS, type Breakdown } from '../model/metrics.ts';
+import { CHANNELS } from '../model/segment.ts';
+import { HOUR_MS } from '../model/sheets.ts';
+import { trendConditions } from './charts.tsx';
+import type { SectionProps } from './contact-list.tsx';
+import { Explained, MetricValue } from './metric-tiles.tsx';
+import { useWords } from './selection.tsx';
+
+type Row = Report['departments'][number];
+type Trunk = Report['trunks'][number];
+
+function conditionsOf(report: Report, breakdown: Breakdown, id: string): Partial<Drill> {
+  if (breakdown === 'trend') return trendConditions(report, id);
+  if (breakdown === 'departments') return { department: id };
+  if (breakdown === 'agents') return { agent: id };
+  const channel = CHANNELS.find((one) => one === id);
+  return channel === undefined ? {} : { channel };
+}
+
+function BreakdownTable({ report, drill, breakdown }: SectionProps & { readonly breakdown: Breakdown }): ReactNode {
+  const words = useWords();
+  const { t } = words;
+  const metricColumns = BREAKDOWNS[breakdown].map((metric): TableColumnType<Row> => ({
+    ...column<Row>(t(`kpi.${metric}`), ({ id, figures }) => (
+      <MetricValue
+        metric={metric}
+        figures={figures}
+        row={{ name: words.row(breakdown, id), conditions: conditionsOf(report, breakdown, id) }}
+        drill={drill}
+      />
+    )),
+    align: 'right',
+    showSorterTooltip: { title: words.definition(metric) },
+    sorter: (one, other) => (METRICS[metric].of(one.figures) ?? -1) - (METRICS[metric].of(other.figures) ?? -1),
+  }));
+  return (
+    <Table<Row>
+      size="small"
+      rowKey="id"
+      dataSource={report[breakdown].filter(({ id }) => id !== '')}
+      columns={[column<Row>(t(`reportColumn.${breakdown}`), ({ id }) => words.row(breakdown, id)), ...metricColumns]}
+      pagination={{ pageSize: 31, hideOnSinglePage: true, showSizeChanger: false }}
+    />
+  );
+}
+
+export function Breakdowns(props: SectionProps): ReactNode {
+  const { t } = useWords();
+  const items = (Object.keys(BREAKDOWNS) as Breakdown[]).map((breakdown) => ({
+    key: breakdown,
+    label: t(`reportBy.${breakdown}`),
+    children: <BreakdownTable {...props} breakdown={breakdown} />,
+  }));
+  return (
+    <Card size="small">
+      <Tabs size="small" items={items} />
+    </Card>
+  );
+}
+
+export function Trunks({ report, drill }: SectionProps): ReactNode {
+  const words = useWords();
+  const { t } = words;
+  const columns = [
+    column<Trunk>(t('reports.trunk'), ({ id }) => id),
+    column<Trunk>(t('reports.trunkCalls'), ({ id, calls }) => (
+      <button type="button" className="report-value" onClick={() => drill({ title: `${t('reports.trunk')} · ${id}`, conditions: { trunk: id } })}>
+        {words.value(calls, 'count')}
+      </button>
+    )),
+    column<Trunk>(t('reports.trunkHours'), ({ busyMs }) => words.value(busyMs / HOUR_MS, 'hours')),
+    column<Trunk>(t('reports.trunkPeak'), ({ peak }) => peak),
+    column<Trunk>(t('reports.trunkChannels'), ({ channels }) => words.value(channels ?? undefined, 'count')),
+    column<Trunk>(t('reports.trunkUse'), ({ peak, channels }) =>
+      channels === null ? null : (
+        <Progress size="small" status="normal" aria-label={t('reports.trunkUse')} percent={Math.round((100 * peak) / channels)} />
+      ),
+    ),
+  ];
+  return (
+    <Card size="small" title={<Explained name={t('reportChart.trunks')} definition={t('reportChartHelp.trunks')} />}>
+      <Table<Trunk> size="small" rowKey="id" dataSource={report.trunks} columns={columns} pagination={false} />
+    </Card>
+  );
+}

@@ -1,0 +1,60 @@
+/** The totals of a report, each with its definition. */
+import { QuestionCircleOutlined } from '@ant-design/icons';
+import { Tooltip } from 'antd';
+import type { ReactNode } from 'react';
+import type { Drill } from '../api.ts';
+import { METRIC_NAMES, METRICS, type Figures, type Metric } from '../model/metrics.ts';
+import type { SectionProps } from './contact-list.tsx';
+import { useWords } from './selection.tsx';
+
+export function Explained({ name, definition }: { readonly name: string; readonly definition: string }): ReactNode {
+  return (
+    <span>
+      {name}{' '}
+      <Tooltip title={definition} trigger={['hover', 'focus']}>
+        <button type="button" className="report-help" aria-label={`${name}: ${definition}`}>
+          <QuestionCircleOutlined aria-hidden />
+        </button>
+      </Tooltip>
+    </span>
+  );
+}
+
+interface ValueProps extends Pick<SectionProps, 'drill'> {
+  readonly metric: Metric;
+  readonly figures: Figures;
+  /** Identifies the row of a breakdown. */
+  readonly row?: { readonly name: string; readonly conditions: Partial<Drill> };
+}
+
+/** Shows a metric as a button that lists its contacts. */
+export function MetricValue({ metric, figures, row, drill }: ValueProps): ReactNode {
+  const words = useWords();
+  const { lists: count } = METRICS[metric];
+  const text = words.metric(metric, figures);
+  if (count === undefined || figures[count] === 0) return text;
+  const title = [words.t(`kpi.${metric}`), ...(row === undefined ? [] : [row.name])].join(' · ');
+  return (
+    <button type="button" className="report-value" onClick={() => drill({ title, conditions: { count, ...row?.conditions } })}>
+      {text}
+    </button>
+  );
+}
+
+export function MetricTiles({ report, drill }: SectionProps): ReactNode {
+  const words = useWords();
+  return (
+    <dl className="report-tiles">
+      {METRIC_NAMES.map((metric) => (
+        <div key={metric} data-metric={metric}>
+          <dt>
+            <Explained name={words.t(`kpi.${metric}`)} definition={words.definition(metric)} />
+          </dt>
+          <dd>
+            <MetricValue metric={metric} figures={report.totals} drill={drill} />
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
