@@ -30,6 +30,7 @@ import { addApprovalRoutes } from './features/accounts/approval-routes.js';
 import { addAlertRoutes } from './features/alerts/routes.js';
 import { addDrStatusRoutes } from './features/dr-status/routes.js';
 import { addChatRoutes } from './features/chat/routes.js';
+import { addCampaignRoutes } from './features/campaigns/routes.js';
 import { addSmsRoutes } from './features/sms/routes.js';
 import { addSurgeRoutes } from './features/surge/routes.js';
 import { addSurveyRoutes } from './features/surveys/routes.js';
@@ -264,6 +265,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addAlertRoutes(routes, parts);
     addDrStatusRoutes(routes, parts);
     addChatRoutes(routes, parts);
+    addCampaignRoutes(routes, parts);
     addSmsRoutes(routes, parts);
     addSurgeRoutes(routes, parts);
     addSurveyRoutes(routes, parts);

@@ -18,6 +18,7 @@ import { ChatFeature } from './chat/chat-feature.js';
 import type { ChangeSignal } from './conversations/change-signal.js';
 import { Conversations } from './conversations/conversations.js';
 import { DialerFeature } from './dialer/dialer-feature.js';
+import { CampaignsFeature } from './campaigns/campaigns-feature.js';
 import { businessErrors } from './errors.js';
 import { HisFeature, type HisOptions } from './his/his-feature.js';
 import { InboxFeature } from './inbox/inbox-feature.js';
@@ -61,6 +62,7 @@ export function composeBusiness(
     queue: inbox,
     offerRating: (conversation) => surveys.inviteChat(conversation),
   });
+  const campaigns = new CampaignsFeature(context, { sms, dialer, his: his.outreach });
   const surge = new SurgeFeature(context, { sms, dialer });
   const features: readonly Feature[] = [
     conversations,
@@ -71,6 +73,7 @@ export function composeBusiness(
     surge,
     his,
     surveys,
+    campaigns,
     new TicketsFeature(context),
   ];
 
@@ -104,6 +107,7 @@ export function composeBusiness(
         ...surge.panel,
         ...conversations.panel,
         ...chat.panel,
+        ...campaigns.panel,
       },
       invalidParam,
     ),

@@ -22,6 +22,36 @@ export const businessErrors = defineErrors({
     action: 'Wait until call control has started, and try again.',
     retryable: true,
   },
+  CAMPAIGN_BAD_CSV: {
+    message: 'the list has {count} problems, so no campaign was created',
+    action: 'Correct the listed lines and upload the file again.',
+    retryable: false,
+  },
+  CAMPAIGN_INVALID: {
+    message: 'the field "{field}" of the campaign is invalid',
+    action: '{fix}',
+    retryable: false,
+  },
+  CAMPAIGN_NOT_APPROVED: {
+    message: 'a broadcast starts only when a second person approves it',
+    action: 'Request approval on the page of the broadcast.',
+    retryable: false,
+  },
+  CAMPAIGN_NOT_FOUND: {
+    message: 'the campaign does not exist, or is not one of your running call lists',
+    action: 'Reload the page.',
+    retryable: false,
+  },
+  CAMPAIGN_TASK_WITHDRAWN: {
+    message: 'the patient must not be called now, or is no longer reserved for you',
+    action: 'Take the next patient from the list.',
+    retryable: false,
+  },
+  CAMPAIGN_WRONG_STATE: {
+    message: 'the campaign is in the state "{state}", which does not allow this',
+    action: 'Reload the page; another user may have changed it.',
+    retryable: false,
+  },
   HIS_CONFIG_CHANGED: {
     message: 'the interfaces were changed by another user',
     action: 'Reload them and make your change again.',

@@ -11,6 +11,7 @@ import type {
   InterfaceUse,
 } from '../../firmware-config/schema/interfaces.js';
 import { CHAT_CONTRACT, type ChatStatus } from './chat.js';
+import { CAMPAIGNS_CONTRACT } from './campaigns.js';
 import { method } from './contract.js';
 import { CONVERSATIONS_CONTRACT } from './conversations.js';
 import { anyValue, array, boolean, integer, object, oneOf, optional, string, text } from './params.js';
@@ -228,7 +229,7 @@ export interface MessageContent {
 }
 
 /**
- * - `waiting`, `sending`: not finished. Only call notes wait for a retry.
+ * - `waiting`, `sending`: not finished. Only call notes and the answers to reminders wait for a retry.
  * - `done`: the HIS has confirmed the write.
  * - `failed`: a caller's request was refused or not sent, and the caller was told so.
  * - `dead`: a call note was refused, or could not be sent for 24 hours.
@@ -262,6 +263,7 @@ export const BUSINESS_CONTRACT = {
   ...CHAT_CONTRACT,
   ...SURGE_CONTRACT,
   ...SURVEY_CONTRACT,
+  ...CAMPAIGNS_CONTRACT,
   ...CONVERSATIONS_CONTRACT,
   /** Answers from memory. */
   status: method({}).returns<BusinessStatus>(),

@@ -12,6 +12,8 @@ export interface Patient {
   readonly sex?: 'female' | 'male' | 'other';
   /** The number of the resident identity card. */
   readonly idNumber?: string;
+  /** The GB/T 2260 code of the home address, with 6 digits, or up to 12 for a township or a village. */
+  readonly regionCode?: string;
   /** As the HIS writes them. The index normalises them. */
   readonly phones?: readonly string[];
 }

@@ -9,6 +9,7 @@ export const ENCRYPTED_FIELDS = [
   'call_steps.number',
   'calls.caller',
   'calls.dialled',
+  'campaign_recipients.sealed',
   'config_versions.json',
   'conversation_messages.sealed',
   'conversations.bot',

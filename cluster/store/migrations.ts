@@ -8,6 +8,7 @@
  */
 import { isOperatingError } from '../base/errors.js';
 import { CONVERSATION_TABLES } from './conversation-tables.js';
+import { CAMPAIGN_TABLES } from './campaign-tables.js';
 import { HIS_TABLES } from './his-tables.js';
 import { DIALER_TABLES } from './dialer-tables.js';
 import { KNOWLEDGE_TABLES, PUBLIC_ARTICLES } from './knowledge-tables.js';
@@ -482,6 +483,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 27, statements: REPORT_TABLES },
   { version: 28, statements: QUALIFICATION_TABLES },
   { version: 29, statements: SURGE_TABLES },
+  { version: 30, statements: CAMPAIGN_TABLES },
 ];
 
 const SCHEMA_VERSION =

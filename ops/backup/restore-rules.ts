@@ -8,6 +8,7 @@ import type { MergeRule } from '../../cluster/dr/salvage.js';
 export const NOT_COPIED: readonly string[] = [
   'accounts',
   'backup_keys',
+  'campaign_counts',
   'config_versions',
   'drill_marker',
   'flow_drafts',
@@ -78,6 +79,10 @@ export const DROP_UNFINISHED: readonly string[] = [
   "UPDATE conversations SET state = 'ended', ended_by = 'timeout', ended_wall_ms = changed_wall_ms, callback = NULL WHERE state <> 'ended'",
   'UPDATE report_schedules SET due_wall_ms = 0',
   "UPDATE surges SET ended_wall_ms = COALESCE(ended_wall_ms, started_wall_ms), notified = 'end'",
+  `UPDATE campaign_recipients SET news = NULL, delivery_id = NULL, state = 'unknown', result = 'noOutcome',
+    problem = 'restored from a backup' WHERE state IN ('waiting', 'queued', 'sent')`,
+  `UPDATE campaigns SET state = iif(kind IN ('list', 'broadcast'), 'stopped', iif(state = 'running', 'paused', state))
+    WHERE state NOT IN ('stopped', 'finished')`,
   "DELETE FROM retention_changes WHERE state = 'pending'",
   "DELETE FROM backup_settings WHERE name <> 'schedule'",
   "UPDATE alerts SET body = json_set(body, '$.clearedWallMs', raised_wall_ms) WHERE json_extract(body, '$.clearedWallMs') IS NULL",

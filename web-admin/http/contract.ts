@@ -2,6 +2,7 @@
 import { ACCOUNTS_API } from '../features/accounts/api.js';
 import { ALERTS_API } from '../features/alerts/api.js';
 import { CHAT_API } from '../features/chat/api.js';
+import { CAMPAIGNS_API } from '../features/campaigns/api.js';
 import { SMS_API } from '../features/sms/api.js';
 import { SURGE_API } from '../features/surge/api.js';
 import { SURVEYS_API } from '../features/surveys/api.js';
@@ -52,6 +53,7 @@ export const CONTRACT = {
   ...SMS_API,
   ...SURGE_API,
   ...SURVEYS_API,
+  ...CAMPAIGNS_API,
   ...DR_STATUS_API,
   ...METRICS_API,
   ...AUDIT_API,

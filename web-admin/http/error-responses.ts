@@ -93,7 +93,7 @@ function validationOf(error: unknown): readonly FastifySchemaValidationError[] |
 /** Attributes an error raised by a handler, such as a name being taken, to its form fields. */
 function fieldOf({ code, message, action, details }: OperatingError): Fields | undefined {
   // Every bad line of a file is reported. The number of lines is limited instead.
-  if (code === 'DEVICES_BAD_CSV') return details['problems'] as Fields;
+  if (code.endsWith('_BAD_CSV')) return details['problems'] as Fields;
   // Configuration problems are passed on as firmware-config reported them (problems.ts).
   if (Array.isArray(details['problems'])) return (details['problems'] as Fields).slice(0, FIELDS_MAX);
   const path = FIELD_OF_ERROR[code];

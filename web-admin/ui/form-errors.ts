@@ -6,7 +6,7 @@ import { knownErrorText } from './error-text.ts';
 import { fixText, type I18n } from './i18n.tsx';
 
 /** Generic error codes, whose details are in the per-field fixes. */
-const GENERAL: readonly string[] = ['PANEL_BAD_REQUEST', 'CONFIG_INVALID', 'SMS_INVALID'];
+const GENERAL: readonly string[] = ['PANEL_BAD_REQUEST', 'CONFIG_INVALID', 'CAMPAIGN_INVALID', 'SMS_INVALID'];
 
 export function showFieldErrors(form: FormInstance | undefined, i18n: I18n, { body }: ApiError): void {
   const known = GENERAL.includes(body.code) ? undefined : knownErrorText(i18n.t, body);

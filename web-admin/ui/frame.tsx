@@ -7,6 +7,7 @@ import {
   BarChartOutlined,
   BellOutlined,
   BranchesOutlined,
+  CalendarOutlined,
   CloudSyncOutlined,
   CloudUploadOutlined,
   ClusterOutlined,
@@ -26,6 +27,8 @@ import {
   MessageOutlined,
   MobileOutlined,
   MoonOutlined,
+  NotificationOutlined,
+  OrderedListOutlined,
   PhoneOutlined,
   PlayCircleOutlined,
   ProfileOutlined,
@@ -71,6 +74,7 @@ import { DEVICE_READERS } from '../features/phones/model/roles.ts';
 import { FLOW_READERS } from '../features/flows/model/roles.ts';
 import { INTERFACE_VIEWERS } from '../features/his/model/roles.ts';
 import { CHAT_VIEWERS } from '../features/chat/model/roles.ts';
+import { CAMPAIGN_VIEWERS } from '../features/campaigns/model/roles.ts';
 import { SMS_VIEWERS } from '../features/sms/model/roles.ts';
 import { SURGE_MANAGERS } from '../features/surge/model/roles.ts';
 import { SURVEY_VIEWERS } from '../features/surveys/model/roles.ts';
@@ -192,6 +196,30 @@ const PAGES: readonly Page[] = [
     icon: <RollbackOutlined />,
     component: lazyPage(() => import('../features/voicemail/ui/missed-calls-page.tsx')),
     roles: VOICEMAIL_VIEWERS,
+  },
+  {
+    route: 'call-lists',
+    group: 'workspace',
+    title: 'nav.callLists',
+    icon: <OrderedListOutlined />,
+    component: lazyPage(() => import('../features/campaigns/ui/call-lists-page.tsx')),
+    roles: AGENT_ROLES,
+  },
+  {
+    route: 'reminders',
+    group: 'outreach',
+    title: 'nav.reminders',
+    icon: <CalendarOutlined />,
+    component: lazyPage(() => import('../features/campaigns/ui/campaigns-page.tsx')),
+    roles: CAMPAIGN_VIEWERS,
+  },
+  {
+    route: 'broadcasts',
+    group: 'outreach',
+    title: 'nav.broadcasts',
+    icon: <NotificationOutlined />,
+    component: lazyPage(() => import('../features/campaigns/ui/campaigns-page.tsx')),
+    roles: CAMPAIGN_VIEWERS,
   },
   {
     route: 'knowledge',

@@ -14,6 +14,8 @@ import { en as chatEn } from '../features/chat/messages.en.js';
 import { zh as chatZh } from '../features/chat/messages.zh.js';
 import { en as inboxEn } from '../features/inbox/messages.en.js';
 import { zh as inboxZh } from '../features/inbox/messages.zh.js';
+import { en as campaignsEn } from '../features/campaigns/messages.en.js';
+import { zh as campaignsZh } from '../features/campaigns/messages.zh.js';
 import { en as smsEn } from '../features/sms/messages.en.js';
 import { zh as smsZh } from '../features/sms/messages.zh.js';
 import { en as surgeEn } from '../features/surge/messages.en.js';
@@ -105,6 +107,7 @@ export const zh = {
   ...hisZh,
   ...chatZh,
   ...inboxZh,
+  ...campaignsZh,
   ...smsZh,
   ...surgeZh,
   ...surveysZh,
@@ -156,6 +159,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...hisEn,
   ...chatEn,
   ...inboxEn,
+  ...campaignsEn,
   ...smsEn,
   ...surgeEn,
   ...surveysEn,

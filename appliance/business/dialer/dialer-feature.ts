@@ -36,7 +36,7 @@ export interface OutboundResult {
 
 const SEALED = 'outbound_calls.sealed';
 const QUEUED_AT_ONCE_MAX = 500;
-const SPEECH_CHARACTERS_MAX = 300;
+export const SPEECH_CHARACTERS_MAX = 300;
 /** Longer than the ringing and two readings of the longest message. */
 const CLAIM_MS = 300_000;
 const KEEP_MS = 180 * 86_400_000;
@@ -107,23 +107,29 @@ export class DialerFeature implements Feature {
   /**
    * Stores up to 500 calls, each of which is placed at most once. A key that was used before has no further effect. A
    * number that cannot be dialled ends as `failed`. Quiet hours and opt-outs are the caller's responsibility.
+   * @param planRest Given the call IDs, returns statements that run afterwards in the same transaction.
    * @returns The call IDs.
    * @throws BUSINESS_BAD_PARAM, and then stores none of them.
    */
-  async queue(request: OutboundRequest): Promise<readonly string[]> {
+  async queue(
+    request: OutboundRequest,
+    planRest?: (ids: readonly string[]) => readonly Statement[],
+  ): Promise<readonly string[]> {
     checkRequest(request);
     const { store, dataKey } = this.#context;
     const { purpose, validMs, calls } = request;
     if (calls.length === 0) return [];
     const [priority, now] = [OUTBOUND_PURPOSES.indexOf(purpose), this.#nowWallMs()];
-    await store.write(
-      calls.map(({ key, number, speech, keys }): Statement => {
+    const ids = calls.map(({ key }) => outboundIdOf(key));
+    await store.write([
+      ...calls.map(({ key, number, speech, keys }): Statement => {
         const sealed = dataKey.encrypt(SEALED, JSON.stringify({ number, speech, keys }));
         return [ADD, outboundIdOf(key), purpose, priority, now, now + validMs, sealed];
       }),
-    );
+      ...(planRest?.(ids) ?? []),
+    ]);
     this.#waitingPriority = Math.min(this.#waitingPriority, priority);
-    return calls.map(({ key }) => outboundIdOf(key));
+    return ids;
   }
 
   /** Cancels those of the calls that are still waiting. */

@@ -6,6 +6,7 @@ import type {
   SelfServiceContract,
 } from '../../../cluster/contracts/business.js';
 import type { ChatContract } from '../../../cluster/contracts/chat.js';
+import type { CampaignsContract } from '../../../cluster/contracts/campaigns.js';
 import type { Handlers } from '../../../cluster/contracts/contract.js';
 import type { ConversationsContract } from '../../../cluster/contracts/conversations.js';
 import type { SmsContract } from '../../../cluster/contracts/sms.js';
@@ -25,6 +26,7 @@ import { OutboxStore, type Backlog } from './outbox/outbox-store.js';
 import { WriteOutbox } from './outbox/write-outbox.js';
 import { IndexKeys } from './patients/index-keys.js';
 import { IndexWriter } from './patients/index-writer.js';
+import { OutreachIndex } from './patients/outreach-index.js';
 import { PatientCards } from './patients/patient-cards.js';
 import { PatientDirectory } from './patients/patient-directory.js';
 import { deleteExpired } from './retention.js';
@@ -38,6 +40,7 @@ const DONE = { done: true } as const;
 
 export class HisFeature implements Feature {
   readonly selfService: Handlers<SelfServiceContract>;
+  readonly outreach: OutreachIndex;
   readonly #context: FeatureContext;
   readonly #configs: InterfaceConfigs;
   readonly #keys: IndexKeys;
@@ -89,6 +92,13 @@ export class HisFeature implements Feature {
       outbox,
       sendReportLink,
     }).handlers;
+    this.outreach = new OutreachIndex(context, {
+      keys,
+      directory,
+      outbox,
+      poll: () => Promise.all([this.#configs.poll(), this.#numberPlan.poll()]),
+      findBookingInterface: () => this.#enabled.find(({ uses }) => uses.includes('booking'))?.id,
+    });
     this.#upkeep = new BackgroundTask('maintain the HIS tables', context.log, async () => {
       await outbox.reconcileRecent();
       await deleteExpired(context);
@@ -107,7 +117,13 @@ export class HisFeature implements Feature {
 
   get panel(): Omit<
     Handlers<BusinessContract>,
-    'status' | keyof SmsContract | keyof SurgeContract | keyof ConversationsContract | keyof ChatContract | keyof SurveyContract
+    | 'status'
+    | keyof SmsContract
+    | keyof SurgeContract
+    | keyof ConversationsContract
+    | keyof ChatContract
+    | keyof SurveyContract
+    | keyof CampaignsContract
   > {
     const [configs, links, messages, table, cards] = [
       this.#configs,

@@ -1,4 +1,12 @@
 /** Helpers for the adapters that build patient records from a response. */
+import type { Appointment } from '../../../cluster/contracts/patient.js';
+
+/** A code of GB/T 2260, optionally extended to a township or a village. */
+export const REGION_CODE = /^\d{6,12}$/;
+
+export function isOpen({ status }: Appointment): boolean {
+  return status === 'booked' || status === 'confirmed';
+}
 
 /** Returns the fields that have a value. */
 export function present<T extends object>(fields: T): { [Name in keyof T]?: Exclude<T[Name], undefined> } {

@@ -13,6 +13,7 @@ import type { BusinessStatus } from '../../../cluster/contracts/business.js';
 import type { Handlers, ParamsOf, ResultOf } from '../../../cluster/contracts/contract.js';
 import type { SmsContract, SmsStatus } from '../../../cluster/contracts/sms.js';
 import type { Patient } from '../../../cluster/contracts/patient.js';
+import type { Statement } from '../../../cluster/store/store-port.js';
 import type { SmsSettings } from '../../../firmware-config/schema/sms.js';
 import { BackgroundTask } from '../base/background-task.js';
 import type { Feature, FeatureContext } from '../base/feature.js';
@@ -27,7 +28,7 @@ import { SmsOutbox, type Backlog } from './sms-outbox.js';
 import { SmsSender, type Link } from './sms-sender.js';
 import { SmsSettingsStore, TEXT_TEMPLATE } from './sms-settings.js';
 
-type Draft = Omit<ParamsOf<SmsContract['sendSmsNow']>, 'purpose'>;
+export type SmsDraft = Omit<ParamsOf<SmsContract['sendSmsNow']>, 'purpose'>;
 
 const QUEUED_AT_ONCE_MAX = 500;
 const UPKEEP_INTERVAL_MS = 60_000;
@@ -112,11 +113,10 @@ export class SmsFeature implements Feature {
       smsCounts: ({ sinceWallMs }) => history.count(sinceWallMs),
       smsText: async ({ id }) => ({ text: await history.getText(id) }),
       smsOptOuts: async ({ number }) => ({
-        entries: await history.listOptOuts(number && this.#getNumber(number)),
+        entries: await history.listOptOuts(number && (await this.#getAnyNumber(number))),
       }),
       setSmsOptOut: async ({ number, isOptedOut, by }) => {
-        await this.#numberPlan.poll();
-        await this.#inbox.setOptOut(this.#getNumber(number), isOptedOut, by);
+        await this.#inbox.setOptOut(await this.#getAnyNumber(number), isOptedOut, by);
         return DONE;
       },
       smsCallback: (callback) => this.#storeCallback(callback).then(() => DONE),
@@ -128,8 +128,14 @@ export class SmsFeature implements Feature {
     this.#inbox.onReceived = listener;
   }
 
-  /** See `queueSms` in the contract. */
-  async queue({ purpose, validMs, messages }: ParamsOf<SmsContract['queueSms']>): Promise<readonly string[]> {
+  /**
+   * See `queueSms` in the contract.
+   * @param planRest Given the message IDs, returns statements that run afterwards in the same transaction.
+   */
+  async queue(
+    { purpose, validMs, messages }: ParamsOf<SmsContract['queueSms']>,
+    planRest?: (ids: readonly string[]) => readonly Statement[],
+  ): Promise<readonly string[]> {
     const { settings } = await this.#getLink();
     if (messages.length === 0 || messages.length > QUEUED_AT_ONCE_MAX)
       throw invalid('messages', `Give 1 to ${String(QUEUED_AT_ONCE_MAX)} messages.`);
@@ -137,9 +143,23 @@ export class SmsFeature implements Feature {
       id: idOf(`out ${draft.key}`),
       content: this.#compose(draft, settings),
     }));
-    await this.#outbox.add(outgoing, purpose, validMs, settings.perNumberPerDay);
+    const ids = outgoing.map(({ id }) => id);
+    await this.#context.store.write([
+      ...this.#outbox.planQueue(outgoing, purpose, validMs, settings.perNumberPerDay),
+      ...(planRest?.(ids) ?? []),
+    ]);
     this.#sender.wake();
-    return outgoing.map(({ id }) => id);
+    return ids;
+  }
+
+  /** Returns the text that `queue` would send. @throws SMS_DISABLED, SMS_INVALID */
+  async preview(draft: SmsDraft): Promise<string> {
+    return this.#compose(draft, (await this.#getLink()).settings).text;
+  }
+
+  /** Returns the text of a template, which is empty if it does not exist. */
+  getTemplate(templateId: string | undefined): string {
+    return this.#settings.active.settings.templates.find(({ id }) => id === templateId)?.text ?? '';
   }
 
   /**
@@ -231,9 +251,18 @@ export class SmsFeature implements Feature {
     return number;
   }
 
+  /** The opt-outs also apply to the calls of campaigns, so they include landlines. @throws SMS_INVALID */
+  async #getAnyNumber(written: string): Promise<string> {
+    await this.#numberPlan.poll();
+    const number = this.#findNumber(written);
+    if (number === undefined || /^\+86(?!1[3-9]\d{9}$|10\d{8}$|[2-9]\d{9,10}$)/.test(number))
+      throw invalid('number', 'Enter a whole mobile or landline number.');
+    return number;
+  }
+
   /** @throws SMS_INVALID */
   #compose(
-    { number, templateId = TEXT_TEMPLATE.id, values: given }: Draft,
+    { number, templateId = TEXT_TEMPLATE.id, values: given }: SmsDraft,
     settings: SmsSettings,
   ): SmsContent {
     const templates: SmsSettings['templates'] = [...settings.templates, TEXT_TEMPLATE];

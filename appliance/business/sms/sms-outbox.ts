@@ -85,11 +85,14 @@ export class SmsOutbox {
   }
 
   /** Adds the messages whose IDs are new. */
-  add(messages: readonly OutgoingSms[], purpose: SmsPurpose, validMs: number, perDay: number): Promise<void> {
+  planQueue(
+    messages: readonly OutgoingSms[],
+    purpose: SmsPurpose,
+    validMs: number,
+    perDay: number,
+  ): readonly Statement[] {
     const limit = UNLIMITED.includes(purpose) ? null : perDay;
-    return this.#context.store.write(
-      messages.map((one) => this.#planAdd(one, { purpose, validMs, limit, state: 'waiting' })),
-    );
+    return messages.map((one) => this.#planAdd(one, { purpose, validMs, limit, state: 'waiting' }));
   }
 
   /** Records a message that was sent without the queue. It is never retried. */

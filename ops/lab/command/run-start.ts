@@ -16,6 +16,7 @@ import { Box } from '../box.js';
 import { LabChat } from '../chat/lab-chat.js';
 import { demoPatient } from '../his/demo-patients.js';
 import { LabHis } from '../his/lab-his.js';
+import { createDemoCampaigns } from '../sms/demo-campaigns.js';
 import { sendDemoSms } from '../sms/demo-sms.js';
 import { saveDemoSurgePlan } from '../traffic/demo-surge.js';
 import { enableDemoSurveys } from '../surveys/demo-surveys.js';
@@ -259,9 +260,12 @@ class BoxStart {
     saveDemoSurgePlan(this.#box).catch((error: unknown) => {
       this.#printEvent(describe(error));
     });
-    this.#his.ask('feed', { patients: FED_PATIENTS }).catch((error: unknown) => {
-      this.#printEvent(describe(error));
-    });
+    this.#his
+      .ask('feed', { patients: FED_PATIENTS })
+      .then(() => createDemoCampaigns(this.#box, this.#options.clock))
+      .catch((error: unknown) => {
+        this.#printEvent(describe(error));
+      });
     return 'demo HIS: invented patients, connected by HL7 v2; demo SMS centre';
   }
 

@@ -17,7 +17,8 @@ const DRUGS = [
   ['碳酸钙D3片 600mg', '每日一次，每次一片'],
 ] as const;
 
-export function patientSegment({ id, idNumber, family, given, birthDate, sex, phones }: DemoPatient): string {
+export function patientSegment(patient: DemoPatient): string {
+  const { id, idNumber, family, given, birthDate, sex, regionCode, phones } = patient;
   return segment('PID', {
     1: '1',
     3: {
@@ -29,6 +30,7 @@ export function patientSegment({ id, idNumber, family, given, birthDate, sex, ph
     5: [family, given],
     7: birthDate,
     8: sex,
+    11: ['', '', '', '', '', '', 'H', '', regionCode],
     13: { repeat: phones.map((phone) => [phone, 'PRN', 'CP']) },
   });
 }

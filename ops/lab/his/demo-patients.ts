@@ -13,6 +13,8 @@ export interface DemoPatient {
   readonly birthDate: string;
   /** Its region code, 990000, does not exist. */
   readonly idNumber: string;
+  /** A district of Beijing, as a code of GB/T 2260. */
+  readonly regionCode: string;
   readonly phones: readonly string[];
 }
 
@@ -36,6 +38,7 @@ const GIVEN_NAMES = [
   '婷',
   '勇',
 ];
+const DISTRICTS = ['110101', '110102', '110105', '110108'];
 /** The number of patient 0, from which no simulated caller calls. */
 const OWN_NUMBER = '13800138000';
 
@@ -66,6 +69,7 @@ export function demoPatient(index: number): DemoPatient {
     sex: index % 2 === 0 ? 'F' : 'M',
     birthDate,
     idNumber: withCheckDigit(`990000${birthDate}${String(100 + (index % 900))}`),
+    regionCode: DISTRICTS[index % DISTRICTS.length] ?? '',
     phones: index === 0 ? [OWN_NUMBER, numberOf(0)] : [numberOf(index)],
   };
 }

@@ -2,6 +2,7 @@
 import { randomBytes, randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import smpp, { type Pdu, type Session } from 'smpp';
+import { RealClock } from '../../../cluster/base/clock.js';
 import { encodeParts, findPart, textOf } from '../../../cluster/sms/smpp-text.js';
 import type { Handlers } from '../../../cluster/contracts/contract.js';
 import { splitSms } from '../../../firmware-config/sms/model/sms-text.js';
@@ -13,6 +14,7 @@ import {
 } from './sms-centre-contract.js';
 
 const KEPT_MAX = 20_000;
+const REDELIVER_MS = 1000;
 const RECEIPT = 0x04;
 const WRONG_PASSWORD = 0x0e;
 const THROTTLED = 0x58;
@@ -29,6 +31,7 @@ export class DemoSmsCentre implements Handlers<SmsCentreContract> {
   /** The beginnings of long messages, by number and reference. */
   readonly #beginnings = new Map<string, string>();
   #mode: SmsCentreMode = 'up';
+  #isRetryPlanned = false;
 
   /** @returns The port, which is chosen by the system if 0 is given. */
   async listen(host: string, port: number): Promise<number> {
@@ -114,7 +117,18 @@ export class DemoSmsCentre implements Handlers<SmsCentreContract> {
     this.#undelivered.set(fields, session);
     session?.send(new smpp.PDU('deliver_sm', fields), ({ command_status: status }) => {
       if (status === 0) this.#undelivered.delete(fields);
-      else this.#undelivered.set(fields, undefined);
+      else this.#retryLater(fields);
+    });
+  }
+
+  /** A node refuses a receipt while the store has no leader. */
+  #retryLater(fields: object): void {
+    this.#undelivered.set(fields, undefined);
+    if (this.#isRetryPlanned) return;
+    this.#isRetryPlanned = true;
+    new RealClock().schedule(REDELIVER_MS, () => {
+      this.#isRetryPlanned = false;
+      this.#redeliver();
     });
   }
 }

@@ -45,6 +45,9 @@ export async function resetStore(store: StorePort): Promise<void> {
   await applyMigrations(store, { nowWallMs: 0, deadlineMs: DEADLINE_MS });
   const tables = [
     'conversations',
+    'campaign_recipients',
+    'campaign_counts',
+    'campaigns',
     'his_patients',
     'his_lookup',
     'his_items',

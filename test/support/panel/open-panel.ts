@@ -225,7 +225,7 @@ function makeCommands(asked: RecordedCommand[], answers: ReadonlyMap<string, unk
     asked.push({ service, method, params });
     if (method === 'snapshot') return Object.fromEntries(answers);
     const answer = answers.get(method);
-    return typeof answer === 'function' ? (answer as () => unknown)() : answer;
+    return typeof answer === 'function' ? (answer as (params: unknown) => unknown)(params) : answer;
   });
 }
 

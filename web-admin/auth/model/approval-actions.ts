@@ -4,6 +4,7 @@
  */
 import type { Role } from '../../../firmware-config/schema/roles.js';
 import type { DrAction } from '../../../ops/dr/contract.js';
+import { BROADCAST_APPROVERS, BROADCAST_MANAGERS } from '../../features/campaigns/model/roles.js';
 import { APPROVER_ROLES } from '../../features/recordings/model/access-request.js';
 import { RETENTION_APPROVER_ROLES } from '../../features/retention/model/retention-rules.js';
 import { OPERATOR_ROLES } from './roles.js';
@@ -22,6 +23,10 @@ export interface ApprovalContext {
   };
   /** Starts an upgrade despite the refusals that two people may override. */
   readonly startUpgrade: (version: string, requesterId: string, approverId: string) => Promise<unknown>;
+  readonly broadcasts: {
+    isDraft(campaignId: string): Promise<boolean>;
+    start(campaignId: string, approverId: string): Promise<unknown>;
+  };
   readonly holds: {
     isActive(holdId: string): Promise<boolean>;
     release(holdId: string, approverId: string): Promise<void>;
@@ -33,7 +38,7 @@ export interface ApprovalAction {
   /** Roles that may approve. The requester never may, regardless of role. */
   readonly approvers: readonly Role[];
   /** The kind of object that `subject` identifies. If absent, `subject` is free text. */
-  readonly about?: 'node' | 'hold' | 'backup' | 'release' | 'call';
+  readonly about?: 'node' | 'hold' | 'backup' | 'release' | 'broadcast' | 'call';
   /** The description stored in the record. The pages show a translated text instead. */
   readonly summary: (subject: string) => string;
   /** Validates the subject before the request is accepted. */
@@ -117,6 +122,15 @@ export const APPROVAL_ACTIONS = {
     summary: (holdId) => `release legal hold ${holdId}`,
     isKnown: (holdId, { holds }) => holds.isActive(holdId),
     execute: (holdId, { holds }, approverId) => holds.release(holdId, approverId),
+  },
+  /** A broadcast cannot be edited, so its ID stands for its recipients and its message. */
+  broadcast: {
+    requesters: BROADCAST_MANAGERS,
+    approvers: BROADCAST_APPROVERS,
+    about: 'broadcast',
+    summary: (campaignId) => `send broadcast ${campaignId}`,
+    isKnown: (campaignId, { broadcasts }) => broadcasts.isDraft(campaignId),
+    execute: (campaignId, { broadcasts }, approverId) => broadcasts.start(campaignId, approverId),
   },
   /** Requested only from the screen pop, which checks that the agent is serving the patient. */
   patientRecord: {

@@ -21,6 +21,7 @@ import { mergeApprovals } from '../../auth/identity-cache.js';
 import type { Identity, Session } from '../../auth/identity.js';
 import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
 import { hasBackup, startRestore } from '../backups/routes.js';
+import { broadcastsOf } from '../campaigns/routes.js';
 import { startDrOperation } from '../promotion/routes.js';
 import { Holds } from '../retention/holds.js';
 import { startApprovedUpgrade } from '../upgrade/routes.js';
@@ -80,6 +81,7 @@ function auditDetailOf({ options }: Identity, record: ApprovalRecord): Readonly<
 function contextOf(parts: RouteParts): ApprovalContext {
   const { commands, peers, settings, live } = parts;
   return {
+    broadcasts: broadcastsOf(parts),
     holds: new Holds(parts),
     backups: { has: (id) => hasBackup(parts, id), restore: (...args) => startRestore(parts, ...args) },
     isNode: (id) => live.siteSnapshot().nodes.some(({ nodeId }) => nodeId === id),

@@ -1,4 +1,4 @@
-/** Reads phones or trunks from a CSV file whose header names the fields of the API. */
+/** Reads a CSV file whose header names the fields of a schema. */
 import { CsvError, parse } from 'csv-parse/sync';
 import type { Static, TObject, TSchema } from 'typebox';
 
@@ -24,7 +24,8 @@ interface Line {
 }
 
 const ROWS_MAX = 2000;
-const FILE_FIX = 'Save the file as CSV, with a header line and 1 to 2000 further lines.';
+const fileFix = (rowsMax: number): string =>
+  `Save the file as CSV, with a header line and 1 to ${String(rowsMax)} further lines.`;
 const FLAGS = new Map([
   ...['true', 'yes', '1', '是'].map((word) => [word, true] as const),
   ...['false', 'no', '0', '否'].map((word) => [word, false] as const),
@@ -48,22 +49,31 @@ function checkHeader({ record, info }: Line, { properties }: TObject): LineProbl
   });
 }
 
-function splitLines(csv: string): readonly Line[] | LineProblem {
+function splitLines(csv: string, rowsMax: number): readonly Line[] | LineProblem {
   try {
     const options = { bom: true, trim: true, info: true, relax_column_count: true };
     const lines = parse(csv, { ...options, record_delimiter: ['\r\n', '\n'] }) as unknown as readonly Line[];
     // Spreadsheets write an empty row as a line of commas.
     const filled = lines.filter(({ record }) => record.some((cell) => cell !== ''));
-    if (filled.length >= 2 && filled.length <= ROWS_MAX + 1) return filled;
-    return { line: 1, column: '', problem: 'the file has no entries, or too many', fix: FILE_FIX };
+    if (filled.length >= 2 && filled.length <= rowsMax + 1) return filled;
+    return { line: 1, column: '', problem: 'the file has no entries, or too many', fix: fileFix(rowsMax) };
   } catch (error) {
     if (!(error instanceof CsvError)) throw error;
-    return { line: Number(error['lines'] ?? 1), column: '', problem: 'a quote is misplaced', fix: FILE_FIX };
+    return {
+      line: Number(error['lines'] ?? 1),
+      column: '',
+      problem: 'a quote is misplaced',
+      fix: fileFix(rowsMax),
+    };
   }
 }
 
-export async function readCsv<S extends TObject>(csv: string, schema: S): Promise<CsvRows<Static<S>>> {
-  const lines = splitLines(csv);
+export async function readCsv<S extends TObject>(
+  csv: string,
+  schema: S,
+  rowsMax = ROWS_MAX,
+): Promise<CsvRows<Static<S>>> {
+  const lines = splitLines(csv, rowsMax);
   if ('fix' in lines) return { rows: [], problems: [lines] };
   const [header, ...entries] = lines as readonly [Line, ...Line[]];
   const problems = checkHeader(header, schema);
@@ -75,7 +85,7 @@ export async function readCsv<S extends TObject>(csv: string, schema: S): Promis
   const rows = entries.flatMap(({ record, info: { lines: line } }) => {
     const found = problems.length;
     if (record.slice(header.record.length).some((cell) => cell !== ''))
-      problems.push({ line, column: '', problem: 'has more cells than the header', fix: FILE_FIX });
+      problems.push({ line, column: '', problem: 'has more cells than the header', fix: fileFix(rowsMax) });
     const value: Record<string, unknown> = {};
     for (const [column, field] of fields) {
       const cell = record[header.record.indexOf(column)] ?? '';

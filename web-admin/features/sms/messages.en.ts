@@ -24,7 +24,7 @@ export const en: Record<keyof typeof zh, string> = {
   'sms.template': 'Template',
   'sms.length': '{length} characters; parts charged: {parts}',
   'sms.optOutHelp':
-    'A patient who replies TD gets no more notices, reminders, surveys or broadcasts, until they reply DY. One-time codes and answers to their own messages are still sent.',
+    'A patient who replies TD gets no more notices, reminders, surveys or broadcasts, until they reply DY. Campaigns do not call the number either. One-time codes and answers to their own messages are still sent.',
   'sms.noOptOuts': 'No opted-out numbers match.',
   'sms.recordWish': "Record a patient's wish",
   'sms.recordedBy': 'Source',

@@ -21,7 +21,7 @@ export const zh = {
   'sms.template': '模板',
   'sms.length': '{length} 个字符，按 {parts} 条计费',
   'sms.optOutHelp':
-    '患者回复 TD 即退订通知、提醒、问卷和群发，回复 DY 恢复。验证码和对患者来信的答复不受影响。',
+    '患者回复 TD 即退订通知、提醒、问卷和群发，回复 DY 恢复。提醒任务和区域通知也不再呼叫该号码。验证码和对患者来信的答复不受影响。',
   'sms.noOptOuts': '没有符合条件的退订号码。',
   'sms.recordWish': '登记患者意愿',
   'sms.recordedBy': '来源',

@@ -5,11 +5,13 @@
 import { CHAT_FIXES } from '../../features/chat/model/fixes-zh.js';
 import { INBOX_FIXES } from '../../features/inbox/model/fixes-zh.js';
 import { REPORT_FIXES } from '../../features/reports/model/fixes-zh.js';
+import { CAMPAIGN_FIXES } from '../../features/campaigns/model/fixes-zh.js';
 import { SMS_FIXES } from '../../features/sms/model/fixes-zh.js';
 import { SURGE_FIXES } from '../../features/surge/model/fixes-zh.js';
 import { SURVEY_FIXES } from '../../features/surveys/model/fixes-zh.js';
 
 const FIXES: Readonly<Record<string, string>> = {
+  ...CAMPAIGN_FIXES,
   ...CHAT_FIXES,
   ...INBOX_FIXES,
   ...REPORT_FIXES,
@@ -381,8 +383,8 @@ const FIXES: Readonly<Record<string, string>> = {
     '请先在“网络与策略”的外部急救号码所用中继中移除该中继。',
   'Edit or delete its backup trunk first.': '请先修改或删除它的备用中继。',
   'Provide the text of a CSV file.': '请提供 CSV 文件的内容。',
-  'Save the file as CSV, with a header line and 1 to 2000 further lines.':
-    '请将文件保存为 CSV：首行为列名，其后 1 至 2000 行，每行的列数不多于首行。',
+  'Save the file as CSV, with a header line and 1 to * further lines.':
+    '请将文件保存为 CSV：首行为列名，其后 1 至 $1 行，每行的列数不多于首行。',
   'Enter {"phones": true or false, "trunks": true or false}.':
     '请分别指定话机（phones）和中继（trunks）是否必须加密。',
   'Enter a file name.': '请填写文件名。',

@@ -8,7 +8,7 @@ import type {
 } from '../../../../cluster/contracts/patient.js';
 import type { InterfaceOfKind } from '../../../../firmware-config/schema/interfaces.js';
 import { HisError } from '../his-adapter.js';
-import { present } from '../records.js';
+import { present, REGION_CODE } from '../records.js';
 import { findId, type Concept, type Reference, type Resource } from './resources.js';
 
 type IdentifierSystems = Pick<InterfaceOfKind<'fhir'>, 'patientIdSystem' | 'idNumberSystem'>;
@@ -79,6 +79,9 @@ export function readPatient(resource: Resource<'Patient'>, systems: IdentifierSy
       birthDate: /^\d{4}-\d\d-\d\d$/.test(birthDate) ? birthDate : undefined,
       sex: SEXES.find((sex) => sex === gender),
       idNumber: valueOf(idNumberSystem),
+      regionCode: resource.address?.find(
+        ({ use = 'home', district = '' }) => use === 'home' && REGION_CODE.test(district),
+      )?.district,
     }),
   };
 }

@@ -32,6 +32,7 @@ const SCHEMAS = {
     identifier: list({ use: maybe, system: maybe, value: maybe }),
     name: list({ use: maybe, text: maybe, family: maybe, given: optional(array(string)) }),
     telecom: list({ system: maybe, value: maybe, use: maybe }),
+    address: list({ use: maybe, district: maybe }),
     gender: maybe,
     birthDate: maybe,
     link: list({ type: string }),

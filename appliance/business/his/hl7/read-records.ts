@@ -8,6 +8,7 @@ import type {
 } from '../../../../cluster/contracts/patient.js';
 import { Hl7Error, type Field, type Message, type Segment } from '../../../../cluster/hl7/message.js';
 import type { Timestamps } from '../../../../cluster/hl7/timestamp.js';
+import { REGION_CODE } from '../records.js';
 
 export interface Dialect {
   readonly timestamps: Timestamps;
@@ -138,6 +139,13 @@ function readPhone(field: Field): string {
   return shorten([field.get(1), field.get(12), composed].find(Boolean) ?? '');
 }
 
+/** Prefers the home address. Component 9 is the county, and 8 another geographic code. */
+function readRegionCode(pid: Segment): string {
+  const addresses = pid.repetitions(11);
+  const address = addresses.find((one) => one.get(7) === 'H') ?? addresses[0];
+  return [address?.get(9), address?.get(8), pid.get(12)].find((code) => REGION_CODE.test(code ?? '')) ?? '';
+}
+
 export function readPatient(pid: Segment, dialect: Dialect): Patient {
   const nationalIds = pid.repetitions(3).filter((id) => NATIONAL_ID_TYPES.includes(id.get(5)));
   const idNumber = [...nationalIds.map((id) => id.get()), pid.get(19)].find((id) => ID_NUMBER.test(id));
@@ -149,6 +157,7 @@ export function readPatient(pid: Segment, dialect: Dialect): Patient {
     ...(pid.has(7) ? { birthDate: readBirthDate(pid, dialect) } : {}),
     ...(sex === undefined ? {} : { sex }),
     ...(idNumber === undefined && !pid.has(19) ? {} : { idNumber: idNumber?.toUpperCase() ?? '' }),
+    ...(pid.has(11) || pid.has(12) ? { regionCode: readRegionCode(pid) } : {}),
     ...(pid.has(13) || pid.has(14) ? { phones: [...new Set(phones)].slice(0, PHONES_MAX) } : {}),
   };
 }

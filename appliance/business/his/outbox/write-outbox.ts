@@ -1,7 +1,7 @@
 /**
  * Sends writes to hospital systems. A caller's write is sent at once and never retried, because the caller is offered an
- * agent instead. A call note is retried until it is a day old. No write is repeated after an unknown outcome, unless an
- * operator replays it.
+ * agent instead. A call note or the answer to a reminder is retried until it is a day old. No write is repeated after an
+ * unknown outcome, unless an operator replays it.
  */
 import { describeErrorChain, isOperatingError } from '../../../../cluster/base/errors.js';
 import type { OutboxEntry } from '../../../../cluster/contracts/business.js';

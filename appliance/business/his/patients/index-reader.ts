@@ -36,6 +36,10 @@ const survivorsOf = (refs: string): string => `SELECT ref, fields, changed_wall_
   ORDER BY changed_wall_ms DESC LIMIT ${String(PATIENTS_MAX)}`;
 const BY_KEY = survivorsOf('SELECT ref FROM his_lookup WHERE key = ?');
 const BY_REF = survivorsOf('?');
+const SCAN = `SELECT ref, fields, changed_wall_ms, synced, '[]' AS merged_refs FROM his_patients p
+  WHERE ref > ? AND merged_into IS NULL AND (? IS NULL OR EXISTS (SELECT 1 FROM his_items WHERE day >= ?
+    AND patient_ref IN (SELECT p.ref UNION ALL SELECT m.ref FROM his_patients m WHERE m.merged_into = p.ref)))
+  ORDER BY ref LIMIT ?`;
 const ITEMS = `SELECT ref, iif(ref = ?, fields, json_remove(fields, '$.text')) AS fields, event_wall_ms, changed_wall_ms
   FROM his_items WHERE patient_ref IN (SELECT value FROM json_each(?)) AND kind = ?
   ORDER BY day DESC NULLS FIRST LIMIT ${String(ITEMS_MAX)}`;
@@ -57,6 +61,14 @@ export class IndexReader {
   async find(ref: string): Promise<IndexedPatient | undefined> {
     const [row] = await this.#read([BY_REF, ref]);
     return row && this.#patientOf(row);
+  }
+
+  /**
+   * Returns a page of all patients in the order of their refs, without `mergedRefs`.
+   * @param sinceDay Selects the patients who have an item on this UTC day or later.
+   */
+  async scan(afterRef: string, count: number, sinceDay: number | null): Promise<readonly IndexedPatient[]> {
+    return (await this.#read([SCAN, afterRef, sinceDay, sinceDay, count])).map((row) => this.#patientOf(row));
   }
 
   /**

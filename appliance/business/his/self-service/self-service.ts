@@ -4,7 +4,7 @@
  */
 import type { Personal, SelfServiceContract, WriteResult } from '../../../../cluster/contracts/business.js';
 import type { Handlers, ParamsOf, ResultOf } from '../../../../cluster/contracts/contract.js';
-import type { Appointment, Patient, Slot } from '../../../../cluster/contracts/patient.js';
+import type { Patient, Slot } from '../../../../cluster/contracts/patient.js';
 import { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { HisError } from '../his-adapter.js';
@@ -16,6 +16,7 @@ import type { IndexedPatient } from '../patients/index-reader.js';
 import { DAY_MS } from '../patients/index-writer.js';
 import { referenced } from '../patients/patient-cards.js';
 import type { PatientDirectory } from '../patients/patient-directory.js';
+import { isOpen } from '../records.js';
 import type { IdentityChecks } from './identity-checks.js';
 
 export type SendReportLink = (
@@ -49,10 +50,6 @@ const SLOT_FIELD = 'his_outbox.sealed';
 
 const UNAVAILABLE = { outcome: 'unavailable' } as const;
 const UNKNOWN = { outcome: 'unknown' } as const;
-
-function isOpen({ status }: Appointment): boolean {
-  return status === 'booked' || status === 'confirmed';
-}
 
 export class SelfService {
   readonly #context: FeatureContext;

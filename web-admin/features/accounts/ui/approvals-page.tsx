@@ -158,6 +158,12 @@ export function Approval({ one, done }: DecisionProps): ReactNode {
     <Card size="small" className="gap-below">
       <Tag color={COLOURS[one.state] ?? 'default'}>{codeText(t, 'approvalState', one.state)}</Tag>{' '}
       <b>{codeText(t, 'approvalAction', one.kind, { subject })}</b>
+      {one.kind === 'broadcast' && (
+        <>
+          {' '}
+          <a href={`#/broadcasts/${one.subject}`}>{t('campaign.review')}</a>
+        </>
+      )}
       <p>{codeText(t, 'recordPurpose', one.reason)}</p>
       <p className="hint">
         {t('approval.by', { name: one.requestedByName, time: at(one.requestedWallMs) })}

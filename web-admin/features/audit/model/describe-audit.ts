@@ -40,6 +40,7 @@ const DETAILS: Readonly<Record<string, Formatter>> = {
     word('approvalAction', kind) === kind ? summary : t(`approvalAction.${kind}` as TextKey, { subject }),
   reason: (reason, { t, word }) => t('detail.reason', { value: word('recordPurpose', reason) }),
   requestedBy: (name, { t }) => t('detail.requestedBy', { value: name }),
+  campaignResult: (result, { word }) => word('campaignResult', result),
   monitorMode: (mode, { word }) => word('monitorMode', mode),
   factor: (factor, { word }) => word('factor', factor),
   name: (name) => name,

@@ -25,8 +25,8 @@ export function OptOuts(): ReactNode {
       <Space wrap className="gap-below">
         <Input.Search
           allowClear
-          aria-label={t('sms.number')}
-          placeholder={t('sms.number')}
+          aria-label={t('campaign.number')}
+          placeholder={t('campaign.number')}
           onSearch={setNumber}
         />
         {hasRole(account, ...SMS_SENDERS) && (
@@ -42,7 +42,7 @@ export function OptOuts(): ReactNode {
             pagination={{ pageSize: 20, showSizeChanger: false, hideOnSinglePage: true }}
             columns={[
               { title: t('sms.time'), render: (_, one) => timeText(one.wallMs, settings.zone, true) },
-              { title: t('sms.number'), dataIndex: 'number' },
+              { title: t('campaign.number'), dataIndex: 'number' },
               { title: t('sms.recordedBy'), render: (_, { by }) => by ?? t('smsPurpose.inbound') },
             ]}
           />
@@ -55,7 +55,7 @@ export function OptOuts(): ReactNode {
           send={(body) => callApi('POST /api/sms/opt-outs', { body }).then(() => query.refetch())}
           close={() => setEditing(false)}
         >
-          <Form.Item name="number" label={t('sms.number')}>
+          <Form.Item name="number" label={t('campaign.number')}>
             <Input inputMode="tel" autoComplete="off" />
           </Form.Item>
           <Form.Item name="isOptedOut">

@@ -31,7 +31,7 @@ async function receive(frame: Frame, sink = new MemorySink(), assigningAuthority
 spec('inbound HL7', (it) => {
   it('stores a patient, and acknowledges in the character set of the message', async () => {
     const pid =
-      'PID|1||99000019800517100x^^^CHN^NI~V7^^^H^VN~P1^^^H^MR||WANG^SHEN~王^珅||198005170800|1|||||' +
+      'PID|1||99000019800517100x^^^CHN^NI~V7^^^H^VN~P1^^^H^MR||WANG^SHEN~王^珅||198005170800|1|||^^^^^^B^^310101~^^^^^^H^^110105||' +
       '13800138000~^NET^Internet^a@b.example|^WPN^PH^^86^10^65123456';
     const { code, controlId, reply, events, sink } = await receive(frameOf('ADT^A04', pid));
     assert.equal([code, controlId, reply.type, reply.header.get(6)], ['AA', 'M1', 'ACK^A04', '葉医院']);
@@ -41,6 +41,7 @@ spec('inbound HL7', (it) => {
       birthDate: '1980-05-17',
       sex: 'male',
       idNumber: '99000019800517100X',
+      regionCode: '110105',
       phones: ['13800138000', '+861065123456'],
     };
     assert.equal(events, [{ kind: 'patient', patient }]);

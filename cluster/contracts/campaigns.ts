@@ -1,0 +1,189 @@
+/** The campaign methods of the business process (docs/developer/campaigns.md). Nothing is masked. */
+import {
+  AGENT_RESULTS,
+  CAMPAIGN_CHANNELS,
+  CAMPAIGN_KINDS,
+  RECIPIENT_RESULTS,
+  RECIPIENT_STATES,
+  type CampaignChannel,
+  type CampaignState,
+  type RecipientResult,
+  type RecipientState,
+} from '../../firmware-config/schema/campaign-states.js';
+import { method } from './contract.js';
+import { array, boolean, integer, object, oneOf, optional, string, text, type ObjectOf } from './params.js';
+
+const SETTINGS = {
+  name: text(60),
+  kind: oneOf(...CAMPAIGN_KINDS),
+  channels: array(oneOf(...CAMPAIGN_CHANNELS)),
+  /** The SMS template. Its variable `text` is `smsText`, and the others are those of the recipient. */
+  templateId: optional(text(32)),
+  smsText: optional(text(500)),
+  /** What an automated call says, and the script of an agent. */
+  callText: optional(text(200)),
+  /** Whether the patient is asked to confirm or cancel the appointment. */
+  asksAnswer: optional(boolean),
+  /** Local times as `HH:MM`. The period may cross midnight. */
+  quietFrom: optional(text(5)),
+  quietUntil: optional(text(5)),
+  /** For calls. An SMS is sent once, because the carrier retries it. */
+  attemptsMax: integer(1),
+  retryMinutes: integer(1),
+  /** The time from a reminder to its appointment, or from a visit to its follow-up. */
+  offsetHours: optional(integer(0)),
+  /** How long a contact that is not bound to a future appointment remains useful. */
+  validHours: optional(integer(1)),
+  /** The department whose agents get the call list. Without it, all agents do. */
+  departmentId: optional(text(64)),
+  /** Codes or names of the HIS's departments. Empty for all. */
+  hisDepartments: optional(array(text(64))),
+  /** Prefixes of GB/T 2260 codes, such as `11`, `1101` or `110105`. */
+  regions: optional(array(text(12))),
+  sex: optional(oneOf('female', 'male')),
+  ageMin: optional(integer(0)),
+  ageMax: optional(integer(0)),
+  /** Selects patients with an appointment, report or prescription since this many days ago. */
+  seenWithinDays: optional(integer(1)),
+};
+
+export type CampaignSettings = ObjectOf<typeof SETTINGS>;
+
+/** Counts the patients whom the selection for a broadcast has examined. */
+export interface Selection {
+  readonly matched: number;
+  /** These match, and have no usable number. */
+  readonly withoutNumber: number;
+  /** The region of these is unknown, so they do not match. */
+  readonly withoutRegion: number;
+}
+
+export interface Campaign {
+  readonly id: string;
+  readonly state: CampaignState;
+  readonly settings: CampaignSettings;
+  readonly selection: Selection | null;
+  readonly createdBy: string;
+  readonly approvedBy: string | null;
+  readonly createdWallMs: number;
+  readonly startedWallMs: number | null;
+}
+
+export interface CampaignProgress extends Campaign {
+  readonly isQuiet: boolean;
+  readonly counts: readonly {
+    readonly channel: CampaignChannel;
+    readonly state: RecipientState;
+    readonly result: RecipientResult | null;
+    readonly count: number;
+  }[];
+}
+
+export interface CampaignDetail extends CampaignProgress {
+  /** The messages with sample values. Null if the channel is not used, or if SMS or the template is not available. */
+  readonly smsPreview: string | null;
+  readonly callPreview: string | null;
+  /** The numbers of a draft that are on the do-not-contact list. */
+  readonly doNotContact: number;
+}
+
+export interface RecipientEntry {
+  /** Increases in the order in which recipients are added. */
+  readonly position: number;
+  readonly number: string;
+  readonly name: string;
+  readonly appointmentWallMs: number | null;
+  readonly channel: CampaignChannel;
+  readonly state: RecipientState;
+  readonly result: RecipientResult | null;
+  /** The code of the gateway or the carrier. */
+  readonly problem: string | null;
+  readonly attempts: number;
+  readonly agent: string | null;
+  /** The state of the answer in the HIS outbox, which keeps finished writes for 30 days. */
+  readonly writeState: string | null;
+  readonly dueWallMs: number;
+  readonly changedWallMs: number;
+}
+
+/** A recipient whom an agent has taken from a call list. */
+export interface CallTask {
+  readonly id: string;
+  readonly campaignName: string;
+  readonly number: string;
+  readonly name: string;
+  readonly script: string;
+  readonly asksAnswer: boolean;
+  readonly attempts: number;
+}
+
+interface Done {
+  readonly done: true;
+}
+
+const id = text(64);
+const settings = object(SETTINGS);
+/** `agent` is the account name. Without `departments`, the agent may work on every list. */
+const agent = { agent: text(200), departments: optional(array(text(64))) };
+
+/** A method that takes an ID throws CAMPAIGN_NOT_FOUND. */
+export const CAMPAIGNS_CONTRACT = {
+  /** Lists up to 200 campaigns: first those that have not ended, and then the newest. */
+  campaigns: method({}).returns<{ readonly campaigns: readonly CampaignProgress[] }>(),
+  campaign: method({ id }).returns<CampaignDetail>(),
+  /**
+   * Creates a draft. A broadcast is `preparing` until its recipients have been selected.
+   * @param rows The lines of a list. `cells` is in the order of `LIST_COLUMNS`.
+   * @param problems The lines that could not be read. They are reported together with those that are invalid.
+   * @throws CAMPAIGN_INVALID, CAMPAIGN_BAD_CSV, SMS_DISABLED, HIS_NO_INTERFACE
+   */
+  createCampaign: method({
+    settings,
+    rows: optional(array(object({ line: integer(1), cells: array(string) }))),
+    problems: optional(array(object({ line: integer(0), column: string, problem: string, fix: string }))),
+    by: text(200),
+  }).returns<{ readonly id: string }>(),
+  /**
+   * Changes the name, the texts, the quiet hours, the retries and the agents' department. A broadcast cannot be changed.
+   * @throws CAMPAIGN_INVALID, CAMPAIGN_WRONG_STATE, SMS_DISABLED
+   */
+  editCampaign: method({ id, settings }).returns<Done>(),
+  /**
+   * Safe to repeat. A pause or a stop also withdraws the messages and calls that are still queued.
+   * @param approvedBy Needed to start a broadcast.
+   * @throws CAMPAIGN_WRONG_STATE, CAMPAIGN_NOT_APPROVED
+   */
+  controlCampaign: method({
+    id,
+    action: oneOf('start', 'pause', 'resume', 'stop'),
+    approvedBy: optional(text(200)),
+  }).returns<Done>(),
+  /** Lists recipients, latest first. */
+  campaignRecipients: method({
+    id,
+    state: optional(oneOf(...RECIPIENT_STATES)),
+    result: optional(oneOf(...RECIPIENT_RESULTS)),
+    number: optional(text(40)),
+    beforePosition: optional(integer(0)),
+    limit: integer(1),
+  }).returns<{ readonly entries: readonly RecipientEntry[] }>(),
+
+  /** Returns the agent's call lists with the number of recipients that are due, and the agent's current task. */
+  callLists: method(agent).returns<{
+    readonly lists: readonly {
+      readonly id: string;
+      readonly name: string;
+      readonly due: number;
+      readonly isQuiet: boolean;
+    }[];
+    readonly task: CallTask | null;
+  }>(),
+  /** Reserves the next recipient of a list, unless the agent has a task. The result is null if none is due. */
+  takeCallTask: method({ id, ...agent }).returns<{ readonly task: CallTask | null }>(),
+  /** Returns the number to dial. @throws CAMPAIGN_TASK_WITHDRAWN if the recipient must not be called any more. */
+  dialCallTask: method({ id, ...agent }).returns<{ readonly number: string }>(),
+  /** Without a result, the recipient returns to the list. */
+  finishCallTask: method({ id, ...agent, result: optional(oneOf(...AGENT_RESULTS)) }).returns<Done>(),
+};
+
+export type CampaignsContract = typeof CAMPAIGNS_CONTRACT;

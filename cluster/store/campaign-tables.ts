@@ -1,0 +1,70 @@
+/** The tables of reminders and broadcasts (appliance/business/campaigns). `sealed` holds the number and the variables. */
+
+const count = (row: 'OLD' | 'NEW', step: string): string => `INSERT INTO campaign_counts
+  VALUES (${row}.campaign_id, ${row}.channel, ${row}.state, COALESCE(${row}.result, ''), ${step})
+  ON CONFLICT DO UPDATE SET count = count + excluded.count;`;
+const NEWS =
+  'UPDATE campaign_recipients SET news = NEW.state, problem = NEW.problem, revision = revision + 1';
+
+export const CAMPAIGN_TABLES: readonly string[] = [
+  `CREATE TABLE campaigns (
+  id TEXT NOT NULL PRIMARY KEY,
+  kind TEXT NOT NULL,
+  state TEXT NOT NULL,
+  settings TEXT NOT NULL,
+  selection TEXT,
+  created_by TEXT NOT NULL,
+  approved_by TEXT,
+  created_wall_ms INTEGER NOT NULL,
+  changed_wall_ms INTEGER NOT NULL,
+  started_wall_ms INTEGER,
+  ends_wall_ms INTEGER)`,
+  'CREATE INDEX campaigns_state ON campaigns (state)',
+  // One row for each recipient and channel. `news` is a state of the SMS or call that has not been processed yet.
+  `CREATE TABLE campaign_recipients (
+  id TEXT NOT NULL PRIMARY KEY,
+  campaign_id TEXT NOT NULL,
+  channel TEXT NOT NULL,
+  state TEXT NOT NULL,
+  result TEXT,
+  revision INTEGER NOT NULL DEFAULT 0,
+  attempts INTEGER NOT NULL DEFAULT 0,
+  number_hash TEXT NOT NULL,
+  patient_ref TEXT,
+  delivery_id TEXT,
+  news TEXT,
+  problem TEXT,
+  pressed_key TEXT,
+  call_id TEXT,
+  agent TEXT,
+  write_id TEXT,
+  due_wall_ms INTEGER NOT NULL,
+  expires_wall_ms INTEGER,
+  changed_wall_ms INTEGER NOT NULL,
+  sealed TEXT NOT NULL)`,
+  'CREATE INDEX campaign_recipients_campaign ON campaign_recipients (campaign_id)',
+  'CREATE INDEX campaign_recipients_due ON campaign_recipients (state, campaign_id, channel, due_wall_ms)',
+  'CREATE INDEX campaign_recipients_changed ON campaign_recipients (changed_wall_ms)',
+  'CREATE INDEX campaign_recipients_delivery ON campaign_recipients (delivery_id) WHERE delivery_id IS NOT NULL',
+  'CREATE INDEX campaign_recipients_news ON campaign_recipients (news) WHERE news IS NOT NULL',
+  'CREATE INDEX campaign_recipients_patient ON campaign_recipients (patient_ref) WHERE patient_ref IS NOT NULL',
+  "CREATE INDEX campaign_recipients_expiry ON campaign_recipients (state, expires_wall_ms) WHERE state = 'waiting'",
+  `CREATE TRIGGER campaign_sms_news AFTER UPDATE OF state ON sms_messages
+  WHEN NEW.state NOT IN ('waiting', 'sending') BEGIN ${NEWS} WHERE delivery_id = NEW.id; END`,
+  `CREATE TRIGGER campaign_call_news AFTER UPDATE OF state ON outbound_calls
+  WHEN NEW.state NOT IN ('waiting', 'calling')
+  BEGIN ${NEWS}, pressed_key = NEW.pressed_key, call_id = NEW.call_id WHERE delivery_id = NEW.id; END`,
+  // Triggers maintain this table, so it also follows the rows that a restore or a failback writes.
+  `CREATE TABLE campaign_counts (
+  campaign_id TEXT NOT NULL,
+  channel TEXT NOT NULL,
+  state TEXT NOT NULL,
+  result TEXT NOT NULL,
+  count INTEGER NOT NULL,
+  PRIMARY KEY (campaign_id, channel, state, result))`,
+  `CREATE TRIGGER campaign_recipients_added AFTER INSERT ON campaign_recipients BEGIN ${count('NEW', '1')} END`,
+  `CREATE TRIGGER campaign_recipients_updated AFTER UPDATE OF state, result ON campaign_recipients
+  BEGIN ${count('OLD', '-1')} ${count('NEW', '1')} END`,
+  `CREATE TRIGGER campaign_recipients_deleted AFTER DELETE ON campaign_recipients BEGIN ${count('OLD', '-1')} END`,
+  "CREATE INDEX his_items_appointments ON his_items (day) WHERE kind = 'appointment'",
+];

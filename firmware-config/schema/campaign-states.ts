@@ -1,0 +1,80 @@
+/** The kinds, states and results of campaigns. */
+
+/**
+ * - `appointment`, `followUp`: continuously contacts the patients of the HIS's appointments, before or after them.
+ * - `list`: contacts the rows of a CSV file.
+ * - `broadcast`: contacts the patients of administrative regions, after a second person's approval.
+ */
+export const CAMPAIGN_KINDS = ['appointment', 'followUp', 'list', 'broadcast'] as const;
+export type CampaignKind = (typeof CAMPAIGN_KINDS)[number];
+
+/** `call` is an automated call. */
+export const CAMPAIGN_CHANNELS = ['sms', 'call', 'agent'] as const;
+export type CampaignChannel = (typeof CAMPAIGN_CHANNELS)[number];
+
+export const CAMPAIGN_STATES = ['preparing', 'draft', 'running', 'paused', 'stopped', 'finished'] as const;
+export type CampaignState = (typeof CAMPAIGN_STATES)[number];
+
+/**
+ * - `queued`: in the SMS outbox or the dialer's queue, or taken by an agent.
+ * - `sent`: the SMS gateway has accepted the message, and its receipt has not arrived.
+ * - `unknown`: the recipient may have been contacted, and is not contacted again.
+ * - `cancelled`: the recipient was deliberately not contacted.
+ */
+export const RECIPIENT_STATES = [
+  'waiting',
+  'queued',
+  'sent',
+  'delivered',
+  'failed',
+  'unknown',
+  'cancelled',
+] as const;
+export type RecipientState = (typeof RECIPIENT_STATES)[number];
+
+/** The results that an agent records. `declined`: the patient has cancelled the appointment. */
+export const AGENT_RESULTS = [
+  'confirmed',
+  'declined',
+  'reached',
+  'noAnswer',
+  'busy',
+  'wrongNumber',
+  'doNotContact',
+] as const;
+export type AgentResult = (typeof AGENT_RESULTS)[number];
+
+/** The reason for a recipient's state. An `Unwritten` answer could not be passed to the HIS. */
+export const RECIPIENT_RESULTS = [
+  ...AGENT_RESULTS,
+  'confirmedUnwritten',
+  'declinedUnwritten',
+  'dialled',
+  'hungUp',
+  'undelivered',
+  'noReceipt',
+  'noOutcome',
+  'noNumber',
+  'notMobile',
+  'invalidMessage',
+  'limited',
+  'expired',
+  'appointmentChanged',
+  'stopped',
+] as const;
+export type RecipientResult = (typeof RECIPIENT_RESULTS)[number];
+
+/** The variables of a reminder's text, which are also columns of a CSV file. */
+export const CAMPAIGN_VARIABLES = [
+  'name',
+  'date',
+  'time',
+  'department',
+  'doctor',
+  'location',
+  'note',
+] as const;
+export type CampaignVariable = (typeof CAMPAIGN_VARIABLES)[number];
+
+export const LIST_COLUMNS = ['number', ...CAMPAIGN_VARIABLES, 'patientId', 'appointmentId'] as const;
+export type ListColumn = (typeof LIST_COLUMNS)[number];

@@ -1,0 +1,42 @@
+/** Measures `smsPerSecond` in the first part of a broadcast, kills a node, and counts `duplicateMessages` at the end. */
+import type { CampaignProgress } from '../../../cluster/contracts/campaigns.js';
+import { LabHis } from '../../../ops/lab/his/lab-his.js';
+import { clock, makeTestBox, RELAXED_TIMERS } from '../../support/box/test-box.js';
+import { countStates, LabBroadcast } from '../../support/business/lab-broadcast.js';
+import type { BenchContext } from '../frame.js';
+
+/** 10,000 and 4,500 numbers. */
+const PATIENTS = { full: 11_111, quick: 5000 };
+/** The most messages that stay claimed after the kill. */
+const CLAIMED_MAX = 100;
+
+const countIn = (campaign: CampaignProgress, ...states: readonly string[]): number =>
+  states.reduce((sum, state) => sum + (countStates(campaign)[state] ?? 0), 0);
+
+export async function measureSmsBroadcast(context: BenchContext): Promise<void> {
+  const { box } = makeTestBox({ site: RELAXED_TIMERS });
+  const his = new LabHis(box, clock);
+  try {
+    await box.start();
+    const patients = context.quick ? PATIENTS.quick : PATIENTS.full;
+    const broadcast = await LabBroadcast.prepare(box, his, patients);
+    context.log('the broadcast is prepared');
+    const startMs = clock.monotonicMs();
+    await broadcast.start();
+    await broadcast.until('a part is sent', (one) => countIn(one, 'sent', 'delivered') > patients * 0.3);
+    const { length: sent } = await broadcast.listReceived();
+    context.add('smsPerSecond', (sent * 1000) / (clock.monotonicMs() - startMs));
+    await box.kill('a');
+    context.log(`killed node A after ${String(sent)} messages`);
+    // A quick run does not wait two minutes for the dead node's claims to expire.
+    const end = await broadcast.until('the broadcast is over', (one) =>
+      context.quick ? countIn(one, 'waiting', 'queued') <= CLAIMED_MAX : one.state === 'finished',
+    );
+    const received = await broadcast.listReceived();
+    context.add('duplicateMessages', received.length - new Set(received).size);
+    context.log(JSON.stringify(countStates(end)));
+  } finally {
+    await his.stop();
+    await box.stop();
+  }
+}

@@ -1,0 +1,153 @@
+/** Two business processes with a fake HIS and an SMS centre. The test plays the part of call control. */
+import type { HisEvent } from '../../../appliance/business/his/his-adapter.js';
+import type { CampaignDetail, CampaignSettings } from '../../../cluster/contracts/campaigns.js';
+import { createClient, type Client } from '../../../cluster/contracts/contract.js';
+import type { DialerContract, OutboundCall } from '../../../cluster/contracts/dialer.js';
+import type { Appointment, Patient } from '../../../cluster/contracts/patient.js';
+import type { StorePort } from '../../../cluster/store/store-port.js';
+import { DemoSmsCentre } from '../../../ops/lab/sms/demo-sms-centre.js';
+import { DEMO_SMS_LOGIN } from '../../../ops/lab/sms/sms-centre-contract.js';
+import type { TestContext } from '../spec.js';
+import { notYet, waitFor } from '../wait.js';
+import { HisScene } from './his-scene.js';
+
+export const HOUR_MS = 3_600_000;
+const HOST = '127.0.0.1';
+const WAIT = { deadlineMs: 30_000, intervalMs: 200 };
+
+export const REMINDER: CampaignSettings = {
+  name: '门诊预约提醒',
+  kind: 'appointment',
+  channels: ['sms'],
+  smsText: '{name}，您预约了{date} {time}的{department}门诊。',
+  callText: '您预约了{date}{time}的{department}门诊。',
+  attemptsMax: 2,
+  retryMinutes: 60,
+  offsetHours: 24,
+};
+
+export class CampaignScene {
+  readonly centre = new DemoSmsCentre();
+  readonly site: HisScene;
+  readonly dialer: Client<DialerContract>;
+
+  static async open(t: TestContext, store: StorePort): Promise<CampaignScene> {
+    const scene = new CampaignScene(await HisScene.open(t, store, true));
+    await store.execute([['DELETE FROM outbound_calls']], 10_000);
+    t.defer(() => scene.centre.close());
+    const { a } = scene.site;
+    const gateway = { kind: 'smpp', host: HOST, port: await scene.centre.listen(HOST, 0), ...DEMO_SMS_LOGIN };
+    const { settings, version } = await a.panel('smsSettings');
+    const enabled = { ...settings, isEnabled: true, gateway, signature: '示范医院', perSecond: 500 };
+    await a.panel('putSmsSettings', { settings: enabled, version, by: 'test' });
+    await scene.tick();
+    return scene;
+  }
+
+  private constructor(site: HisScene) {
+    this.site = site;
+    this.dialer = createClient(async (name, params) => await site.b.business.callMethods[name]?.(params));
+  }
+
+  get nowWallMs(): number {
+    return Math.floor(this.site.a.clock.wallMs());
+  }
+
+  async tick(): Promise<void> {
+    await Promise.all([this.site.a.business.tick(), this.site.b.business.tick()]);
+  }
+
+  skip(ms: number): void {
+    for (const { clock } of [this.site.a, this.site.b]) clock.shiftMs += ms;
+  }
+
+  /** Moves the clocks forward to the next such hour in Shanghai. */
+  skipTo(hour: number): void {
+    const day = 24 * HOUR_MS;
+    this.skip((((hour - 8) * HOUR_MS - (this.nowWallMs % day) + day) % day) + 1000);
+  }
+
+  async feed(...events: readonly HisEvent[]): Promise<void> {
+    await this.site.feed(this.nowWallMs, ...events);
+  }
+
+  /** Feeds patient `P<index>`, whose number ends in the index, with appointment `A<index>`. */
+  book(
+    index: number,
+    startWallMs: number,
+    status: Appointment['status'] = 'booked',
+    more: Partial<Patient> = {},
+  ): Promise<void> {
+    const patient = { id: `P${index}`, name: '王珅', phones: [String(13_911_110_000 + index)], ...more };
+    const appointment = {
+      id: `A${index}`,
+      startWallMs,
+      status,
+      department: { code: 'CARD', name: '心内科' },
+    };
+    return this.feed(
+      { kind: 'patient', patient },
+      { kind: 'appointment', patientId: patient.id, appointment },
+    );
+  }
+
+  async create(settings: Partial<CampaignSettings>, lines: readonly string[] = []): Promise<string> {
+    const rows = lines.map((line, index) => ({ line: index + 2, cells: line.split(',') }));
+    const request = { settings: { ...REMINDER, ...settings }, rows, by: 'test' };
+    const { id } = await this.site.a.panel('createCampaign', request);
+    await waitFor('it is a draft', async () => (await this.read(id)).state === 'draft', WAIT);
+    return id;
+  }
+
+  async start(settings: Partial<CampaignSettings>, lines: readonly string[] = []): Promise<string> {
+    const id = await this.create(settings, lines);
+    await this.control(id, 'start');
+    return id;
+  }
+
+  async control(id: string, action: 'start' | 'pause' | 'resume' | 'stop'): Promise<void> {
+    await this.site.b.panel('controlCampaign', { id, action, approvedBy: 'second' });
+  }
+
+  read(id: string): Promise<CampaignDetail> {
+    return this.site.b.panel('campaign', { id });
+  }
+
+  /** Ticks until the counts are exactly these. A key is a state, followed by the result if there is one. */
+  async until(id: string, wanted: Readonly<Record<string, number>>, state?: string): Promise<void> {
+    const textOf = (counts: object): string => Object.entries(counts).toSorted().join('; ');
+    const probe = async () => {
+      await this.tick();
+      const campaign = await this.read(id);
+      const counts: Record<string, number> = {};
+      for (const one of campaign.counts) {
+        const key = `${one.state} ${one.result ?? ''}`.trim();
+        counts[key] = (counts[key] ?? 0) + one.count;
+      }
+      const isMet = textOf(counts) === textOf(wanted) && campaign.state === (state ?? campaign.state);
+      return isMet || notYet([campaign.state, counts]);
+    };
+    await waitFor(`the recipients are ${textOf(wanted)}`, probe, WAIT);
+  }
+
+  /** Claims the waiting calls, ordered by number. */
+  async claimCalls(): Promise<readonly OutboundCall[]> {
+    await this.tick();
+    const { calls } = await this.dialer('claimOutboundCalls', { lines: 100, bulkLines: 100 });
+    return calls.toSorted((a, b) => a.number.localeCompare(b.number));
+  }
+
+  /** Ends each call with an outcome, or with the key that the patient has pressed. */
+  async endCalls(
+    calls: readonly OutboundCall[],
+    ...endings: readonly ('1' | '2' | 'busy' | 'noAnswer' | 'hungUp')[]
+  ): Promise<void> {
+    const results = calls.map(({ id, claim }, index) => {
+      const ending = endings[index] ?? 'noAnswer';
+      return ending === '1' || ending === '2'
+        ? ({ id, claim, outcome: 'answered', pressedKey: ending } as const)
+        : { id, claim, outcome: ending };
+    });
+    await this.dialer('reportOutboundCalls', { results });
+  }
+}

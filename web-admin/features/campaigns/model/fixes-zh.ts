@@ -1,0 +1,41 @@
+/** Chinese translations of the validation hints of campaigns (http/model/fixes-zh.ts). */
+export const CAMPAIGN_FIXES: Readonly<Record<string, string>> = {
+  'Enter a whole number between * and *.': '请填写 $1 至 $2 之间的整数。',
+  'Write it as 09:30.': '请按 09:30 的格式填写时间。',
+  'Write it as 2027-03-15.': '请按 2027-03-15 的格式填写日期。',
+  'Choose at least one channel. A broadcast uses SMS and automated calls.':
+    '请至少选择一个渠道。区域通知可使用短信和自动外呼。',
+  'Choose up to 200 regions, or enter codes of 2 to 12 digits.':
+    '请选择最多 200 个区域，或输入 2 至 12 位的区划代码。',
+  "Enter up to 100 codes or names of the HIS's departments.": '请填写最多 100 个 HIS 科室代码或名称。',
+  'Enter a campaign name of at most 60 characters.': '请填写名称，最多 60 个字符。',
+  'Choose the kind of campaign.': '请选择任务类型。',
+  'Enter a spoken text of at most 200 characters.': '请填写话术，最多 200 个字符。',
+  'Choose whether the patient is asked for an answer.': '请选择是否请患者答复。',
+  'Choose the department whose agents call.': '请选择负责外呼的科室。',
+  'Choose a sex, or leave it empty.': '请选择性别，或留空。',
+  "Choose a recipient's state.": '请选择联系对象的状态。',
+  'Choose a result from the list.': '请从列表中选择结果。',
+  'Choose a CSV file of at most 2 MB.': '请选择 CSV 文件，最大 2 MB。',
+  'Choose start, pause, resume or stop.': '请选择开始、暂停、继续或终止。',
+  'Enter a whole mobile or landline number.': '请填写完整的手机或固定电话号码。',
+  'Give the position of the last recipient that you have.': '请提供已取得的最后一个联系对象的序号。',
+  'Enter what the patient is told.': '请填写外呼话术。',
+  'Ask for an answer only in a reminder of an appointment.': '只有预约提醒可以请患者答复。',
+  'Enter two different times, or neither.': '请填写两个不同的时间，或都留空。',
+  'Remind the patient at least one hour before the appointment.': '请至少提前 1 小时提醒。',
+  'Choose at least one region.': '请至少选择一个区域。',
+  'Enter an age that is not below the minimum.': '最大年龄不能小于最小年龄。',
+  'Remove the variable *, which has no value here.': '请删除变量 $1，此类任务不提供该变量。',
+  'Enter a text that makes a message of at most 670 characters.': '请填写内容，整条短信最多 670 个字符。',
+  'Choose a template whose variables all have a value in this kind of campaign.':
+    '该模板含有此类任务不提供的变量，请改选其他模板。',
+  'Shorten the text, which is too long to be spoken with its values.': '代入变量后话术过长，请缩短。',
+  'Copy the broadcast instead, and have the copy approved.': '区域通知不能修改，请复制后重新提交审批。',
+  'Shorten it to 64 characters.': '请缩短到 64 个字符以内。',
+  'Fill it in, because the message uses it.': '通知内容用到此列，请填写。',
+  'Give patientId, appointmentId, date and time together.':
+    'patientId、appointmentId、date 和 time 须同时填写。',
+  'Enter the date of the coming visit, or leave it empty.': '该日期已过。请填写即将就诊的日期，或留空。',
+  'Remove this line, which repeats line *.': '此行与第 $1 行重复，请删除。',
+};
