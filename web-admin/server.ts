@@ -49,6 +49,7 @@ import { addInboxRoutes } from './features/inbox/routes.js';
 import { addKeyRoutes } from './features/keys/routes.js';
 import { addKnowledgeRoutes } from './features/knowledge/routes.js';
 import { addOperationRoutes } from './features/operations/routes.js';
+import { addQualificationRoutes } from './features/qualifications/routes.js';
 import { addQualityRoutes } from './features/quality/routes.js';
 import { addQueueMetricsRoutes } from './features/queue-metrics/routes.js';
 import { addSupervisionRoutes } from './features/supervision/routes.js';
@@ -284,6 +285,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addMachineRoutes(routes, parts);
     addUpgradeRoutes(routes, parts);
     addOperationRoutes(routes, parts);
+    addQualificationRoutes(routes, parts);
     addQualityRoutes(routes, parts);
     addQueueMetricsRoutes(routes, parts);
     addSupervisionRoutes(routes, parts);

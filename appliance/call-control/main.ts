@@ -349,7 +349,8 @@ async function followQualifications(
     clock,
     log,
   });
-  await follower.start();
+  await follower.open();
+  follower.start();
   return follower;
 }
 

@@ -29,6 +29,7 @@ const ROUTES = [
   'supervisor',
   'conversations',
   'calls',
+  'qualifications',
   'quality',
   'agents',
   'nodes',

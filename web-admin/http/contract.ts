@@ -28,6 +28,7 @@ import { RETENTION_API } from '../features/retention/api.js';
 import { MEMBERSHIP_API } from '../features/membership/api.js';
 import { PROMOTION_API } from '../features/promotion/api.js';
 import { PROMPTS_API } from '../features/prompts/api.js';
+import { QUALIFICATIONS_API } from '../features/qualifications/api.js';
 import { QUALITY_API } from '../features/quality/api.js';
 import { REPORTS_API } from '../features/reports/api.js';
 import { QUEUE_METRICS_API } from '../features/queue-metrics/api.js';
@@ -76,6 +77,7 @@ export const CONTRACT = {
   ...SETTINGS_API,
   ...RECORDING_STORAGE_API,
   ...MEMBERSHIP_API,
+  ...QUALIFICATIONS_API,
   ...QUALITY_API,
   ...QUEUE_METRICS_API,
   ...REPORTS_API,

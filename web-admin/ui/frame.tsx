@@ -20,6 +20,7 @@ import {
   KeyOutlined,
   DatabaseOutlined,
   FileProtectOutlined,
+  IdcardOutlined,
   InboxOutlined,
   InteractionOutlined,
   LogoutOutlined,
@@ -85,6 +86,8 @@ import { RETENTION_READER_ROLES } from '../features/retention/model/retention-ru
 import { TICKET_READERS } from '../features/tickets/model/ticket-rules.ts';
 import { SPEECH_VIEWERS } from '../features/speech/model/roles.ts';
 import { VOICEMAIL_VIEWERS } from '../features/voicemail/model/roles.ts';
+import { QUALIFICATION_READERS } from '../features/qualifications/model/roles.ts';
+import { QualificationStrip } from '../features/qualifications/ui/notices.tsx';
 import { REVIEW_READERS } from '../features/quality/model/review-form.ts';
 import { SUPERVISOR_ROLES } from '../features/supervision/model/supervised.ts';
 import { HelpStrip } from '../features/supervision/ui/help.tsx';
@@ -245,6 +248,14 @@ const PAGES: readonly Page[] = [
     icon: <RiseOutlined />,
     component: lazyPage(() => import('../features/surge/ui/surge-page.tsx')),
     roles: SURGE_MANAGERS,
+  },
+  {
+    route: 'qualifications',
+    group: 'supervision',
+    title: 'nav.qualifications',
+    icon: <IdcardOutlined />,
+    component: lazyPage(() => import('../features/qualifications/ui/qualifications-page.tsx')),
+    roles: QUALIFICATION_READERS,
   },
   {
     route: 'quality',
@@ -676,6 +687,7 @@ export function Frame({ isDark, setDark }: GateProps): ReactNode {
         <EmergencyAnnouncer />
         <LinkStrip />
         <ReadOnlyStrip />
+        <QualificationStrip />
         {page?.route === 'supervisor' ? null : <HelpStrip />}
         {hasRole(account, ...SUPERVISOR_ROLES) ? <KeywordAlerts /> : null}
         <Layout.Content className="content" role="main">

@@ -70,6 +70,8 @@ import { en as voicemailEn } from '../features/voicemail/messages.en.js';
 import { zh as voicemailZh } from '../features/voicemail/messages.zh.js';
 import { en as promptsEn } from '../features/prompts/messages.en.js';
 import { zh as promptsZh } from '../features/prompts/messages.zh.js';
+import { en as qualificationsEn } from '../features/qualifications/messages.en.js';
+import { zh as qualificationsZh } from '../features/qualifications/messages.zh.js';
 import { en as qualityEn } from '../features/quality/messages.en.js';
 import { zh as qualityZh } from '../features/quality/messages.zh.js';
 import { en as queueMetricsEn } from '../features/queue-metrics/messages.en.js';
@@ -134,6 +136,7 @@ export const zh = {
   ...promptsZh,
   ...ticketsZh,
   ...voicemailZh,
+  ...qualificationsZh,
   ...qualityZh,
   ...queueMetricsZh,
   ...supervisionZh,
@@ -186,6 +189,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...promptsEn,
   ...ticketsEn,
   ...voicemailEn,
+  ...qualificationsEn,
   ...qualityEn,
   ...queueMetricsEn,
   ...supervisionEn,

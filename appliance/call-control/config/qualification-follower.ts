@@ -34,8 +34,8 @@ export class QualificationFollower {
     this.#errorLog = new PersistentErrorLog(options.clock);
   }
 
-  /** Reports the saved facts and starts polling. Waits for the disk but not for the store. Never rejects. */
-  async start(): Promise<void> {
+  /** Reports the saved facts. Never rejects. */
+  async open(): Promise<void> {
     const { file, onPoll, log } = this.#options;
     try {
       this.#current = ((await file.read()) as Qualifications | undefined) ?? NO_QUALIFICATIONS;
@@ -46,6 +46,9 @@ export class QualificationFollower {
       );
     }
     onPoll(this.#current);
+  }
+
+  start(): void {
     void this.#follow();
   }
 

@@ -63,7 +63,8 @@ export const FRESH: NodeStatus = {
 export const FIRST_CODE = 'ABCD-EFGH-2345-6723-AAAA';
 export const WALL_MS = 1_800_000_000_000;
 
-const NO_FOLDER = '/nonexistent/wardline';
+/** Even root cannot create it. */
+const NO_FOLDER = '/dev/null/wardline';
 
 /** Stores passwords in plain text, because argon2 would take half a second per hash. */
 const plainPasswords: PasswordsPort = {

@@ -6,6 +6,7 @@ import { findAgent, findOwnSeat, isAtSeat, isOccupiedByOther } from '../../site-
 import type { Body } from '../../http/contract.js';
 import { commandPrimarySite } from '../../http/primary-site-commands.js';
 import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
+import { retireQualifications } from '../qualifications/qualification-store.js';
 import { addPhoneControlRoutes } from './phone-routes.js';
 import { checkSupervisor } from './check-supervisor.js';
 
@@ -41,7 +42,9 @@ function addStaff(routes: RouteRegistry, parts: RouteParts): void {
   });
   routes.add('DELETE /api/staff/agents/:agentId', async ({ params: { agentId: id }, session }) => {
     const checked = await checkSupervisor(parts, session.account, id);
-    return change(session, { kind: 'removeAgent', id, ...seenOf(checked) }, ['agentRemoved', id]);
+    const done = await change(session, { kind: 'removeAgent', id, ...seenOf(checked) }, ['agentRemoved', id]);
+    await retireQualifications(parts, id);
+    return done;
   });
   routes.add('POST /api/staff/seats/:seatId', ({ params: { seatId: id }, body, session }) => {
     const { revision, ...duties } = body;

@@ -103,7 +103,7 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.ticketsEscalated': '{department} has overdue tickets: {detail}',
   'alarm.ticketsEscalated.next':
     "The department's supervisor should list the overdue tickets under Tickets and assign them.",
-  'alarm.attachmentsMissing': 'Ticket attachments missing on node {node}: {detail}',
+  'alarm.attachmentsMissing': 'Ticket attachments or licence files missing on node {node}: {detail}',
   'alarm.attachmentsMissing.next':
     'Check its disk space and that the other nodes are online. It then copies them automatically.',
   'error.TICKET_NOT_FOUND': 'The ticket does not exist or belongs to another department.',

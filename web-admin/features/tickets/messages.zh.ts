@@ -96,7 +96,7 @@ export const zh = {
   'alarm.callersCannotGetThrough.next': '请立即用外线电话拨打医院的急救号码和总机，并检查中继和排队情况。',
   'alarm.ticketsEscalated': '{department}的工单已超时升级：{detail}',
   'alarm.ticketsEscalated.next': '请该科室主管在“工单”页筛选超时工单，并安排处理。',
-  'alarm.attachmentsMissing': '节点 {node} 缺少 {detail} 个工单附件',
+  'alarm.attachmentsMissing': '节点 {node} 缺少 {detail} 个工单附件或证书文件',
   'alarm.attachmentsMissing.next': '请检查该节点的磁盘空间，并确认其他节点在线；附件随后会自动复制。',
   'error.TICKET_NOT_FOUND': '工单不存在，或属于其他科室。',
   'error.TICKET_CHANGED': '其他用户刚修改了该工单，您的修改尚未保存。请核对后重试。',

@@ -6,6 +6,7 @@ import { CHAT_FIXES } from '../../features/chat/model/fixes-zh.js';
 import { INBOX_FIXES } from '../../features/inbox/model/fixes-zh.js';
 import { REPORT_FIXES } from '../../features/reports/model/fixes-zh.js';
 import { CAMPAIGN_FIXES } from '../../features/campaigns/model/fixes-zh.js';
+import { QUALIFICATION_FIXES } from '../../features/qualifications/model/fixes.js';
 import { SMS_FIXES } from '../../features/sms/model/fixes-zh.js';
 import { SURGE_FIXES } from '../../features/surge/model/fixes-zh.js';
 import { SURVEY_FIXES } from '../../features/surveys/model/fixes-zh.js';
@@ -15,6 +16,7 @@ const FIXES: Readonly<Record<string, string>> = {
   ...CHAT_FIXES,
   ...INBOX_FIXES,
   ...REPORT_FIXES,
+  ...QUALIFICATION_FIXES,
   ...SMS_FIXES,
   ...SURGE_FIXES,
   ...SURVEY_FIXES,

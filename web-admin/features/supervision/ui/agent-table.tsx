@@ -12,6 +12,7 @@ import { departmentName, useSite } from '../../../ui/site-context.ts';
 import type { Agent } from '../../agents/ui/agent-forms.tsx';
 import { findExternalNumber } from '../../calls/model/mask-numbers.ts';
 import { MonitorButtons } from '../../conference/ui/monitor-buttons.tsx';
+import { GapTags, useNotices } from '../../qualifications/ui/notices.tsx';
 import type { TodayView } from '../../queue-metrics/api.ts';
 import { findSeatCall, findSeatOf, mayManageAgent, supervises } from '../model/supervised.ts';
 import { Elapsed } from './elapsed.tsx';
@@ -98,6 +99,7 @@ export function AgentTable(props: {
   const { account, directory } = useSite();
   const seats = useLivePart(({ snapshot }) => snapshot?.seats) ?? [];
   const calls = useLivePart(({ snapshot }) => snapshot?.calls) ?? [];
+  const notices = useNotices(true);
   const rows = directory.agents
     .map((agent) => {
       const seat = findSeatOf(seats, agent.id);
@@ -118,11 +120,14 @@ export function AgentTable(props: {
       </span>
     )),
     column(t('console.duties'), ({ agent }) => (
-      <span className="hint">
-        {[...agent.departments.map((id) => departmentName(directory, id, language)), ...agent.skills].join(
-          ' · ',
-        )}
-      </span>
+      <>
+        <span className="hint">
+          {[...agent.departments.map((id) => departmentName(directory, id, language)), ...agent.skills].join(
+            ' · ',
+          )}
+        </span>
+        <GapTags queues={notices.find(({ agentId }) => agentId === agent.id)?.queues ?? []} />
+      </>
     )),
     { ...column(t('console.state'), ({ seat }) => <State seat={seat} />), className: 'no-wrap' },
     column(t('console.call'), ({ call }) =>
