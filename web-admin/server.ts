@@ -63,6 +63,7 @@ import { addDeviceRoutes } from './features/phones/routes.js';
 import { addAgentRoutes } from './features/agents/routes.js';
 import { addRecordingStorageRoutes } from './features/recording-storage/routes.js';
 import { addTicketRoutes } from './features/tickets/routes.js';
+import { addStaffingRoutes } from './features/staffing/routes.js';
 import { addVoicemailRoutes } from './features/voicemail/routes.js';
 import { addSpeechRoutes } from './features/speech/routes.js';
 import { addPromptRoutes } from './features/prompts/routes.js';
@@ -301,6 +302,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addPromptRoutes(routes, parts);
     addTicketRoutes(routes, parts);
     addSpeechRoutes(routes, parts);
+    addStaffingRoutes(routes, parts);
     addVoicemailRoutes(routes, parts);
     addAgentRoutes(routes, parts);
     addScreenPopRoutes(routes, parts);

@@ -34,6 +34,7 @@ export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
   trigger_log: { since: 'wall_ms >= ?', separate: ['undone_wall_ms'] },
   queue_entries: { since: 'changed_wall_ms >= ?', version: ['generation', 'revision'] },
   quality_reviews: { since: 'changed_wall_ms >= ?', version: ['revision', 'changed_wall_ms'] },
+  rosters: { since: 'changed_wall_ms >= ?', version: ['changed_wall_ms'] },
   recording_parts: { since: 'started_wall_ms >= ?', version: ['duration_ms'] },
   recording_copies: { since: OF_RECENT_PART },
   recording_keys: { since: OF_RECENT_PART },

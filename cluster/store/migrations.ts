@@ -14,6 +14,7 @@ import { DIALER_TABLES } from './dialer-tables.js';
 import { KNOWLEDGE_TABLES, PUBLIC_ARTICLES } from './knowledge-tables.js';
 import { REPORT_TABLES } from './report-tables.js';
 import { QUALIFICATION_TABLES } from './qualification-tables.js';
+import { ROSTER_TABLES } from './roster-tables.js';
 import { SMS_TABLES } from './sms-tables.js';
 import type { Statement, StorePort } from './store-port.js';
 import { SUPERVISION_TABLES } from './supervision-tables.js';
@@ -484,6 +485,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 28, statements: QUALIFICATION_TABLES },
   { version: 29, statements: SURGE_TABLES },
   { version: 30, statements: CAMPAIGN_TABLES },
+  { version: 31, statements: ROSTER_TABLES },
 ];
 
 const SCHEMA_VERSION =

@@ -28,6 +28,7 @@ import { REPORT_DIRECTORY } from '../support/reports/report-site.js';
 import { waitFor } from '../support/wait.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
+import { measureForecastErrorRatio } from './reports/forecast-error.js';
 
 export const name = 'reports';
 export const metrics: Metrics = {
@@ -42,6 +43,10 @@ export const metrics: Metrics = {
   },
   exportMs: { unit: 'ms', help: 'duration of that export' },
   rollUpMs: { unit: 'ms', help: "time for which rebuilding one day's roll-ups blocks other writes" },
+  forecastErrorRatio: {
+    unit: '',
+    help: 'error of the forecast divided by that of "same time last week", on generated calls',
+  },
 };
 /** Rounds of all reports. */
 export const trials = { full: 20, quick: 4 };
@@ -171,6 +176,7 @@ async function measureExports(
 }
 
 export async function run(context: BenchContext): Promise<void> {
+  context.add('forecastErrorRatio', measureForecastErrorRatio());
   const nodes = [{ id: 'a', location: 'site', role: 'full', address: ADDRESS, serviceAddress: ADDRESS }];
   const site = {
     ...(exampleSite() as object),

@@ -64,8 +64,10 @@ export class SurgeModel {
   /** Arrival time of each emergency call for which no seat has rung yet, by call ID. */
   readonly #raisedMs = new Map<string, number>();
   readonly #waitsMs: number[] = [];
+  /** Arrival time of each waiting ordinary call, by call ID. */
+  readonly #queuedMs = new Map<string, number>();
+  readonly #ordinaryWaitsMs: number[] = [];
   #calls = 0;
-  #waiting = 0;
 
   constructor(rules: SurgeRules, rng: Rng) {
     this.#rules = rules;
@@ -77,11 +79,20 @@ export class SurgeModel {
   }
 
   /** Runs the simulation and returns how long each emergency call waited until a seat rang. */
-  async run(emergencies: number): Promise<readonly number[]> {
+  run(emergencies: number): Promise<readonly number[]> {
+    return this.#collect(this.#waitsMs, emergencies);
+  }
+
+  /** Like `run`, for the calls that are not emergencies. */
+  runOrdinary(calls: number): Promise<readonly number[]> {
+    return this.#collect(this.#ordinaryWaitsMs, calls);
+  }
+
+  async #collect(waitsMs: readonly number[], count: number): Promise<readonly number[]> {
     this.#expectCall();
-    while (this.#waitsMs.length < emergencies) await this.#clock.advance(this.#rules.handlingMs);
+    while (waitsMs.length < count) await this.#clock.advance(this.#rules.handlingMs);
     for (const queue of this.#queues.values()) queue.stop();
-    return this.#waitsMs.slice(0, emergencies);
+    return waitsMs.slice(0, count);
   }
 
   #openQueue(node: string): Acd {
@@ -117,13 +128,13 @@ export class SurgeModel {
   #arrive(): void {
     const { emergencyShare, waitingMax, nodes } = this.#rules;
     const isEmergency = this.#rng.fraction() < emergencyShare;
-    if (!isEmergency && this.#waiting >= waitingMax) return;
+    if (!isEmergency && this.#queuedMs.size >= waitingMax) return;
     this.#calls += 1;
     const callId = String(this.#calls);
     const mediaNode = this.#rng.pick(nodes);
     const arrivedWallMs = this.#clock.wallMs();
     if (isEmergency) this.#raisedMs.set(callId, arrivedWallMs);
-    else this.#waiting += 1;
+    else this.#queuedMs.set(callId, arrivedWallMs);
     const entry = { callId, arrivedWallMs, departmentId: DEPARTMENT, priority: 0, skills: [], mediaNode };
     const trigger = isEmergency ? { trigger: 'number' } : {};
     this.#queues.get(mediaNode)?.apply({ kind: 'entryArrived', entry, ...trigger });
@@ -138,8 +149,9 @@ export class SurgeModel {
 
   #connect(callId: string, seatId: string): void {
     const raisedMs = this.#raisedMs.get(callId);
-    if (raisedMs === undefined) this.#waiting -= 1;
-    else this.#waitsMs.push(this.#clock.wallMs() - raisedMs);
+    const waitsMs = raisedMs === undefined ? this.#ordinaryWaitsMs : this.#waitsMs;
+    waitsMs.push(this.#clock.wallMs() - (raisedMs ?? this.#queuedMs.get(callId)!));
+    this.#queuedMs.delete(callId);
     this.#raisedMs.delete(callId);
     this.#setSeat(seatId, 'talking');
     this.#clock.schedule(drawExponential(this.#rng, this.#rules.handlingMs), () => {

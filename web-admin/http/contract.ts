@@ -33,6 +33,7 @@ import { QUALITY_API } from '../features/quality/api.js';
 import { REPORTS_API } from '../features/reports/api.js';
 import { QUEUE_METRICS_API } from '../features/queue-metrics/api.js';
 import { SUPERVISION_API } from '../features/supervision/api.js';
+import { STAFFING_API } from '../features/staffing/api.js';
 import { VOICEMAIL_API } from '../features/voicemail/api.js';
 import { RECORDING_STORAGE_API } from '../features/recording-storage/api.js';
 import { RECORDINGS_API } from '../features/recordings/api.js';
@@ -86,6 +87,7 @@ export const CONTRACT = {
   ...SPEECH_API,
   ...PROMPTS_API,
   ...TICKETS_API,
+  ...STAFFING_API,
   ...VOICEMAIL_API,
   ...INBOX_API,
   ...SCREEN_POP_API,

@@ -94,6 +94,8 @@ import { en as setupEn } from '../features/setup/messages.en.js';
 import { zh as setupZh } from '../features/setup/messages.zh.js';
 import { en as speechEn } from '../features/speech/messages.en.js';
 import { zh as speechZh } from '../features/speech/messages.zh.js';
+import { en as staffingEn } from '../features/staffing/messages.en.js';
+import { zh as staffingZh } from '../features/staffing/messages.zh.js';
 import { en as storageEn } from '../features/recording-storage/messages.en.js';
 import { zh as storageZh } from '../features/recording-storage/messages.zh.js';
 import { en as trunksEn } from '../features/trunks/messages.en.js';
@@ -148,6 +150,7 @@ export const zh = {
   ...settingsZh,
   ...setupZh,
   ...speechZh,
+  ...staffingZh,
   ...storageZh,
   ...trunksZh,
 };
@@ -201,6 +204,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...settingsEn,
   ...setupEn,
   ...speechEn,
+  ...staffingEn,
   ...storageEn,
   ...trunksEn,
 };

@@ -10,6 +10,7 @@ import { QUALIFICATION_FIXES } from '../../features/qualifications/model/fixes.j
 import { SMS_FIXES } from '../../features/sms/model/fixes-zh.js';
 import { SURGE_FIXES } from '../../features/surge/model/fixes-zh.js';
 import { SURVEY_FIXES } from '../../features/surveys/model/fixes-zh.js';
+import { STAFFING_FIXES } from '../../features/staffing/model/fixes-zh.js';
 
 const FIXES: Readonly<Record<string, string>> = {
   ...CAMPAIGN_FIXES,
@@ -20,6 +21,7 @@ const FIXES: Readonly<Record<string, string>> = {
   ...SMS_FIXES,
   ...SURGE_FIXES,
   ...SURVEY_FIXES,
+  ...STAFFING_FIXES,
   // Recording storage.
   'Enter an address without a path, such as https://s3.example.org:9000.':
     '请填写不含路径的地址，例如 https://s3.example.org:9000。',

@@ -23,6 +23,11 @@ export function isOperator({ roles }: Account): boolean {
   return OPERATOR_ROLES.some((role) => roles.includes(role));
 }
 
+/** Returns true if the account may see the forecast or roster of an agent or queue with these departments. */
+export function maySee(account: Account, departmentIds: readonly string[]): boolean {
+  return isOperator(account) || supervises(account, departmentIds);
+}
+
 /**
  * A supervisor must have all of the agent's departments, because a new PIN gives access to the calls of each. An agent
  * without departments takes those of any seat, and so is managed by operators only.

@@ -1,0 +1,492 @@
+/** The panel's pages, in menu order. */
+import {
+  ApartmentOutlined,
+  ApiOutlined,
+  AudioOutlined,
+  AuditOutlined,
+  BarChartOutlined,
+  BellOutlined,
+  BranchesOutlined,
+  BulbOutlined,
+  CalendarOutlined,
+  CloudSyncOutlined,
+  CloudUploadOutlined,
+  ClusterOutlined,
+  CommentOutlined,
+  CustomerServiceOutlined,
+  DashboardOutlined,
+  ExperimentOutlined,
+  FundOutlined,
+  FundViewOutlined,
+  HourglassOutlined,
+  KeyOutlined,
+  DatabaseOutlined,
+  FileProtectOutlined,
+  IdcardOutlined,
+  InboxOutlined,
+  InteractionOutlined,
+  MedicineBoxOutlined,
+  MessageOutlined,
+  MobileOutlined,
+  NotificationOutlined,
+  OrderedListOutlined,
+  PhoneOutlined,
+  PlayCircleOutlined,
+  ProfileOutlined,
+  ReadOutlined,
+  RiseOutlined,
+  RollbackOutlined,
+  SaveOutlined,
+  ScheduleOutlined,
+  SettingOutlined,
+  SmileOutlined,
+  SoundOutlined,
+  StarOutlined,
+  SwapOutlined,
+  TagsOutlined,
+  TeamOutlined,
+  WechatOutlined,
+} from '@ant-design/icons';
+import type { ComponentType, ReactNode } from 'react';
+import { APPROVAL_READERS } from '../auth/model/approval-actions.ts';
+import { AUDIT_READERS, OPERATOR_ROLES, AGENT_ROLES } from '../auth/model/roles.ts';
+import { STORAGE_VIEWERS } from '../features/recording-storage/model/roles.ts';
+import { REQUESTER_ROLES } from '../features/recordings/model/access-request.ts';
+import { lazyPage } from './page-guard.tsx';
+import type { TextKey } from './messages.ts';
+import { OPERATION_READERS } from '../features/operations/model/roles.ts';
+import { DEVICE_READERS } from '../features/phones/model/roles.ts';
+import { FLOW_READERS } from '../features/flows/model/roles.ts';
+import { INTERFACE_VIEWERS } from '../features/his/model/roles.ts';
+import { CHAT_VIEWERS } from '../features/chat/model/roles.ts';
+import { CAMPAIGN_VIEWERS } from '../features/campaigns/model/roles.ts';
+import { SMS_VIEWERS } from '../features/sms/model/roles.ts';
+import { SURGE_MANAGERS } from '../features/surge/model/roles.ts';
+import { SURVEY_VIEWERS } from '../features/surveys/model/roles.ts';
+import { KEY_READER_ROLES } from '../features/keys/model/key-roles.ts';
+import { ARTICLE_READERS } from '../features/knowledge/model/articles.ts';
+import { REPORT_READERS } from '../features/reports/model/roles.ts';
+import { RETENTION_READER_ROLES } from '../features/retention/model/retention-rules.ts';
+import { TICKET_READERS } from '../features/tickets/model/ticket-rules.ts';
+import { SPEECH_VIEWERS } from '../features/speech/model/roles.ts';
+import { PLANNERS } from '../features/staffing/model/roles.ts';
+import { VOICEMAIL_VIEWERS } from '../features/voicemail/model/roles.ts';
+import { QUALIFICATION_READERS } from '../features/qualifications/model/roles.ts';
+import { REVIEW_READERS } from '../features/quality/model/review-form.ts';
+import { SUPERVISOR_ROLES } from '../features/supervision/model/supervised.ts';
+import { OverviewPage } from '../features/overview/ui/overview-page.tsx';
+
+export const GROUPS = [
+  'workspace',
+  'supervision',
+  'outreach',
+  'reports',
+  'configuration',
+  'system',
+  'compliance',
+] as const;
+
+export interface Page {
+  readonly route: string;
+  readonly title: TextKey;
+  readonly icon: ReactNode;
+  readonly component: ComponentType;
+  /** Roles that may open the page; undefined for all roles. */
+  readonly roles?: readonly string[];
+  /** The page shows live site state. */
+  readonly isLive?: true;
+  /** Roles whose menu lists the page. Other roles can still follow a link to it, for example from an alarm. */
+  readonly menuRoles?: readonly string[];
+  readonly group: (typeof GROUPS)[number];
+}
+
+const CALL_ROLES = ['operations', 'dutyManager', 'supervisor', 'complianceOfficer', 'agent'];
+const SITE_OPERATORS = [...OPERATOR_ROLES, 'auditor'];
+const CALL_MANAGERS = [...SITE_OPERATORS, 'supervisor'];
+const SITE_STAFF = [...CALL_MANAGERS, 'complianceOfficer', 'securityAdministrator', 'auditAdministrator'];
+
+/** All pages except the first are loaded on demand. */
+export const PAGES: readonly Page[] = [
+  {
+    route: 'overview',
+    group: 'supervision',
+    menuRoles: SITE_STAFF,
+    title: 'nav.overview',
+    icon: <DashboardOutlined />,
+    component: OverviewPage,
+    isLive: true,
+  },
+  {
+    route: 'supervisor',
+    group: 'supervision',
+    title: 'nav.supervisor',
+    icon: <FundViewOutlined />,
+    component: lazyPage(() => import('../features/supervision/ui/console-page.tsx')),
+    roles: SUPERVISOR_ROLES,
+    isLive: true,
+  },
+  {
+    route: 'calls',
+    group: 'supervision',
+    title: 'nav.calls',
+    icon: <PhoneOutlined />,
+    component: lazyPage(() => import('../features/calls/ui/calls-page.tsx')),
+    roles: CALL_ROLES,
+    isLive: true,
+  },
+  {
+    route: 'conversations',
+    group: 'supervision',
+    title: 'nav.conversations',
+    icon: <InteractionOutlined />,
+    component: lazyPage(() => import('../features/inbox/ui/conversations-page.tsx')),
+    roles: SUPERVISOR_ROLES,
+  },
+  {
+    route: 'seat',
+    group: 'workspace',
+    title: 'nav.seat',
+    icon: <AudioOutlined />,
+    component: lazyPage(() => import('../features/agents/ui/seat-page.tsx')),
+    roles: AGENT_ROLES,
+    isLive: true,
+  },
+  {
+    route: 'tickets',
+    group: 'workspace',
+    title: 'nav.tickets',
+    icon: <ProfileOutlined />,
+    component: lazyPage(() => import('../features/tickets/ui/tickets-page.tsx')),
+    roles: TICKET_READERS,
+  },
+  {
+    route: 'voicemail',
+    group: 'workspace',
+    title: 'nav.voicemail',
+    icon: <InboxOutlined />,
+    component: lazyPage(() => import('../features/voicemail/ui/voicemail-page.tsx')),
+    roles: VOICEMAIL_VIEWERS,
+  },
+  {
+    route: 'missed-calls',
+    group: 'workspace',
+    title: 'nav.missedCalls',
+    icon: <RollbackOutlined />,
+    component: lazyPage(() => import('../features/voicemail/ui/missed-calls-page.tsx')),
+    roles: VOICEMAIL_VIEWERS,
+  },
+  {
+    route: 'call-lists',
+    group: 'workspace',
+    title: 'nav.callLists',
+    icon: <OrderedListOutlined />,
+    component: lazyPage(() => import('../features/campaigns/ui/call-lists-page.tsx')),
+    roles: AGENT_ROLES,
+  },
+  {
+    route: 'reminders',
+    group: 'outreach',
+    title: 'nav.reminders',
+    icon: <CalendarOutlined />,
+    component: lazyPage(() => import('../features/campaigns/ui/campaigns-page.tsx')),
+    roles: CAMPAIGN_VIEWERS,
+  },
+  {
+    route: 'broadcasts',
+    group: 'outreach',
+    title: 'nav.broadcasts',
+    icon: <NotificationOutlined />,
+    component: lazyPage(() => import('../features/campaigns/ui/campaigns-page.tsx')),
+    roles: CAMPAIGN_VIEWERS,
+  },
+  {
+    route: 'knowledge',
+    group: 'workspace',
+    title: 'nav.knowledge',
+    icon: <ReadOutlined />,
+    component: lazyPage(() => import('../features/knowledge/ui/knowledge-page.tsx')),
+    roles: ARTICLE_READERS,
+  },
+  {
+    route: 'my-shifts',
+    group: 'workspace',
+    title: 'nav.ownShifts',
+    icon: <CalendarOutlined />,
+    component: lazyPage(() => import('../features/staffing/ui/own-shifts-page.tsx')),
+    roles: AGENT_ROLES,
+  },
+  {
+    route: 'agents',
+    group: 'supervision',
+    menuRoles: CALL_MANAGERS,
+    title: 'nav.staff',
+    icon: <CustomerServiceOutlined />,
+    component: lazyPage(() => import('../features/agents/ui/agents-page.tsx')),
+    isLive: true,
+  },
+  {
+    route: 'surge',
+    group: 'supervision',
+    title: 'nav.surge',
+    icon: <RiseOutlined />,
+    component: lazyPage(() => import('../features/surge/ui/surge-page.tsx')),
+    roles: SURGE_MANAGERS,
+  },
+  {
+    route: 'roster',
+    group: 'supervision',
+    title: 'nav.roster',
+    icon: <ScheduleOutlined />,
+    component: lazyPage(() => import('../features/staffing/ui/roster-page.tsx')),
+    roles: PLANNERS,
+  },
+  {
+    route: 'qualifications',
+    group: 'supervision',
+    title: 'nav.qualifications',
+    icon: <IdcardOutlined />,
+    component: lazyPage(() => import('../features/qualifications/ui/qualifications-page.tsx')),
+    roles: QUALIFICATION_READERS,
+  },
+  {
+    route: 'quality',
+    group: 'supervision',
+    title: 'nav.quality',
+    icon: <StarOutlined />,
+    component: lazyPage(() => import('../features/quality/ui/quality-page.tsx')),
+    roles: REVIEW_READERS,
+  },
+  {
+    route: 'surveys',
+    group: 'outreach',
+    title: 'nav.surveys',
+    icon: <SmileOutlined />,
+    component: lazyPage(() => import('../features/surveys/ui/surveys-page.tsx')),
+    roles: SURVEY_VIEWERS,
+  },
+  {
+    route: 'approvals',
+    group: 'compliance',
+    title: 'nav.approvals',
+    icon: <AuditOutlined />,
+    component: lazyPage(() => import('../features/accounts/ui/approvals-page.tsx')),
+    roles: APPROVAL_READERS,
+  },
+  {
+    route: 'reports',
+    group: 'reports',
+    title: 'nav.contactReports',
+    icon: <BarChartOutlined />,
+    component: lazyPage(() => import('../features/reports/ui/reports-page.tsx')),
+    roles: REPORT_READERS,
+  },
+  {
+    route: 'speech',
+    group: 'reports',
+    title: 'nav.speech',
+    icon: <CommentOutlined />,
+    component: lazyPage(() => import('../features/speech/ui/speech-page.tsx')),
+    roles: SPEECH_VIEWERS,
+  },
+  {
+    route: 'forecast',
+    group: 'reports',
+    title: 'nav.forecast',
+    icon: <FundOutlined />,
+    component: lazyPage(() => import('../features/staffing/ui/forecast-page.tsx')),
+    roles: PLANNERS,
+  },
+  {
+    route: 'suggestions',
+    group: 'reports',
+    title: 'nav.suggestions',
+    icon: <BulbOutlined />,
+    component: lazyPage(() => import('../features/staffing/ui/suggestions-page.tsx')),
+    roles: PLANNERS,
+  },
+  {
+    route: 'routing',
+    group: 'configuration',
+    title: 'nav.routing',
+    icon: <BranchesOutlined />,
+    component: lazyPage(() => import('../features/routing/ui/routing-page.tsx')),
+    roles: [...OPERATOR_ROLES, 'supervisor', 'auditor'],
+  },
+  {
+    route: 'phrases',
+    group: 'configuration',
+    title: 'nav.phrases',
+    icon: <TagsOutlined />,
+    component: lazyPage(() => import('../features/routing/ui/phrases-page.tsx')),
+    roles: [...OPERATOR_ROLES, 'supervisor', 'auditor'],
+  },
+  {
+    route: 'flows',
+    group: 'configuration',
+    title: 'nav.flows',
+    icon: <ApartmentOutlined />,
+    component: lazyPage(() => import('../features/flows/ui/flows-page.tsx')),
+    roles: FLOW_READERS,
+  },
+  {
+    route: 'prompts',
+    group: 'configuration',
+    menuRoles: CALL_MANAGERS,
+    title: 'nav.prompts',
+    icon: <SoundOutlined />,
+    component: lazyPage(() => import('../features/prompts/ui/prompts-page.tsx')),
+  },
+  {
+    route: 'phones',
+    group: 'configuration',
+    title: 'nav.phones',
+    icon: <MobileOutlined />,
+    component: lazyPage(() => import('../features/phones/ui/phones-page.tsx')),
+    roles: DEVICE_READERS,
+  },
+  {
+    route: 'trunks',
+    group: 'configuration',
+    menuRoles: CALL_MANAGERS,
+    title: 'nav.trunks',
+    icon: <ApiOutlined />,
+    component: lazyPage(() => import('../features/trunks/ui/trunks-page.tsx')),
+    isLive: true,
+  },
+  {
+    route: 'interfaces',
+    group: 'configuration',
+    title: 'nav.interfaces',
+    icon: <MedicineBoxOutlined />,
+    component: lazyPage(() => import('../features/his/ui/interfaces-page.tsx')),
+    roles: INTERFACE_VIEWERS,
+  },
+  {
+    route: 'web-chat',
+    group: 'configuration',
+    title: 'nav.webChat',
+    icon: <WechatOutlined />,
+    component: lazyPage(() => import('../features/chat/ui/chat-page.tsx')),
+    roles: CHAT_VIEWERS,
+  },
+  {
+    route: 'sms',
+    group: 'configuration',
+    title: 'nav.sms',
+    icon: <MessageOutlined />,
+    component: lazyPage(() => import('../features/sms/ui/sms-page.tsx')),
+    roles: SMS_VIEWERS,
+  },
+  {
+    route: 'nodes',
+    group: 'system',
+    menuRoles: SITE_OPERATORS,
+    title: 'nav.nodes',
+    icon: <ClusterOutlined />,
+    component: lazyPage(() => import('../features/nodes/ui/nodes-page.tsx')),
+    isLive: true,
+  },
+  {
+    route: 'alerts',
+    group: 'system',
+    menuRoles: SITE_STAFF,
+    title: 'nav.alerts',
+    icon: <BellOutlined />,
+    component: lazyPage(() => import('../features/alerts/ui/alerts-page.tsx')),
+  },
+  {
+    route: 'drills',
+    group: 'system',
+    title: 'nav.drills',
+    icon: <ExperimentOutlined />,
+    component: lazyPage(() => import('../features/drills/ui/drills-page.tsx')),
+    roles: OPERATION_READERS,
+  },
+  {
+    route: 'dr-status',
+    group: 'system',
+    menuRoles: SITE_OPERATORS,
+    title: 'nav.drStatus',
+    icon: <CloudSyncOutlined />,
+    component: lazyPage(() => import('../features/dr-status/ui/dr-status-page.tsx')),
+  },
+  {
+    route: 'promotion',
+    group: 'system',
+    title: 'nav.promotion',
+    icon: <SwapOutlined />,
+    component: lazyPage(() => import('../features/promotion/ui/promotion-page.tsx')),
+    roles: OPERATION_READERS,
+  },
+  {
+    route: 'backups',
+    group: 'system',
+    title: 'nav.backups',
+    icon: <SaveOutlined />,
+    component: lazyPage(() => import('../features/backups/ui/backups-page.tsx')),
+    roles: OPERATION_READERS,
+  },
+  {
+    route: 'upgrade',
+    group: 'system',
+    title: 'nav.upgrade',
+    icon: <CloudUploadOutlined />,
+    component: lazyPage(() => import('../features/upgrade/ui/upgrade-page.tsx')),
+    roles: OPERATOR_ROLES,
+  },
+  {
+    route: 'recordings',
+    group: 'compliance',
+    title: 'nav.recordings',
+    icon: <PlayCircleOutlined />,
+    component: lazyPage(() => import('../features/recordings/ui/recordings-page.tsx')),
+    roles: REQUESTER_ROLES,
+  },
+  {
+    route: 'audit',
+    group: 'compliance',
+    title: 'auditPage.title',
+    icon: <FileProtectOutlined />,
+    component: lazyPage(() => import('../features/audit/ui/audit-page.tsx')),
+    roles: AUDIT_READERS,
+  },
+  {
+    route: 'retention',
+    group: 'compliance',
+    title: 'nav.retention',
+    icon: <HourglassOutlined />,
+    component: lazyPage(() => import('../features/retention/ui/retention-page.tsx')),
+    roles: RETENTION_READER_ROLES,
+  },
+  {
+    route: 'keys',
+    group: 'compliance',
+    title: 'nav.keys',
+    icon: <KeyOutlined />,
+    component: lazyPage(() => import('../features/keys/ui/keys-page.tsx')),
+    roles: KEY_READER_ROLES,
+  },
+  {
+    route: 'recording-storage',
+    group: 'compliance',
+    title: 'nav.recordingStorage',
+    icon: <DatabaseOutlined />,
+    component: lazyPage(() => import('../features/recording-storage/ui/storage-page.tsx')),
+    roles: STORAGE_VIEWERS,
+  },
+  {
+    route: 'accounts',
+    group: 'system',
+    title: 'nav.accounts',
+    icon: <TeamOutlined />,
+    component: lazyPage(() => import('../features/accounts/ui/accounts-page.tsx')),
+    roles: ['securityAdministrator', 'auditAdministrator', 'auditor'],
+  },
+  {
+    route: 'settings',
+    group: 'system',
+    title: 'nav.settings',
+    icon: <SettingOutlined />,
+    component: lazyPage(() => import('../features/settings/ui/settings-page.tsx')),
+  },
+];
