@@ -37,7 +37,7 @@ const DR_ADDRESS = '10.78.0.11';
 const CAPTURE_PORT = 40_000;
 const FRAME_BYTES = 160;
 const DAY_MS = 86_400_000;
-const PATIENTS = 14;
+const PATIENTS = 15;
 /** Longer than entering the identity, plus the deadline of the request. */
 const FREEZE_MS = 13_000;
 const STEP_TIMEOUT = { deadlineMs: 15_000 };
@@ -251,6 +251,25 @@ spec('IVR self-service', { deadlineMs: 90_000 }, (it, before) => {
     );
     assert.is(await countMessages(caller.patient, 'SRM^S03'), 1);
     assert.is(await countMessages(caller.patient, 'SRM^S01'), 1);
+  });
+
+  it('sends a verified caller the link to the report portal', async () => {
+    await his.connectSms();
+    const caller = await identify(14);
+    await press(caller, '4');
+    const { applicationStep } = await untilStep(caller, 'reportReady', 'reportPending');
+    if (applicationStep === 'reportPending') await press(caller, '2');
+    await untilStep(caller, 'reportReady');
+    await press(caller, '3');
+    await untilStep(caller, 'linkSent');
+    await lab.trunk.command({ do: 'hangUp', call: caller.leg });
+    const { to, text } = await waitFor(
+      'the SMS has arrived',
+      async () => (await his.ask('smsReceived'))[0] ?? notYet('no SMS'),
+      STEP_TIMEOUT,
+    );
+    assert.ok(numberOf(caller.patient).endsWith(to));
+    assert.match(text, /https:\/\/reports\.hospital\.example\/open\?t=eyJ/);
   });
 
   it('keeps each position and cancels exactly once when the node is killed', async () => {

@@ -1,4 +1,5 @@
 /** Measures `emergencyRingDuringBroadcastMs` while both nodes play a voice broadcast at their full rate. */
+import { exampleTelephony } from '../../../firmware-config/defaults/example-telephony.js';
 import { openCarriers, staffSeats, withBenchBox } from '../../support/box/bench-box.js';
 import { largeHospital } from '../../support/box/large-hospital.js';
 import { clock } from '../../support/box/test-box.js';
@@ -12,7 +13,10 @@ const EMERGENCIES = { full: 100, quick: 20 };
 const PAUSE_MS = 300;
 
 export async function measureEmergencyRing(context: BenchContext): Promise<void> {
-  await withBenchBox(largeHospital(SEATS, SEATS / 2), async (box, phones, trunk) => {
+  // Probes would fail until the carriers are open, and automated calls wait for a trunk that is down.
+  const { trunks } = exampleTelephony() as { readonly trunks: readonly object[] };
+  const unprobed = trunks.map((trunk) => ({ ...trunk, optionsEverySeconds: 0 }));
+  await withBenchBox(largeHospital(SEATS, SEATS / 2, { trunks: unprobed }), async (box, phones, trunk) => {
     await staffSeats(phones, SEATS);
     await openCarriers(trunk);
     await startBroadcast(box, trunk, LISTENING);

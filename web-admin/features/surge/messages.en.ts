@@ -76,6 +76,7 @@ export const en = {
   'dialerState.unknown': 'Unknown',
   'dialerState.expired': 'Expired',
   'dialerState.cancelled': 'Cancelled',
+  'callState.announcement': 'Automated call',
   'step.announcementEnded': 'Automated call',
   'dialer.key': 'key {key}',
   'dialerPurpose.surge': 'Notice to a reserve agent',

@@ -75,6 +75,7 @@ export const zh = {
   'dialerState.unknown': '结果未知',
   'dialerState.expired': '已过期',
   'dialerState.cancelled': '已取消',
+  'callState.announcement': '自动外呼',
   'step.announcementEnded': '自动外呼',
   'dialer.key': '按键 {key}',
   'dialerPurpose.surge': '后备坐席通知',

@@ -8,6 +8,7 @@ import { createClient } from '../../../../../cluster/contracts/contract.js';
 import { exampleRouting } from '../../../../../firmware-config/defaults/example-routing.js';
 import { examplePin } from '../../../../../firmware-config/defaults/example-telephony.js';
 import type { Flow } from '../../../../../firmware-config/flows/model/flow-types.js';
+import { HOSPITAL_FLOW } from '../../../../../firmware-config/flows/model/hospital-flow.js';
 import { parseRouting } from '../../../../../firmware-config/load/parse-routing.js';
 import { FakeCallNode } from '../../../../support/fakes/fake-call-node.js';
 import {
@@ -109,6 +110,21 @@ async function takeOver(from: Node, to = openNode(CANCELLATION_FLOW, 'b', from.c
 }
 
 spec('the IVR', (it) => {
+  it('asks for the report link in the default flow, and announces it only if it was queued', async () => {
+    for (const [outcome, wanted] of [
+      ['done', 'ivrReportLinkSent'],
+      ['unknown', 'ivrReportLinkNotSent'],
+    ]) {
+      const { node, dial, press, answers, requests } = openNode({ ...HOSPITAL_FLOW, id: 'test' });
+      const reports = [{ status: 'final', wallMs: START_WALL_MS }];
+      answers['reportStatus'] = () => Promise.resolve({ outcome: 'ok', isStale: false, reports });
+      answers['sendReportLink'] = () => Promise.resolve({ outcome });
+      await dial();
+      await press(`${IDENTITY}43`);
+      assert.equal([requests.at(-1), node.played.at(-1)], ['sendReportLink a1:sendLink:1', wanted]);
+    }
+  });
+
   it('cancels an appointment, and records the path but no digit', async () => {
     const { node, dial, press, wait, steps, requests, published } = openNode();
     await dial();
