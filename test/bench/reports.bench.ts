@@ -69,7 +69,13 @@ const DRILLS = ['count=offered', 'count=abandoned&department=pharmacy', 'count=o
 /** @returns The time that the store spent on the statements. */
 async function write(box: Box, statements: readonly Statement[]): Promise<number> {
   const path = 'db/execute?transaction&timings';
-  const answer = await requestStore(box, 'a', { path, body: statements, user: 'admin', seconds: 120 });
+  const answer = await requestStore(box, 'a', {
+    path,
+    body: statements,
+    user: 'admin',
+    seconds: 120,
+    address: ADDRESS,
+  });
   if (!answer.startsWith('{"results":[{') || answer.includes('"error"'))
     throw new Error(answer.slice(0, 500));
   return (JSON.parse(answer) as { results: { time: number }[] }).results.reduce(

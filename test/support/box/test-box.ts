@@ -172,6 +172,7 @@ function nodeAt(nodeAddress: string): string {
 /**
  * Sends a request to a node's store with curl, as root on that node.
  * @param request.body Sent as JSON with POST.
+ * @param request.address The node's address, if the layout is not the usual one.
  * @returns The response body, whatever the status.
  */
 export async function requestStore(
@@ -182,18 +183,15 @@ export async function requestStore(
     readonly body?: unknown;
     readonly user?: StoreUser;
     readonly seconds?: number;
+    readonly address?: string;
   },
 ): Promise<string> {
-  const { path, body, user = 'operator', seconds = 5 } = request;
+  const { path, body, user = 'operator', seconds = 5, address = NODE_ADDRESSES[nodeId] ?? '' } = request;
   const script =
     `cd /etc/wardline/pki && exec curl -sS -m ${String(seconds)} --noproxy "*" --cacert ca.pem --cert $0.pem --key $0-key.pem ` +
     '-u "$0:$(cat $0-store-password)" "$@"';
   const json = body === undefined ? [] : ['-H', 'Content-Type: application/json', '--data-binary', '@-'];
-  const target = [
-    '--connect-to',
-    `::${NODE_ADDRESSES[nodeId] ?? ''}:`,
-    `https://store.${nodeId}:4001/${path}`,
-  ];
+  const target = ['--connect-to', `::${address}:`, `https://store.${nodeId}:4001/${path}`];
   const command = await box.commandOn(nodeId, ['sh', '-c', script, user, ...json, ...target]);
   return run(diesWithParent(command), {
     clock,
