@@ -130,7 +130,7 @@ const PACKAGE_ROOMS = [
   {
     package: 'browser-libraries',
     names:
-      'react|react-dom|antd|dayjs|@ant-design/[^/]+|echarts|@xyflow/[^/]+|@dagrejs/[^/]+|@simplewebauthn/browser|@tanstack/[^/]+|@tiptap/[^/]+|wouter',
+      'react|react-dom|antd|dayjs|@vant/area-data|@ant-design/[^/]+|echarts|@xyflow/[^/]+|@dagrejs/[^/]+|@simplewebauthn/browser|@tanstack/[^/]+|@tiptap/[^/]+|wouter',
     room: BROWSER,
   },
   {

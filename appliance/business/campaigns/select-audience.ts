@@ -22,8 +22,7 @@ export async function selectAudience(
     current = await campaigns.get(id)
   ) {
     const before = current.selection ?? { afterRef: '', matched: 0, withoutNumber: 0, withoutRegion: 0 };
-    const page = await his.scan(before.afterRef, PAGE_PATIENTS, seenSinceWallMs);
-    const patients = page.map(({ patient }) => patient);
+    const { patients, afterRef, isLast } = await his.scan(before.afterRef, PAGE_PATIENTS, seenSinceWallMs);
     const matched = patients.filter((patient) => isInAudience(patient, settings, today));
     const numbers = matched.flatMap((patient) => findPatientNumber(patient, plan) ?? []);
     // The key depends only on the number, so a household that shares one is contacted once.
@@ -34,8 +33,8 @@ export async function selectAudience(
     }));
     await store.write([
       recipients.planAdd(id, channels, contacts),
-      campaigns.planPrepared(id, page.length < PAGE_PATIENTS, {
-        afterRef: page.at(-1)?.ref ?? before.afterRef,
+      campaigns.planPrepared(id, isLast, {
+        afterRef,
         matched: before.matched + matched.length,
         withoutNumber: before.withoutNumber + matched.length - numbers.length,
         withoutRegion: before.withoutRegion + patients.filter((one) => findRegion(one) === undefined).length,

@@ -13,6 +13,13 @@ export interface IndexedPatient {
   readonly syncedWallMs: Readonly<Partial<Record<ItemKind, number>>>;
 }
 
+export interface PatientPage {
+  readonly patients: readonly Patient[];
+  /** Where the next page starts. */
+  readonly afterRef: string;
+  readonly isLast: boolean;
+}
+
 interface Items {
   readonly appointment: Appointment;
   readonly report: Report;
@@ -36,10 +43,11 @@ const survivorsOf = (refs: string): string => `SELECT ref, fields, changed_wall_
   ORDER BY changed_wall_ms DESC LIMIT ${String(PATIENTS_MAX)}`;
 const BY_KEY = survivorsOf('SELECT ref FROM his_lookup WHERE key = ?');
 const BY_REF = survivorsOf('?');
-const SCAN = `SELECT ref, fields, changed_wall_ms, synced, '[]' AS merged_refs FROM his_patients p
-  WHERE ref > ? AND merged_into IS NULL AND (? IS NULL OR EXISTS (SELECT 1 FROM his_items WHERE day >= ?
-    AND patient_ref IN (SELECT p.ref UNION ALL SELECT m.ref FROM his_patients m WHERE m.merged_into = p.ref)))
-  ORDER BY ref LIMIT ?`;
+/** The filter is a column, so that the time of a query does not depend on how few patients match. */
+const SCAN = `SELECT ref, fields, changed_wall_ms, synced, '[]' AS merged_refs,
+    merged_into IS NULL AND (? IS NULL OR EXISTS (SELECT 1 FROM his_items WHERE day >= ?
+      AND patient_ref IN (SELECT p.ref UNION ALL SELECT m.ref FROM his_patients m WHERE m.merged_into = p.ref))) AS is_match
+  FROM his_patients p WHERE ref > ? ORDER BY ref LIMIT ?`;
 const ITEMS = `SELECT ref, iif(ref = ?, fields, json_remove(fields, '$.text')) AS fields, event_wall_ms, changed_wall_ms
   FROM his_items WHERE patient_ref IN (SELECT value FROM json_each(?)) AND kind = ?
   ORDER BY day DESC NULLS FIRST LIMIT ${String(ITEMS_MAX)}`;
@@ -64,11 +72,16 @@ export class IndexReader {
   }
 
   /**
-   * Returns a page of all patients in the order of their refs, without `mergedRefs`.
+   * Examines `count` records in the order of their refs, and returns those that have not been merged.
    * @param sinceDay Selects the patients who have an item on this UTC day or later.
    */
-  async scan(afterRef: string, count: number, sinceDay: number | null): Promise<readonly IndexedPatient[]> {
-    return (await this.#read([SCAN, afterRef, sinceDay, sinceDay, count])).map((row) => this.#patientOf(row));
+  async scan(afterRef: string, count: number, sinceDay: number | null): Promise<PatientPage> {
+    const rows = await this.#read([SCAN, sinceDay, sinceDay, afterRef, count]);
+    return {
+      patients: rows.filter((row) => row['is_match'] === 1).map((row) => this.#patientOf(row).patient),
+      afterRef: (rows.at(-1)?.['ref'] as string | undefined) ?? afterRef,
+      isLast: rows.length < count,
+    };
   }
 
   /**

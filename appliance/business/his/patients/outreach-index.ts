@@ -5,7 +5,7 @@ import type { FeatureContext } from '../../base/feature.js';
 import type { WriteOutbox } from '../outbox/write-outbox.js';
 import { isOpen } from '../records.js';
 import type { IndexKeys } from './index-keys.js';
-import type { IndexedPatient } from './index-reader.js';
+import type { IndexedPatient, PatientPage } from './index-reader.js';
 import { DAY_MS } from './index-writer.js';
 import type { PatientDirectory } from './patient-directory.js';
 
@@ -81,7 +81,7 @@ export class OutreachIndex {
   }
 
   /** See `IndexReader.scan`. */
-  scan(afterRef: string, count: number, seenSinceWallMs?: number): Promise<readonly IndexedPatient[]> {
+  scan(afterRef: string, count: number, seenSinceWallMs?: number): Promise<PatientPage> {
     const sinceDay = seenSinceWallMs === undefined ? null : dayOf(seenSinceWallMs);
     return this.#parts.directory.replica.scan(afterRef, count, sinceDay);
   }
