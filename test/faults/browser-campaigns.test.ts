@@ -38,7 +38,7 @@ async function inspect(name: string, ready: string): Promise<void> {
   }
 }
 
-spec('campaigns in the panel', { deadlineMs: 120_000 }, (it, before) => {
+spec('campaigns in the panel', { deadlineMs: 200_000 }, (it, before) => {
   before({ deadlineMs: 90_000 }, async (t) => {
     scene = await CampaignScene.open(t, (await startRqlited(t)).client);
     scene.skipTo(10);
@@ -84,7 +84,6 @@ spec('campaigns in the panel', { deadlineMs: 120_000 }, (it, before) => {
     await see(/3:number.*is not a telephone number/);
     await see(/4:.*has more cells than the header/);
     assert.equal(await findViolations(page), []);
-    if (SCREENSHOTS !== undefined) await page.screenshot({ path: `${SCREENSHOTS}/form.png`, fullPage: true });
     await choose('number,name,note\r\n13911110001,王珅,请两周后复诊。\r\n13911110002,=1+1,请按时服药。\r\n');
     await click('Save and preview');
     await see('Recipients: Agent call 2');

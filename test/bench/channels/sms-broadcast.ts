@@ -5,8 +5,7 @@ import { clock, makeTestBox, RELAXED_TIMERS } from '../../support/box/test-box.j
 import { countStates, LabBroadcast } from '../../support/business/lab-broadcast.js';
 import type { BenchContext } from '../frame.js';
 
-/** 10,000 and 4,500 numbers. */
-const PATIENTS = { full: 11_111, quick: 5000 };
+const PATIENTS = { full: 10_000, quick: 5000 };
 /** The most messages that stay claimed after the kill. */
 const CLAIMED_MAX = 100;
 

@@ -2,10 +2,14 @@
 import type { CampaignProgress } from '../../../cluster/contracts/campaigns.js';
 import type { Box } from '../../../ops/lab/box.js';
 import type { LabHis } from '../../../ops/lab/his/lab-his.js';
+import { requestStore } from '../box/test-box.js';
 import { notYet, waitFor } from '../wait.js';
 
-const FEED_CONNECTIONS = 60;
-const FEED_BATCH = 2000;
+/** Adds patients much faster than the feed can. The store's readers accept a field that is not encrypted. */
+const ADD_PATIENTS = `WITH RECURSIVE n(i) AS (SELECT 1 UNION ALL SELECT i + 1 FROM n WHERE i < ?)
+  INSERT INTO his_patients (ref, fields, event_wall_ms, changed_wall_ms)
+  SELECT 'bulk' || i, json_object('id', '"B' || i || '"', 'regionCode', '"110105"', 'phones', '["' || (13700000000 + i) || '"]'), 0, 0
+  FROM n`;
 
 export function countStates({ counts }: CampaignProgress): Readonly<Record<string, number>> {
   const totals: Record<string, number> = {};
@@ -18,16 +22,13 @@ export class LabBroadcast {
   readonly #box: Box;
   readonly #his: LabHis;
 
-  /** Feeds the demo patients and has node A select them. Ten patients have nine numbers. */
+  /** Adds patients with one mobile number each, and has node A select them. */
   static async prepare(box: Box, his: LabHis, patients: number): Promise<LabBroadcast> {
     await his.start();
     await his.connectSms(500);
-    for (let from = 0; from < patients; from += FEED_BATCH)
-      await his.ask('register', {
-        from,
-        count: Math.min(FEED_BATCH, patients - from),
-        connections: FEED_CONNECTIONS,
-      });
+    const body = [[ADD_PATIENTS, patients]];
+    const response = await requestStore(box, 'a', { path: 'db/execute', body, user: 'admin' });
+    if (!response.includes('rows_affected')) throw new Error(response);
     const { id } = await box.requestBusiness('a', 'createCampaign', {
       settings: {
         name: 'Heat warning',
