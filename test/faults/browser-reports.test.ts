@@ -46,7 +46,7 @@ spec('reports in a browser', { deadlineMs: 180_000 }, (it, before) => {
     assert.equal(violations, []);
   }
 
-  before(async (t) => {
+  before({ deadlineMs: 120_000 }, async (t) => {
     pages = await PagesBrowser.open({
       roles: ['supervisor'],
       departments: REPORT_DIRECTORY.departments.map(({ id }) => id),
@@ -57,8 +57,11 @@ spec('reports in a browser', { deadlineMs: 180_000 }, (it, before) => {
       height: 768,
     });
     t.defer(() => pages.close());
-    pages.page.setDefaultTimeout(40_000);
+    pages.page.setDefaultTimeout(20_000);
     await setDirectory(pages.panel);
+    // The first report generates the history, which may take longer than the page waits.
+    const headers = pages.panel.headers(await pages.panel.logIn(['dutyManager']));
+    await pages.panel.server.inject({ url: '/api/reports?first=2027-01-01&last=2027-01-01', headers });
     await pages.page.clock.setSystemTime(WALL_MS);
   });
 
@@ -89,7 +92,9 @@ spec('reports in a browser', { deadlineMs: 180_000 }, (it, before) => {
     await page.getByRole('tooltip').getByText('offered − short abandons').waitFor();
     await button('Export').click();
     assert.is((await save(page.getByRole('menuitem', { name: 'PDF' }))).subarray(0, 4).toString(), '%PDF');
-    await page.locator('.chart canvas').click({ position: { x: 548, y: 160 } });
+    // The 16th of 30 bars stands between margins of 48 and 64 pixels.
+    const { width } = (await page.locator('.chart').boundingBox())!;
+    await page.locator('.chart canvas').click({ position: { x: 48 + ((width - 112) * 15.5) / 30, y: 160 } });
     await page
       .locator('.ant-drawer-title')
       .getByText(/^Offered · 20/)

@@ -12,7 +12,6 @@ import { useSite } from '../../../ui/site-context.ts';
 import { lastDays } from '../../calls/model/whole-days.ts';
 import { DaysPicker } from '../../quality/ui/parts.tsx';
 import type { Filter, Format, Report } from '../api.ts';
-import { COUNT_NAMES } from '../model/measures.ts';
 import { Breakdowns, Trunks } from './breakdowns.tsx';
 import { Distributions, HeatMap, Trend } from './charts.tsx';
 import { ContactList, type DrillDown } from './contact-list.tsx';
@@ -29,9 +28,11 @@ function ReportBody({ report }: { readonly report: Report }): ReactNode {
   const words = useWords();
   const [drillDown, setDrillDown] = useState<DrillDown>();
   const props = { report, drill: setDrillDown };
-  const { totals } = report;
-  const isEmpty = COUNT_NAMES.every((name) => totals[name] === 0) && report.agents.length === 0;
-  const notices = [...words.notices(report), ...(report.filter.agent === undefined ? [] : [words.t('reports.agentNotice')])];
+  const isEmpty = report.departments.length === 0 && report.agents.length === 0;
+  const notices = [
+    ...words.notices(report),
+    ...(report.filter.agent === undefined ? [] : [words.t('reports.agentNotice')]),
+  ];
   return (
     <div className="report">
       {notices.map((notice) => (
@@ -50,7 +51,11 @@ function ReportBody({ report }: { readonly report: Report }): ReactNode {
         </>
       )}
       {drillDown === undefined ? null : (
-        <ContactList title={drillDown.title} drill={{ ...report.filter, ...drillDown.conditions }} close={() => setDrillDown(undefined)} />
+        <ContactList
+          title={drillDown.title}
+          drill={{ ...report.filter, ...drillDown.conditions }}
+          close={() => setDrillDown(undefined)}
+        />
       )}
     </div>
   );
@@ -76,7 +81,11 @@ function ReportTab(): ReactNode {
       () => undefined,
     );
   };
-  const items = FORMATS.map((format) => ({ key: format, label: format.toUpperCase(), onClick: () => exportAs(format) }));
+  const items = FORMATS.map((format) => ({
+    key: format,
+    label: format.toUpperCase(),
+    onClick: () => exportAs(format),
+  }));
   return (
     <>
       <div className="report-filters gap-below">
