@@ -16,16 +16,17 @@ import { startRqlited } from '../support/store/rqlited-group.js';
 
 spec('staffing in a browser', { deadlineMs: 240_000 }, (it, before) => {
   let pages: PagesBrowser;
+  const violations: object[] = [];
 
-  const button = (name: string): Locator => pages.page.getByRole('button', { name, exact: true }).last();
+  const button = (name: string): Locator =>
+    pages.page.getByRole('button', { name: new RegExp(`${name}$`) }).last();
   const see = (selector: string): Promise<void> => pages.page.locator(selector).first().waitFor();
   const seeText = (text: string | RegExp): Promise<void> => pages.page.getByText(text).first().waitFor();
 
   async function capture(file: string): Promise<void> {
     await pages.page.mouse.move(0, 0);
-    const violations = await findViolations(pages.page);
+    violations.push(...(await findViolations(pages.page)).map((violation) => ({ file, ...violation })));
     await pages.page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots', `${file}.png`) });
-    assert.equal(violations, []);
   }
 
   /** Checks a view's accessibility and takes its screenshot in both languages, ending in English. */
@@ -78,19 +79,21 @@ spec('staffing in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await page.locator('.ant-segmented-item').getByText('Mon').click();
     await page.getByRole('cell', { name: '23:30' }).waitFor();
     await capture('forecast-day');
+    assert.equal(violations.splice(0), []);
   });
 
   it("shows the roster, its coverage, adherence and the agent's own shifts", async () => {
     const { page } = pages;
     const openTab = async (at: number, direction: string, selector: string): Promise<void> => {
       await page.locator(`.page-head .anticon-${direction}`).click();
-      await page.getByRole('tab').nth(at).click();
+      await page.locator('.ant-segmented-item').nth(at).click();
       await see(selector);
     };
     await inspect('roster', 'roster', () => openTab(0, 'right', '.shift-night'));
     await inspect('roster-coverage', 'roster', () => openTab(1, 'right', '.chart canvas'));
     await inspect('roster-adherence', 'roster', () => openTab(2, 'left', '.ant-progress'));
     await inspect('my-shifts', 'my-shifts', () => page.locator('.own-days').nth(1).waitFor());
+    assert.equal(violations.splice(0), []);
   });
 
   it('proposes a week, marks a shift during leave, and publishes it', async () => {
@@ -106,10 +109,10 @@ spec('staffing in a browser', { deadlineMs: 240_000 }, (it, before) => {
     const cells = page.locator('.ant-table-row').first().locator('.roster-cell');
     const monday = (await page.locator('.page-head b').innerText()).slice(0, 10);
     await cells.first().click();
-    await button('plus Add leave').click();
+    await button('Add leave').click();
     await page.getByLabel('First day').fill(monday);
     await page.getByLabel('Last day').fill(monday);
-    await button('plus Add period').click();
+    await button('Add period').click();
     await capture('roster-availability');
     await save();
     await cells.nth(1).getByText('Leave').waitFor();
@@ -131,7 +134,7 @@ spec('staffing in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await pages.goTo('my-shifts');
     await button('Next week').click();
     await page.locator('.own-days').nth(1).locator('li').first().getByText('08:00–16:00').waitFor();
-    assert.equal(pages.errors, []);
+    assert.equal([pages.errors, violations.splice(0)], [[], []]);
   });
 
   it('applies a suggestion as a new routing version after its dry run', async () => {
@@ -163,5 +166,6 @@ spec('staffing in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await seeText('Routing version 2 is active');
     await page.locator('.ant-card', { hasText: 'Test results' }).waitFor({ state: 'detached' });
     assert.equal([paramsOf('activateRouting')['version'], paramsOf('activateRouting')['insteadOf']], [2, 1]);
+    assert.equal(violations.splice(0), []);
   });
 });

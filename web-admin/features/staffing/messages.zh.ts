@@ -4,6 +4,7 @@ export const zh = {
   'nav.roster': '排班',
   'nav.ownShifts': '我的班表',
   'nav.suggestions': '路由建议',
+  'suggestions.title': '路由建议',
   'staffing.demo': '演示数据',
   'staffing.department': '科室',
   'staffing.weekCalls': '该周预测话务量',

@@ -1,6 +1,6 @@
 /** The roster page, on which a supervisor proposes, edits and publishes a week's shifts. */
 import { useQuery } from '@tanstack/react-query';
-import { Alert, App, Button, Space, Tabs } from 'antd';
+import { Alert, App, Button, Segmented, Space } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { callApi } from '../../../ui/api.ts';
 import { timeText } from '../../../ui/clock.ts';
@@ -104,34 +104,29 @@ function Roster(props: {
     <>
       {notice}
       <Summary roster={roster} />
-      <Tabs
-        activeKey={tab}
-        onChange={setTab}
-        destroyOnHidden
-        tabBarExtraContent={
-          <Space>
-            {fillButton('proposal', !isOver)}
-            {fillButton('previousWeek', !isOver)}
-            {fillButton('published', hasChanges)}
-            <Button type="primary" disabled={!hasChanges} loading={isBusy} onClick={publish}>
-              {t('roster.publish')}
-            </Button>
-          </Space>
-        }
-        items={[
-          {
-            key: 'shifts',
-            label: t('roster.shifts'),
-            children: <RosterGrid week={week} roster={roster} again={again} />,
-          },
-          {
-            key: 'coverage',
-            label: t('roster.coverage'),
-            children: <CoverageTab week={week} roster={roster} />,
-          },
-          { key: 'adherence', label: t('adherence.title'), children: <AdherenceTab week={week} /> },
-        ]}
-      />
+      <div className="page-head roster-tools">
+        <Segmented
+          aria-label={t('nav.roster')}
+          value={tab}
+          onChange={setTab}
+          options={[
+            { value: 'shifts', label: t('roster.shifts') },
+            { value: 'coverage', label: t('roster.coverage') },
+            { value: 'adherence', label: t('adherence.title') },
+          ]}
+        />
+        <Space>
+          {fillButton('proposal', !isOver)}
+          {fillButton('previousWeek', !isOver)}
+          {fillButton('published', hasChanges)}
+          <Button type="primary" disabled={!hasChanges} loading={isBusy} onClick={publish}>
+            {t('roster.publish')}
+          </Button>
+        </Space>
+      </div>
+      {tab === 'shifts' ? <RosterGrid week={week} roster={roster} again={again} /> : null}
+      {tab === 'coverage' ? <CoverageTab week={week} roster={roster} /> : null}
+      {tab === 'adherence' ? <AdherenceTab week={week} /> : null}
     </>
   );
 }

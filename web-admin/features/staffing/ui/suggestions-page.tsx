@@ -136,7 +136,7 @@ export default function SuggestionsPage(): ReactNode {
   return (
     <>
       <h1>
-        {t('nav.suggestions')} {query.data?.isDemo === true ? <Tag>{t('staffing.demo')}</Tag> : null}
+        {t('suggestions.title')} {query.data?.isDemo === true ? <Tag>{t('staffing.demo')}</Tag> : null}
       </h1>
       {notice}
       {applied === undefined ? null : (
