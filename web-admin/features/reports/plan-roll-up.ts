@@ -35,13 +35,27 @@ const WITH_SLOT = `(SELECT *, ${slotAt('wall_ms', '?4', '?2')} AS slot ${OF_DAY}
 export const WAIT_COLUMNS = WAIT_CLASSES.map((_, at) => `wait${String(at)}`);
 export const HOUR_COLUMNS = Array.from({ length: 24 }, (_, hour) => `hour${String(hour)}`);
 
+const DAY_COLUMNS = [...MEASURES.map(columnOf), ...WAIT_COLUMNS, ...HOUR_COLUMNS];
 const DAYS = `INSERT INTO report_days
-  (day, zone, department, agent, channel, ${[...MEASURES.map(columnOf), ...WAIT_COLUMNS, ...HOUR_COLUMNS].join(', ')})
+  (day, zone, department, agent, channel, ${DAY_COLUMNS.join(', ')})
   SELECT ?1, ?5, department, agent, channel, ${[
     ...MEASURES.map((name) => AGGREGATES[name]),
     ...WAIT_CLASSES.map(countWhere),
     ...HOUR_COLUMNS.map((_, hour) => countWhere(`slot / 2 = ${String(hour)} AND ${COUNTS.offered}`)),
   ].join(', ')} FROM ${WITH_SLOT} GROUP BY department, agent, channel`;
+
+/** The rows with this agent hold the sums over all agents, so that most queries skip the others. */
+export const ALL_AGENTS = '*';
+
+/** Returns the SQL that combines a column of several rows of `report_days`. */
+export const totalOf = (column: string): string =>
+  `${column === 'longest_wait_ms' ? 'MAX' : 'SUM'}(${column})`;
+
+const DAY_TOTALS = `INSERT INTO report_days (day, zone, department, agent, channel, ${DAY_COLUMNS.join(', ')})
+  SELECT day, zone, department, '${ALL_AGENTS}', channel, ${DAY_COLUMNS.map(totalOf).join(', ')}
+  FROM report_days WHERE day = ? GROUP BY department, channel`;
+const LABEL_TOTALS = `INSERT INTO report_labels SELECT day, department, '${ALL_AGENTS}', channel, dimension, label, SUM(contacts)
+  FROM report_labels WHERE day = ? GROUP BY department, channel, dimension, label`;
 
 const HALF_HOURS = `INSERT INTO report_half_hours
   SELECT ?1, slot, department, channel, ${AGGREGATES.offered}, ${AGGREGATES.answered}, ${AGGREGATES.abandoned},
@@ -70,7 +84,13 @@ const TRUNK_DAYS = `INSERT INTO report_trunk_days
   SELECT ?1, trunk, SUM(is_new), SUM(ms), MAX(channels)
   FROM (SELECT *, SUM(change) OVER (PARTITION BY trunk ORDER BY at) AS channels FROM events) GROUP BY trunk`;
 
-const ROLL_UPS = ['report_days', 'report_half_hours', 'report_labels', 'report_agent_days', 'report_trunk_days'];
+const ROLL_UPS = [
+  'report_days',
+  'report_half_hours',
+  'report_labels',
+  'report_agent_days',
+  'report_trunk_days',
+];
 
 export function planDay(day: string, zone: string): readonly Statement[] {
   const { from, to } = periodOf([day, day], zone);
@@ -79,8 +99,13 @@ export function planDay(day: string, zone: string): readonly Statement[] {
     ...ROLL_UPS.map((table): Statement => [`DELETE FROM ${table} WHERE day = ?`, day]),
     [DAYS, day, from, to, slots, zone],
     [HALF_HOURS, day, from, to, slots],
-    ...[labelsOf('enquiry'), labelsOf('disposition'), AGENT_DAYS, TRUNK_DAYS].map(
-      (sql): Statement => [sql, day, from, to],
-    ),
+    ...[labelsOf('enquiry'), labelsOf('disposition'), AGENT_DAYS, TRUNK_DAYS].map((sql): Statement => [
+      sql,
+      day,
+      from,
+      to,
+    ]),
+    [DAY_TOTALS, day],
+    [LABEL_TOTALS, day],
   ];
 }

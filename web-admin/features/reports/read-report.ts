@@ -10,7 +10,7 @@ import { AGGREGATES, MEASURES, sumMeasures, type Measures } from './model/measur
 import type { AgentTime } from './model/metrics.js';
 import { columnOf } from './model/segment.js';
 import { hourText } from './model/sheets.js';
-import { HOUR_COLUMNS, slotAt, TIMES_IN_STATES, WAIT_COLUMNS } from './plan-roll-up.js';
+import { ALL_AGENTS, HOUR_COLUMNS, slotAt, TIMES_IN_STATES, totalOf, WAIT_COLUMNS } from './plan-roll-up.js';
 import { readReplica } from './read-history.js';
 
 type Parts = Pick<RouteParts, 'store' | 'live' | 'settings' | 'clock'>;
@@ -20,7 +20,7 @@ const LAG_MS = 2 * 3_600_000;
 const BACKLOG_PERIODS = 8;
 
 const sums = (columns: readonly string[]): string => columns.map((one) => `SUM(${one}) AS ${one}`).join(', ');
-const TOTALS = MEASURES.map((name) => `${name === 'longestWaitMs' ? 'MAX' : 'SUM'}(${columnOf(name)}) AS ${name}`).join(', ');
+const TOTALS = MEASURES.map((name) => `${totalOf(columnOf(name))} AS ${name}`).join(', ');
 const TIMES = 'SUM(ready_ms) AS readyMs, SUM(busy_ms) AS busyMs, SUM(not_ready_ms) AS notReadyMs';
 
 const total = (rows: readonly Row[], column: string): number =>
@@ -44,12 +44,20 @@ function selfServiceOf(rows: readonly Row[]): Pick<Measures, 'ivrCalls' | 'selfS
   return { ivrCalls: total(rows, 'ivrCalls'), selfServed: total(rows, 'selfServed') };
 }
 
-  function trendOf(ids: readonly string[], rows: readonly Row[], times: readonly Row[], hospital: readonly Row[]): Report['trend'] {
-    return ids.map((id) => ({
-      id,
-      figures: { ...figuresOf(where(rows, 'id', id), where(times, 'id', id)), ...selfServiceOf(where(hospital, 'id', id)) },
-    }));
-  }
+function trendOf(
+  ids: readonly string[],
+  rows: readonly Row[],
+  times: readonly Row[],
+  hospital: readonly Row[],
+): Report['trend'] {
+  return ids.map((id) => ({
+    id,
+    figures: {
+      ...figuresOf(where(rows, 'id', id), where(times, 'id', id)),
+      ...selfServiceOf(where(hospital, 'id', id)),
+    },
+  }));
+}
 
 class ReportReader {
   readonly #parts: Parts;
@@ -66,13 +74,22 @@ class ReportReader {
 
   async read(): Promise<Report> {
     const [days, filter] = [this.#days, this.#filter];
-    const selected = [days, ...conditionsOf(filter, this.#scope)];
+    const selected = [days, ...conditionsOf({ agent: ALL_AGENTS, ...filter }, this.#scope)];
+    const byAgent: Statement[] = [days, ['agent <> ?', ALL_AGENTS], ...conditionsOf(filter, this.#scope)];
     const [groups, byDay, labels, times, hospital, trunks, isCatchingUp] = await Promise.all([
-      this.#select(`department, agent, channel, ${TOTALS}, ${sums(WAIT_COLUMNS)} FROM report_days`, selected, '1, 2, 3'),
+      this.#select(
+        `department, agent, channel, ${TOTALS}, ${sums(WAIT_COLUMNS)} FROM report_days`,
+        byAgent,
+        '1, 2, 3',
+      ),
       this.#select(`day AS id, ${TOTALS}, ${sums(HOUR_COLUMNS)} FROM report_days`, selected, '1'),
       this.#select('dimension, label AS id, SUM(contacts) AS contacts FROM report_labels', selected, '1, 2'),
       this.#select(`agent, ${TIMES} FROM report_agent_days`, [days, ...this.#agentConditions()], '1'),
-      this.#select('day AS id, SUM(ivr_calls) AS ivrCalls, SUM(self_served) AS selfServed FROM report_days', [days], '1'),
+      this.#select(
+        'day AS id, SUM(ivr_calls) AS ivrCalls, SUM(self_served) AS selfServed FROM report_days',
+        [days, ...equals('agent', ALL_AGENTS)],
+        '1',
+      ),
       this.#readTrunks(),
       this.#isCatchingUp(),
     ]);
@@ -105,7 +122,11 @@ class ReportReader {
   }
 
   /** @param source The SQL between SELECT and WHERE, and its parameters. */
-  #select(source: string | Statement, conditions: readonly Statement[], groups: string): Promise<readonly Row[]> {
+  #select(
+    source: string | Statement,
+    conditions: readonly Statement[],
+    groups: string,
+  ): Promise<readonly Row[]> {
     const [columns, ...first] = typeof source === 'string' ? [source] : source;
     const [condition, ...values] = allOf(conditions);
     const sql = `SELECT ${columns} WHERE ${condition} GROUP BY ${groups}`;
@@ -113,7 +134,9 @@ class ReportReader {
   }
 
   #agentsOf(isWanted: (departmentId: string) => boolean): readonly string[] {
-    return this.#parts.live.directory.agents.flatMap(({ id, departments }) => (departments.some(isWanted) ? id : []));
+    return this.#parts.live.directory.agents.flatMap(({ id, departments }) =>
+      departments.some(isWanted) ? id : [],
+    );
   }
 
   /** An agent's time is spent at the phone and belongs to no single department, so a department stands for its agents. */
@@ -121,7 +144,9 @@ class ReportReader {
     const { department, agent, channel = 'voice' } = this.#filter;
     if (channel !== 'voice') return [['false']];
     if (department === undefined && this.#scope.kind === 'all') return equals('agent', agent);
-    const ids = this.#agentsOf((id) => (department === undefined ? isInScope(this.#scope, id) : id === department));
+    const ids = this.#agentsOf((id) =>
+      department === undefined ? isInScope(this.#scope, id) : id === department,
+    );
     return [...equals('agent', agent), ['agent IN (SELECT value FROM json_each(?))', JSON.stringify(ids)]];
   }
 
@@ -139,7 +164,11 @@ class ReportReader {
     const { from, to } = periodOf([day, day], zone);
     const read = (time: string, source: string, conditions: readonly Statement[]): Promise<readonly Row[]> =>
       this.#select(
-        [`printf('%02d:00', (${slotAt(time, '?', '?')}) / 2) AS id, ${source}`, JSON.stringify(slotsOf(day, zone)), from],
+        [
+          `printf('%02d:00', (${slotAt(time, '?', '?')}) / 2) AS id, ${source}`,
+          JSON.stringify(slotsOf(day, zone)),
+          from,
+        ],
         [[`${time} BETWEEN ? AND ?`, from, to], ...conditions],
         '1',
       );
@@ -154,7 +183,8 @@ class ReportReader {
   }
 
   async #readTrunks(): Promise<Report['trunks']> {
-    const source = 'trunk, SUM(calls) AS calls, SUM(busy_ms) AS busy_ms, MAX(peak) AS peak FROM report_trunk_days';
+    const source =
+      'trunk, SUM(calls) AS calls, SUM(busy_ms) AS busy_ms, MAX(peak) AS peak FROM report_trunk_days';
     return (await this.#select(source, [this.#days], '1')).map((row) => ({
       id: String(row['trunk']),
       calls: Number(row['calls']),
