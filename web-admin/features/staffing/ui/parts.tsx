@@ -15,7 +15,7 @@ import './staffing.css';
 const RETRIES_MAX = 3;
 
 /** Retries a request that timed out. The demo's first request creates its history, which is slow on a busy machine. */
-export function retryTimeout(failures: number, error: unknown): boolean {
+export function retryTimeout(failures: number, error: Error): boolean {
   return failures < RETRIES_MAX && toApiError(error).status === 0;
 }
 
