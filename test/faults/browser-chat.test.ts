@@ -163,6 +163,23 @@ spec('web chat in a browser', { deadlineMs: DEADLINE_MS }, (it, before) => {
     await page.close();
   });
 
+  it('tells the patient to call 120 after an emergency keyword, and takes a number for a callback', async () => {
+    const page = await browser.newPage(WECHAT);
+    await page.goto(`${scene.b.url}chat/`);
+    await say(page, '我爸胸口疼');
+    await shown(page, '请立即拨打 120').waitFor();
+    const number = page.getByLabel('留下电话号码');
+    await number.fill('1380');
+    await button(page, '立即回电').click();
+    await page.getByText('带区号的固定电话').waitFor();
+    await shoot(page, 'chat-emergency');
+    await number.fill('13800138000');
+    await button(page, '立即回电').click();
+    await number.waitFor({ state: 'hidden' });
+    assert.is(await page.locator('.row.bot').count(), 1);
+    await page.close();
+  });
+
   it('lets an operator change the settings, and shows a wrong value on its field', async (t) => {
     const pages = await PagesBrowser.open({ roles: ['operations'], width: 1366, height: 768 });
     t.defer(() => pages.close());

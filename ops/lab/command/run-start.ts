@@ -162,9 +162,14 @@ class BoxStart {
       this.#options.print(`          anyone who can reach ${address} can try to log in there`);
     }
     await this.#step(() => this.#startHis());
-    await this.#step(() => this.#startChat());
+    const chatStarted = this.#startChat();
     await this.#openCommands();
     await this.#step(() => this.#startTraffic());
+    await this.#step(() => chatStarted);
+    if (args.callsPerMinute > 0) {
+      this.#texts = new TextTraffic({ url: this.#sampleUrl, his: this.#his, clock, rng: systemRng() });
+      this.#texts.start();
+    }
     const status = await this.#firstStatus();
     this.#options.stop.throwIfRequested();
     this.#options.print(`\n${renderStatus(status)}\n\n${this.#renderHints()}`);
@@ -303,10 +308,6 @@ class BoxStart {
         this.#printEvent(message);
       },
     });
-    if (args.callsPerMinute > 0) {
-      this.#texts = new TextTraffic({ url: this.#sampleUrl, his: this.#his, clock, rng: systemRng() });
-      this.#texts.start();
-    }
     return this.#traffic.start();
   }
 
