@@ -74,6 +74,7 @@ spec('the surge plan in the panel', { deadlineMs: 120_000 }, (it, before) => {
   before({ deadlineMs: 120_000 }, async (t) => {
     pages = await PagesBrowser.open({ roles: ['dutyManager'], width: 1366, height: 768 });
     t.defer(() => pages.close());
+    pages.page.setDefaultTimeout(30_000);
     const { answers, live } = pages.panel;
     answers.set('surgePlan', { version: 3, plan: PLAN });
     answers.set('surgeStatus', STATUS);

@@ -16,7 +16,7 @@ const SEATS = 4;
 const RESERVE_SEATS = 3;
 const TALK_MS = 4000;
 const NORMAL_INTERVAL_MS = 2000;
-/** Of 21 lines, one is reserved, and broadcasts use up to 12. */
+/** Each trunk reserves one of these lines, and broadcasts use up to 12. */
 const LINES = 21;
 const SLOW = { deadlineMs: 30_000, intervalMs: 300 };
 

@@ -159,7 +159,7 @@ export function PlanForm({
       <Measures />
       <h2>{t('surge.agents')}</h2>
       <Form.Item name="message" label={t('surge.message')} extra={t('surge.messageHelp')}>
-        <Input.TextArea autoSize />
+        <Input />
       </Form.Item>
       <ReserveAgents />
       {notice}
