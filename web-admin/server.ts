@@ -55,6 +55,7 @@ import { addQueueMetricsRoutes } from './features/queue-metrics/routes.js';
 import { addSupervisionRoutes } from './features/supervision/routes.js';
 import { addPromotionRoutes } from './features/promotion/routes.js';
 import { addReportRoutes } from './features/reports/routes.js';
+import { addComplianceRoutes } from './features/compliance/routes.js';
 import { addRetentionRoutes } from './features/retention/routes.js';
 import { addRecordingRoutes } from './features/recordings/routes.js';
 import { addConfigRoutes } from './features/config-versions/routes.js';
@@ -293,6 +294,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addPromotionRoutes(routes, parts);
     addReportRoutes(routes, parts);
     addRetentionRoutes(routes, parts);
+    addComplianceRoutes(routes, parts);
     addRecordingRoutes(routes, parts);
     addSiteRoutes(routes, parts);
     addConfigRoutes(routes, parts);

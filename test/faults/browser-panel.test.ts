@@ -65,6 +65,7 @@ const ROUTES = [
   'backups',
   'upgrade',
   'approvals',
+  'compliance',
   'accounts',
   'settings',
   'wall',

@@ -80,6 +80,8 @@ import { en as supervisionEn } from '../features/supervision/messages.en.js';
 import { zh as supervisionZh } from '../features/supervision/messages.zh.js';
 import { en as reportsEn } from '../features/reports/messages.en.js';
 import { zh as reportsZh } from '../features/reports/messages.zh.js';
+import { en as complianceEn } from '../features/compliance/messages.en.js';
+import { zh as complianceZh } from '../features/compliance/messages.zh.js';
 import { en as retentionEn } from '../features/retention/messages.en.js';
 import { zh as retentionZh } from '../features/retention/messages.zh.js';
 import { en as recordingsEn } from '../features/recordings/messages.en.js';
@@ -144,6 +146,7 @@ export const zh = {
   ...supervisionZh,
   ...reportsZh,
   ...retentionZh,
+  ...complianceZh,
   ...recordingsZh,
   ...routingZh,
   ...screenPopZh,
@@ -198,6 +201,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...supervisionEn,
   ...reportsEn,
   ...retentionEn,
+  ...complianceEn,
   ...recordingsEn,
   ...routingEn,
   ...screenPopEn,

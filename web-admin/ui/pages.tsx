@@ -21,6 +21,7 @@ import {
   HourglassOutlined,
   KeyOutlined,
   DatabaseOutlined,
+  FileDoneOutlined,
   FileProtectOutlined,
   IdcardOutlined,
   InboxOutlined,
@@ -66,6 +67,7 @@ import { SURVEY_VIEWERS } from '../features/surveys/model/roles.ts';
 import { KEY_READER_ROLES } from '../features/keys/model/key-roles.ts';
 import { ARTICLE_READERS } from '../features/knowledge/model/articles.ts';
 import { REPORT_READERS } from '../features/reports/model/roles.ts';
+import { COMPLIANCE_READERS } from '../features/compliance/model/roles.ts';
 import { RETENTION_READER_ROLES } from '../features/retention/model/retention-rules.ts';
 import { TICKET_READERS } from '../features/tickets/model/ticket-rules.ts';
 import { SPEECH_VIEWERS } from '../features/speech/model/roles.ts';
@@ -457,6 +459,14 @@ export const PAGES: readonly Page[] = [
     icon: <HourglassOutlined />,
     component: lazyPage(() => import('../features/retention/ui/retention-page.tsx')),
     roles: RETENTION_READER_ROLES,
+  },
+  {
+    route: 'compliance',
+    group: 'compliance',
+    title: 'compliance.title',
+    icon: <FileDoneOutlined />,
+    component: lazyPage(() => import('../features/compliance/ui/compliance-page.tsx')),
+    roles: COMPLIANCE_READERS,
   },
   {
     route: 'keys',
