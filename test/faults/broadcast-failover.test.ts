@@ -2,6 +2,7 @@
  * A node is killed in the middle of a broadcast. Its claims expire after two minutes, and meanwhile the other node places
  * reminder calls. The cases build on each other.
  */
+import { exampleTelephony } from '../../firmware-config/defaults/example-telephony.js';
 import { LabHis } from '../../ops/lab/his/lab-his.js';
 import { openCarriers } from '../support/box/bench-box.js';
 import { CallLab } from '../support/box/call-lab.js';
@@ -18,7 +19,12 @@ const UNKNOWN_MAX = 100;
 const SLOW = { deadlineMs: 40_000, intervalMs: 500 };
 
 spec('campaigns when a node is killed', { deadlineMs: 220_000 }, (it, before) => {
-  const { box } = makeTestBox({ calls: largeHospital(2, 1), site: RELAXED_TIMERS });
+  // Automated calls wait while a probe reports the trunk as down.
+  const { trunks } = exampleTelephony() as { trunks: object[] };
+  const calls = largeHospital(2, 1, {
+    trunks: trunks.map((trunk) => ({ ...trunk, optionsEverySeconds: 0 })),
+  });
+  const { box } = makeTestBox({ calls, site: RELAXED_TIMERS });
   const his = new LabHis(box, clock);
   let lab: CallLab;
   let broadcast: LabBroadcast;
@@ -48,16 +54,16 @@ spec('campaigns when a node is killed', { deadlineMs: 220_000 }, (it, before) =>
       ['13800138000', '1'],
       ['13900000001', '2'],
     ]);
-    const calls = new Map<string, string>();
+    const ringing = new Map<string, string>();
     lab.trunk.onEvent((event) => {
-      if (event.event === 'incoming') calls.set(event.dialled.slice(-11), event.call);
+      if (event.event === 'incoming') ringing.set(event.dialled.slice(-11), event.call);
     });
     await his.ask('feed', { patients: keys.size });
     const settings = { ...REMINDER, channels: ['call'], asksAnswer: true, offsetHours: 96 } as const;
     const { id } = await box.requestBusiness('b', 'createCampaign', { settings, by: 'test' });
     await box.requestBusiness('b', 'controlCampaign', { id, action: 'start' });
     for (const [number, key] of keys) {
-      const call = await waitFor(`${number} rings`, () => calls.get(number), SLOW);
+      const call = await waitFor(`${number} rings`, () => ringing.get(number), SLOW);
       await lab.trunk.command({ do: 'answer', call });
       await waitFor('it is spoken', async () => (await lab.trunk.report(call)).audio.received > 50, SLOW);
       await lab.trunk.command({ do: 'press', call, keys: key });

@@ -132,7 +132,7 @@ spec('campaigns in the panel', { deadlineMs: 200_000 }, (it, before) => {
     await click('Save and preview');
     await see('确认请按1，取消请按2');
     const id = idInUrl();
-    await scene.control(id, 'start');
+    await scene.site.a.panel('controlCampaign', { id, action: 'start' });
     await scene.until(id, { queued: 5, waiting: 1 });
     await scene.endCalls(await scene.claimCalls(), '1', '1', 'busy', '2', '1');
     await scene.until(id, {

@@ -159,10 +159,9 @@ export function Approval({ one, done }: DecisionProps): ReactNode {
       <Tag color={COLOURS[one.state] ?? 'default'}>{codeText(t, 'approvalState', one.state)}</Tag>{' '}
       <b>{codeText(t, 'approvalAction', one.kind, { subject })}</b>
       {one.kind === 'broadcast' && (
-        <>
-          {' '}
+        <div>
           <a href={`#/broadcasts/${one.subject}`}>{t('campaign.review')}</a>
-        </>
+        </div>
       )}
       <p>{codeText(t, 'recordPurpose', one.reason)}</p>
       <p className="hint">

@@ -93,11 +93,19 @@ export function RecipientList({ campaign }: { readonly campaign: CampaignProgres
                 render: (_, one) => at(one.appointmentWallMs),
                 hidden: isBroadcast,
               },
-              { title: t('campaign.channel'), render: (_, one) => t(`campaignChannel.${one.channel}`) },
+              {
+                title: t('campaign.channel'),
+                render: (_, one) => t(`campaignChannel.${one.channel}`),
+                hidden: settings.channels.length === 1,
+              },
               {
                 title: t('campaign.state'),
                 render: (_, one) => (
-                  <Badge status={BADGES[one.state] ?? 'default'} text={t(`recipientState.${one.state}`)} />
+                  <Badge
+                    style={{ whiteSpace: 'nowrap' }}
+                    status={BADGES[one.state] ?? 'default'}
+                    text={t(`recipientState.${one.state}`)}
+                  />
                 ),
               },
               { title: t('campaign.result'), render: (_, one) => resultOf(one) },
