@@ -51,12 +51,12 @@ const ENQUIRIES: readonly Enquiry[] = [
   { share: 0.04, department: 'complaints', id: 'complaint', talkSeconds: 320, disposition: '4' },
 ];
 
-export interface DemoAgent {
+interface DemoAgent {
   readonly id: string;
   readonly departments: readonly string[];
 }
 
-export type DemoState = readonly [agentId: string, state: string, fromWallMs: number, toWallMs: number];
+type DemoState = readonly [agentId: string, state: string, fromWallMs: number, toWallMs: number];
 
 interface Shift extends DemoAgent {
   readonly hours: readonly number[];
