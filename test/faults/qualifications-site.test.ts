@@ -99,7 +99,10 @@ spec('an expiring licence in a lab site', { deadlineMs: 120_000 }, (it, before) 
     const sql =
       'UPDATE licences SET expires_wall_ms = ?, changed_wall_ms = changed_wall_ms + 1 WHERE licence_id = ?';
     const body = [[sql, Math.floor(clock.wallMs()) + 8000, licenceId]];
-    assert.match(await requestStore(box, 'a', { path: 'db/execute', body }), '"rows_affected":1');
+    assert.match(
+      await requestStore(box, 'a', { path: 'db/execute', user: 'admin', body }),
+      '"rows_affected":1',
+    );
     await untilLive('the agent is barred', isBarred);
     const callerLeg = await dialAndWait('13900000402');
     for (const role of ['agent', 'supervisor'] as const) {

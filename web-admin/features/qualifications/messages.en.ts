@@ -20,6 +20,7 @@ export const en: Readonly<Record<keyof typeof zh, string>> = {
   'qualifications.barredTag': 'No {department} calls: {reasons}',
   'qualifications.exemptTag': '{department}: {reasons}',
   'qualifications.barredStrip': 'You are not getting {department} calls: {reasons}.',
+  'qualifications.emergenciesRing': 'Emergency calls can still ring.',
   'qualifications.exemptStrip': '{department}: {reasons}.',
   'qualifications.expiringStrip':
     'Your licence expires on {date} (days left: {days}). Upload the renewed certificate.',

@@ -18,6 +18,7 @@ export const zh = {
   'qualifications.barredTag': '不分配{department}来电：{reasons}',
   'qualifications.exemptTag': '{department}：{reasons}',
   'qualifications.barredStrip': '您暂不会接到{department}的来电：{reasons}。',
+  'qualifications.emergenciesRing': '急救来电仍可能振铃。',
   'qualifications.exemptStrip': '{department}：{reasons}。',
   'qualifications.expiringStrip': '您的执业证书将于 {date} 到期（剩余 {days} 天），请上传新证书。',
   'qualifications.overrideUntil': '临时授权至 {time}',

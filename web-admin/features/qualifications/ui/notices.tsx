@@ -103,6 +103,7 @@ export function QualificationStrip(): ReactNode {
     <div className={isBarred ? 'strip strip-bad' : 'strip strip-warn'} role="status">
       {[
         ...queues.map(describe),
+        ...(isBarred ? [t('qualifications.emergenciesRing')] : []),
         ...expiring.map(({ expiresOn, daysLeft }) =>
           t('qualifications.expiringStrip', { date: expiresOn, days: daysLeft }),
         ),
