@@ -90,6 +90,7 @@ spec('reports in a browser', { deadlineMs: 180_000 }, (it, before) => {
     await tile('offered').filter({ hasNotText: offered }).waitFor();
     await page.locator('[data-metric=serviceLevel] dt button').focus();
     await page.getByRole('tooltip').getByText('offered − short abandons').waitFor();
+    await page.locator('[data-metric=serviceLevel] dt button').blur();
     await button('Export').click();
     assert.is((await save(page.getByRole('menuitem', { name: 'PDF' }))).subarray(0, 4).toString(), '%PDF');
     // The 16th of 30 bars stands between margins of 48 and 64 pixels.

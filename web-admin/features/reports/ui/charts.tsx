@@ -42,7 +42,7 @@ export function Trend({ report, drill }: SectionProps): ReactNode {
           type: 'value',
           min: 0,
           max: unit === 'percent' ? 100 : null,
-          splitNumber: 3,
+          splitNumber: unit === 'percent' ? 2 : 3,
           splitLine: { show: false },
           axisLabel: { formatter: format },
         },
@@ -50,7 +50,11 @@ export function Trend({ report, drill }: SectionProps): ReactNode {
       series: [
         bar(words.t('kpi.answered'), '#2fb3a3', ({ answered }) => answered),
         bar(words.t('kpi.abandoned'), '#e5484d', ({ abandoned }) => abandoned),
-        bar(words.t('metric.other'), '#8b98a5', ({ offered, answered, abandoned }) => offered - answered - abandoned),
+        bar(
+          words.t('metric.other'),
+          '#8b98a5',
+          ({ offered, answered, abandoned }) => offered - answered - abandoned,
+        ),
         {
           type: 'line',
           name: words.t(`kpi.${metric}`),
@@ -70,11 +74,17 @@ export function Trend({ report, drill }: SectionProps): ReactNode {
       popupMatchSelectWidth={false}
       value={metric}
       onChange={setMetric}
-      options={METRIC_NAMES.filter((name) => METRICS[name].unit !== 'count').map((name) => ({ value: name, label: t(`kpi.${name}`) }))}
+      options={METRIC_NAMES.filter((name) => METRICS[name].unit !== 'count').map((name) => ({
+        value: name,
+        label: t(`kpi.${name}`),
+      }))}
     />
   );
   const open = (id: string): void =>
-    drill({ title: `${t('kpi.offered')} · ${id}`, conditions: { count: 'offered', ...trendConditions(report, id) } });
+    drill({
+      title: `${t('kpi.offered')} · ${id}`,
+      conditions: { count: 'offered', ...trendConditions(report, id) },
+    });
   return (
     <Card size="small" title={t('reportChart.trend')} extra={choice}>
       <EChart option={option} label={t('reportChart.trend')} onPick={open} />
@@ -90,7 +100,11 @@ export function HeatMap({ report: { heatMap }, drill }: SectionProps): ReactNode
     return (
       <td key={hour} style={{ background: `rgb(47 179 163 / ${String(0.04 + (0.56 * count) / most)})` }}>
         {count === 0 ? null : (
-          <button type="button" className="report-value" onClick={() => drill({ title, conditions: { count: 'offered', weekday, hour } })}>
+          <button
+            type="button"
+            className="report-value"
+            onClick={() => drill({ title, conditions: { count: 'offered', weekday, hour } })}
+          >
             {count}
           </button>
         )}
@@ -98,7 +112,10 @@ export function HeatMap({ report: { heatMap }, drill }: SectionProps): ReactNode
     );
   };
   return (
-    <Card size="small" title={<Explained name={t('reportChart.heatMap')} definition={t('reportChartHelp.heatMap')} />}>
+    <Card
+      size="small"
+      title={<Explained name={t('reportChart.heatMap')} definition={t('reportChartHelp.heatMap')} />}
+    >
       <table className="report-heat">
         <thead>
           <tr>
@@ -129,14 +146,23 @@ const CONDITIONS: Readonly<Record<Distribution, (id: string) => Partial<Drill>>>
   dispositions: (disposition) => ({ disposition }),
 };
 
-function Bars({ report, drill, distribution }: SectionProps & { readonly distribution: Distribution }): ReactNode {
+function Bars({
+  report,
+  drill,
+  distribution,
+}: SectionProps & { readonly distribution: Distribution }): ReactNode {
   const words = useWords();
   const title = words.t(`reportChart.${distribution}`);
   const shares = sharesOf(report, distribution, words);
   const most = Math.max(1, ...shares.map(({ contacts }) => contacts));
   return (
-    <Card size="small" title={<Explained name={title} definition={words.t(`reportChartHelp.${distribution}`)} />}>
-      {shares.length === 0 ? <Empty image={Empty.PRESENTED_IMAGE_SIMPLE} description={words.t('common.nothing')} /> : null}
+    <Card
+      size="small"
+      title={<Explained name={title} definition={words.t(`reportChartHelp.${distribution}`)} />}
+    >
+      {shares.length === 0 ? (
+        <Empty image={Empty.PRESENTED_IMAGE_SIMPLE} description={words.t('common.nothing')} />
+      ) : null}
       {shares.map(({ id, name, contacts, percent }) => (
         <button
           key={id}

@@ -28,18 +28,19 @@ export interface SectionProps {
 /** An export of a million rows takes minutes. */
 const EXPORT_TIMEOUT_MS = 15 * 60_000;
 
-function ContactLink({ contact, showCall }: { readonly contact: Contact; readonly showCall: () => void }): ReactNode {
-  const { t } = useWords();
+function ContactLink({
+  contact,
+  showCall,
+}: {
+  readonly contact: Contact;
+  readonly showCall: () => void;
+}): ReactNode {
   const { account, settings } = useSite();
   const { contactId, kind, channel, isDemo, wallMs } = contact;
   const time = timeText(wallMs, settings.zone, true);
-  if (isDemo)
-    return (
-      <>
-        {time} <Tag>{t('reports.demo')}</Tag>
-      </>
-    );
-  if (kind === 'ticket') return hasRole(account, ...TICKET_READERS) ? <a href={`#/tickets/${contactId}`}>{time}</a> : time;
+  if (isDemo) return time;
+  if (kind === 'ticket')
+    return hasRole(account, ...TICKET_READERS) ? <a href={`#/tickets/${contactId}`}>{time}</a> : time;
   return channel === 'voice' ? (
     <button type="button" className="plain-link" onClick={showCall}>
       {time}
@@ -49,13 +50,22 @@ function ContactLink({ contact, showCall }: { readonly contact: Contact; readonl
   );
 }
 
-export function ContactList({ title, drill, close }: { readonly title: string; readonly drill: Drill; readonly close: () => void }): ReactNode {
+export function ContactList({
+  title,
+  drill,
+  close,
+}: {
+  readonly title: string;
+  readonly drill: Drill;
+  readonly close: () => void;
+}): ReactNode {
   const words = useWords();
   const { t, language } = words;
   const [callId, setCallId] = useState<string>();
   const query = useInfiniteQuery({
     queryKey: ['report contacts', drill],
-    queryFn: ({ pageParam: cursor }) => callApi('GET /api/reports/contacts', { query: cursor === '' ? drill : { ...drill, cursor } }),
+    queryFn: ({ pageParam: cursor }) =>
+      callApi('GET /api/reports/contacts', { query: cursor === '' ? drill : { ...drill, cursor } }),
     initialPageParam: '',
     getNextPageParam: ({ cursor }) => cursor,
     select: ({ pages }) => pages.flatMap(({ contacts }) => contacts),
@@ -69,18 +79,27 @@ export function ContactList({ title, drill, close }: { readonly title: string; r
       () => undefined,
     );
   };
-  const seconds = (ms: number | null): string => words.value(secondsOf(ms), 'seconds');
+  const seconds = (ms: number | null): string => words.value(secondsOf(ms), 'seconds').replace(' ', '\u00a0');
   const columns = [
-    column<Contact>(t('reportColumn.time'), (contact) => <ContactLink contact={contact} showCall={() => setCallId(contact.contactId)} />),
+    column<Contact>(t('reportColumn.time'), (contact) => (
+      <ContactLink contact={contact} showCall={() => setCallId(contact.contactId)} />
+    )),
     column<Contact>(t('reportColumn.channels'), ({ channel }) => words.channel(channel)),
-    column<Contact>(t('reportColumn.number'), ({ number }) => number),
+    column<Contact>(t('reportColumn.number'), ({ number, isDemo }) =>
+      isDemo ? <Tag>{t('reports.demo')}</Tag> : number,
+    ),
     column<Contact>(t('reportColumn.departments'), ({ department }) => words.department(department)),
     column<Contact>(t('reportColumn.agents'), ({ agent }) => words.agent(agent)),
     column<Contact>(t('reportColumn.outcome'), (contact) => {
-      const parts = [contact.kind === 'queue' ? '' : t(`reportKind.${contact.kind}`), contact.score ?? words.outcome(contact)];
+      const parts = [
+        contact.kind === 'queue' ? '' : t(`reportKind.${contact.kind}`),
+        contact.score ?? words.outcome(contact),
+      ];
       return parts.filter((part) => part !== '').join(' · ');
     }),
-    column<Contact>(t('reportColumn.enquiry'), ({ enquiry }) => (enquiry === null ? '' : words.enquiry(enquiry))),
+    column<Contact>(t('reportColumn.enquiry'), ({ enquiry }) =>
+      enquiry === null ? '' : words.enquiry(enquiry),
+    ),
     column<Contact>(t('reportColumn.wait'), ({ waitMs }) => seconds(waitMs)),
     column<Contact>(t('reportColumn.talk'), ({ talkMs }) => seconds(talkMs)),
     column<Contact>(t('reportColumn.mos'), ({ mos }) => mos?.toFixed(1)),
@@ -91,9 +110,20 @@ export function ContactList({ title, drill, close }: { readonly title: string; r
     </Button>
   ));
   return (
-    <Drawer open push={false} onClose={close} title={title} size="min(1140px, 94vw)" extra={<Space>{exports}</Space>}>
+    <Drawer
+      open
+      push={false}
+      onClose={close}
+      title={title}
+      size="min(1140px, 94vw)"
+      extra={<Space>{exports}</Space>}
+    >
       {notice}
-      <QueryResult query={query} isEmpty={(contacts) => contacts.length === 0} emptyText={t('reports.noContacts')}>
+      <QueryResult
+        query={query}
+        isEmpty={(contacts) => contacts.length === 0}
+        emptyText={t('reports.noContacts')}
+      >
         {(contacts) => (
           <Table<Contact>
             size="small"
@@ -105,7 +135,11 @@ export function ContactList({ title, drill, close }: { readonly title: string; r
         )}
       </QueryResult>
       {query.hasNextPage ? (
-        <Button className="gap-above" loading={query.isFetchingNextPage} onClick={() => void query.fetchNextPage()}>
+        <Button
+          className="gap-above"
+          loading={query.isFetchingNextPage}
+          onClick={() => void query.fetchNextPage()}
+        >
           {t('reports.more')}
         </Button>
       ) : null}

@@ -124,7 +124,12 @@ function Charts(props: {
         ]}
       />
       <p className="hint">
-        {t('staffing.inputs', { ...target, handle: Math.round(handleSeconds), shrinkage: shrinkagePercent })}
+        {t('staffing.inputs', {
+          percent: target.percent,
+          seconds: target.seconds,
+          handle: Math.round(handleSeconds),
+          shrinkage: shrinkagePercent,
+        })}
       </p>
       <ForecastTable forecast={forecast} week={week} day={day} />
     </Card>
