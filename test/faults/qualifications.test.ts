@@ -18,6 +18,7 @@ import type { CourseView, Notice, Overview } from '../../web-admin/features/qual
 import { parseEndOfDay } from '../../web-admin/features/qualifications/dates.js';
 import { sampleCertificate } from '../../web-admin/features/qualifications/demo-qualifications.js';
 import { resetStore } from '../support/business/business-node.js';
+import { FakeCallNode } from '../support/fakes/fake-call-node.js';
 import { findSchemaMismatches } from '../support/panel/find-schema-mismatches.js';
 import { demoDirectory } from '../support/panel/qualification-site.js';
 import { projectRoot } from '../support/project-files.js';
@@ -40,12 +41,13 @@ const TABLES = [
 const PDF = sampleCertificate(['SECRET-CERTIFICATE']);
 /** Written by libjpeg. */
 const JPEG = Buffer.from(
-'/9j/4AAQSkZJRgABAQEABAAEAAD/2wBDABALDA4MChAODQ4SERATGCgaGBYWGDEjJR0oOjM9PDkzODdASFxOQERXRTc4UG1RV19i' +
-'Z2hnPk1xeXBkeFxlZ2P/2wBDARESEhgVGC8aGi9jQjhCY2NjY2NjY2NjY2NjY2NjY2NjY2NjY2NjY2NjY2NjY2NjY2NjY2NjY2Nj' +
-'Y2NjY2NjY2P/wAARCAARABgDASIAAhEBAxEB/8QAFgABAQEAAAAAAAAAAAAAAAAAAAIG/8QAGxABAAICAwAAAAAAAAAAAAAAAAES' +
-'AhEhInH/xAAUAQEAAAAAAAAAAAAAAAAAAAAA/8QAFBEBAAAAAAAAAAAAAAAAAAAAAP/aAAwDAQACEQMRAD8A33e87nGvnKgAAAAA' +
-'AB//2Q==',
-'base64');
+  '/9j/4AAQSkZJRgABAQEABAAEAAD/2wBDABALDA4MChAODQ4SERATGCgaGBYWGDEjJR0oOjM9PDkzODdASFxOQERXRTc4UG1RV19i' +
+    'Z2hnPk1xeXBkeFxlZ2P/2wBDARESEhgVGC8aGi9jQjhCY2NjY2NjY2NjY2NjY2NjY2NjY2NjY2NjY2NjY2NjY2NjY2NjY2NjY2Nj' +
+    'Y2NjY2NjY2P/wAARCAARABgDASIAAhEBAxEB/8QAFgABAQEAAAAAAAAAAAAAAAAAAAIG/8QAGxABAAICAwAAAAAAAAAAAAAAAAES' +
+    'AhEhInH/xAAUAQEAAAAAAAAAAAAAAAAAAAAA/8QAFBEBAAAAAAAAAAAAAAAAAAAAAP/aAAwDAQACEQMRAD8A33e87nGvnKgAAAAA' +
+    'AB//2Q==',
+  'base64',
+);
 const LICENCE = {
   number: 'N2021007',
   scope: 'nurse',
@@ -418,6 +420,50 @@ spec('licences and training', { deadlineMs: 120_000 }, (it, before) => {
     await salvageRecords({ outdated: store, current: empty }, START_WALL_MS);
     const merged = await readQualifications((statement) => empty.query(statement, 'weak', DEADLINE_MS));
     assert.is(merged.agents['1010']?.licences[0]?.state, 'verified');
+  });
+
+  it('stops clinical calls at midnight although the store is down, and tells both why', async (t) => {
+    const { agent, boss } = await start(t);
+    await decide(boss, await upload(agent, { expiresOn: '2027-03-01' }));
+    const clock = new FakeClock({ wallMs: START_WALL_MS + 14 * HOUR_MS - 10_000 });
+    const node = new FakeCallNode('a', clock);
+    const { control } = node;
+    let isDown = false;
+    const follower = new QualificationFollower({
+      store: {
+        query: (...request) =>
+          isDown ? Promise.reject(clusterErrors.STORE_CLOSED()) : store.query(...request),
+      },
+      file: { read: async () => undefined, write: async () => undefined },
+      onPoll: (facts) => control.eligibility.update(facts),
+      clock,
+      log: openLog({ name: 'calls', level: 'silent' }),
+    });
+    await follower.poll();
+    isDown = true;
+    follower.start();
+    t.defer(() => follower.stop());
+    node.register('8009');
+    await control.phones.command('seat-8009', { kind: 'login', agentId: '1010', pin: '4010' });
+    /** In a queue, key 3 asks for the fever clinic and key 1 raises an emergency. */
+    const ringingAfter = async (key: string): Promise<readonly string[]> => {
+      const callId = node.calls('13800138000', '01065129000');
+      await clock.advance(500);
+      control.triggers.trigger(callId, { kind: 'key', key, departmentId: 'reception' });
+      await clock.advance(500);
+      const seatIds = control.acd.state.entries[callId]?.offer?.seatIds ?? [];
+      control.sip.onLeg({ kind: 'ended', legId: `${callId}-0`, cause: 'hung up' });
+      await clock.advance(500);
+      return seatIds;
+    };
+    assert.equal(await ringingAfter('3'), ['seat-8009']);
+    await clock.advance(15_000);
+    assert.equal([await ringingAfter('3'), await ringingAfter('1')], [[], ['seat-8009']]);
+    const after = await open(t, 14);
+    assert.equal(
+      [await standingOf(after.agent), await standingOf(after.boss)],
+      ['barred licenceExpired', 'barred licenceExpired'],
+    );
   });
 
   it('has demo data that bars only agent 1010 and raises no alarm', async (t) => {
