@@ -58,7 +58,7 @@ spec('staffing in a browser', { deadlineMs: 240_000 }, (it, before) => {
       clock,
     });
     t.defer(() => pages.close());
-    pages.page.setDefaultTimeout(30_000);
+    pages.page.setDefaultTimeout(60_000);
     await prepareStaffing(pages.panel);
     // The first request adds the demo history, which a busy machine may not finish within a page's timeout.
     const headers = pages.panel.headers(await pages.panel.logIn(['operations']));
@@ -99,6 +99,8 @@ spec('staffing in a browser', { deadlineMs: 240_000 }, (it, before) => {
   it('proposes a week, marks a shift during leave, and publishes it', async () => {
     const { page } = pages;
     await pages.goTo('roster');
+    await pages.setLanguage('en');
+    await pages.show({});
     await button('Roster rules').click();
     await page.getByLabel('Maximum hours per week').fill('32');
     await capture('roster-rules');

@@ -168,6 +168,7 @@ spec('rosters with the demo history', { deadlineMs: 120_000 }, (it, before) => {
     assert.ok(normal.serviceLevelPercent! >= 80);
     for (const query of ['volumePercent=200&model=erlangA', 'lostNode=a'])
       assert.ok((await get(query)).serviceLevelPercent! < normal.serviceLevelPercent! - 10, query);
+    assert.is((await get('lostNode=d')).lostSeatPercent, 0);
     const mondayCalls = async () =>
       sum((await get('department=complaints')).slots.slice(0, 48).map(({ calls }) => calls));
     assert.ok((await mondayCalls()) > 5);

@@ -152,12 +152,17 @@ export class Forecasts {
 
   /** Returns the share of the department's seats that a node dispatches. Without a registered phone, it assumes an even split. */
   #shareOfSeats(departmentId: string, nodeId: string): number {
-    const { live, settings } = this.#parts;
+    const { live } = this.#parts;
     const own = new Set(
       live.directory.seats.flatMap(({ id, departments }) => (departments.includes(departmentId) ? id : [])),
     );
     const seats = live.siteSnapshot().seats.filter(({ seatId, node }) => own.has(seatId) && node !== null);
-    if (seats.length === 0) return settings.layout === 'single' ? 1 : 0.5;
+    if (seats.length === 0) {
+      const serving = live
+        .siteSnapshot()
+        .nodes.filter((node) => node.location === 'site' && node.serviceAddress !== null);
+      return serving.some((node) => node.nodeId === nodeId) ? 1 / serving.length : 0;
+    }
     return seats.filter(({ node }) => node === nodeId).length / seats.length;
   }
 }
