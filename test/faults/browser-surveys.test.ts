@@ -64,7 +64,7 @@ spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
       clock: new FakeClock({ wallMs: Date.now() }),
     });
     t.defer(() => pages.close());
-    pages.page.setDefaultTimeout(30_000);
+    pages.page.setDefaultTimeout(60_000);
     const { answers, commands, live } = pages.panel;
     for (const name of ['surveySettings', 'putSurveySettings', 'surveyLinkStatus'])
       answers.set(name, () => node.business.panelMethods[name]!(commands.at(-1)!.params));

@@ -81,7 +81,7 @@ export class FakeCdrs implements CdrPort, CdrReadPort, CallbackReadPort {
     this.#left.add(callId);
   }
 
-  close(callId: string, { reason, mos }: CallEnd): void {
+  close(callId: string, { reason, mos, talkEndWallMs }: CallEnd): void {
     const call = this.#calls.get(callId);
     if (call === undefined || call.endedWallMs !== null || this.#left.has(callId)) return;
     const endedWallMs = this.#clock.wallMs();
@@ -92,7 +92,7 @@ export class FakeCdrs implements CdrPort, CdrReadPort, CallbackReadPort {
       endReason: reason,
       mos: mos ?? null,
       waitedMs: answeredMs - call.openedWallMs,
-      talkedMs: endedWallMs - answeredMs,
+      talkedMs: (talkEndWallMs ?? endedWallMs) - answeredMs,
     });
     this.step(callId, { kind: 'ended', detail: { reason } });
   }

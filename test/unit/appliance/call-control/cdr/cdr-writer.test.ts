@@ -80,6 +80,33 @@ spec('CDR across a clock step', (it) => {
   });
 });
 
+spec('CDR of a call with a survey', (it) => {
+  it('keeps the agent after a takeover, and does not count the survey as talk time', async () => {
+    const { clock, apply } = bench();
+    const survey = {
+      questionnaireId: 'q',
+      questions: [],
+      departmentId: 'd',
+      agentLegId: 'c-1',
+      seatId: 's1',
+    };
+    apply(
+      { kind: 'dialled', target: { kind: 'seat', seatId: 's1' } },
+      { kind: 'legAnswered', legId: 'c-1', sdp: '' },
+      { kind: 'joined', legId: 'c-1' },
+      { kind: 'surveyPlanned', survey },
+    );
+    await clock.advance(20_000);
+    const state = apply({ kind: 'legEnded', legId: 'c-1' });
+    const partner = bench({ s1: '1001' });
+    await partner.clock.advance(35_000);
+    partner.records.onState(state);
+    partner.records.onClosed(state, 'completed', undefined);
+    const { call } = (await partner.store.findCall('c')) ?? {};
+    assert.equal([call?.agent, call?.talkedMs], ['1001', 20_000]);
+  });
+});
+
 spec('CDR of a transferred call', (it) => {
   it('names the agent, if any, and the encryption of each leg', async () => {
     const { store, apply } = bench({ s1: '1001' });
