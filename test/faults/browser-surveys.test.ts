@@ -34,7 +34,11 @@ spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
   let node: BusinessNode;
 
   const pane = (): Locator => pages.page.getByRole('tabpanel');
-  const click = (name: string): Promise<void> => pane().getByRole('button', { name }).last().click();
+  const click = (name: string): Promise<void> =>
+    pane()
+      .getByRole('button', { name: new RegExp(`${name}$`) })
+      .last()
+      .click();
   const openTab = (tab: (typeof TABS)[number]): Promise<void> =>
     pages.page.getByRole('tab').nth(TABS.indexOf(tab)).click();
 
