@@ -54,7 +54,8 @@ class AgentPage {
     const [response] = (await once(sent, 'response')) as [IncomingMessage];
     const text = await readText(response);
     if (response.statusCode !== 200) throw new Error(`${path}: ${text}`);
-    this.#cookie = response.headers['set-cookie']?.[0]?.split(';')[0] ?? this.#cookie;
+    this.#cookie =
+      response.headers['set-cookie']?.map((cookie) => cookie.split(';')[0]).join('; ') ?? this.#cookie;
     return text;
   }
 

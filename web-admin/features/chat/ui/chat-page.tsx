@@ -204,7 +204,7 @@ function SettingsForm({ view }: { readonly view: View }): ReactNode {
         {(['allowedOrigins', 'trustedProxies'] as const).map((name) => (
           <Col key={name} span={7}>
             <Form.Item name={name} label={t(`webChat.${name}`)} extra={t(`webChat.${name}Help`)}>
-              <Input.TextArea autoSize />
+              <Input.TextArea rows={2} />
             </Form.Item>
           </Col>
         ))}
@@ -223,7 +223,7 @@ function SettingsForm({ view }: { readonly view: View }): ReactNode {
         {LANGUAGES.map((language) => (
           <Col key={language} span={language === 'zh' ? 7 : 8}>
             <Form.Item name={['greeting', language]} label={t(`webChat.greeting.${language}`)}>
-              <Input.TextArea autoSize maxLength={300} />
+              <Input.TextArea rows={2} maxLength={300} />
             </Form.Item>
           </Col>
         ))}
