@@ -181,14 +181,18 @@ spec('web chat in a browser', { deadlineMs: DEADLINE_MS }, (it, before) => {
   });
 
   it('lets an operator change the settings, and shows a wrong value on its field', async (t) => {
-    const pages = await PagesBrowser.open({ roles: ['operations'], width: 1366, height: 768 });
+    const pages = await PagesBrowser.open({
+      roles: ['operations'],
+      displayName: '李娜',
+      width: 1366,
+      height: 768,
+    });
     t.defer(() => pages.close());
     const { page, panel } = pages;
     const { node, listener } = scene.b;
     await listener.refresh();
     for (const name of ['status', 'smsSettings', 'chatSettings', 'chatCounts', 'putChatSettings'])
       panel.answers.set(name, () => node.business.panelMethods[name]?.(panel.commands.at(-1)?.params ?? {}));
-    for (const peer of ['b', 'd']) panel.answers.set(`${peer} status`, await node.panel('status'));
     const heartbeat = setInterval(() => void listener.refresh(), 5000);
     t.defer(() => clearInterval(heartbeat));
     await pages.goTo('web-chat');
@@ -204,6 +208,12 @@ spec('web chat in a browser', { deadlineMs: DEADLINE_MS }, (it, before) => {
     assert.equal((await node.panel('chatSettings')).settings.allowedOrigins, [
       'https://www.hospital.example',
     ]);
+    await page.getByText('A: listener running').waitFor();
+    // The user guide's screenshots show a site whose other nodes answer too.
+    const nodes = ['a', 'b', 'd'].map((nodeId) => ({ nodeId, result: { isListening: true, refused: 0 } }));
+    await page.route('**/api/chat/status', (route) =>
+      route.fulfill({ json: { nodes, openChats: 12, publicArticles: 4 } }),
+    );
     for (const [language, suffix] of [
       ['en', ''],
       ['zh', '.zh-CN'],
