@@ -25,7 +25,7 @@ const OPENED_AT_ONCE = 20;
 const QUESTION_EVERY_MS = 40_000;
 const SECONDS = { full: 90, quick: 12 };
 /** Keeps the measured patient within the listener's limit of one message a second. */
-const PAUSE_MS = 700;
+const PAUSE_MS = 500;
 const SLOW = { deadlineMs: 40_000, intervalMs: 500 };
 
 /** Makes the requests of an agent's workspace. */
@@ -114,7 +114,7 @@ async function exchange(
     const delivered = deliver();
     delivered.catch(() => undefined);
     // The receiver catches up and is waiting again before the message is sent.
-    await clock.sleep(PAUSE_MS / 2);
+    await clock.sleep(PAUSE_MS);
     const startMs = clock.monotonicMs();
     await send(text);
     context.add('chatDeliveryMs', (await delivered) - startMs);
@@ -134,7 +134,9 @@ async function exchange(
 }
 
 export async function measureChatDelivery(context: BenchContext): Promise<void> {
-  const { routing, telephony } = largeHospital(2, 1);
+  const { routing, telephony: staffed } = largeHospital(2, 1);
+  // The only staffed seat would otherwise be reserved for emergencies.
+  const telephony = { ...staffed, dispatch: { ...staffed.dispatch, reserve: 0 } };
   const use = async (box: Box, phones: UaFarm): Promise<void> => {
     const chat = new LabChat(box, clock);
     const socket = panelSocketOf(box.plan.boxId);
