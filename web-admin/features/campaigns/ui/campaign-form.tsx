@@ -151,12 +151,12 @@ function MessageFields({ kind, channels }: Pick<CampaignSettings, 'kind' | 'chan
       )}
       {channels.includes('sms') && template?.includes('{text}') !== false && (
         <Form.Item name="smsText" label={t('campaignField.smsText')} extra={help}>
-          <Input.TextArea autoSize={{ minRows: 2 }} />
+          <Input.TextArea rows={2} />
         </Form.Item>
       )}
       {hasCalls && (
         <Form.Item name="callText" label={t('campaignField.callText')} extra={t('campaign.callTextHelp')}>
-          <Input.TextArea autoSize={{ minRows: 2 }} />
+          <Input.TextArea rows={2} />
         </Form.Item>
       )}
       {hasCalls && (kind === 'appointment' || kind === 'list') && (

@@ -49,7 +49,7 @@ export function SendDialog(props: {
       </Form.Item>
       {listVariables(template).map((name) => (
         <Form.Item key={name} name={['values', name]} label={name === 'text' ? t('sms.text') : name}>
-          <Input.TextArea autoSize />
+          <Input.TextArea rows={2} />
         </Form.Item>
       ))}
       <p>{preview}</p>
