@@ -72,8 +72,10 @@ spec('an expiring licence in a lab site', { deadlineMs: 120_000 }, (it, before) 
     site = new StorySite(box, await CallLab.start(t, box));
     await site.lab.openCarrier();
     await site.logInAgent('8001');
-    const atA = await RecordingClient.open(box, SERVICE_ADDRESSES.a);
-    atB = await RecordingClient.open(box, SERVICE_ADDRESSES.b);
+    const openPanel = (address: string) =>
+      waitFor('the panel accepts a login', () => RecordingClient.open(box, address).catch(notYet), PATIENTLY);
+    const atA = await openPanel(SERVICE_ADDRESSES.a);
+    atB = await openPanel(SERVICE_ADDRESSES.b);
     await atA.call('agent', 'session/demo', { role: 'agent' });
     for (const role of ['supervisor', 'agent'] as const) await atB.call(role, 'session/demo', { role });
     await atB.call('supervisor', 'qualifications');
