@@ -1,6 +1,7 @@
 /** SMS on a real store, with two nodes and an SMS centre that fails in every way. */
 import { once } from 'node:events';
-import { createServer, type AddressInfo } from 'node:net';
+import { connect, createServer, type AddressInfo } from 'node:net';
+import smpp from 'smpp';
 import type { StorePort } from '../../cluster/store/store-port.js';
 import type { SmsSettings } from '../../firmware-config/schema/sms.js';
 import { DemoSmsCentre } from '../../ops/lab/sms/demo-sms-centre.js';
@@ -214,5 +215,21 @@ spec('SMS', { deadlineMs: 60_000 }, (it, before) => {
     await scene.configure({ gateway: { ...moved, secret: 'x' } });
     assert.match((await test()) ?? '', 'the response is not SMPP');
     assert.is((await scene.a.panel('smsSettings')).settings.gateway.secret, undefined);
+  });
+
+  it("gets the receipts that the lab's SMS centre has sent to a node without power", async (t) => {
+    const { centre, scene, gateway } = await open(t);
+    const dead = connect(gateway.port, HOST).on('error', () => undefined);
+    t.defer(() => void dead.destroy());
+    const bind = new smpp.PDU('bind_transceiver', {
+      system_id: gateway.account,
+      password: gateway.secret,
+      sequence_number: 1,
+    });
+    dead.write((bind as unknown as { toBuffer(): Buffer }).toBuffer());
+    await once(dead, 'data');
+    await Promise.all([once(dead, 'data'), scene.queue(numbers(60))]);
+    await scene.until({ delivered: 60 });
+    assert.is(centre.smsReceived().length, 60);
   });
 });

@@ -15,6 +15,8 @@ import {
 
 const KEPT_MAX = 20_000;
 const REDELIVER_MS = 1000;
+/** The response timer of SMPP 3.4 section 7.2. The connection of a node that has lost power never closes by itself. */
+const RESPONSE_MS = 10_000;
 const RECEIPT = 0x04;
 const WRONG_PASSWORD = 0x0e;
 const THROTTLED = 0x58;
@@ -30,6 +32,9 @@ export class DemoSmsCentre implements Handlers<SmsCentreContract> {
   readonly #messages: CentreMessage[] = [];
   /** The beginnings of long messages, by number and reference. */
   readonly #beginnings = new Map<string, string>();
+  /** The sessions that have sent nothing since they were given a receipt or a reply. */
+  readonly #responseTimers = new Map<Session, { cancel(): void }>();
+  readonly #clock = new RealClock();
   #mode: SmsCentreMode = 'up';
   #isRetryPlanned = false;
 
@@ -65,9 +70,11 @@ export class DemoSmsCentre implements Handlers<SmsCentreContract> {
     this.#sessions.add(session);
     session.socket.setNoDelay();
     session.on('pdu', (pdu: Pdu) => {
+      this.#stopTimer(session);
       if (!pdu.isResponse()) this.#answer(session, pdu);
     });
     session.once('close', () => {
+      this.#stopTimer(session);
       this.#sessions.delete(session);
       this.#receivers.delete(session);
       this.#redeliver();
@@ -115,10 +122,22 @@ export class DemoSmsCentre implements Handlers<SmsCentreContract> {
   #deliver(fields: object): void {
     const session = [...this.#receivers][randomInt(Math.max(1, this.#receivers.size))];
     this.#undelivered.set(fields, session);
+    if (session !== undefined && !this.#responseTimers.has(session))
+      this.#responseTimers.set(
+        session,
+        this.#clock.schedule(RESPONSE_MS, () => {
+          session.destroy();
+        }),
+      );
     session?.send(new smpp.PDU('deliver_sm', fields), ({ command_status: status }) => {
       if (status === 0) this.#undelivered.delete(fields);
       else this.#retryLater(fields);
     });
+  }
+
+  #stopTimer(session: Session): void {
+    this.#responseTimers.get(session)?.cancel();
+    this.#responseTimers.delete(session);
   }
 
   /** A node refuses a receipt while the store has no leader. */
@@ -126,7 +145,7 @@ export class DemoSmsCentre implements Handlers<SmsCentreContract> {
     this.#undelivered.set(fields, undefined);
     if (this.#isRetryPlanned) return;
     this.#isRetryPlanned = true;
-    new RealClock().schedule(REDELIVER_MS, () => {
+    this.#clock.schedule(REDELIVER_MS, () => {
       this.#isRetryPlanned = false;
       this.#redeliver();
     });
