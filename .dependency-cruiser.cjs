@@ -183,9 +183,9 @@ module.exports = {
     ),
     roomRule(
       'cluster-imports',
-      'cluster contains no telephony code and imports only the schema and the flow types from firmware-config.',
+      'cluster contains no telephony code and imports only the schema and the types of flows and speech from firmware-config.',
       { path: '^cluster/', pathNot: [BASE, MAIN] },
-      ['^cluster/', SCHEMA, '^firmware-config/flows/model/flow-types[.]ts$'],
+      ['^cluster/', SCHEMA, '^firmware-config/(flows/model/flow-types|speech/model/speech-segment)[.]ts$'],
     ),
     roomRule(
       'process-imports',

@@ -8,7 +8,7 @@ import { wallTimeText } from '../operations/model/describe-operation.js';
 import { createPdf } from '../operations/report-pdf.js';
 import { textsOf } from '../operations/texts.js';
 import { findYears } from '../retention/periods.js';
-import { decideChecks, type Check, type SiteFacts } from './model/checks.js';
+import { decideChecks, type Check, type SiteFacts } from './checks.js';
 import { describeCheck } from './model/describe-check.js';
 
 const TIMEOUT_MS = 3000;

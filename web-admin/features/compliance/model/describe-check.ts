@@ -1,6 +1,6 @@
 /** Words a check, for the page and the PDF alike. Pure. */
 import { describeAlarm } from '../../alerts/model/alarm-text.js';
-import type { Check } from './checks.js';
+import type { Check } from '../checks.js';
 
 export interface CheckText {
   readonly title: string;

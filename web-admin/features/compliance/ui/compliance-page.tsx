@@ -10,7 +10,7 @@ import { useI18n, useTexts } from '../../../ui/i18n.tsx';
 import { en, zh } from '../../../ui/messages.ts';
 import { QueryResult } from '../../../ui/notice.tsx';
 import { useSite } from '../../../ui/site-context.ts';
-import type { Check } from '../model/checks.ts';
+import type { Check } from '../checks.ts';
 import { describeCheck } from '../model/describe-check.ts';
 
 const REFRESH_MS = 30_000;

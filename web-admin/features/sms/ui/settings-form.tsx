@@ -113,7 +113,7 @@ function Templates(): ReactNode {
               {(['id', 'name', 'text', 'providerId'] as const).map((field) => (
                 <Col key={field} span={{ id: 3, name: 6, text: 9, providerId: 4 }[field]}>
                   <Form.Item name={[name, field]} label={t(`smsTemplate.${field}`)}>
-                    {field === 'text' ? <Input.TextArea autoSize /> : <Input />}
+                    {field === 'text' ? <Input.TextArea rows={2} /> : <Input />}
                   </Form.Item>
                 </Col>
               ))}

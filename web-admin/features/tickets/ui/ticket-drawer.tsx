@@ -170,7 +170,7 @@ function Comment({ ticket: { ticketId } }: TicketProps): ReactNode {
         <Input.TextArea
           aria-label={t('tickets.comment')}
           placeholder={t('tickets.commentHint')}
-          autoSize={{ minRows: 2, maxRows: 8 }}
+          rows={3}
           count={{ max: TEXT_LENGTH_MAX }}
           readOnly={isBusy}
           value={text}

@@ -1,5 +1,5 @@
 /** Tests that each compliance check fails, or is unknown, when its evidence is bad or missing. */
-import { decideChecks, type SiteFacts } from '../../../../../web-admin/features/compliance/model/checks.js';
+import { decideChecks, type SiteFacts } from '../../../../../web-admin/features/compliance/checks.js';
 import { describeCheck } from '../../../../../web-admin/features/compliance/model/describe-check.js';
 import { en, zh } from '../../../../../web-admin/ui/messages.js';
 import { assert, spec } from '../../../../support/spec.js';

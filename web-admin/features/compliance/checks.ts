@@ -1,11 +1,11 @@
 /** Decides the technical compliance checks from facts about the site. Pure. docs/compliance/checks.md gives the sources. */
-import type { AuditReport } from '../../../../cluster/audit/audit-port.js';
-import type { AccountRecord } from '../../../../cluster/store/identity/identity-port.js';
-import { findForbiddenCombination } from '../../../../firmware-config/schema/roles.js';
-import type { Operation } from '../../../../ops/runner/plan.js';
-import { isApiClient } from '../../../auth/model/roles.js';
-import type { Alarm } from '../../../site-state/site-snapshot.js';
-import { isShorter, type Years } from '../../retention/model/retention-rules.js';
+import type { AuditReport } from '../../../cluster/audit/audit-port.js';
+import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
+import { findForbiddenCombination } from '../../../firmware-config/schema/roles.js';
+import type { Operation } from '../../../ops/runner/plan.js';
+import { isApiClient } from '../../auth/model/roles.js';
+import type { Alarm } from '../../site-state/site-snapshot.js';
+import { isShorter, type Years } from '../retention/model/retention-rules.js';
 
 type Run = Pick<Operation, 'state' | 'startedWallMs'>;
 type Account = Pick<AccountRecord, 'name' | 'roles' | 'totpKey' | 'passkeys' | 'origin' | 'isDisabled'>;
