@@ -220,6 +220,8 @@ function oneNonce(reply: FastifyReply): string {
 /** Builds the panel's Fastify server, which is not listening yet. */
 export function buildServer(deps: PanelDependencies, options: PanelOptions): FastifyInstance {
   const server: FastifyInstance = fastify({
+    // Adding the routes can take longer than the default 10 s on a busy node. systemd limits the start instead.
+    pluginTimeout: 0,
     loggerInstance: deps.log,
     // Request logging would bury important lines, because every open page polls every two seconds.
     logController: new LogController({ disableRequestLogging: true }),

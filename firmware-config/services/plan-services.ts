@@ -316,7 +316,8 @@ function planAdmin(site: Site, node: NodeConfig): ServiceSpec {
     needs: ['nodejs', 'interfaces'],
     outOfMemoryScore: OUT_OF_MEMORY.panel,
     readiness: 'notify',
-    watchdogSeconds: WATCHDOG_SECONDS,
+    // The panel has a low CPU priority, and restarting it on a busy node would only add load.
+    watchdogSeconds: 6 * WATCHDOG_SECONDS,
     // The panel starts last, because calls do not need it and its start takes two seconds of CPU.
     after: ['node'],
     directories: [

@@ -7,6 +7,7 @@ import type { Box } from '../box.js';
 import { demoPatient } from '../his/demo-patients.js';
 import type { LabHis } from '../his/lab-his.js';
 import { LOOPBACK, PanelForwarder } from '../panel/panel-forwarder.js';
+import { retrySetUp } from '../retry-set-up.js';
 import { createSampleSite } from './sample-site.js';
 
 const SMS_SHOWN = 3;
@@ -16,6 +17,7 @@ const LIMITS = { answerMs: 12_000, connectionsMax: 1000 };
 /** The lab site must have been created with `hasPublicListener`. */
 export class LabChat {
   readonly #box: Box;
+  readonly #clock: Clock;
   readonly #forwarder: PanelForwarder;
   readonly #server: Server;
 
@@ -26,6 +28,7 @@ export class LabChat {
     const addresses = site.nodes.flatMap(({ serviceAddress }) => serviceAddress ?? []);
     const [phone = ''] = demoPatient(0).phones;
     this.#box = box;
+    this.#clock = clock;
     this.#forwarder = new PanelForwarder({
       hubNamespace: plan.hub.namespace,
       hub: { socket, addresses, port: site.ports.public, limits: LIMITS },
@@ -68,7 +71,7 @@ export class LabChat {
         by: 'lab',
       });
     };
-    await Promise.all([this.#forwarder.open(), enable()]);
+    await Promise.all([this.#forwarder.open(), retrySetUp(this.#clock, enable)]);
     return `${publicUrl}/`;
   }
 

@@ -13,6 +13,7 @@ import type { RecogniserSetting } from '../../../firmware-config/speech/recognis
 import { applyAttach, checkAttach, planAttach, undoAttach } from '../attach.js';
 import { inspectBox, type BoxStatus } from '../box-status.js';
 import { Box } from '../box.js';
+import { retrySetUp } from '../retry-set-up.js';
 import { LabChat } from '../chat/lab-chat.js';
 import { demoPatient } from '../his/demo-patients.js';
 import { LabHis } from '../his/lab-his.js';
@@ -254,20 +255,21 @@ class BoxStart {
 
   /** Never rejects: calls do not depend on the HIS. */
   async #startHis(): Promise<string> {
+    const { clock } = this.#options;
     const describe = (error: unknown): string => `demo HIS: not connected: ${describeErrorChain(error)}`;
     try {
       await this.#his.start();
-      await this.#his.connectSms();
+      await retrySetUp(clock, () => this.#his.connectSms());
       await sendDemoSms(this.#box, this.#his);
     } catch (error) {
       return describe(error);
     }
-    saveDemoSurgePlan(this.#box).catch((error: unknown) => {
+    retrySetUp(clock, () => saveDemoSurgePlan(this.#box)).catch((error: unknown) => {
       this.#printEvent(describe(error));
     });
     this.#his
       .ask('feed', { patients: FED_PATIENTS })
-      .then(() => createDemoCampaigns(this.#box, this.#options.clock))
+      .then(() => createDemoCampaigns(this.#box, clock))
       .catch((error: unknown) => {
         this.#printEvent(describe(error));
       });
@@ -278,7 +280,8 @@ class BoxStart {
   async #startChat(): Promise<string> {
     try {
       this.#sampleUrl = await this.#chat.start(SAMPLE_PAGE_PORT, this.#options.args.panelListen?.address);
-      await enableDemoSurveys(this.#box, this.#sampleUrl);
+      const url = this.#sampleUrl;
+      await retrySetUp(this.#options.clock, () => enableDemoSurveys(this.#box, url));
       return `sample hospital page: ${this.#sampleUrl}`;
     } catch (error) {
       return `sample hospital page: not started: ${describeErrorChain(error)}`;

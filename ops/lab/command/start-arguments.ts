@@ -19,7 +19,8 @@ export interface StartArguments {
 }
 
 /** A rate that twelve agents can handle without the queue growing indefinitely. */
-const CALLS_PER_MINUTE = 12;
+/** At twice this rate the simulated site can use all of two slow cores, which starves the panel. */
+const CALLS_PER_MINUTE = 6;
 
 const USAGE =
   'npm start -- [--box ID] [--layout LAYOUT] [--calls N] [--speech [MODEL]] [--attach INTERFACE] [--panel-listen ADDRESS[:PORT]]';
@@ -32,7 +33,7 @@ export const START_HELP = `Starts a lab site (a "box") in the foreground. Ctrl-C
   --layout LAYOUT           pair+dr (default): nodes a, b and the DR node d
                             two-two-one: nodes a, b, two DR nodes d, e and the witness w
                             single: only node a; pair: nodes a and b
-  --calls N                 simulated patient calls per minute, 0 to 120; default: 12, plus one emergency
+  --calls N                 simulated patient calls per minute, 0 to 120; default: 6, plus one emergency
                             call a minute; 0: no calls, and phones 8005 to 8012 are free for you to use
   --speech [MODEL]          enables speech recognition with sensevoice (default), whisper-small or the
                             model in a folder; a download is kept in artefacts/speech

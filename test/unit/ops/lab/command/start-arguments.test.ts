@@ -5,7 +5,7 @@ import { assert, spec } from '../../../../support/spec.js';
 
 spec('npm start arguments', (it) => {
   it('are optional', () => {
-    assert.equal(parseStartArguments([]), { layout: 'pair+dr', callsPerMinute: 12, isHelp: false });
+    assert.equal(parseStartArguments([]), { layout: 'pair+dr', callsPerMinute: 6, isHelp: false });
   });
 
   it('set the box ID, the layout and the attached interface', () => {
@@ -17,7 +17,7 @@ spec('npm start arguments', (it) => {
         layout: 'two-two-one',
         attach: { interface: 'eth0', address: '192.0.2.9/24' },
         panelListen: { address: '192.0.2.2' },
-        callsPerMinute: 12,
+        callsPerMinute: 6,
         isHelp: false,
       },
     );
