@@ -27,7 +27,7 @@ export const metrics: Metrics = {
 /** Each part chooses its own number of samples. */
 export const trials = { full: 1, quick: 1 };
 
-const PARTS = [measureChatDelivery, measureSmsBroadcast, measureEmergencyRing];
+const PARTS = [measureSmsBroadcast, measureEmergencyRing, measureChatDelivery];
 
 export async function run(context: BenchContext): Promise<void> {
   for (const measure of PARTS) if (!context.signal.aborted) await measure(context);

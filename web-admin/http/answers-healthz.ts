@@ -1,7 +1,8 @@
 /** The panel checks its own HTTPS port, so that it is restarted if it stops responding. */
 import { get } from 'node:https';
 
-const HEALTH_TIMEOUT_MS = 1000;
+/** On a saturated node the TLS handshake alone takes seconds, and a slow panel is better than one that restarts. */
+const HEALTH_TIMEOUT_MS = 15_000;
 
 /** Returns true if `/healthz` on the local port responds with 200 in time. Never rejects. */
 export function answersHealthz(port: number): Promise<boolean> {

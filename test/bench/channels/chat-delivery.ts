@@ -170,6 +170,8 @@ export async function measureChatDelivery(context: BenchContext): Promise<void> 
       if (patient === undefined) return;
       context.log(`${(await box.requestBusiness('a', 'chatCounts')).openChats} chats are open`);
       const load = keepChatting(others, stop.signal);
+      // Each of the other chats now opens a TLS connection, which is not part of the measurement.
+      await clock.sleep(15_000);
       await patient.send('转人工', 'agent');
       await exchange(
         context,
