@@ -44,6 +44,7 @@ const CALL_CONTROL_FOLDERS = [
   'conference',
   'dialer',
   'surge',
+  'risk',
   'inbound',
   'replication',
   'failover',
@@ -66,7 +67,7 @@ const PANEL_IMPORTS = [
   `^cluster/.*${PORT}`,
   '^cluster/pki/(credentials|signature)[.]ts$',
   '^cluster/store/(cdr/call-numbers|retry-during-election)[.]ts$',
-  '^cluster/(conversations|qualifications|tickets)/',
+  '^cluster/(conversations|qualifications|risk|tickets)/',
   '^cluster/dr/(errors|preconditions)[.]ts$',
 ];
 const NPM = ['npm', 'npm-dev', 'npm-optional', 'npm-peer', 'npm-bundled', 'npm-no-pkg', 'npm-unknown'];

@@ -22,6 +22,7 @@ import { CampaignsFeature } from './campaigns/campaigns-feature.js';
 import { businessErrors } from './errors.js';
 import { HisFeature, type HisOptions } from './his/his-feature.js';
 import { InboxFeature } from './inbox/inbox-feature.js';
+import { RiskFeature } from './risk/risk-feature.js';
 import { SmsFeature } from './sms/sms-feature.js';
 import { SurgeFeature } from './surge/surge-feature.js';
 import { SurveysFeature } from './surveys/surveys-feature.js';
@@ -75,6 +76,7 @@ export function composeBusiness(
     surveys,
     campaigns,
     new TicketsFeature(context),
+    new RiskFeature(context),
   ];
 
   const errorLog = new PersistentErrorLog(clock, NO_STORE_ALARM_MS);

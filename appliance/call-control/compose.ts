@@ -24,6 +24,7 @@ import { wireDialer, wireSurge } from './wiring/outbound.js';
 import { wireAttendedTransfers, wirePartner, wireRecovery } from './wiring/partner.js';
 import { Wiring, type CallControlOptions, type Parts } from './wiring/parts.js';
 import { wirePhoneControl } from './wiring/phone-control.js';
+import { wireScreening } from './wiring/risk.js';
 import { registeredTrunksOf, wireQueue, wireRouting, wireSeats, wireTrunks } from './wiring/routing.js';
 
 /** Each step may use the parts of the steps before it. A new feature adds one line at the end. */
@@ -53,7 +54,8 @@ function createParts(options: CallControlOptions): Parts {
     .add(wireTranscripts)
     .add(wireDialer)
     .add(wireSurge)
-    .add(wireIvr).parts;
+    .add(wireIvr)
+    .add(wireScreening).parts;
   return parts;
 }
 

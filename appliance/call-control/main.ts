@@ -81,6 +81,8 @@ import { RejectedMediaMonitor } from './diagnostics/rejected-media.js';
 import { SelfTest, type SelfTestOptions } from './diagnostics/self-test.js';
 import { DrachtioSignalling } from './signalling/drachtio-signalling.js';
 import { PhoneMonitor, type PhoneMonitorOptions } from './agents/phone-monitor.js';
+import { RiskLists } from './risk/risk-lists.js';
+import { RiskSync } from './risk/risk-sync.js';
 import { DataKey } from '../../cluster/store/data-key.js';
 
 /**
@@ -298,7 +300,11 @@ async function openDurable(
   { site, node, own, telephony, routing }: ApplianceConfigs,
   { clock, rng, log }: Pick<OpenRecordsOptions, 'clock' | 'rng' | 'log'>,
   onChange: OpenConfigOptions['onChange'],
-): Promise<{ readonly store: OpenedRecords; readonly runtimeConfig: RuntimeConfig }> {
+): Promise<{
+  readonly store: OpenedRecords;
+  readonly runtimeConfig: RuntimeConfig;
+  readonly riskLists: RiskLists;
+}> {
   const folder = `${node.paths.data}/calls`;
   const dataKey = await DataKey.read(dataKeyFile(node, 'calls'));
   if (!dataKey.isLoaded)
@@ -334,7 +340,7 @@ async function openDurable(
     log,
     check: checkInWorker,
   });
-  return { store, runtimeConfig };
+  return { store, runtimeConfig, riskLists: new RiskLists(store.tables, dataKey) };
 }
 
 async function followQualifications(
@@ -352,6 +358,28 @@ async function followQualifications(
   await follower.open();
   follower.start();
   return follower;
+}
+
+function openRiskSync(
+  configs: ApplianceConfigs,
+  lists: RiskLists,
+  store: OpenedRecords,
+  context: ProcessContext,
+): RiskSync {
+  const { isStandby, isFenced } = siteRoleChecks(configs);
+  const path = sipEngineFiles(configs.node).adminSocket;
+  return new RiskSync({
+    ...context,
+    node: configs.own.id,
+    lists,
+    engine: socketClient<SipEngineContract>({
+      path,
+      deadlineMs: ENGINE_STATUS_TIMEOUT_MS,
+      clock: context.clock,
+    }),
+    store: store.tables,
+    isServing: () => !isStandby() && !isFenced(),
+  });
 }
 
 function openEnginePeers(
@@ -396,7 +424,7 @@ async function main(): Promise<void> {
     control,
     stored,
   }));
-  const { store, runtimeConfig } = await openDurable(configs, { clock, rng, log }, (...now) => {
+  const { store, runtimeConfig, riskLists } = await openDurable(configs, { clock, rng, log }, (...now) => {
     control.setRouting(now[0], dispatchSettingsOf(now[1], now[0]));
     secrets.setTrunks(now[1].trunks);
     pinningRule = createPinningRule(site, now[1]);
@@ -433,6 +461,7 @@ async function main(): Promise<void> {
     clock,
     rng,
     log,
+    riskLists,
     observer: records,
     onLogin: store.records.login.bind(store.records),
     onAgentState: store.records.agentState.bind(store.records),
@@ -537,7 +566,8 @@ async function main(): Promise<void> {
     stored.onHolder(own.id, true);
   });
   const phones = openPhoneMonitor(node, { seats: control.seats, signalling, clock, log });
-  for (const part of [runtimeConfig, enginePeers, reconciler, counters, selfTest, siteRecovery, phones])
+  const risk = openRiskSync(configs, riskLists, store, { clock, log });
+  for (const part of [runtimeConfig, enginePeers, reconciler, counters, selfTest, siteRecovery, phones, risk])
     void part.start();
   void closeLeftOver({ past, adopted, control, takeover, liveRecords, records: store.records, clock });
 
@@ -568,7 +598,18 @@ async function main(): Promise<void> {
     log,
   });
 
-  const calls = [selfTest, siteRecovery, phones, stored, control, signalling, media, generation, partner];
+  const calls = [
+    selfTest,
+    siteRecovery,
+    phones,
+    risk,
+    stored,
+    control,
+    signalling,
+    media,
+    generation,
+    partner,
+  ];
   stopOnSignal(
     [notify, engine, runtimeConfig, qualifications, enginePeers, reconciler, counters, recordings, ...calls],
     () => Promise.all([liveRecords.close(), admin.close(), store.stop()]),

@@ -200,6 +200,8 @@ export class RunningEngine {
       metrics,
       control: this.#control,
       penalise: (address) => {
+        // After a restart or takeover, a guesser must not lock out a phone that shares its address.
+        if (this.engine.hasPhoneAt(address)) transport.vouch(address);
         transport.penalise(address);
       },
       vouch: (address) => {

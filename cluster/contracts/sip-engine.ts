@@ -56,6 +56,8 @@ export const SIP_ENGINE_CONTRACT = {
   status: method({}).returns<EngineStatus>(),
   /** Lists the registered Contact URIs whose TCP or TLS connection is open. */
   connectedContacts: method({}).returns<readonly string[]>(),
+  /** Returns the number of failed logins since the last call, for the 20 IP addresses with the most. */
+  takeFailedLogins: method({}).returns<Readonly<Record<string, number>>>(),
   /**
    * Makes the engine own the dialogs of a service address. `isNotTakenOver` means that the partner had not yet taken over
    * the dialogs that this node handed off.

@@ -65,6 +65,10 @@ export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
   sms_opt_outs: { since: ALWAYS, version: ['wall_ms'] },
   survey_responses: { since: 'offered_wall_ms >= ?', version: ['answered_wall_ms'] },
   survey_links: { since: ALWAYS },
+  risk_numbers: { since: 'changed_wall_ms >= ?', version: ['changed_wall_ms'] },
+  risk_events: { since: 'changed_wall_ms >= ?', version: ['changed_wall_ms'] },
+  risk_packs: { since: ALWAYS, version: ['changed_wall_ms'] },
+  risk_settings: { since: ALWAYS, version: ['changed_wall_ms'] },
   session_revocations: { since: ALWAYS, version: ['before_wall_ms'] },
 };
 
@@ -87,6 +91,8 @@ const IGNORED = [
   'his_identity_checks',
   'his_lookup',
   'his_messages',
+  'risk_revision',
+  'sip_login_failures',
   'sms_parts',
   'sms_receipts',
   'surges',

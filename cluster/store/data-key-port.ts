@@ -23,6 +23,8 @@ export const ENCRYPTED_FIELDS = [
   'qualification_settings.json',
   'quality_reviews.comment',
   'queue_entries.number',
+  'risk_events.number',
+  'risk_numbers.sealed',
   'sms_messages.sealed',
   'survey_links.sealed',
   'survey_responses.sealed',

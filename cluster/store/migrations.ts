@@ -14,6 +14,7 @@ import { DIALER_TABLES } from './dialer-tables.js';
 import { KNOWLEDGE_TABLES, PUBLIC_ARTICLES } from './knowledge-tables.js';
 import { REPORT_TABLES } from './report-tables.js';
 import { QUALIFICATION_TABLES } from './qualification-tables.js';
+import { RISK_TABLES } from './risk-tables.js';
 import { ROSTER_TABLES } from './roster-tables.js';
 import { SMS_TABLES } from './sms-tables.js';
 import type { Statement, StorePort } from './store-port.js';
@@ -486,6 +487,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 29, statements: SURGE_TABLES },
   { version: 30, statements: CAMPAIGN_TABLES },
   { version: 31, statements: ROSTER_TABLES },
+  { version: 32, statements: RISK_TABLES },
 ];
 
 const SCHEMA_VERSION =

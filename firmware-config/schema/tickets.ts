@@ -9,6 +9,8 @@ export const TICKET_TYPES = [
   'suggestion',
   'praise',
   'voicemail',
+  'riskCase',
+  'regulation',
 ] as const;
 export type TicketType = (typeof TICKET_TYPES)[number];
 
@@ -21,7 +23,8 @@ export const TICKET_STATUSES = ['open', 'inProgress', 'resolved', 'closed'] as c
 export type TicketStatus = (typeof TICKET_STATUSES)[number];
 
 /** The kind of contact from which a ticket was opened. */
-export type TicketChannel = 'call' | 'chat' | 'sms' | 'voicemail' | 'callSurvey' | 'chatSurvey' | 'manual';
+export type TicketChannel =
+  'call' | 'chat' | 'sms' | 'voicemail' | 'callSurvey' | 'chatSurvey' | 'risk' | 'manual';
 
 /** The SLA of one priority, counted from the creation of a ticket. */
 export interface SlaTarget {

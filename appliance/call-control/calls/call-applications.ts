@@ -7,7 +7,7 @@ import type { Log } from '../../../cluster/base/log.js';
 import type { CallEvents } from './call-events.js';
 import type { CallRegistry } from './call-registry.js';
 import type { CallSession } from './call-session.js';
-import type { CallState, CallStep, QueuePosition } from './model/call-types.js';
+import type { CallApplicationState, CallState, CallStep, QueuePosition } from './model/call-types.js';
 
 export type ApplicationEvent<Result> =
   /** The caller is answered and no action is running. Occurs again in each process that adopts the call. */
@@ -44,7 +44,7 @@ export interface CallApplication<State extends object, Action, Result> {
 /** @param fallback The queue that gets the caller if the application fails. Without one, the call then ends. */
 export type StartApplication<State> = (
   call: CallSession,
-  start: { readonly state: State; readonly exitStep: CallStep; readonly fallback?: QueuePosition },
+  start: Omit<CallApplicationState, 'name'> & { readonly state: State; readonly fallback?: QueuePosition },
 ) => void;
 
 export interface CallApplicationsOptions {
@@ -144,7 +144,10 @@ export class CallApplications {
       });
   }
 
-  /** @returns The function that starts the application in a call that is neither queued nor ringing anywhere. */
+  /**
+   * @returns The function that starts the application in a call that is neither queued nor ringing anywhere. It replaces
+   *   another application.
+   */
   register<State extends object, Action, Result>(
     application: CallApplication<State, Action, Result>,
   ): StartApplication<State> {
@@ -153,8 +156,8 @@ export class CallApplications {
       name,
       (call, saved) => new ApplicationRun(application, call, saved as State, this.#options.log),
     );
-    return (call, { state, exitStep, fallback }) => {
-      call.apply({ kind: 'applicationStarted', application: { name, state, exitStep }, fallback });
+    return (call, { fallback, ...started }) => {
+      call.apply({ kind: 'applicationStarted', application: { name, ...started }, fallback });
     };
   }
 

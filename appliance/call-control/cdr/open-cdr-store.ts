@@ -43,8 +43,8 @@ export interface OpenedRecords {
   readonly recovery: SiteRecoveryPort;
   readonly past: CdrReadPort;
   readonly configVersions: ConfigVersionsPort;
-  /** Reads tables that other processes own. */
-  readonly tables: Pick<StorePort, 'query'>;
+  /** For the tables that do not go through the journal. */
+  readonly tables: StorePort;
   status(): { readonly backlog: Backlog; readonly journal: OutboxStatus };
   stop(): Promise<void>;
 }

@@ -15,6 +15,7 @@ import type { CallObserver } from '../cdr/call-observer.js';
 import type { TestCalls } from '../diagnostics/test-calls.js';
 import type { IvrApplication } from '../ivr/ivr-application.js';
 import type { Diversion, IncomingCall, SignallingPort } from '../ports/signalling-port.js';
+import type { CallScreening } from '../risk/call-screening.js';
 import type { ServiceAddresses } from '../routing/destination-resolver.js';
 import type { CallPlan, DialPlan } from '../routing/dial-plan.js';
 import { withoutPin, type FeatureCommand } from '../routing/model/feature-codes.js';
@@ -41,6 +42,7 @@ export interface InboundHandlerOptions {
   readonly trunkSelector: TrunkSelector;
   readonly phones: Pick<PhoneRequests, 'onFeatureCode'>;
   readonly ivr: Pick<IvrApplication, 'start'>;
+  readonly screening: Pick<CallScreening, 'intercept'>;
   readonly pickup: Pick<CallPickup, 'claims'>;
   readonly rejectedEmergencies: Pick<RejectedEmergencies, 'onEnded'>;
   readonly tests: Pick<TestCalls, 'claims'>;
@@ -93,6 +95,11 @@ export class InboundHandler {
       if (isAnswered) this.#openAnswered(incoming, peer);
       else this.#routeFrom(incoming, peer);
     });
+  }
+
+  /** Sends a new call to its IVR flow or, without one, to its destination. */
+  proceed(call: CallSession, plan: CallPlan): void {
+    if (!this.#startFlow(call, plan)) this.applyPlan(call, plan);
   }
 
   /** Sends a call to its destination: a queue, a seat, an external number or the closed announcement. */
@@ -193,7 +200,7 @@ export class InboundHandler {
     const call = calls.open(this.#prepare(incoming, peer, plan));
     legs.attach(callerLegId(callId), call);
     this.#noteDiversion(call, incoming, peer);
-    if (!this.#startFlow(call, plan)) this.applyPlan(call, plan);
+    if (!this.#options.screening.intercept(call, plan)) this.proceed(call, plan);
   }
 
   /** @returns false if no IVR flow answers the call. A caller who is owed an emergency callback skips the IVR. */
@@ -260,7 +267,7 @@ export class InboundHandler {
     legs.attach(callerLegId(callId), call);
     this.#noteDiversion(call, incoming, peer);
     if (media === undefined) call.apply({ kind: 'mediaLost' });
-    if (this.#startFlow(call, plan)) return;
+    if (this.#options.screening.intercept(call, plan) || this.#startFlow(call, plan)) return;
     this.applyPlan(call, plan);
     if (plan.kind === 'queue') call.apply({ kind: 'callerAnswered' });
   }

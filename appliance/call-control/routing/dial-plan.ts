@@ -30,6 +30,8 @@ export interface DialPlanOptions {
 export class DialPlan {
   readonly #options: DialPlanOptions;
   #routing: RoutingConfig;
+  /** Whether a fraud rule keeps a seat from calling an external number at present. */
+  isBlocked: (seatId: string, dialled: string) => boolean = () => false;
 
   constructor(options: DialPlanOptions) {
     this.#options = options;
@@ -102,7 +104,8 @@ export class DialPlan {
       callerNumber,
       nowWallMs,
       at: localTimeOf(nowWallMs),
-      allowExternalCalls: seat?.allowExternalCalls !== false,
+      allowExternalCalls:
+        seat === undefined || (seat.allowExternalCalls && !this.isBlocked(seat.id, dialled)),
       findByExtension,
     };
   }

@@ -157,6 +157,7 @@ export function wireInbound(
   const inbound = new InboundHandler({
     rejectedEmergencies,
     pickup,
+    screening: { intercept: (call, plan) => later().screening.intercept(call, plan) },
     ivr: { start: (call, plan) => later().ivr.start(call, plan) },
     node,
     serviceAddresses,

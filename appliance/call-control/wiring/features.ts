@@ -213,7 +213,7 @@ export function wireIvr(
     | 'speech'
     | 'triggers'
   >,
-): Pick<Parts, 'ivr'> {
+): Pick<Parts, 'ivr' | 'flowDestinations'> {
   const { applications, callbackCalls, callbacks, dialPlan, events, inbound, recording, speech, triggers } =
     parts;
   const { flows, prompts, clock, log } = options;
@@ -246,7 +246,7 @@ export function wireIvr(
     clock,
     log,
   });
-  return { ivr };
+  return { ivr, flowDestinations: destinations };
 }
 
 /** Creates the live and stored transcripts. */

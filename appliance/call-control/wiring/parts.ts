@@ -39,6 +39,7 @@ import type { Admission } from '../inbound/admission.js';
 import type { Peers } from '../inbound/caller-identification.js';
 import type { InboundHandler } from '../inbound/inbound-handler.js';
 import type { OverloadControl } from '../inbound/overload-control.js';
+import type { FlowDestinations } from '../ivr/flow-destinations.js';
 import type { IvrApplication } from '../ivr/ivr-application.js';
 import type { PhoneControl } from '../phone-control/phone-control.js';
 import type { MediaPort } from '../ports/media-port.js';
@@ -47,6 +48,7 @@ import type { PromptResolver } from '../prompts/prompt-resolver.js';
 import type { RejectedEmergencies } from '../inbound/rejected-emergencies.js';
 import type { CallRecording, RecorderAccess } from '../recording/call-recording.js';
 import type { Partner, PartnerLink, PartnerOptions } from '../replication/partner-sync.js';
+import type { CallScreening, CallScreeningOptions } from '../risk/call-screening.js';
 import type { DestinationResolver, ServiceAddresses } from '../routing/destination-resolver.js';
 import type { DialPlan } from '../routing/dial-plan.js';
 import type { RoutingConfig } from '../routing/model/routing-types.js';
@@ -91,6 +93,7 @@ export interface CallControlOptions {
   readonly selfService: Client<SelfServiceContract>;
   /** The same process, for the requests for which no caller waits. */
   readonly business: Client<DialerContract & LoadContract & CallSurveyContract>;
+  readonly riskLists: CallScreeningOptions['lists'];
   readonly observer: CallObserver;
   /** Writes an agent's login to the store, without waiting. */
   readonly onLogin: (login: LoginRecord) => void;
@@ -134,6 +137,7 @@ export interface Parts {
   readonly dialPlan: DialPlan;
   readonly eligibility: AgentEligibility;
   readonly engine: EngineStatus;
+  readonly flowDestinations: FlowDestinations;
   readonly hasPartner: boolean;
   readonly identity: ConnectedIdentity;
   readonly inbound: InboundHandler;
@@ -154,6 +158,7 @@ export interface Parts {
   readonly refer: ReferHandler;
   readonly registrar: TrunkRegistrar;
   readonly rejectedEmergencies: RejectedEmergencies;
+  readonly screening: CallScreening;
   readonly seats: SeatRegistry;
   readonly speech: CallSpeech;
   readonly surge: SurgeMeasures;

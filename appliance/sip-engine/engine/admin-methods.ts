@@ -52,6 +52,7 @@ export function adminMethods(parts: AdminParts): RpcMethods {
       continuity: continuity === undefined ? 'none' : { state: continuity.state(), ...continuity.counters() },
     }),
     connectedContacts: () => engine.connectedContacts(),
+    takeFailedLogins: () => transport.takeFailures(),
     takeOver: ({ addressId, generation, isNotTakenOver = false }) =>
       engine.takeOver(addressId, generation, isNotTakenOver),
     release: ({ addressId, generation }) => {

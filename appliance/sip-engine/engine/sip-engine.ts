@@ -273,6 +273,14 @@ export class SipEngine {
     );
   }
 
+  /** Whether an authenticated phone is registered from this IP address. */
+  hasPhoneAt(address: string): boolean {
+    const { bindings, clock } = this.#context;
+    for (const { flow, user, expiresWallMs } of bindings)
+      if (flow.remoteAddress === address && user !== undefined && expiresWallMs > clock.wallMs()) return true;
+    return false;
+  }
+
   /** Updates bindings and pending requests after a SIP connection has closed. */
   onConnectionClosed(flow: SipFlow): void {
     if (flow.connectionId === undefined) return;

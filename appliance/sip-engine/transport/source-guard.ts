@@ -27,6 +27,7 @@ interface Level {
 
 /** How long a successful authentication protects a source: several times a phone's registration interval. */
 const VOUCHED_MS = 600_000;
+const FAILING_SOURCES = { counted: 1000, reported: 20 };
 /** No SIP message is shorter: "INVITE a:b SIP/2.0" with its line ending is already 20 bytes. */
 const DATAGRAM_BYTES_MIN = 20;
 const CR = 0x0d;
@@ -91,6 +92,8 @@ export class SourceGuard {
   readonly #vouched: RecentMap;
   /** Open connections per source. Bounded by the total connection limit. */
   readonly #connections = new Map<string, number>();
+  /** Penalty points since the last `takeFailures`, including those of exempt sources. */
+  readonly #failures = new Map<string, number>();
 
   constructor(clock: Clock, limits: GuardLimits) {
     this.#clock = clock;
@@ -156,6 +159,9 @@ export class SourceGuard {
    * can be spoofed and a single one must not silence a phone.
    */
   penalise(source: string, points = 1): void {
+    const failures = this.#failures.get(source);
+    if (failures !== undefined || this.#failures.size < FAILING_SOURCES.counted)
+      this.#failures.set(source, (failures ?? 0) + points);
     if (this.#trusted.has(source) || this.#isVouched(source)) return;
     const { penaltyPointsMax } = this.#limits;
     const penalty = this.#penalties.touch(source, () => ({ value: 0, atMs: this.#clock.monotonicMs() }));
@@ -163,6 +169,13 @@ export class SourceGuard {
     // Twice the threshold takes `penaltyMs` to decay to the threshold.
     penalty.value = value < penaltyPointsMax ? value : 2 * penaltyPointsMax;
     penalty.atMs = this.#clock.monotonicMs();
+  }
+
+  /** Returns the points of the sources that have earned the most since the last call. */
+  takeFailures(): Readonly<Record<string, number>> {
+    const worst = [...this.#failures].sort(([, a], [, b]) => b - a).slice(0, FAILING_SOURCES.reported);
+    this.#failures.clear();
+    return Object.fromEntries(worst);
   }
 
   /**

@@ -167,6 +167,11 @@ export class TransportLayer implements Wire<SipFlow> {
     this.#context.guard.penalise(address);
   }
 
+  /** @see SourceGuard.takeFailures */
+  takeFailures(): Readonly<Record<string, number>> {
+    return this.#context.guard.takeFailures();
+  }
+
   counts(): TransportCounts {
     const { guard, meter } = this.#context;
     const { connections, handshakes } = this.#streams;

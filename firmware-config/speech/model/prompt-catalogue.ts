@@ -81,6 +81,11 @@ export const PROMPTS: Readonly<Record<string, PromptText>> = {
     zh: '目前来电较多，等待时间较长，我们正在增加人手，请您谅解。',
     en: 'We are receiving many calls, and the wait is longer than usual. More staff are on their way.',
   },
+  riskChallenge: { zh: '如需继续，请按', en: 'To continue, press' },
+  riskRefused: {
+    zh: '很抱歉，暂时无法受理您的来电，请稍后再拨，或到医院窗口办理。',
+    en: 'Sorry, we cannot take your call at present. Please call again later, or visit the hospital.',
+  },
   dialerRecorded: {
     zh: '已收到您的选择，谢谢，再见。',
     en: 'We have received your choice. Thank you. Goodbye.',

@@ -77,6 +77,7 @@ export class FakeCallNode {
   flows = noIvr.flows;
   selfService = noIvr.selfService;
   business = noIvr.business;
+  riskLists = noIvr.riskLists;
   /** The names of the prompts played, and `stop` for each stopped playback. */
   readonly played: string[] = [];
   canPlay = true;
@@ -119,6 +120,10 @@ export class FakeCallNode {
       },
       selfService: (name, ...params) => this.selfService(name, ...params),
       business: (name, ...params) => this.business(name, ...params),
+      riskLists: {
+        findCallerAction: (...params) => this.riskLists.findCallerAction(...params),
+        findBlockedDestinations: (...params) => this.riskLists.findBlockedDestinations(...params),
+      },
       readings,
       mixer: { ...noIvr.mixer, client: (name, ...params) => this.mixerClient(name, ...params) },
       node: id,

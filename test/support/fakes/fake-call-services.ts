@@ -76,7 +76,11 @@ export const noopTaps: TapPort = {
 };
 
 /** For a node that has no IVR flows, no business process and no mixer. */
-export const noIvr: Pick<CallControlOptions, 'business' | 'flows' | 'mixer' | 'readings' | 'selfService'> = {
+export const noIvr: Pick<
+  CallControlOptions,
+  'business' | 'flows' | 'mixer' | 'readings' | 'riskLists' | 'selfService'
+> = {
+  riskLists: { findCallerAction: () => undefined, findBlockedDestinations: () => [] },
   readings: () => undefined,
   mixer: {
     client: () => Promise.reject(new Error('there is no mixer')),

@@ -141,6 +141,7 @@ export const en: Record<keyof typeof zh, string> = {
   'step.queued': 'Queued',
   'step.offered': 'Offered to agent',
   'step.answered': 'Answered',
+  'step.screened': 'Screened by a risk rule or list',
   'step.ended': 'Ended',
   'step.ringing': 'Ringing',
   'step.transferred': 'Transferred',

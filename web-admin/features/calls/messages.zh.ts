@@ -135,6 +135,7 @@ export const zh = {
   'step.queued': '进入队列',
   'step.offered': '分配坐席',
   'step.answered': '接听',
+  'step.screened': '风控拦截或验证',
   'step.ended': '结束',
   'step.ringing': '振铃',
   'step.transferred': '转接',

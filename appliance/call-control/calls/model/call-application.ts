@@ -15,11 +15,12 @@ export function runApplication(draft: CallDraft): void {
 export function applyToApplication(draft: CallDraft, event: ApplicationEvent): void {
   const { name, caller, other, queuePosition, ringing, application, fallback } = draft.state;
   if (event.kind === 'applicationStarted') {
-    const isIdle = name === 'waiting' && (other ?? queuePosition ?? application) === undefined;
-    if (!isIdle || Object.keys(ringing).length > 0) {
+    const isIdle = name === 'waiting' && (other ?? queuePosition) === undefined;
+    if (!isIdle || application?.name === event.application.name || Object.keys(ringing).length > 0) {
       draft.ignore(event, 'the call already has a destination');
       return;
     }
+    draft.endApplication('interrupted');
     draft.occupySeat(caller.party);
     draft.change({ application: event.application, fallback: event.fallback });
     runApplication(draft);

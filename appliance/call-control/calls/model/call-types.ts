@@ -628,6 +628,7 @@ export interface CallStep {
     | 'guestTookOver'
     | 'voicemailExit'
     | 'announcementEnded'
+    | 'screened'
     | 'surveyStarted'
     | 'surveyExit'
     | 'ended';

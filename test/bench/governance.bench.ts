@@ -1,0 +1,24 @@
+/** Measures the risk check, sharing decisions and PDF signatures. No part needs the lab. */
+import type { Metrics } from './figures.js';
+import type { BenchContext } from './frame.js';
+import { measureRiskCheck } from './governance/risk-check.js';
+
+export const name = 'governance';
+export const metrics: Metrics = {
+  riskCheckMs: {
+    unit: 'ms',
+    help: "time of call control's decision on a calling number, with 100,000 listed numbers",
+  },
+  riskReloadPauseMs: {
+    unit: 'ms',
+    help: 'time for which call control is busy with one page while it reloads those numbers',
+  },
+};
+/** Each part chooses its own number of samples. */
+export const trials = { full: 1, quick: 1 };
+
+const PARTS: readonly ((context: BenchContext) => Promise<void>)[] = [measureRiskCheck];
+
+export async function run(context: BenchContext): Promise<void> {
+  for (const measure of PARTS) if (!context.signal.aborted) await measure(context);
+}
