@@ -67,7 +67,7 @@ const PANEL_IMPORTS = [
   `^cluster/.*${PORT}`,
   '^cluster/pki/(credentials|signature)[.]ts$',
   '^cluster/store/(cdr/call-numbers|retry-during-election)[.]ts$',
-  '^cluster/(conversations|qualifications|risk|tickets)/',
+  '^cluster/(conversations|pdf|qualifications|risk|tickets)/',
   '^cluster/dr/(errors|preconditions)[.]ts$',
 ];
 const NPM = ['npm', 'npm-dev', 'npm-optional', 'npm-peer', 'npm-bundled', 'npm-no-pkg', 'npm-unknown'];
@@ -93,7 +93,12 @@ const PACKAGE_ROOMS = [
     names: 'cockatiel',
     room: '^appliance/business/his/interfaces/interface-link[.]ts$',
   },
-  { package: 'pkcs11js', names: 'pkcs11js', room: '^appliance/key-vault/token/token[.]ts$' },
+  {
+    package: 'pkcs11js',
+    names: 'pkcs11js',
+    room: '^appliance/(key-vault/token/token|business/consents/signer/token-key)[.]ts$',
+  },
+  { package: 'pkijs', names: 'pkijs|asn1js', room: '^appliance/business/consents/signer/' },
   { package: 'node-cron', names: 'node-cron', room: '^ops/schedule(/|[.]ts$)' },
   { package: 'systemd-notify', names: 'systemd-notify', room: '^cluster/base/service-notify[.]ts$' },
   {
@@ -118,7 +123,7 @@ const PACKAGE_ROOMS = [
   { package: 'fastify', names: 'fastify|fastify-plugin|@fastify/[^/]+', room: '^web-admin/' },
   { package: 'argon2', names: '@node-rs/argon2', room: '^web-admin/auth/passwords[.]ts$' },
   { package: 'cedar', names: '@cedar-policy/[^/]+', room: `${RECORDINGS}policy[.]ts$` },
-  { package: 'pdfkit', names: 'pdfkit', room: '^web-admin/features/operations/report-pdf[.]ts$' },
+  { package: 'pdfkit', names: 'pdfkit', room: '^cluster/pdf/create-pdf[.]ts$' },
   { package: 'fflate', names: 'fflate', room: '^web-admin/features/reports/write-xlsx[.]ts$' },
   { package: 'jose', names: 'jose', room: '^web-admin/auth/session-tokens[.]ts$' },
   { package: 'ldapts', names: 'ldapts', room: '^web-admin/auth/ldap-directory[.]ts$' },

@@ -13,11 +13,6 @@ export const reportErrors = defineErrors({
     action: 'Tell the security administrator: the store may have been tampered with.',
     retryable: false,
   },
-  REPORT_FONT_MISSING: {
-    message: 'the font {path} is not installed',
-    action: 'Run "apt-get install fonts-wqy-microhei" on this node. The JSON report needs no font.',
-    retryable: false,
-  },
   REPORT_UNREADABLE: {
     message: 'cannot read {path}: {problem}',
     action: "Give the downloaded report, and with --ca the cluster CA's certificate (ca.pem).",

@@ -473,6 +473,7 @@ const VIOLATIONS: readonly Violation[] = [
   { rule: 'package-cedar', from: 'web-admin/http/access.ts', to: '@cedar-policy/cedar-wasm' },
   { rule: 'package-nodemailer', from: 'web-admin/http/access.ts', to: 'nodemailer' },
   { rule: 'package-pdfkit', from: 'web-admin/http/access.ts', to: 'pdfkit' },
+  { rule: 'package-pkijs', from: 'web-admin/http/access.ts', to: 'pkijs' },
   { rule: 'package-jose', from: 'web-admin/http/access.ts', to: 'jose' },
   { rule: 'package-simplewebauthn-server', from: 'web-admin/server.ts', to: '@simplewebauthn/server' },
   { rule: 'package-browser-libraries', from: 'web-admin/http/status-page.ts', to: 'react' },

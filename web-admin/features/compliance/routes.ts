@@ -5,7 +5,7 @@ import { runCommand } from '../../../cluster/base/run-command.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import { en, zh } from '../../ui/messages.js';
 import { wallTimeText } from '../operations/model/describe-operation.js';
-import { createPdf } from '../operations/report-pdf.js';
+import { createPdf } from '../../../cluster/pdf/create-pdf.js';
 import { textsOf } from '../operations/texts.js';
 import { findYears } from '../retention/periods.js';
 import { decideChecks, type Check, type SiteFacts } from './checks.js';

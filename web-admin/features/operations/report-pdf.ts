@@ -1,8 +1,6 @@
-/** Lays out a report as a PDF. pdfkit is loaded on first use, because it would delay every start of the panel. */
-import { existsSync } from 'node:fs';
+/** Lays out a report as a PDF. */
 import { buffer } from 'node:stream/consumers';
-import { REPORT_FONT } from '../../../firmware-config/schema/report-font.js';
-import { reportErrors } from '../../../ops/report/errors.js';
+import { createPdf, MARGIN } from '../../../cluster/pdf/create-pdf.js';
 import type { Report } from '../../../ops/report/report.js';
 import { MARK } from '../../../ops/report/signed-file.js';
 import type { StepRecord } from '../../../ops/runner/plan.js';
@@ -14,7 +12,6 @@ import {
   type OperationTexts,
 } from './model/describe-operation.js';
 
-const MARGIN = 52;
 const LABEL_WIDTH = 125;
 const STATE_WIDTH = 62;
 const DURATION_WIDTH = 55;
@@ -155,29 +152,6 @@ function addAudit(
   page.field('report.root', rootHash, hash);
   page.field('report.inclusion', inclusion.join('\n') || '-', hash);
   page.field('report.cosigners', cosigners.join(', ') || page.t('report.none'));
-}
-
-/**
- * Starts an A4 document in a font that has Chinese and Latin glyphs.
- * @throws REPORT_FONT_MISSING
- */
-export async function createPdf(
-  title: string,
-  language: string,
-  wallMs: number,
-): Promise<PDFKit.PDFDocument> {
-  if (!existsSync(REPORT_FONT.path)) throw reportErrors.REPORT_FONT_MISSING({ path: REPORT_FONT.path });
-  const { default: Document } = await import('pdfkit');
-  const pdf = new Document({
-    size: 'A4',
-    margin: MARGIN,
-    // Load no default font.
-    font: '',
-    bufferPages: true,
-    lang: language,
-    info: { Title: title, Creator: 'Wardline', CreationDate: new Date(wallMs) },
-  });
-  return pdf.font(REPORT_FONT.path, REPORT_FONT.name);
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Lays out a report as a PDF with charts and the definition of each metric. */
 import { buffer } from 'node:stream/consumers';
-import { createPdf } from '../operations/report-pdf.js';
+import { createPdf } from '../../../cluster/pdf/create-pdf.js';
 import type { Report } from './api.js';
 import { METRICS } from './model/metrics.js';
 import {
