@@ -4,9 +4,16 @@ import { findOptOut } from '../../../firmware-config/sms/model/sms-text.js';
 import type { Row, Statement } from '../../../cluster/store/store-port.js';
 import type { FeatureContext } from '../base/feature.js';
 import type { InboundSink, InboundSms } from './gateways/sms-gateway.js';
-import { OPTIONAL_PRIORITY, planReceipt, SEALED } from './sms-outbox.js';
+import { OPTIONAL_PRIORITY, planReceipts, SEALED, type Receipt } from './sms-outbox.js';
 
 type Reply = Pick<InboundSms, 'from' | 'text'>;
+
+/** What waits for the running commit to end, and its own commit. */
+interface Batch {
+  readonly statements: Statement[];
+  readonly receipts: Receipt[];
+  readonly committed: Promise<void>;
+}
 
 /** The parts of a long reply wait this long for the others. */
 const PARTS_WAIT_MS = 300_000;
@@ -25,8 +32,7 @@ export class SmsInbox implements InboundSink {
   onReceived: (() => void) | undefined;
   readonly #context: FeatureContext;
   readonly #normalise: (written: string) => string;
-  /** The statements that wait for the running commit to end, and their own commit. */
-  #next: { readonly statements: Statement[]; readonly committed: Promise<void> } | undefined;
+  #next: Batch | undefined;
   #last: Promise<unknown> = Promise.resolve();
 
   constructor(context: FeatureContext, normalise: (written: string) => string) {
@@ -35,7 +41,9 @@ export class SmsInbox implements InboundSink {
   }
 
   noteReceipt(gatewayId: string, status: string): Promise<void> {
-    return this.#write(planReceipt(gatewayId, status, this.#nowWallMs()));
+    const batch = this.#getBatch();
+    batch.receipts.push({ gatewayId, status });
+    return batch.committed;
   }
 
   async receive(sms: InboundSms): Promise<void> {
@@ -115,19 +123,24 @@ export class SmsInbox implements InboundSink {
     return isOptedOut ? [change, [DROP_WAITING, JSON.stringify(hashes), OPTIONAL_PRIORITY]] : [change];
   }
 
-  /** Events that arrive during a commit share the next one, because a broadcast brings a receipt for every part. */
   #write(statements: readonly Statement[]): Promise<void> {
-    if (this.#next === undefined) {
-      const batch: Statement[] = [];
-      const committed = this.#last.then(() => {
-        this.#next = undefined;
-        return this.#context.store.write(batch);
-      });
-      this.#last = committed.catch(() => undefined);
-      this.#next = { statements: batch, committed };
-    }
-    this.#next.statements.push(...statements);
-    return this.#next.committed;
+    const batch = this.#getBatch();
+    batch.statements.push(...statements);
+    return batch.committed;
+  }
+
+  /** Events that arrive during a commit share the next one, because a broadcast brings a receipt for every part. */
+  #getBatch(): Batch {
+    if (this.#next !== undefined) return this.#next;
+    const statements: Statement[] = [];
+    const receipts: Receipt[] = [];
+    const committed = this.#last.then(() => {
+      this.#next = undefined;
+      return this.#context.store.write([...statements, ...planReceipts(receipts, this.#nowWallMs())]);
+    });
+    this.#last = committed.catch(() => undefined);
+    this.#next = { statements, receipts, committed };
+    return this.#next;
   }
 
   #nowWallMs(): number {

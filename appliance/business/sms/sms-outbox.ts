@@ -18,6 +18,11 @@ export interface Claim {
   readonly messages: readonly OutgoingSms[];
 }
 
+export interface Receipt {
+  readonly gatewayId: string;
+  readonly status: string;
+}
+
 export interface Backlog {
   readonly waiting: number;
   readonly oldestWallMs: number | null;
@@ -48,21 +53,30 @@ const CLAIM = `UPDATE sms_messages SET state = 'sending', claim = ?, claimed_wal
   WHERE id IN (SELECT id FROM sms_messages WHERE state = 'waiting' AND due_wall_ms <= ? AND expires_wall_ms > ?
     ORDER BY priority, created_wall_ms
     LIMIT MAX(0, MIN(?, ? - (SELECT COUNT(*) FROM sms_messages WHERE claimed_wall_ms BETWEEN ? AND ?))))`;
+// The next four statements take their rows as JSON. Every node parses and compiles each statement, with its triggers, so
+// one statement for a batch costs much less than one for each message.
 /** The sender knows the outcome better than the expiry of its claim. */
-const END = `UPDATE sms_messages SET problem = ?, parts = ?, due_wall_ms = ? + ${String(RETRY_MS)} * MIN(attempts, 12),
-    state = iif(? = 'waiting' AND priority >= ${String(OPTIONAL_PRIORITY)}
-      AND (SELECT is_opted_out FROM sms_opt_outs o WHERE o.number_hash = sms_messages.number_hash), 'optedOut', ?)
-  WHERE id = ? AND claim IS ? AND state IN ('sending', 'unknown')`;
+const END = `UPDATE sms_messages SET problem = given.value ->> 'problem', parts = given.value ->> 'parts',
+    due_wall_ms = ? + ${String(RETRY_MS)} * MIN(attempts, 12),
+    state = iif(given.value ->> 'state' = 'waiting' AND priority >= ${String(OPTIONAL_PRIORITY)}
+      AND (SELECT is_opted_out FROM sms_opt_outs o WHERE o.number_hash = sms_messages.number_hash),
+      'optedOut', given.value ->> 'state')
+  FROM json_each(?) given
+  WHERE sms_messages.id = given.value ->> 'id' AND claim IS ? AND +state IN ('sending', 'unknown')`;
 /** Some SMS centres reuse IDs, so a receipt of an earlier message is forgotten. */
-const LINK = `INSERT INTO sms_receipts (gateway_id, message_id, wall_ms) VALUES (?, ?, ?) ON CONFLICT (gateway_id)
+const LINK = `INSERT INTO sms_receipts (gateway_id, message_id, wall_ms)
+  SELECT value ->> 'gatewayId', value ->> 'id', ? FROM json_each(?) WHERE true ON CONFLICT (gateway_id)
   DO UPDATE SET status = iif(message_id <> excluded.message_id, NULL, status), message_id = excluded.message_id,
   wall_ms = excluded.wall_ms`;
-const RECEIPT = `INSERT INTO sms_receipts (gateway_id, status, wall_ms) VALUES (?, ?, ?)
+const RECEIPT = `INSERT INTO sms_receipts (gateway_id, status, wall_ms)
+  SELECT value ->> 'gatewayId', value ->> 'status', ? FROM json_each(?) WHERE true
   ON CONFLICT (gateway_id) DO UPDATE SET status = excluded.status`;
 /** A message has failed if one part has, and is delivered when all parts are. */
 const SETTLE = `UPDATE sms_messages SET state = iif(failure IS NULL, 'delivered', 'failed'), problem = failure
   FROM (SELECT message_id, COUNT(status) AS count, MAX(NULLIF(status, '${DELIVERED}')) AS failure FROM sms_receipts
-    WHERE message_id = (SELECT message_id FROM sms_receipts WHERE gateway_id = ?))
+    WHERE message_id IN (SELECT message_id FROM sms_receipts
+      WHERE gateway_id IN (SELECT value ->> 'gatewayId' FROM json_each(?)))
+    GROUP BY message_id)
   WHERE id = message_id AND +state = 'sent' AND (failure IS NOT NULL OR count >= parts)`;
 const BACKLOG = `SELECT COUNT(*) AS waiting, MIN(created_wall_ms) AS oldest,
     MAX(state = 'waiting' AND due_wall_ms <= ?) AS has_due,
@@ -70,10 +84,12 @@ const BACKLOG = `SELECT COUNT(*) AS waiting, MIN(created_wall_ms) AS oldest,
   FROM sms_messages WHERE state IN ('waiting', 'sending')`;
 const STATE_AFTER = { sent: 'sent', notSent: 'waiting', refused: 'failed', unknown: 'unknown' } as const;
 
-export function planReceipt(gatewayId: string, status: string, nowWallMs: number): readonly Statement[] {
+export function planReceipts(receipts: readonly Receipt[], nowWallMs: number): readonly Statement[] {
+  if (receipts.length === 0) return [];
+  const rows = JSON.stringify(receipts);
   return [
-    [RECEIPT, gatewayId, status, nowWallMs],
-    [SETTLE, gatewayId],
+    [RECEIPT, nowWallMs, rows],
+    [SETTLE, rows],
   ];
 }
 
@@ -100,7 +116,7 @@ export class SmsOutbox {
     const final = result.outcome === 'notSent' ? ({ ...result, outcome: 'refused' } as const) : result;
     return this.#context.store.write([
       this.#planAdd(message, { purpose, validMs: 0, limit: null, state: 'sending' }),
-      ...this.#planEnd(message.id, null, final),
+      ...this.#planEnd(null, new Map([[message.id, final]])),
     ]);
   }
 
@@ -120,9 +136,7 @@ export class SmsOutbox {
   }
 
   end({ token }: Claim, results: ReadonlyMap<string, SubmitResult>): Promise<void> {
-    return this.#context.store.write(
-      [...results].flatMap(([id, result]) => this.#planEnd(id, token, result)),
-    );
+    return this.#context.store.write(this.#planEnd(token, results));
   }
 
   cancel(ids: readonly string[]): Promise<void> {
@@ -180,15 +194,20 @@ export class SmsOutbox {
     return [ADD, ...row, ...optOut, limit, hash, now - DAY_MS, JSON.stringify(UNLIMITED), state];
   }
 
-  #planEnd(id: string, token: string | null, result: SubmitResult): readonly Statement[] {
+  #planEnd(token: string | null, results: ReadonlyMap<string, SubmitResult>): readonly Statement[] {
     const now = this.#nowWallMs();
-    const state = STATE_AFTER[result.outcome];
-    if (result.outcome !== 'sent') return [[END, result.problem, 0, now, state, state, id, token]];
-    const { gatewayIds } = result;
+    const ends = [...results].map(([id, result]) => {
+      const gatewayIds = result.outcome === 'sent' ? result.gatewayIds : [];
+      const problem = result.outcome === 'sent' ? null : result.problem;
+      return { id, state: STATE_AFTER[result.outcome], problem, parts: gatewayIds.length, gatewayIds };
+    });
+    const links = JSON.stringify(
+      ends.flatMap(({ id, gatewayIds }) => gatewayIds.map((gatewayId) => ({ gatewayId, id }))),
+    );
     return [
-      [END, null, gatewayIds.length, now, state, state, id, token],
-      ...gatewayIds.map((gatewayId): Statement => [LINK, gatewayId, id, now]),
-      [SETTLE, gatewayIds[0] ?? ''],
+      [END, now, JSON.stringify(ends, ['id', 'state', 'problem', 'parts']), token],
+      [LINK, now, links],
+      [SETTLE, links],
     ];
   }
 
