@@ -1,5 +1,5 @@
-/** Measures SMS, chat and automated calls. Each part starts and stops what it needs. */
-import { measureChatDelivery } from './channels/chat-delivery.js';
+/** Measures SMS, chat and automated calls. */
+import { measureChatDelivery, withChatSite } from './channels/chat-delivery.js';
 import { measureEmergencyRing } from './channels/emergency-ring.js';
 import { measureSmsBroadcast } from './channels/sms-broadcast.js';
 import type { Metrics } from './figures.js';
@@ -27,8 +27,11 @@ export const metrics: Metrics = {
 /** Each part chooses its own number of samples. */
 export const trials = { full: 1, quick: 1 };
 
-const PARTS = [measureSmsBroadcast, measureEmergencyRing, measureChatDelivery];
-
 export async function run(context: BenchContext): Promise<void> {
-  for (const measure of PARTS) if (!context.signal.aborted) await measure(context);
+  await withChatSite(async (box, phones) => {
+    await measureChatDelivery(context, box, phones);
+    // This part comes last because it kills a node.
+    if (!context.signal.aborted) await measureSmsBroadcast(context, box);
+  });
+  if (!context.signal.aborted) await measureEmergencyRing(context);
 }

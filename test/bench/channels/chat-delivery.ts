@@ -3,7 +3,7 @@
  * directions. The other open chats wait for changes, as browsers do, and each asks the bot a question every 40 s.
  */
 import { randomUUID } from 'node:crypto';
-import { once } from 'node:events';
+import { once, setMaxListeners } from 'node:events';
 import type { IncomingMessage } from 'node:http';
 import { Agent, request } from 'node:https';
 import { text as readText } from 'node:stream/consumers';
@@ -133,59 +133,62 @@ async function exchange(
   }
 }
 
-export async function measureChatDelivery(context: BenchContext): Promise<void> {
+export async function measureChatDelivery(context: BenchContext, box: Box, phones: UaFarm): Promise<void> {
+  const chat = new LabChat(box, clock);
+  const socket = panelSocketOf(box.plan.boxId);
+  const forwarder = new PanelForwarder({
+    hubNamespace: box.plan.hub.namespace,
+    hub: { socket, addresses: [SERVICE_ADDRESSES.b], port: box.site.ports.panel },
+    listen: [],
+    nodeProgram: process.execPath,
+    clock,
+  });
+  const stop = new AbortController();
+  setMaxListeners(0, stop.signal);
+  try {
+    await waitFor(
+      'the store is ready',
+      () => box.requestBusiness('a', 'chatSettings').catch(() => undefined),
+      SLOW,
+    );
+    const [url] = await Promise.all([chat.start(), forwarder.open(), staffSeats(phones, 1)]);
+    const page = new AgentPage(socket);
+    await waitFor(
+      'the agent logs in',
+      () => page.ask('session/demo', { role: 'agent' }).catch(() => undefined),
+      SLOW,
+    );
+    await waitFor(
+      'the bot has articles',
+      async () => (await box.requestBusiness('a', 'chatCounts')).publicArticles > 0,
+      SLOW,
+    );
+    const [patient, ...others] = await openChats(url);
+    if (patient === undefined) return;
+    context.log(`${(await box.requestBusiness('a', 'chatCounts')).openChats} chats are open`);
+    const load = keepChatting(others, stop.signal);
+    // Each of the other chats now opens a TLS connection, which is not part of the measurement.
+    await clock.sleep(10_000);
+    await patient.send('转人工', 'agent');
+    await exchange(
+      context,
+      patient,
+      page,
+      await waitFor('the agent has the chat', () => page.waitForChange(), SLOW),
+    );
+    stop.abort();
+    await load;
+  } finally {
+    stop.abort();
+    await Promise.all([chat.stop(), forwarder.close()]);
+  }
+}
+
+/** Runs a lab site that has the public listener and one agent with a demo login. */
+export async function withChatSite(use: (box: Box, phones: UaFarm) => Promise<void>): Promise<void> {
   const { routing, telephony: staffed } = largeHospital(2, 1);
   // The only staffed seat would otherwise be reserved for emergencies.
   const telephony = { ...staffed, dispatch: { ...staffed.dispatch, reserve: 0 } };
-  const use = async (box: Box, phones: UaFarm): Promise<void> => {
-    const chat = new LabChat(box, clock);
-    const socket = panelSocketOf(box.plan.boxId);
-    const forwarder = new PanelForwarder({
-      hubNamespace: box.plan.hub.namespace,
-      hub: { socket, addresses: [SERVICE_ADDRESSES.b], port: box.site.ports.panel },
-      listen: [],
-      nodeProgram: process.execPath,
-      clock,
-    });
-    const stop = new AbortController();
-    try {
-      await waitFor(
-        'the store is ready',
-        () => box.requestBusiness('a', 'chatSettings').catch(() => undefined),
-        SLOW,
-      );
-      const [url] = await Promise.all([chat.start(), forwarder.open(), staffSeats(phones, 1)]);
-      const page = new AgentPage(socket);
-      await waitFor(
-        'the agent logs in',
-        () => page.ask('session/demo', { role: 'agent' }).catch(() => undefined),
-        SLOW,
-      );
-      await waitFor(
-        'the bot has articles',
-        async () => (await box.requestBusiness('a', 'chatCounts')).publicArticles > 0,
-        SLOW,
-      );
-      const [patient, ...others] = await openChats(url);
-      if (patient === undefined) return;
-      context.log(`${(await box.requestBusiness('a', 'chatCounts')).openChats} chats are open`);
-      const load = keepChatting(others, stop.signal);
-      // Each of the other chats now opens a TLS connection, which is not part of the measurement.
-      await clock.sleep(15_000);
-      await patient.send('转人工', 'agent');
-      await exchange(
-        context,
-        patient,
-        page,
-        await waitFor('the agent has the chat', () => page.waitForChange(), SLOW),
-      );
-      stop.abort();
-      await load;
-    } finally {
-      stop.abort();
-      await Promise.all([chat.stop(), forwarder.close()]);
-    }
-  };
   await withBenchBox({ routing, telephony: linkDemoAgent(telephony) }, use, {
     hasDemoLogin: true,
     hasPublicListener: true,

@@ -1,28 +1,27 @@
-/** Measures `smsPerSecond` in the first part of a broadcast, kills a node, and counts `duplicateMessages` at the end. */
+/** Measures `smsPerSecond` in the first half of a broadcast, kills a node, and counts `duplicateMessages` at the end. */
 import type { CampaignProgress } from '../../../cluster/contracts/campaigns.js';
+import type { Box } from '../../../ops/lab/box.js';
 import { LabHis } from '../../../ops/lab/his/lab-his.js';
-import { clock, makeTestBox, RELAXED_TIMERS } from '../../support/box/test-box.js';
+import { clock } from '../../support/box/test-box.js';
 import { countStates, LabBroadcast } from '../../support/business/lab-broadcast.js';
 import type { BenchContext } from '../frame.js';
 
-const PATIENTS = { full: 10_000, quick: 5000 };
+const PATIENTS = { full: 10_000, quick: 3000 };
 /** The most messages that stay claimed after the kill. */
 const CLAIMED_MAX = 100;
 
 const countIn = (campaign: CampaignProgress, ...states: readonly string[]): number =>
   states.reduce((sum, state) => sum + (countStates(campaign)[state] ?? 0), 0);
 
-export async function measureSmsBroadcast(context: BenchContext): Promise<void> {
-  const { box } = makeTestBox({ site: RELAXED_TIMERS });
+export async function measureSmsBroadcast(context: BenchContext, box: Box): Promise<void> {
   const his = new LabHis(box, clock);
   try {
-    await box.start();
     const patients = context.quick ? PATIENTS.quick : PATIENTS.full;
     const broadcast = await LabBroadcast.prepare(box, his, patients);
     context.log('the broadcast is prepared');
     const startMs = clock.monotonicMs();
     await broadcast.start();
-    await broadcast.until('a part is sent', (one) => countIn(one, 'sent', 'delivered') > patients * 0.3);
+    await broadcast.until('a part is sent', (one) => countIn(one, 'sent', 'delivered') > patients / 2);
     const { length: sent } = await broadcast.listReceived();
     context.add('smsPerSecond', (sent * 1000) / (clock.monotonicMs() - startMs));
     await box.kill('a');
@@ -36,6 +35,5 @@ export async function measureSmsBroadcast(context: BenchContext): Promise<void> 
     context.log(JSON.stringify(countStates(end)));
   } finally {
     await his.stop();
-    await box.stop();
   }
 }
