@@ -7,7 +7,8 @@ const TICK_MS = 10;
 function cpuMsOf(pid: string): number {
   const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
-  return (Number(fields[11]) + Number(fields[12])) * TICK_MS;
+  // User and system time of the process, and of the children that have exited.
+  return fields.slice(11, 15).reduce((sum, ticks) => sum + Number(ticks), 0) * TICK_MS;
 }
 
 /** A process may exit while its /proc entries are being read. */
@@ -27,7 +28,7 @@ function listProcesses(namespace: string): readonly { readonly pid: string; read
     .map((pid) => ({ pid, name: nameOf(tryRead(() => readFileSync(`/proc/${pid}/cmdline`, 'utf8')) ?? '') }));
 }
 
-/** Returns CPU milliseconds by program: `sip-engine`, `calls`, `recorder`, `business`, `admin`, `rtpengine`, `redis` and `other`. */
+/** Returns CPU milliseconds by program, such as `sip-engine`, `calls`, `rtpengine` or `redis`. See `nameOf`. */
 export function readNodeUsage(namespace: string): Readonly<Record<string, number>> {
   const usage: Record<string, number> = {};
   for (const { pid, name } of listProcesses(namespace))
@@ -42,12 +43,19 @@ export function readRssMiB(namespace: string, program: 'recorder' | 'business' |
   return Math.max(...sizesKiB) / 1024;
 }
 
+/** Returns the proportional set size in MiB by program. A page that several processes share is divided among them. */
+export function readPssMiB(namespace: string): Readonly<Record<string, number>> {
+  const sizes: Record<string, number> = {};
+  for (const { pid, name } of listProcesses(namespace)) {
+    const text = tryRead(() => readFileSync(`/proc/${pid}/smaps_rollup`, 'latin1')) ?? '';
+    sizes[name] = (sizes[name] ?? 0) + Number(/^Pss:\s+(\d+)/m.exec(text)?.[1] ?? 0) / 1024;
+  }
+  return sizes;
+}
+
+/** Names a Wardline program, a third-party daemon, or the lab's `supervisor`, which stands in for systemd. */
 function nameOf(words: string): string {
-  if (words.includes('programs/sip-engine.js')) return 'sip-engine';
-  if (words.includes('programs/calls.js')) return 'calls';
-  if (words.includes('programs/recorder.js')) return 'recorder';
-  if (words.includes('programs/business.js')) return 'business';
-  if (words.includes('programs/admin.js')) return 'admin';
-  if (words.includes('rtpengine')) return 'rtpengine';
-  return words.includes('redis') ? 'redis' : 'other';
+  if (words.includes('machine-main.js')) return 'supervisor';
+  const program = /programs\/([a-z-]+)\.js/.exec(words)?.[1];
+  return program ?? /asterisk(?=\0)|rtpengine|redis|rqlited|keepalived/.exec(words)?.[0] ?? 'other';
 }

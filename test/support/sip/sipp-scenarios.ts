@@ -87,3 +87,74 @@ export function calleeScenario(): string {
 </scenario>
 `;
 }
+
+/** An offer or answer with PCMA and DTMF events. `port` is a SIPp keyword. */
+function audioAt(port: string): string[] {
+  const media = [
+    `m=audio ${port} RTP/AVP 8 101`,
+    'a=rtpmap:8 PCMA/8000',
+    'a=rtpmap:101 telephone-event/8000',
+  ];
+  return [...OFFER.slice(0, -2), ...media];
+}
+
+/** Logs `<number> <seconds> <microseconds>`. */
+function logTime(number: string): string {
+  return `<gettimeofday assign_to="s,us"/><log message="${number} [$s] [$us]"/>`;
+}
+
+/**
+ * Calls the address in field 0 of the injection file from the number in field 1, and sends the file `audio.alaw` until it
+ * hangs up. Logs the time of the INVITE.
+ */
+export function talkingCallerScenario(talkMs: number): string {
+  const invite = request('INVITE', '1 INVITE', '', SERVICE, audioAt('[rtpstream_audio_port]'));
+  return `<?xml version="1.0" encoding="UTF-8"?>
+<scenario name="talking caller">
+<nop><action><setdest host="[field0]" port="5060" protocol="udp"/>${logTime('[field1]')}</action></nop>
+<send retrans="500">${invite}</send>
+<recv response="100" optional="true"/>
+<recv response="180" optional="true"/>
+<recv response="183" optional="true"/>
+<recv response="200" rrs="true"/>
+<send>${request('ACK', '1 ACK', PEER_TAG, '[next_url]')}</send>
+<nop><action><exec rtp_stream="audio.alaw,-1,8"/></action></nop>
+<pause milliseconds="${String(talkMs)}"/>
+<send retrans="500">${request('BYE', '2 BYE', PEER_TAG, '[next_url]')}</send>
+<recv response="200"/>
+</scenario>
+`.replaceAll('sip:phone@', 'sip:[field1]@');
+}
+
+/** Logs the caller's mobile number and the time of the INVITE, rings, and answers. Run it with `-rtp_echo`. */
+export function agentScenario(ringMs: number): string {
+  const findCaller = '<ereg regexp="139[0-9]{8}" search_in="hdr" header="From:" assign_to="caller"/>';
+  return `<?xml version="1.0" encoding="UTF-8"?>
+<scenario name="agent">
+<recv request="INVITE" rrs="true"><action>${findCaller}${logTime('[$caller]')}</action></recv>
+<send>${response().replace('200 OK', '180 Ringing')}</send>
+<pause milliseconds="${String(ringMs)}"/>
+<send retrans="500">${response(audioAt('[media_port]'))}</send>
+<recv request="ACK"/>
+<recv request="BYE"/>
+<send>${response().replace('[last_To:];tag=[pid]y[call_number]', '[last_To:]')}</send>
+</scenario>
+`;
+}
+
+/** Registers the user in field 1 of the injection file at the address in field 0. Field 2 is `[authentication ...]`. */
+export function registerScenario(): string {
+  const register = (cseq: string, more: string): string =>
+    request('REGISTER', cseq, '', 'sip:[field0]')
+      .replace(/sip:(phone|\[service\])@/g, 'sip:[field1]@')
+      .replace('Content-Length', `Expires: 3600\n${more}Content-Length`);
+  return `<?xml version="1.0" encoding="UTF-8"?>
+<scenario name="register">
+<nop><action><setdest host="[field0]" port="5060" protocol="udp"/></action></nop>
+<send retrans="500">${register('1 REGISTER', '')}</send>
+<recv response="401" auth="true"/>
+<send retrans="500">${register('2 REGISTER', '[field2]\n')}</send>
+<recv response="200"/>
+</scenario>
+`;
+}

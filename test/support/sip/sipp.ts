@@ -5,6 +5,7 @@
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { withHighPriority } from '../../../ops/lab/shell.js';
 import { scaledMs } from '../slowness.js';
 import type { SipPort } from './engine-process.js';
 import { LineProcess } from './line-process.js';
@@ -23,6 +24,10 @@ export interface SippOptions {
   readonly callsAtOnceMax?: number;
   readonly extra?: readonly string[];
   readonly namespace?: string;
+  /** Files that the scenario or `extra` refers to, keyed by name. */
+  readonly files?: Readonly<Record<string, string | Buffer>>;
+  /** Runs SIPp ahead of a lab site's processes, so that its timestamps are accurate. */
+  readonly isHighPriority?: boolean;
   /** Default 30 s. */
   readonly deadlineMs?: number;
 }
@@ -35,6 +40,8 @@ export interface SippReport {
   readonly retransmissions: number;
   /** Samples of the scenario's response time 1, in whole ms. */
   readonly responseMs: readonly number[];
+  /** The lines of the scenario's `log` actions. */
+  readonly logLines: readonly string[];
   /** SIPp's error output. */
   readonly errors: string;
 }
@@ -79,6 +86,7 @@ function wordsOf(options: SippOptions, scenario: string): string[] {
     '-rtt_freq',
     '1',
     '-trace_err',
+    '-trace_logs',
     ...(options.port === undefined ? [] : ['-p', String(options.port)]),
     ...(options.calls === undefined ? [] : ['-m', String(options.calls)]),
     ...(options.callsPerSecond === undefined ? [] : ['-r', String(options.callsPerSecond)]),
@@ -98,8 +106,11 @@ export class Sipp {
     this.#deadlineMs = options.deadlineMs ?? 30_000;
     const scenario = join(this.#folder, 'scenario.xml');
     writeFileSync(scenario, options.scenario);
+    for (const [name, content] of Object.entries(options.files ?? {}))
+      writeFileSync(join(this.#folder, name), content);
+    const command = ['sipp', ...wordsOf(options, scenario)] as const;
     this.#process = new LineProcess({
-      command: ['sipp', ...wordsOf(options, scenario)],
+      command: options.isHighPriority === true ? ['setsid', ...withHighPriority(command)] : command,
       cwd: this.#folder,
       ...(options.namespace === undefined ? {} : { namespace: options.namespace }),
     });
@@ -130,6 +141,9 @@ export class Sipp {
     const statistics = parseSippStatistics(findFile(this.#folder, /_\d+_\.csv$/));
     const times = parseSippTimes(findFile(this.#folder, /_rtt\.csv$/));
     const errors = findFile(this.#folder, /_errors\.log$/).slice(0, ERRORS_SHOWN_MAX);
+    const logLines = findFile(this.#folder, /_logs\.log$/)
+      .split('\n')
+      .filter(Boolean);
     rmSync(this.#folder, { recursive: true, force: true });
     return {
       exit,
@@ -137,6 +151,7 @@ export class Sipp {
       failed: Number(statistics.get('FailedCall(C)') ?? 0),
       retransmissions: Number(statistics.get('Retransmissions(C)') ?? 0),
       responseMs: times,
+      logLines,
       errors: errors === '' ? this.#process.errors.slice(-ERRORS_SHOWN_MAX) : errors,
     };
   }

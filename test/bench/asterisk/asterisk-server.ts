@@ -1,0 +1,110 @@
+/**
+ * Runs one unreplicated Asterisk in a lab site: PJSIP, app_queue with `leastrecent`, media through the server, CDRs in a
+ * CSV file, and MixMonitor for the recorded queue. It runs with sid's dynamic loader and libraries.
+ */
+import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { NICENESS } from '../../../firmware-config/services/service-defaults.js';
+import { withNiceness } from '../../../ops/lab/shell.js';
+import { largeSeats } from '../../support/box/large-hospital.js';
+import { LineProcess } from '../../support/sip/line-process.js';
+import { AGENTS, NUMBERS, SEATS, type Contender } from './contender.js';
+
+/** The address of the lab's HIS host, which this benchmark does not otherwise use. */
+const ADDRESS = '10.77.0.30';
+
+function renderConfig(root: string, libraries: string, folder: string): Record<string, string> {
+  const extensions = largeSeats(SEATS).map(({ extension }) => extension);
+  const writable = ['varlib', 'db', 'key', 'spool', 'run', 'log', 'cache'];
+  const seatOf = (extension: string): string => `
+    [${extension}](party)
+    aors = ${extension}
+    [${extension}]
+    type = aor
+    contact = sip:${extension}@${AGENTS.address}:${String(AGENTS.port)}`;
+  return {
+    asterisk: `
+      [directories]
+      astetcdir => ${folder}
+      astmoddir => ${libraries}/asterisk/modules
+      astdatadir => ${root}/usr/share/asterisk
+      ${writable.map((name) => `ast${name}dir => ${folder}`).join('\n')}
+      [options]
+      maxfiles = 16384`,
+    modules: '[modules]\nautoload = yes',
+    logger: '[logfiles]\nconsole => error',
+    cdr: '[general]\nenable = yes\n[csv]\nusegmtime = yes',
+    rtp: '[general]\nrtpstart = 10000\nrtpend = 20000',
+    pjsip: `
+      [udp]
+      type = transport
+      bind = ${ADDRESS}:5060
+      [party](!)
+      type = endpoint
+      context = hospital
+      allow = !all,alaw
+      direct_media = no
+      [trunk](party)
+      [trunk]
+      type = identify
+      endpoint = trunk
+      match = 10.77.0.20
+      ${extensions.map(seatOf).join('')}`,
+    queues: `
+      [reception]
+      strategy = leastrecent
+      ringinuse = no
+      autofill = yes
+      ${extensions.map((extension) => `member => PJSIP/${extension}`).join('\n')}`,
+    extensions: `
+      [hospital]
+      exten => ${NUMBERS.plain},1,Queue(reception,r)
+      exten => ${NUMBERS.recorded},1,MixMonitor(\${UNIQUEID}.wav,b)
+      same => n,Queue(reception,r)`,
+  };
+}
+
+export class AsteriskServer implements Contender {
+  readonly name = 'Asterisk';
+  readonly addresses = [ADDRESS];
+  readonly namespaces: readonly string[];
+  readonly #folder = mkdtempSync(`${tmpdir()}/pbx-`);
+  readonly #process: LineProcess;
+
+  /** @param root The folder of the unpacked packages. */
+  constructor(root: string, namespace: string) {
+    this.namespaces = [namespace];
+    const folder = this.#folder;
+    const triplet = readdirSync(`${root}/usr/lib`).find((name) => name.endsWith('-linux-gnu')) ?? '';
+    const libraries = `${root}/usr/lib/${triplet}`;
+    const loader = readdirSync(libraries).find((name) => name.startsWith('ld-linux')) ?? '';
+    for (const name of ['monitor', 'cdr-csv']) mkdirSync(`${folder}/${name}`);
+    for (const [name, text] of Object.entries(renderConfig(root, libraries, folder)))
+      writeFileSync(`${folder}/${name}.conf`, `${text.replace(/^ +/gm, '')}\n`);
+    const command = [
+      ...[`${libraries}/${loader}`, '--library-path', `${libraries}:${root}/usr/lib`],
+      ...[`${root}/usr/sbin/asterisk`, '-f', '-n', '-C', `${folder}/asterisk.conf`],
+    ];
+    // Asterisk gets the CPU priority of Wardline's call control.
+    this.#process = new LineProcess({
+      namespace,
+      command: ['setsid', ...withNiceness(NICENESS.calls, command)],
+    });
+  }
+
+  async waitUntilReady(): Promise<void> {
+    await this.#process.line('Asterisk is ready', (line) => line.includes('Asterisk Ready'), 60_000);
+  }
+
+  readRecordedBytes(): Promise<number> {
+    const folder = `${this.#folder}/monitor`;
+    return Promise.resolve(
+      readdirSync(folder).reduce((sum, name) => sum + statSync(`${folder}/${name}`).size, 0),
+    );
+  }
+
+  async stop(): Promise<void> {
+    await this.#process.kill();
+    rmSync(this.#folder, { recursive: true, force: true });
+  }
+}

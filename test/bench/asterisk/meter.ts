@@ -1,0 +1,165 @@
+/** Measures the CPU time, time to ring and memory of one system under the loads of the comparison. */
+import { readNodeUsage, readPssMiB } from '../../support/box/node-usage.js';
+import { clock } from '../../support/box/test-box.js';
+import { NUMBERS, type Contender } from './contender.js';
+import { SippLoad, type Load, type LoadReport, type Parties } from './sipp-load.js';
+
+/** A quantity by program. CPU times include the idle load, and list the elapsed time for `withoutIdle`. */
+export type Usage = Readonly<Record<string, number>>;
+
+const ELAPSED = 'elapsed';
+const CALLS_PER_SECOND = 20;
+const PACKETS_PER_SECOND = 50;
+const THREE_MINUTES_MS = 180_000;
+/** Includes the work that follows a call, such as writing its CDR. */
+const TAIL_MS = 1000;
+/**
+ * - `connectMs`: all calls are connected this long after the last INVITE. Wardline plays its recording notice first.
+ * - `tailMs`: Wardline closes and replicates a recording within this time.
+ */
+const LONG_CALLS = {
+  plain: { calls: 100, connectMs: 1500, tailMs: TAIL_MS },
+  recorded: { calls: 50, connectMs: 10_000, tailMs: 3000 },
+} as const;
+
+/** Adds up usages, each multiplied by its factor. The lab's supervisor is not part of a node, and speech is optional. */
+export function combine(...terms: readonly (readonly [usage: Usage, factor: number])[]): Usage {
+  const sum: Record<string, number> = {};
+  for (const [usage, factor] of terms)
+    for (const [name, value] of Object.entries(usage))
+      if (name !== 'supervisor' && name !== 'speech') sum[name] = (sum[name] ?? 0) + value * factor;
+  return sum;
+}
+
+/** Lists the programs, largest first. */
+export function programsOf(usage: Usage): readonly (readonly [program: string, value: number])[] {
+  return Object.entries(usage)
+    .filter(([name]) => name !== ELAPSED)
+    .sort(([, a], [, b]) => b - a);
+}
+
+export function totalOf(usage: Usage): number {
+  return programsOf(usage).reduce((sum, [, value]) => sum + value, 0);
+}
+
+function elapsedMsOf(cpuMs: Usage): number {
+  return cpuMs[ELAPSED] ?? 0;
+}
+
+/** Subtracts the CPU time that the system would have used without calls. */
+export function withoutIdle(cpuMs: Usage, idle: Usage): Usage {
+  return combine([cpuMs, 1], [idle, -elapsedMsOf(cpuMs)]);
+}
+
+export class Meter {
+  readonly #system: Contender;
+  readonly #parties: Parties;
+  /** The calls that failed since the warm-up. */
+  failedCalls = 0;
+
+  constructor(system: Contender, parties: Parties) {
+    this.#system = system;
+    this.#parties = parties;
+  }
+
+  /** Places calls at 30 a second, and returns the number that failed. */
+  async warmUp(calls: number): Promise<number> {
+    const load = await this.#start({ dialled: NUMBERS.plain, calls, callsPerSecond: 30, talkMs: 1000 });
+    return (await load.report()).failed;
+  }
+
+  /** Returns the CPU time per millisecond without calls. */
+  async measureIdle(durationMs: number): Promise<Usage> {
+    const readCpuMs = this.#startCounting();
+    await clock.sleep(durationMs);
+    const cpuMs = readCpuMs();
+    return combine([cpuMs, 1 / elapsedMsOf(cpuMs)]);
+  }
+
+  /** Places one-second calls at 20 a second. Returns the CPU time per call, and each call's time to ring. */
+  async measureSetup(
+    seconds: number,
+  ): Promise<{ readonly cpuMs: Usage; readonly ringMs: readonly number[] }> {
+    const calls = seconds * CALLS_PER_SECOND;
+    await this.#system.register?.();
+    const readCpuMs = this.#startCounting();
+    const load = await this.#start({
+      dialled: NUMBERS.plain,
+      calls,
+      callsPerSecond: CALLS_PER_SECOND,
+      talkMs: 1000,
+    });
+    const { ringMs } = await this.#finish(load, TAIL_MS);
+    return { cpuMs: combine([readCpuMs(), 1 / calls]), ringMs };
+  }
+
+  /**
+   * Keeps many calls connected for `sampleMs`. The CPU time of a three-minute call is that of a measured call, from its
+   * INVITE to its CDR, plus the remaining time at the rate of the sample.
+   * @returns That CPU time, and the memory of the largest machine at the end of the sample.
+   * @throws Error if audio is missing or was not recorded, because the figures would then be too low.
+   */
+  async measureLongCalls(
+    kind: keyof typeof LONG_CALLS,
+    sampleMs: number,
+  ): Promise<{ readonly cpuMs: Usage; readonly pssMiB: Usage }> {
+    const { name, namespaces } = this.#system;
+    const { calls, connectMs, tailMs } = LONG_CALLS[kind];
+    const leadMs = (calls / CALLS_PER_SECOND) * 1000 + connectMs;
+    const talkMs = leadMs + sampleMs + 500;
+    await this.#system.register?.();
+    const bytesBefore = await this.#system.readRecordedBytes();
+    const readWholeCpuMs = this.#startCounting();
+    const load = await this.#start({
+      dialled: NUMBERS[kind],
+      calls,
+      callsPerSecond: CALLS_PER_SECOND,
+      talkMs,
+    });
+    await clock.sleep(leadMs);
+
+    const readSampleCpuMs = this.#startCounting();
+    const packetsBefore = load.readReceivedPackets();
+    await clock.sleep(sampleMs);
+    const sampleCpuMs = readSampleCpuMs();
+    const sampledMs = elapsedMsOf(sampleCpuMs);
+    const packets = load.readReceivedPackets().map((count, index) => count - (packetsBefore[index] ?? 0));
+    const sizes = namespaces.map((namespace) => combine([readPssMiB(namespace), 1]));
+    const [pssMiB = {}] = sizes.toSorted((a, b) => totalOf(b) - totalOf(a));
+    const { errors } = await this.#finish(load, tailMs);
+    const wholeCpuMs = readWholeCpuMs();
+
+    const callSeconds = (calls * sampledMs) / 1000;
+    const relayed = Math.min(...packets) / (callSeconds * PACKETS_PER_SECOND);
+    if (relayed < 0.95)
+      throw new Error(`${name} relayed only ${(relayed * 100).toFixed(0)}% of the audio\n${errors}`);
+    // Two channels of A-law, or one of 16-bit PCM.
+    const isStored = (await this.#system.readRecordedBytes()) - bytesBefore >= callSeconds * 16_000 * 0.95;
+    if (isStored !== (kind === 'recorded'))
+      throw new Error(`${name} ${isStored ? 'recorded' : 'did not record'} the ${kind} calls`);
+    const rest = (THREE_MINUTES_MS - talkMs) / sampledMs;
+    return { cpuMs: combine([wholeCpuMs, 1 / calls], [sampleCpuMs, rest / calls]), pssMiB };
+  }
+
+  #start(load: Load): Promise<SippLoad> {
+    return SippLoad.start(this.#parties, this.#system.addresses, load);
+  }
+
+  async #finish(load: SippLoad, tailMs: number): Promise<LoadReport> {
+    const report = await load.report();
+    if (report.ringMs.length === 0) throw new Error(`${this.#system.name} rang no agent\n${report.errors}`);
+    this.failedCalls += report.failed;
+    await clock.sleep(tailMs);
+    return report;
+  }
+
+  /** Returns a function that reads the CPU time and the elapsed time since this call. */
+  #startCounting(): () => Usage {
+    const read = (): Usage => ({
+      ...combine(...this.#system.namespaces.map((one) => [readNodeUsage(one), 1] as const)),
+      [ELAPSED]: clock.monotonicMs(),
+    });
+    const before = read();
+    return () => combine([read(), 1], [before, -1]);
+  }
+}
