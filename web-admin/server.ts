@@ -32,6 +32,8 @@ import { addDrStatusRoutes } from './features/dr-status/routes.js';
 import { addChatRoutes } from './features/chat/routes.js';
 import { addCampaignRoutes } from './features/campaigns/routes.js';
 import { addSmsRoutes } from './features/sms/routes.js';
+import { addAccessReportRoutes } from './features/access-report/routes.js';
+import { addSharingRoutes } from './features/sharing/routes.js';
 import { addSurgeRoutes } from './features/surge/routes.js';
 import { addSurveyRoutes } from './features/surveys/routes.js';
 import { addHisRoutes } from './features/his/routes.js';
@@ -272,6 +274,11 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addChatRoutes(routes, parts);
     addCampaignRoutes(routes, parts);
     addSmsRoutes(routes, parts);
+    addAccessReportRoutes(routes, parts);
+    const partnerListener = addSharingRoutes(routes, parts, options.tls);
+    scope.addHook('onClose', () => {
+      partnerListener.close();
+    });
     addSurgeRoutes(routes, parts);
     addSurveyRoutes(routes, parts);
     const business = addHisRoutes(routes, parts);

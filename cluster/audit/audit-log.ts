@@ -8,7 +8,7 @@ import { implement } from '../contracts/contract.js';
 import type { Credentials } from '../pki/credentials.js';
 import type { AuditEntry } from '../store/identity/identity-port.js';
 import type { StorePort } from '../store/store-port.js';
-import type { AccessReport, AuditFilter, AuditPort, FoundEntry, VerificationState } from './audit-port.js';
+import type { AccessReport, AuditFilter, AuditPort, FoundEntry, LogProof, VerificationState } from './audit-port.js';
 import { AuditStore } from './audit-store.js';
 import type { AuditProof, StoredEntry } from './audit-types.js';
 import { Auditor, isDamaged, type AuditorOptions } from './auditor.js';
@@ -167,6 +167,25 @@ export class AuditLog implements AuditPort {
       inclusion: toHex(proveInclusion(readSubtree, index, signedHead.head.size)),
       signedHead,
       consistency: { fromSize, path: toHex(proveConsistency(readSubtree, fromSize, signedHead.head.size)) },
+    };
+  }
+
+  async proveLog(fromSize: number, index = Infinity): Promise<LogProof> {
+    const signedHead = await this.#heads.sign();
+    const { size } = signedHead.head;
+    const file = this.#options.local.getFile();
+    const consistency = (): LogProof['consistency'] => ({
+      fromRootHash: file.rootAt(fromSize),
+      path: toHex(proveConsistency(file.readSubtree, fromSize, size)),
+    });
+    const included = (): LogProof['included'] => ({
+      entry: JSON.parse(file.read(index, index + 1).join('')) as AuditEntry,
+      path: toHex(proveInclusion(file.readSubtree, index, size)),
+    });
+    return {
+      signedHead,
+      consistency: fromSize <= size ? consistency() : undefined,
+      included: index < size ? included() : undefined,
     };
   }
 

@@ -1,6 +1,6 @@
 /** The audit log, as the panel's features use it. */
 import type { AuditEntry } from '../store/identity/identity-port.js';
-import type { AuditProof, TreeHead } from './audit-types.js';
+import type { AuditProof, SignedHead, TreeHead } from './audit-types.js';
 
 export type { AuditProof };
 
@@ -13,6 +13,12 @@ export interface AuditFilter {
   readonly action?: string;
   readonly subject?: string;
   readonly outcome?: AuditEntry['outcome'];
+  /** Any of these. */
+  readonly subjects?: readonly string[];
+  readonly actions?: readonly string[];
+  /** The patient ref in the detail `patient`, or among the detail `candidates`. */
+  readonly patient?: string;
+  readonly candidate?: string;
   /** The last entry of the previous page. */
   readonly before?: { readonly wallMs: number; readonly logId: string; readonly index: number };
   readonly limit: number;
@@ -76,6 +82,13 @@ export interface AccessReport {
   readonly report: AuditReport | null;
 }
 
+/** Proofs about a node's own log, for an outside witness. A proof is absent if its position is beyond the log's end. */
+export interface LogProof {
+  readonly signedHead: SignedHead;
+  readonly consistency?: { readonly fromRootHash: string; readonly path: readonly string[] } | undefined;
+  readonly included?: { readonly entry: AuditEntry; readonly path: readonly string[] } | undefined;
+}
+
 export interface AuditPort {
   /**
    * The ID of this node's log, for the vault's `auditSize`.
@@ -91,6 +104,11 @@ export interface AuditPort {
    * @throws AUDIT_UNWRITABLE, AUDIT_ROLLED_BACK, PKI_UNREADABLE
    */
   appendProven(entry: AuditEntry, fromSize: number): Promise<AuditProof>;
+  /**
+   * Signs the current head of this node's log, and proves that it extends `fromSize` entries and includes entry `index`.
+   * @throws AUDIT_UNWRITABLE, PKI_UNREADABLE
+   */
+  proveLog(fromSize: number, index?: number): Promise<LogProof>;
   /**
    * Searches the logs of all nodes in the store, newest first. A new entry appears shortly after it was appended.
    * @throws STORE_...

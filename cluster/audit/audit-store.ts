@@ -16,6 +16,7 @@ const PAGE_SIZE = 2000;
 const BLOCK_SIZE = 4096;
 const LOGS_MAX = 1000;
 const COLUMNS = 'log_id, idx, entry, seal';
+const CANDIDATES = "json_extract(entry, '$.detail.candidates')";
 
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
 
@@ -145,6 +146,10 @@ export class AuditStore {
       [filter.subject === undefined ? 'action = ?' : '+action = ?', filter.action],
       ['subject = ?', filter.subject],
       ['outcome = ?', filter.outcome],
+      ['subject IN (SELECT value FROM json_each(?))', filter.subjects && JSON.stringify(filter.subjects)],
+      ['+action IN (SELECT value FROM json_each(?))', filter.actions && JSON.stringify(filter.actions)],
+      ["json_extract(entry, '$.detail.patient') = ?", filter.patient],
+      [`${CANDIDATES} <> '' AND instr(${CANDIDATES}, ?)`, filter.candidate],
       ['(wall_ms, log_id, idx) < (?, ?, ?)', before?.wallMs, before?.logId, before?.index],
     ];
     const given = conditions.filter((one): one is Statement => one[1] !== undefined);

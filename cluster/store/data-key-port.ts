@@ -25,6 +25,7 @@ export const ENCRYPTED_FIELDS = [
   'queue_entries.number',
   'risk_events.number',
   'risk_numbers.sealed',
+  'sharing_consents.sealed',
   'sms_messages.sealed',
   'survey_links.sealed',
   'survey_responses.sealed',

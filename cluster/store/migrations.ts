@@ -16,6 +16,7 @@ import { REPORT_TABLES } from './report-tables.js';
 import { QUALIFICATION_TABLES } from './qualification-tables.js';
 import { RISK_TABLES } from './risk-tables.js';
 import { ROSTER_TABLES } from './roster-tables.js';
+import { SHARING_TABLES } from './sharing-tables.js';
 import { SMS_TABLES } from './sms-tables.js';
 import type { Statement, StorePort } from './store-port.js';
 import { SUPERVISION_TABLES } from './supervision-tables.js';
@@ -488,6 +489,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 30, statements: CAMPAIGN_TABLES },
   { version: 31, statements: ROSTER_TABLES },
   { version: 32, statements: RISK_TABLES },
+  { version: 33, statements: SHARING_TABLES },
 ];
 
 const SCHEMA_VERSION =

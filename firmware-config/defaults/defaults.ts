@@ -56,6 +56,8 @@ export const DEFAULTS = {
     panel: 8443,
     /** HTTPS port of the public listener, for web chat and surveys. */
     public: 8444,
+    /** mTLS port of the partner API. The panel listens on it only while a data-sharing partner exists. */
+    partner: 8445,
     /** mTLS port of the recorder, for other recorders and the panels. */
     recorder: 7445,
     /** Loopback UDP port at which the recorder receives RTP copies. */

@@ -148,6 +148,11 @@ function publicRule({ ports }: Site): string {
   return `tcp dport ${String(ports.public)} limit rate 200/second burst 400 packets accept`;
 }
 
+/** The limit is lower, because the panel performs these handshakes. */
+function partnerRule({ ports }: Site): string {
+  return `tcp dport ${String(ports.partner)} limit rate 20/second burst 40 packets accept`;
+}
+
 function serviceChain(site: Site): string[] {
   const ports = callPorts(site);
   return [
@@ -160,6 +165,7 @@ function serviceChain(site: Site): string[] {
     '    tcp flags & (syn | ack) != syn accept',
     `    ${ports.tcp} accept`,
     `    ${publicRule(site)}`,
+    `    ${partnerRule(site)}`,
     '    drop',
     '  }',
   ];
@@ -172,6 +178,7 @@ function fullNodeRules(site: Site, node: NodeConfig): string[] {
     `    ip daddr ${address} ${ports.udp} accept`,
     `    ip daddr ${address} ${ports.tcp} accept`,
     ...(hasOneAddress(site, node) ? [`    ip daddr ${address} ${publicRule(site)}`] : []),
+    `    ip daddr ${address} ${partnerRule(site)}`,
     '    # The business processes signal new chat messages to each other.',
     `    ip saddr @voters udp dport ${String(site.ports.nodeLink)} accept`,
     ...pairRules(site, node),

@@ -136,6 +136,7 @@ export const SiteConfigSchema = Type.Object(
         callLink: port(DEFAULTS.ports.callLink),
         panel: port(DEFAULTS.ports.panel),
         public: port(DEFAULTS.ports.public),
+        partner: port(DEFAULTS.ports.partner),
         recorder: port(DEFAULTS.ports.recorder),
         recorderRtp: port(DEFAULTS.ports.recorderRtp),
         mixerRtp: port(DEFAULTS.ports.mixerRtp),

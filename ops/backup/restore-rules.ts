@@ -79,6 +79,8 @@ export const DROP_UNFINISHED: readonly string[] = [
   "UPDATE sms_messages SET state = 'unknown', problem = 'restored from a backup' WHERE state IN ('waiting', 'sending')",
   "UPDATE outbound_calls SET state = 'unknown', problem = 'restored from a backup' WHERE state IN ('waiting', 'calling')",
   "UPDATE conversations SET state = 'ended', ended_by = 'timeout', ended_wall_ms = changed_wall_ms, callback = NULL WHERE state <> 'ended'",
+  // The backup may lack a revocation or a withdrawn consent, so a lost agreement needs two people's approval again.
+  'UPDATE sharing_agreements SET hospital_signature = NULL, changed_wall_ms = 0 WHERE revoked_wall_ms IS NULL',
   'UPDATE report_schedules SET due_wall_ms = 0',
   "UPDATE surges SET ended_wall_ms = COALESCE(ended_wall_ms, started_wall_ms), notified = 'end'",
   `UPDATE campaign_recipients SET news = NULL, delivery_id = NULL, state = 'unknown', result = 'noOutcome',

@@ -15,12 +15,14 @@ import { addReportCommands } from './report.js';
 import { addSiteCommands } from './site.js';
 import { addSpeechCommands } from './speech.js';
 import { addVaultCommands } from './vault.js';
+import { addWitnessCommand } from './witness.js';
 
 const program = new Command('wardline').description('Administers a Wardline site.').showHelpAfterError();
 addMembershipCommands(program);
 addSiteCommands(program);
 addReportCommands(program);
 addAuditCommands(program);
+addWitnessCommand(program);
 addCaCommands(program);
 addStoreCommands(program);
 addDrCommands(program);

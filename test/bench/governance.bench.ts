@@ -1,10 +1,13 @@
 /** Measures the risk check, sharing decisions and PDF signatures. No part needs the lab. */
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
+import { measurePolicyDecision } from './governance/policy-decision.js';
 import { measureRiskCheck } from './governance/risk-check.js';
 
 export const name = 'governance';
 export const metrics: Metrics = {
+  policyDecisionMs: {
+ unit: 'ms', help: "time of the decision on a partner's request, with 20 agreements; excludes the store and the audit log" },
   riskCheckMs: {
     unit: 'ms',
     help: "time of call control's decision on a calling number, with 100,000 listed numbers",
@@ -17,7 +20,7 @@ export const metrics: Metrics = {
 /** Each part chooses its own number of samples. */
 export const trials = { full: 1, quick: 1 };
 
-const PARTS: readonly ((context: BenchContext) => Promise<void>)[] = [measureRiskCheck];
+const PARTS: readonly ((context: BenchContext) => Promise<void>)[] = [measureRiskCheck, measurePolicyDecision];
 
 export async function run(context: BenchContext): Promise<void> {
   for (const measure of PARTS) if (!context.signal.aborted) await measure(context);

@@ -66,6 +66,8 @@ const ROUTES = [
   'upgrade',
   'approvals',
   'compliance',
+  'sharing',
+  'access-report',
   'accounts',
   'settings',
   'wall',

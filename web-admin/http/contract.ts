@@ -4,6 +4,8 @@ import { ALERTS_API } from '../features/alerts/api.js';
 import { CHAT_API } from '../features/chat/api.js';
 import { CAMPAIGNS_API } from '../features/campaigns/api.js';
 import { SMS_API } from '../features/sms/api.js';
+import { ACCESS_REPORT_API } from '../features/access-report/api.js';
+import { SHARING_API } from '../features/sharing/api.js';
 import { SURGE_API } from '../features/surge/api.js';
 import { SURVEYS_API } from '../features/surveys/api.js';
 import { HIS_API } from '../features/his/api.js';
@@ -54,6 +56,8 @@ export const CONTRACT = {
   ...HIS_API,
   ...CHAT_API,
   ...SMS_API,
+  ...ACCESS_REPORT_API,
+  ...SHARING_API,
   ...SURGE_API,
   ...SURVEYS_API,
   ...CAMPAIGNS_API,

@@ -18,6 +18,10 @@ import { en as campaignsEn } from '../features/campaigns/messages.en.js';
 import { zh as campaignsZh } from '../features/campaigns/messages.zh.js';
 import { en as smsEn } from '../features/sms/messages.en.js';
 import { zh as smsZh } from '../features/sms/messages.zh.js';
+import { en as accessReportEn } from '../features/access-report/messages.en.js';
+import { zh as accessReportZh } from '../features/access-report/messages.zh.js';
+import { en as sharingEn } from '../features/sharing/messages.en.js';
+import { zh as sharingZh } from '../features/sharing/messages.zh.js';
 import { en as surgeEn } from '../features/surge/messages.en.js';
 import { zh as surgeZh } from '../features/surge/messages.zh.js';
 import { en as surveysEn } from '../features/surveys/messages.en.js';
@@ -115,6 +119,8 @@ export const zh = {
   ...inboxZh,
   ...campaignsZh,
   ...smsZh,
+  ...accessReportZh,
+  ...sharingZh,
   ...surgeZh,
   ...surveysZh,
   ...drStatusZh,
@@ -170,6 +176,8 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...inboxEn,
   ...campaignsEn,
   ...smsEn,
+  ...accessReportEn,
+  ...sharingEn,
   ...surgeEn,
   ...surveysEn,
   ...drStatusEn,

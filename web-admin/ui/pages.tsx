@@ -21,6 +21,7 @@ import {
   HourglassOutlined,
   KeyOutlined,
   DatabaseOutlined,
+  EyeOutlined,
   FileDoneOutlined,
   FileProtectOutlined,
   IdcardOutlined,
@@ -40,6 +41,7 @@ import {
   SaveOutlined,
   ScheduleOutlined,
   SettingOutlined,
+  ShareAltOutlined,
   SmileOutlined,
   SoundOutlined,
   StarOutlined,
@@ -62,6 +64,7 @@ import { INTERFACE_VIEWERS } from '../features/his/model/roles.ts';
 import { CHAT_VIEWERS } from '../features/chat/model/roles.ts';
 import { CAMPAIGN_VIEWERS } from '../features/campaigns/model/roles.ts';
 import { SMS_VIEWERS } from '../features/sms/model/roles.ts';
+import { SHARING_READERS } from '../features/sharing/model/roles.ts';
 import { SURGE_MANAGERS } from '../features/surge/model/roles.ts';
 import { SURVEY_VIEWERS } from '../features/surveys/model/roles.ts';
 import { KEY_READER_ROLES } from '../features/keys/model/key-roles.ts';
@@ -451,6 +454,22 @@ export const PAGES: readonly Page[] = [
     icon: <FileProtectOutlined />,
     component: lazyPage(() => import('../features/audit/ui/audit-page.tsx')),
     roles: AUDIT_READERS,
+  },
+  {
+    route: 'access-report',
+    group: 'compliance',
+    title: 'accessReport.title',
+    icon: <EyeOutlined />,
+    component: lazyPage(() => import('../features/access-report/ui/access-report-page.tsx')),
+    roles: AUDIT_READERS,
+  },
+  {
+    route: 'sharing',
+    group: 'compliance',
+    title: 'nav.sharing',
+    icon: <ShareAltOutlined />,
+    component: lazyPage(() => import('../features/sharing/ui/sharing-page.tsx')),
+    roles: SHARING_READERS,
   },
   {
     route: 'retention',

@@ -14,6 +14,10 @@ export function createFakeAudit({ entries }: FakeIdentityStore): AuditPort {
           (key) => (filter[key] ?? entry[key]) === entry[key],
         ),
       )
+      .filter(({ detail }) => (filter.patient ?? detail['patient']) === detail['patient'])
+      .filter(({ detail }) => (detail['candidates'] ?? '').includes(filter.candidate ?? ''))
+      .filter(({ subject }) => filter.subjects?.includes(subject) ?? true)
+      .filter(({ action }) => filter.actions?.includes(action) ?? true)
       .filter(({ wallMs }) => wallMs >= (filter.fromWallMs ?? 0) && wallMs < (filter.toWallMs ?? Infinity))
       .filter(({ index }) => index < (filter.before?.index ?? Infinity))
       .reverse()
@@ -32,6 +36,7 @@ export function createFakeAudit({ entries }: FakeIdentityStore): AuditPort {
       },
       consistency: { fromSize, path: [] },
     }),
+    proveLog: () => Promise.reject(new Error('this audit log has no tree')),
     search: async (filter) => find(filter),
     findAccesses: async (subject) => ({
       accesses: find({ subject }).filter(({ action }) => ACCESS_ACTIONS.includes(action)),

@@ -139,6 +139,8 @@ export interface PanelSetup {
   /** Answers the requests to other panels. */
   readonly peerRequest?: PeerRequests['request'];
   readonly attachmentFolder?: string;
+  /** The partner API also needs `tls`. */
+  readonly partnerPort?: number;
   readonly tls?: NonNullable<PanelOptions['tls']>;
   readonly pages?: NonNullable<PanelOptions['pages']>;
 }
@@ -322,7 +324,8 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   const { cache } = identity.options;
   await cache.refresh();
 
-  const site = parseSite(exampleSite());
+  const example = parseSite(exampleSite());
+  const site = { ...example, ports: { ...example.ports, partner: setup.partnerPort ?? example.ports.partner } };
   const asked: RecordedCommand[] = [];
   const answers = new Map<string, unknown>(Object.entries(EMPTY_CONTROL));
   answers.set('membership', { isManaged: false, hosts: [], needsServiceAddress: [], invitations: [] });

@@ -26,7 +26,7 @@ import { makeFolder } from '../store/make-folder.js';
 import { startRqlited } from '../store/rqlited-group.js';
 import { createApprover, type TestApprover } from '../vault/test-approver.js';
 import { startTestVault } from '../vault/test-vault.js';
-import { openPanel } from './open-panel.js';
+import { openPanel, type PanelSetup } from './open-panel.js';
 
 const DEADLINE_MS = 10_000;
 const SEGMENT_MS = 200;
@@ -68,7 +68,7 @@ export interface User extends TestApprover {
 
 export type RecordingSite = Awaited<ReturnType<typeof startRecordingSite>>;
 
-export async function startRecordingSite(t: TestContext) {
+export async function startRecordingSite(t: TestContext, setup: PanelSetup = {}) {
   const issue = createTestCa();
   const [credentials, recorderCredentials] = [issue('admin.a'), issue('recorder.a')];
   const { client: store } = await startRqlited(t);
@@ -100,6 +100,7 @@ export async function startRecordingSite(t: TestContext) {
   audit.start();
   t.defer(() => audit.stop());
   const panel = await openPanel({
+    ...setup,
     database: store,
     credentials,
     audit,
@@ -216,5 +217,5 @@ export async function startRecordingSite(t: TestContext) {
     return { ...approver, accountId, send, call, renew };
   }
 
-  return { panel, store, vaults, recorders, audit, issue, storePart, addPart, addTranscript, execute, logIn };
+  return { panel, store, local, vaults, recorders, audit, issue, storePart, addPart, addTranscript, execute, logIn };
 }

@@ -7,6 +7,7 @@ import type { DrAction } from '../../../ops/dr/contract.js';
 import { BROADCAST_APPROVERS, BROADCAST_MANAGERS } from '../../features/campaigns/model/roles.js';
 import { APPROVER_ROLES } from '../../features/recordings/model/access-request.js';
 import { RETENTION_APPROVER_ROLES } from '../../features/retention/model/retention-rules.js';
+import { SHARING_APPROVERS, SHARING_MANAGERS } from '../../features/sharing/model/roles.js';
 import { OPERATOR_ROLES } from './roles.js';
 
 /** The operations available to an approved action. */
@@ -27,6 +28,10 @@ export interface ApprovalContext {
     isDraft(campaignId: string): Promise<boolean>;
     start(campaignId: string, approverId: string): Promise<unknown>;
   };
+  readonly agreements: {
+    isUnsigned(agreementId: string): Promise<boolean>;
+    sign(agreementId: string, approverId: string, requesterId: string): Promise<void>;
+  };
   readonly holds: {
     isActive(holdId: string): Promise<boolean>;
     release(holdId: string, approverId: string): Promise<void>;
@@ -38,7 +43,7 @@ export interface ApprovalAction {
   /** Roles that may approve. The requester never may, regardless of role. */
   readonly approvers: readonly Role[];
   /** The kind of object that `subject` identifies. If absent, `subject` is free text. */
-  readonly about?: 'node' | 'hold' | 'backup' | 'release' | 'broadcast' | 'call';
+  readonly about?: 'node' | 'hold' | 'backup' | 'release' | 'broadcast' | 'agreement' | 'call';
   /** The description stored in the record. The pages show a translated text instead. */
   readonly summary: (subject: string) => string;
   /** Validates the subject before the request is accepted. */
@@ -131,6 +136,16 @@ export const APPROVAL_ACTIONS = {
     summary: (campaignId) => `send broadcast ${campaignId}`,
     isKnown: (campaignId, { broadcasts }) => broadcasts.isDraft(campaignId),
     execute: (campaignId, { broadcasts }, approverId) => broadcasts.start(campaignId, approverId),
+  },
+  /** An agreement cannot be edited, so its ID stands for its terms and the partner's keys. */
+  sharingAgreement: {
+    requesters: SHARING_MANAGERS,
+    approvers: SHARING_APPROVERS,
+    about: 'agreement',
+    summary: (agreementId) => `sign data-sharing agreement ${agreementId}`,
+    isKnown: (agreementId, { agreements }) => agreements.isUnsigned(agreementId),
+    execute: (agreementId, { agreements }, approverId, requesterId) =>
+      agreements.sign(agreementId, approverId, requesterId),
   },
   /** Requested only from the screen pop, which checks that the agent is serving the patient. */
   patientRecord: {

@@ -24,6 +24,7 @@ import { hasBackup, startRestore } from '../backups/routes.js';
 import { broadcastsOf } from '../campaigns/routes.js';
 import { startDrOperation } from '../promotion/routes.js';
 import { Holds } from '../retention/holds.js';
+import { agreementApprovals } from '../sharing/agreements.js';
 import { startApprovedUpgrade } from '../upgrade/routes.js';
 
 const HOUR_MS = 3_600_000;
@@ -82,6 +83,7 @@ function contextOf(parts: RouteParts): ApprovalContext {
   const { commands, peers, settings, live } = parts;
   return {
     broadcasts: broadcastsOf(parts),
+    agreements: agreementApprovals(parts),
     holds: new Holds(parts),
     backups: { has: (id) => hasBackup(parts, id), restore: (...args) => startRestore(parts, ...args) },
     isNode: (id) => live.siteSnapshot().nodes.some(({ nodeId }) => nodeId === id),

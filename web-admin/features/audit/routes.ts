@@ -4,6 +4,7 @@ import type { AuditFilter, FoundEntry } from '../../../cluster/audit/audit-port.
 import { panelErrors } from '../../errors.js';
 import type { Query } from '../../http/contract.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
+import { actorNameOf } from '../sharing/partners.js';
 import type { AuditEntryView } from './api.js';
 
 function filterOf({ from, to, before, ...fields }: Query<'GET /api/audit'>): AuditFilter {
@@ -43,7 +44,7 @@ export function addAuditRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { cache } = identity.options;
   const viewEntry = (entry: FoundEntry): AuditEntryView => ({
     ...entry,
-    actorName: cache.nameOf(entry.actor),
+    actorName: actorNameOf(parts, entry),
   });
 
   routes.add('GET /api/audit', async ({ query }) => (await audit.search(filterOf(query))).map(viewEntry));

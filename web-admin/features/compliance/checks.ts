@@ -26,6 +26,14 @@ export interface SiteFacts {
   readonly backup: Run | null | undefined;
   readonly drill: Run | null | undefined;
   readonly isClockSynchronised: boolean | undefined;
+  /** For each data-sharing agreement that is in force or invalid, when its partner last co-signed the audit log. */
+  readonly sharing: readonly SharingFact[] | undefined;
+}
+
+export interface SharingFact {
+  readonly partnerName: string;
+  readonly isValid: boolean;
+  readonly witnessedWallMs: number;
 }
 
 export interface Check {
@@ -45,6 +53,7 @@ const LEGAL_YEARS: Years = { emergency: 2, outpatient: 15, inpatient: 30 };
 /** The rules ask for regular backups and drills without naming a period, so these are the product's own limits. */
 const BACKUP_DAYS_MAX = 7;
 const DRILL_DAYS_MAX = 365;
+const WITNESS_DAYS_MAX = 7;
 const ADMINISTRATORS = ['systemAdministrator', 'securityAdministrator', 'auditAdministrator'];
 const UNREADABLE: Verdict = ['unknown', 'storeUnavailable'];
 
@@ -112,6 +121,16 @@ function checkClock({ isClockSynchronised }: SiteFacts): Verdict {
   return isClockSynchronised ? ['met', 'clockSynchronised'] : ['notMet', 'clockNotSynchronised'];
 }
 
+function checkSharing(facts: SiteFacts): Verdict {
+  const { sharing } = facts;
+  if (sharing === undefined) return UNREADABLE;
+  const names = sharing
+    .filter(({ isValid, witnessedWallMs }) => !isValid || daysSince(witnessedWallMs, facts) > WITNESS_DAYS_MAX)
+    .map(({ partnerName }) => partnerName);
+  if (names.length > 0) return ['notMet', 'sharingNotWitnessed', { names: [...new Set(names)].join(', ') }];
+  return ['met', sharing.length === 0 ? 'noSharing' : 'sharingWitnessed'];
+}
+
 interface Definition {
   readonly decide: (facts: SiteFacts) => Verdict;
   /** Matches the codes of the alarms that fail the check. */
@@ -143,6 +162,7 @@ const CHECKS: Readonly<Record<string, Definition>> = {
     alarms: /^(backupNotCopied|recoveryKitMissing)$/,
   },
   drill: { decide: (facts) => checkRun(facts.drill, DRILL_DAYS_MAX, facts) },
+  sharing: { decide: checkSharing },
   clock: { decide: checkClock, alarms: /^clockSkew$/ },
 };
 

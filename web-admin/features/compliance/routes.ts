@@ -8,6 +8,7 @@ import { wallTimeText } from '../operations/model/describe-operation.js';
 import { createPdf } from '../../../cluster/pdf/create-pdf.js';
 import { textsOf } from '../operations/texts.js';
 import { findYears } from '../retention/periods.js';
+import { readSharingFacts } from '../sharing/agreements.js';
 import { decideChecks, type Check, type SiteFacts } from './checks.js';
 import { describeCheck } from './model/describe-check.js';
 
@@ -51,6 +52,7 @@ async function readFacts(parts: RouteParts): Promise<SiteFacts> {
     hasDrNode: nodes.some(({ location }) => location === 'dr'),
     backup,
     drill,
+    sharing: await readSharingFacts(parts).catch(unread),
     isClockSynchronised: ntp === undefined ? undefined : ntp.trim() === 'yes',
   };
 }

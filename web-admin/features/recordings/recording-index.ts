@@ -23,6 +23,7 @@ export interface RecordingFilter {
   readonly from?: number | undefined;
   readonly to?: number | undefined;
   readonly callId?: string | undefined;
+  readonly callIds?: readonly string[];
   readonly number?: string | undefined;
   readonly agent?: string | undefined;
   readonly department?: string | undefined;
@@ -85,6 +86,7 @@ function conditionsOf(filter: RecordingFilter, dataKey: DataKeyPort): readonly C
     ]),
     ...given(filter.to, (to) => ['head.started_wall_ms <= ?', to]),
     ...given(filter.callId, (callId) => ['head.call_id = ?', callId]),
+    ...given(filter.callIds, (callIds) => [`head.call_id IN ${LISTED}`, JSON.stringify(callIds)]),
     ...given(filter.number, (number) => endingIn(dataKey, number)),
     ...given(filter.agent, (agent) => ['agent = ?', agent]),
     ...given(filter.department, (department) => [OF_DEPARTMENTS, ...twice([department])]),

@@ -7,6 +7,7 @@ import { INBOX_FIXES } from '../../features/inbox/model/fixes-zh.js';
 import { REPORT_FIXES } from '../../features/reports/model/fixes-zh.js';
 import { CAMPAIGN_FIXES } from '../../features/campaigns/model/fixes-zh.js';
 import { QUALIFICATION_FIXES } from '../../features/qualifications/model/fixes.js';
+import { SHARING_FIXES } from '../../features/sharing/model/fixes-zh.js';
 import { SMS_FIXES } from '../../features/sms/model/fixes-zh.js';
 import { SURGE_FIXES } from '../../features/surge/model/fixes-zh.js';
 import { SURVEY_FIXES } from '../../features/surveys/model/fixes-zh.js';
@@ -18,6 +19,7 @@ const FIXES: Readonly<Record<string, string>> = {
   ...INBOX_FIXES,
   ...REPORT_FIXES,
   ...QUALIFICATION_FIXES,
+  ...SHARING_FIXES,
   ...SMS_FIXES,
   ...SURGE_FIXES,
   ...SURVEY_FIXES,

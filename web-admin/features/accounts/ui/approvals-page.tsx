@@ -163,6 +163,11 @@ export function Approval({ one, done }: DecisionProps): ReactNode {
           <a href={`#/broadcasts/${one.subject}`}>{t('campaign.review')}</a>
         </div>
       )}
+      {one.kind === 'sharingAgreement' && (
+        <div>
+          <a href={`#/sharing/${one.subject}`}>{t('sharing.review')}</a>
+        </div>
+      )}
       <p>{codeText(t, 'recordPurpose', one.reason)}</p>
       <p className="hint">
         {t('approval.by', { name: one.requestedByName, time: at(one.requestedWallMs) })}

@@ -7,10 +7,8 @@ import { badField } from '../access-rules.js';
 import type { PlaybackView } from '../api.js';
 import { streamArchive } from './export-archive.js';
 import { PlaybackSessions, type PlaybackSession } from './playback-sessions.js';
+import { loadExport } from './shared-recording.js';
 import { findRange, readPeaks, streamWav, wavBytesOf } from './wav-stream.js';
-
-/** openpgp is large and only exports need it. */
-const loadExport = () => import('../../../../cluster/openpgp/export.js');
 
 function viewOf({ playbackId, playback }: PlaybackSession): PlaybackView {
   const { startWallMs, durationMs, gaps } = playback;

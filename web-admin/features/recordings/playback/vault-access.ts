@@ -12,6 +12,8 @@ export interface AccessTerms {
   readonly action: 'play' | 'export';
   /** The account that uses a department's voicemail grant. Default: the grant's requester. */
   readonly listenerId?: string;
+  /** The name of the partner that receives an export. */
+  readonly sharedWith?: string;
 }
 
 export interface ExportSigner {
@@ -104,12 +106,12 @@ export class VaultAccess {
 
   async #open(vault: Vault, retries = 0): Promise<string> {
     const { identity, audit } = this.#parts;
-    const { grant, approval, callId, action, listenerId = grant.requesterId } = this.#terms;
+    const { grant, approval, callId, action, sharedWith, listenerId = grant.requesterId } = this.#terms;
     // Check first, so that the log does not record an access that cannot succeed.
     const { state } = await vault.ask('status');
     if (state !== 'unsealed') throw new Error(`its state is "${state}"`);
     const { size } = await vault.ask('auditSize', { logId: audit.getLogId() });
-    const detail = { grantId: grant.grantId, action, vaultId: vault.id };
+    const detail = { grantId: grant.grantId, action, vaultId: vault.id, ...(sharedWith === undefined ? {} : { sharedWith }) };
     const entry = identity.newAuditEntry(listenerId, 'recordingAccessed', callId, 'done', detail);
     const proof = await audit.appendProven(entry, size);
     try {

@@ -36,6 +36,7 @@ const GOOD: SiteFacts = {
   backup: { state: 'passed', startedWallMs: NOW - 7 * DAY_MS },
   drill: { state: 'passed', startedWallMs: NOW - 365 * DAY_MS },
   isClockSynchronised: true,
+  sharing: [{ partnerName: 'p', isValid: true, witnessedWallMs: NOW - 7 * DAY_MS }],
 };
 
 /** A change to the good site, and the checks that are then not met. */
@@ -65,6 +66,8 @@ const CASES: readonly (readonly [Partial<SiteFacts>, string])[] = [
     'backup notMet, drill notMet',
   ],
   [{ backup: undefined, drill: { state: 'failed', startedWallMs: NOW } }, 'backup unknown, drill notMet'],
+  [{ sharing: [{ partnerName: 'p', isValid: true, witnessedWallMs: NOW - 8 * DAY_MS }] }, 'sharing notMet'],
+  [{ sharing: [{ partnerName: 'p', isValid: false, witnessedWallMs: NOW }] }, 'sharing notMet'],
   [{ isClockSynchronised: false }, 'clock notMet'],
   [{ isClockSynchronised: undefined }, 'clock unknown'],
 ];

@@ -1,4 +1,4 @@
-import type { Clock } from '../../cluster/base/clock.js';
+import type { Clock } from './clock.js';
 
 /** Bounds the memory that many addresses can use. The key that was used longest ago is forgotten. */
 const KEYS_MAX = 20_000;

@@ -1,0 +1,135 @@
+/** Patients' consents to an agreement. A withdrawn consent stays as evidence. */
+import { isOperatingError } from '../../../cluster/base/errors.js';
+import type { PatientCard } from '../../../cluster/contracts/business.js';
+import type { Row, Statement } from '../../../cluster/store/store-port.js';
+import type { RouteParts } from '../../http/route-registry.js';
+import { labelOf, refsOf } from '../access-report/patients.js';
+import { readBack } from '../tickets/ticket-store.js';
+import type { ConsentView } from './api.js';
+import type { ConsentMethod } from './model/terms.js';
+
+export interface NewConsent {
+  readonly consentId: string;
+  readonly agreementId: string;
+  readonly method: ConsentMethod;
+  /** Where the evidence is, such as the number of a paper form or a call ID. */
+  readonly reference: string;
+  /** The electronically signed form, if there is one. */
+  readonly formId: string | null;
+  readonly recordedBy: string;
+}
+
+export interface Consent extends Omit<NewConsent, 'reference'> {
+  readonly patientRef: string;
+  readonly givenWallMs: number;
+  readonly withdrawnWallMs: number | null;
+  /** The encrypted `ConsentDetails`. */
+  readonly sealed: string;
+}
+
+type ConsentDetails = Pick<ConsentView, 'patient' | 'reference'>;
+
+const LISTED = '(SELECT value FROM json_each(?))';
+const SELECT = 'SELECT * FROM sharing_consents';
+const FORMS = `SELECT id, changed_wall_ms FROM consents WHERE patient_ref IN ${LISTED}
+  AND kind = 'dataSharing' AND state = 'complete' ORDER BY changed_wall_ms DESC`;
+const LISTED_MAX = 200;
+
+function consentOf(row: Row): Consent {
+  return {
+    consentId: String(row['consent_id']),
+    agreementId: String(row['agreement_id']),
+    patientRef: String(row['patient_ref']),
+    method: row['method'] as ConsentMethod,
+    formId: row['form_id'] as string | null,
+    recordedBy: String(row['recorded_by']),
+    givenWallMs: Number(row['given_wall_ms']),
+    withdrawnWallMs: row['withdrawn_wall_ms'] as number | null,
+    sealed: String(row['sealed']),
+  };
+}
+
+/** A consent also ends when its signed form does. */
+async function followForm(parts: RouteParts, consent: Consent): Promise<Consent> {
+  const { formId, withdrawnWallMs, givenWallMs } = consent;
+  if (formId === null || withdrawnWallMs !== null) return consent;
+  const [form] = await readBack(parts, ['SELECT state, changed_wall_ms FROM consents WHERE id = ?', formId]);
+  if (form?.['state'] === 'complete') return consent;
+  return { ...consent, withdrawnWallMs: Number(form?.['changed_wall_ms'] ?? givenWallMs) };
+}
+
+export async function findConsent(parts: RouteParts, consentId: string): Promise<Consent | undefined> {
+  return (await readBack(parts, [`${SELECT} WHERE consent_id = ?`, consentId])).map(consentOf)[0];
+}
+
+/** Reads from the leader, so that a withdrawal applies at once on every node. Returns the latest change first. */
+export async function findConsents(
+  parts: RouteParts,
+  agreementId: string,
+  card?: PatientCard,
+): Promise<readonly Consent[]> {
+  const ofPatient = card === undefined ? '' : `AND patient_ref IN ${LISTED}`;
+  const sql = `${SELECT} WHERE agreement_id = ? ${ofPatient}
+    ORDER BY COALESCE(withdrawn_wall_ms, given_wall_ms) DESC, given_wall_ms DESC LIMIT ${String(LISTED_MAX)}`;
+  const rows = await readBack(parts, [sql, agreementId, ...(card === undefined ? [] : [refsOf(card)])]);
+  return Promise.all(rows.map((row) => followForm(parts, consentOf(row))));
+}
+
+/** After a merge of two patient records, the patient's latest decision applies to both. */
+export async function findValidConsent(
+  parts: RouteParts,
+  agreementId: string,
+  card: PatientCard,
+): Promise<Consent | undefined> {
+  const [latest] = await findConsents(parts, agreementId, card);
+  return latest?.withdrawnWallMs === null ? latest : undefined;
+}
+
+export async function findSignedForms(
+  parts: RouteParts,
+  card: PatientCard,
+): Promise<readonly { readonly formId: string; readonly wallMs: number }[]> {
+  const rows = await readBack(parts, [FORMS, refsOf(card)]).catch((error: unknown) => {
+    if (isOperatingError(error, 'STORE_NO_TABLES')) return [];
+    throw error;
+  });
+  return rows.map((row) => ({ formId: String(row['id']), wallMs: Number(row['changed_wall_ms']) }));
+}
+
+export function planConsent({ dataKey, clock }: RouteParts, card: PatientCard, consent: NewConsent): Statement {
+  const { consentId, agreementId, method, reference, formId, recordedBy } = consent;
+  const details: ConsentDetails = { patient: labelOf(card), reference };
+  return [
+    `INSERT OR IGNORE INTO sharing_consents (consent_id, agreement_id, patient_ref, method, form_id, recorded_by,
+      given_wall_ms, sealed) VALUES (?, ?, ?, ?, ?, ?, ?, ?)`,
+    consentId,
+    agreementId,
+    card.ref,
+    method,
+    formId,
+    recordedBy,
+    Math.floor(clock.wallMs()),
+    dataKey.encrypt('sharing_consents.sealed', JSON.stringify(details)),
+  ];
+}
+
+/** The time follows the patient's other consents even if this node's clock is behind, so that the withdrawal wins. */
+export function planWithdrawal({ clock }: RouteParts, consentId: string): Statement {
+  const sql = `UPDATE sharing_consents AS own SET withdrawn_wall_ms = MAX(?, 1 + (SELECT MAX(given_wall_ms)
+      FROM sharing_consents WHERE patient_ref = own.patient_ref AND agreement_id = own.agreement_id))
+    WHERE consent_id = ? AND withdrawn_wall_ms IS NULL`;
+  return [sql, Math.floor(clock.wallMs()), consentId];
+}
+
+export function viewConsent({ dataKey, identity }: RouteParts, consent: Consent): ConsentView {
+  const { consentId, method, formId, givenWallMs, withdrawnWallMs } = consent;
+  return {
+    ...(JSON.parse(dataKey.decrypt('sharing_consents.sealed', consent.sealed)) as ConsentDetails),
+    consentId,
+    method,
+    formId,
+    recordedByName: identity.options.cache.nameOf(consent.recordedBy),
+    givenWallMs,
+    withdrawnWallMs,
+  };
+}

@@ -1,0 +1,78 @@
+/** Lists a consenting patient's recordings, and requests the grant that lets the partner download one. */
+import { useQuery } from '@tanstack/react-query';
+import { Button, Modal, Table } from 'antd';
+import type { ReactNode } from 'react';
+import { callApi } from '../../../ui/api.ts';
+import { durationText, timeText } from '../../../ui/clock.ts';
+import { useTexts } from '../../../ui/i18n.tsx';
+import { QueryResult } from '../../../ui/notice.tsx';
+import { useSite } from '../../../ui/site-context.ts';
+import { useReloadOnChange } from '../../accounts/ui/use-reload-on-change.ts';
+import type { AgreementView, ConsentView, SharedRecordingView } from '../api.ts';
+import { caseNumberOf } from '../model/terms.ts';
+import { useAction } from './use-action.ts';
+
+const GRANT_HOURS = 168;
+
+export function ConsentRecordings(props: {
+  readonly agreement: AgreementView;
+  readonly consent: ConsentView;
+  readonly close: () => void;
+}): ReactNode {
+  const { agreement, consent, close } = props;
+  const { consentId } = consent;
+  const t = useTexts();
+  const { zone } = useSite().settings;
+  const query = useQuery({
+    queryKey: ['sharing-recordings', consentId],
+    queryFn: () => callApi('GET /api/sharing/consents/:consentId/recordings', { params: { consentId } }),
+  });
+  const reload = (): void => void query.refetch();
+  const act = useAction(reload);
+  useReloadOnChange(reload);
+  const request = (callId: string): void => {
+    const reason = t('sharing.grantReason', { partnerName: agreement.partnerName, title: agreement.title });
+    const body = { callId, reason, caseNumber: caseNumberOf(consentId), hours: GRANT_HOURS, export: true };
+    act(callApi('POST /api/recording-requests', { body }));
+  };
+  return (
+    <Modal open width={760} title={`${t('nav.recordings')} · ${consent.patient}`} footer={null} onCancel={close}>
+      <p className="hint">{t('sharing.recordingsHelp')}</p>
+      <QueryResult query={query} isEmpty={(all) => all.length === 0} emptyText={t('sharing.noRecording')}>
+        {(recordings) => (
+          <Table<SharedRecordingView>
+            size="small"
+            rowKey="callId"
+            dataSource={recordings}
+            pagination={{ pageSize: 10, hideOnSinglePage: true, showSizeChanger: false }}
+            columns={[
+              {
+                title: t('auditPage.time'),
+                render: (_, { startedWallMs, durationMs }) =>
+                  `${timeText(startedWallMs, zone, true)} (${durationText(durationMs)})`,
+              },
+              {
+                title: t('sharing.state'),
+                render: (_, { state, expiresWallMs }) => {
+                  if (state === null) return t('sharing.notShared');
+                  if (state !== 'approved') return t(`grantState.${state}`);
+                  return t('sharing.sharedUntil', { time: timeText(expiresWallMs ?? 0, zone, true) });
+                },
+              },
+              {
+                title: t('sharing.actions'),
+                render: (_, { callId, state }) =>
+                  state !== 'pending' &&
+                  state !== 'approved' && (
+                    <Button size="small" onClick={() => request(callId)}>
+                      {t('approval.ask')}
+                    </Button>
+                  ),
+              },
+            ]}
+          />
+        )}
+      </QueryResult>
+    </Modal>
+  );
+}
