@@ -34,6 +34,7 @@ import { addCampaignRoutes } from './features/campaigns/routes.js';
 import { addSmsRoutes } from './features/sms/routes.js';
 import { addAccessReportRoutes } from './features/access-report/routes.js';
 import { addSharingRoutes } from './features/sharing/routes.js';
+import { addRiskRoutes } from './features/risk/routes.js';
 import { addSurgeRoutes } from './features/surge/routes.js';
 import { addSurveyRoutes } from './features/surveys/routes.js';
 import { addHisRoutes } from './features/his/routes.js';
@@ -279,6 +280,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     scope.addHook('onClose', () => {
       partnerListener.close();
     });
+    addRiskRoutes(routes, parts);
     addSurgeRoutes(routes, parts);
     addSurveyRoutes(routes, parts);
     const business = addHisRoutes(routes, parts);

@@ -33,3 +33,7 @@ export async function readAppliedPacks(
   }));
   return [packs.find(({ isShadow }) => !isShadow) ?? BUILT_IN, ...packs.filter(({ isShadow }) => isShadow)];
 }
+
+export function isExpired({ expiresOn }: RulePack, nowWallMs: number): boolean {
+  return expiresOn < new Date(nowWallMs).toISOString().slice(0, 10);
+}

@@ -12,6 +12,7 @@ import { addStoreCommands } from './store.js';
 import { addDrCommands } from './dr.js';
 import { addMembershipCommands } from './membership.js';
 import { addReportCommands } from './report.js';
+import { addRiskCommands } from './risk.js';
 import { addSiteCommands } from './site.js';
 import { addSpeechCommands } from './speech.js';
 import { addVaultCommands } from './vault.js';
@@ -29,6 +30,7 @@ addDrCommands(program);
 addBackupCommands(program);
 addVaultCommands(program);
 addSpeechCommands(program);
+addRiskCommands(program);
 
 try {
   await program.parseAsync();

@@ -68,6 +68,7 @@ const ROUTES = [
   'compliance',
   'sharing',
   'access-report',
+  'risk',
   'accounts',
   'settings',
   'wall',

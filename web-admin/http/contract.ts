@@ -6,6 +6,7 @@ import { CAMPAIGNS_API } from '../features/campaigns/api.js';
 import { SMS_API } from '../features/sms/api.js';
 import { ACCESS_REPORT_API } from '../features/access-report/api.js';
 import { SHARING_API } from '../features/sharing/api.js';
+import { RISK_API } from '../features/risk/api.js';
 import { SURGE_API } from '../features/surge/api.js';
 import { SURVEYS_API } from '../features/surveys/api.js';
 import { HIS_API } from '../features/his/api.js';
@@ -58,6 +59,7 @@ export const CONTRACT = {
   ...SMS_API,
   ...ACCESS_REPORT_API,
   ...SHARING_API,
+  ...RISK_API,
   ...SURGE_API,
   ...SURVEYS_API,
   ...CAMPAIGNS_API,

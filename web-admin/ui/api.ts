@@ -96,9 +96,9 @@ async function send(key: string, given: AnyInput, timeoutMs = REQUEST_TIMEOUT_MS
  */
 export async function callApi<K extends ContractKey>(
   key: K,
-  ...[input]: object extends Input<K> ? [] : [Input<K>]
+  ...[input, timeoutMs]: object extends Input<K> ? [] : [input: Input<K>, timeoutMs?: number]
 ): Promise<ApiResponse<K>> {
-  const response = await send(key, (input ?? {}) as AnyInput);
+  const response = await send(key, (input ?? {}) as AnyInput, timeoutMs);
   return (await response.json()) as ApiResponse<K>;
 }
 

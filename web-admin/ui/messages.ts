@@ -22,6 +22,8 @@ import { en as accessReportEn } from '../features/access-report/messages.en.js';
 import { zh as accessReportZh } from '../features/access-report/messages.zh.js';
 import { en as sharingEn } from '../features/sharing/messages.en.js';
 import { zh as sharingZh } from '../features/sharing/messages.zh.js';
+import { en as riskEn } from '../features/risk/messages.en.js';
+import { zh as riskZh } from '../features/risk/messages.zh.js';
 import { en as surgeEn } from '../features/surge/messages.en.js';
 import { zh as surgeZh } from '../features/surge/messages.zh.js';
 import { en as surveysEn } from '../features/surveys/messages.en.js';
@@ -121,6 +123,7 @@ export const zh = {
   ...smsZh,
   ...accessReportZh,
   ...sharingZh,
+  ...riskZh,
   ...surgeZh,
   ...surveysZh,
   ...drStatusZh,
@@ -178,6 +181,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...smsEn,
   ...accessReportEn,
   ...sharingEn,
+  ...riskEn,
   ...surgeEn,
   ...surveysEn,
   ...drStatusEn,

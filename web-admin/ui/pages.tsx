@@ -1,5 +1,6 @@
 /** The panel's pages, in menu order. */
 import {
+  AlertOutlined,
   ApartmentOutlined,
   ApiOutlined,
   AudioOutlined,
@@ -65,6 +66,7 @@ import { CHAT_VIEWERS } from '../features/chat/model/roles.ts';
 import { CAMPAIGN_VIEWERS } from '../features/campaigns/model/roles.ts';
 import { SMS_VIEWERS } from '../features/sms/model/roles.ts';
 import { SHARING_READERS } from '../features/sharing/model/roles.ts';
+import { RISK_VIEWERS } from '../features/risk/model/roles.ts';
 import { SURGE_MANAGERS } from '../features/surge/model/roles.ts';
 import { SURVEY_VIEWERS } from '../features/surveys/model/roles.ts';
 import { KEY_READER_ROLES } from '../features/keys/model/key-roles.ts';
@@ -470,6 +472,14 @@ export const PAGES: readonly Page[] = [
     icon: <ShareAltOutlined />,
     component: lazyPage(() => import('../features/sharing/ui/sharing-page.tsx')),
     roles: SHARING_READERS,
+  },
+  {
+    route: 'risk',
+    group: 'compliance',
+    title: 'nav.risk',
+    icon: <AlertOutlined />,
+    component: lazyPage(() => import('../features/risk/ui/risk-page.tsx')),
+    roles: RISK_VIEWERS,
   },
   {
     route: 'retention',

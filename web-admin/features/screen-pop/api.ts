@@ -3,6 +3,7 @@ import Type, { type Static } from 'typebox';
 import { AGENT_ROLES } from '../../auth/model/roles.js';
 import { Done, frozen, nullable, strict, text, type Endpoint, type Frozen } from '../../http/endpoint.js';
 import { callParams } from '../calls/api.js';
+import { RiskWarning } from '../risk/api.js';
 import { ACCESS_STATES, PURPOSES } from './model/record-grants.js';
 
 const flag = Type.Boolean({ description: 'Use true or false.' });
@@ -57,6 +58,7 @@ const PopView = frozen(
     isStale: Type.Boolean({ description: 'The HIS did not answer, so the data comes from the index.' }),
     hasInterface: Type.Boolean({ description: 'False if the site has no interface to a HIS.' }),
     canSearch: Type.Boolean(),
+    riskWarning: Type.Optional(RiskWarning),
   }),
 );
 export type PopView = Static<typeof PopView>;

@@ -1,6 +1,7 @@
 /** Routes of the screen pop: the patient card, the search for an unknown caller, contacts and notes. */
 import type { PatientCard } from '../../../cluster/contracts/business.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
+import { findRiskWarning } from '../risk/numbers.js';
 import type { CardView, PatientSummary, PopView } from './api.js';
 import { getAnsweredCall, getCallToNote, getServedCall, notServed, type AgentCall } from './call-access.js';
 import { CallPatients } from './call-patients.js';
@@ -52,7 +53,14 @@ export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): vo
   /** Builds the screen pop, and audits each patient that it shows. */
   const view = async (call: AgentCall, refresh = false): Promise<PopView> => {
     const { account, callId } = call;
-    const { cards, selected, isStale } = await patients.find(call, refresh);
+    // A warning must not make the agent doubt an emergency.
+    const isEmergency = parts.live
+      .siteSnapshot()
+      .calls.some((one) => one.callId === callId && one.emergency !== null);
+    const [{ cards, selected, isStale }, riskWarning] = await Promise.all([
+      patients.find(call, refresh),
+      call.isFromPatient && !isEmergency ? findRiskWarning(parts, call.number) : undefined,
+    ]);
     const hasInterface = cards.length > 0 || (await commands.ask('business', 'status')).interfaces.length > 0;
     const summarise = (card: PatientCard): PatientSummary => summaryOf(card, dates.format(clock.wallMs()));
     const others = cards.filter((card) => card !== selected).map(({ ref }) => ref);
@@ -67,6 +75,7 @@ export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): vo
       isStale,
       hasInterface,
       canSearch: hasInterface && call.isFromPatient,
+      ...(riskWarning && { riskWarning }),
     };
   };
   routes.add('GET /api/calls/:callId/patient', async ({ params, session }) =>
@@ -107,7 +116,13 @@ export function addScreenPopRoutes(routes: RouteRegistry, parts: RouteParts): vo
     const { selected } = await patients.find(call);
     const contacts = await findContacts(parts, call, selected);
     if ([contacts, ...contacts.earlier].some(({ notes }) => notes.length > 0))
-      identity.audit(account.accountId, 'callNotesViewed', callId, 'done', selected === undefined ? {} : { patient: selected.ref });
+      identity.audit(
+        account.accountId,
+        'callNotesViewed',
+        callId,
+        'done',
+        selected === undefined ? {} : { patient: selected.ref },
+      );
     return contacts;
   });
   routes.add(

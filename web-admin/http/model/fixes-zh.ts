@@ -8,6 +8,7 @@ import { REPORT_FIXES } from '../../features/reports/model/fixes-zh.js';
 import { CAMPAIGN_FIXES } from '../../features/campaigns/model/fixes-zh.js';
 import { QUALIFICATION_FIXES } from '../../features/qualifications/model/fixes.js';
 import { SHARING_FIXES } from '../../features/sharing/model/fixes-zh.js';
+import { RISK_FIXES } from '../../features/risk/model/fixes-zh.js';
 import { SMS_FIXES } from '../../features/sms/model/fixes-zh.js';
 import { SURGE_FIXES } from '../../features/surge/model/fixes-zh.js';
 import { SURVEY_FIXES } from '../../features/surveys/model/fixes-zh.js';
@@ -20,6 +21,7 @@ const FIXES: Readonly<Record<string, string>> = {
   ...REPORT_FIXES,
   ...QUALIFICATION_FIXES,
   ...SHARING_FIXES,
+  ...RISK_FIXES,
   ...SMS_FIXES,
   ...SURGE_FIXES,
   ...SURVEY_FIXES,

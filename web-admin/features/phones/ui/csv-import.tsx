@@ -23,7 +23,7 @@ const saveCsv = (lines: readonly string[], name: string): void => {
 };
 
 /** Excel on a Chinese system saves CSV in GBK. */
-function decode(bytes: ArrayBuffer): string {
+export function decodeCsv(bytes: ArrayBuffer): string {
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(bytes);
   } catch {
@@ -31,9 +31,9 @@ function decode(bytes: ArrayBuffer): string {
   }
 }
 
-function Problems({ error }: { readonly error: ApiError }): ReactNode {
+export function CsvProblems({ error }: { readonly error: ApiError }): ReactNode {
   const { t, language } = useI18n();
-  if (error.body.code !== 'DEVICES_BAD_CSV') return <ErrorNotice error={error} />;
+  if (!error.body.code.endsWith('_BAD_CSV')) return <ErrorNotice error={error} />;
   const rows = (error.body.fields ?? []).map(({ path, problem, fix }, key) => {
     const [line, column] = path.split(':');
     return { key, line, column, text: language === 'en' ? `${problem}. ${fix}` : fixText(language, fix) };
@@ -83,7 +83,7 @@ export function CsvImport({ kind }: { readonly kind: keyof typeof SAMPLES }): Re
   const upload = async (file: File): Promise<void> => {
     show('busy');
     try {
-      const body = { csv: decode(await file.arrayBuffer()) };
+      const body = { csv: decodeCsv(await file.arrayBuffer()) };
       if (kind === 'phones') {
         const { phones } = await saving(callApi('POST /api/devices/import/phones', { body }));
         show('open', <Imported phones={phones} />);
@@ -92,7 +92,7 @@ export function CsvImport({ kind }: { readonly kind: keyof typeof SAMPLES }): Re
         show('closed');
       }
     } catch (error) {
-      show('open', <Problems error={toApiError(error)} />);
+      show('open', <CsvProblems error={toApiError(error)} />);
     }
   };
   return (

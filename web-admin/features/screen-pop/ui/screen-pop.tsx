@@ -8,6 +8,7 @@ import { useTexts } from '../../../ui/i18n.tsx';
 import { ErrorNotice } from '../../../ui/notice.tsx';
 import { useQueryError } from '../../../ui/queries.tsx';
 import { WorkspacePanel } from '../../agents/ui/workspace-panel.tsx';
+import { CallerWarning } from '../../risk/ui/caller-warning.tsx';
 import type { CardView, PopView } from '../api.ts';
 import { PatientCard, PatientName } from './patient-card.tsx';
 import { AccessDialog, AccessState, RecordDialog, ReportDialog } from './record-access.tsx';
@@ -186,7 +187,10 @@ export const ScreenPop = memo(function ScreenPop({ callId, isAnswered }: ScreenP
       ) : (
         <div key={callId} className="screen-pop">
           {view === undefined && error === undefined ? <Skeleton active /> : null}
-          {view === undefined ? null : <CallPatient callId={callId} isAnswered={isAnswered} pop={pop} view={view} />}
+          {view?.riskWarning === undefined ? null : <CallerWarning warning={view.riskWarning} />}
+          {view === undefined ? null : (
+            <CallPatient callId={callId} isAnswered={isAnswered} pop={pop} view={view} />
+          )}
           {view !== undefined || error === undefined ? null : (
             <>
               <p>{t('patient.unavailable')}</p>
