@@ -17,7 +17,8 @@ import {
   type FastifyReply,
   type FastifyRequest,
 } from 'fastify';
-import { guardRoutes, SECURITY_SCHEMES } from './http/access.js';
+import { findBrowserId } from './auth/known-browser.js';
+import { findCookie, guardRoutes, SECURITY_SCHEMES } from './http/access.js';
 import { VIEWERS_AND_API_CLIENTS } from './http/endpoint.js';
 import type { SettingsView } from './features/settings/api.js';
 import { sendError, sendNotFound } from './http/error-responses.js';
@@ -91,7 +92,8 @@ export interface PanelOptions {
 const BODY_BYTES_MAX = 32 * 1024;
 const REQUEST_TIMEOUT_MS = 10_000;
 /**
- * Rate limit per client address. It is high because many users may share an address, and only stops runaway clients.
+ * Rate limit per known browser, or else per client address. It is high because many users may share an address, and
+ * only stops runaway clients.
  */
 const REQUESTS_MAX = { max: 30_000, timeWindow: 60_000 } as const;
 const ASSET_DAYS = 365;
@@ -132,7 +134,7 @@ function makeHttpServer(tls: PanelOptions['tls'], listener: RequestListener): Se
   return server;
 }
 
-async function addSecurity(server: FastifyInstance): Promise<void> {
+async function addSecurity(server: FastifyInstance, { dataKey }: PanelDependencies): Promise<void> {
   await server.register(helmet, {
     contentSecurityPolicy: { useDefaults: false, directives: POLICY },
     enableCSPNonces: true,
@@ -144,6 +146,7 @@ async function addSecurity(server: FastifyInstance): Promise<void> {
   await server.register(rateLimit, {
     ...REQUESTS_MAX,
     global: false,
+    keyGenerator: (request) => findBrowserId(dataKey, findCookie(request, 'browser')) ?? request.ip,
     errorResponseBuilder: (_request, { ttl }) =>
       panelErrors.PANEL_TOO_MANY_REQUESTS({ seconds: Math.ceil(ttl / 1000) }),
   });
@@ -257,7 +260,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     done();
   });
   const addAll = async (scope: FastifyInstance): Promise<void> => {
-    await addSecurity(scope);
+    await addSecurity(scope, deps);
     // This must come after the cookie plugin.
     guardRoutes(scope, { identity: deps.identity, tokens: deps.identity.options.tokens });
     await addDescription(scope, options);

@@ -115,13 +115,14 @@ export class Identity {
 
   /**
    * Verifies a user name and password.
+   * @param isKnown The browser is known for this account, so guesses from elsewhere must not delay the check.
    * @returns The token for the 2FA step.
    * @throws PANEL_LOCKED, PANEL_WRONG_LOGIN; for a directory account also PANEL_DIRECTORY_UNAVAILABLE, PANEL_NO_ROLE,
    *   STORE_...
    */
-  async verifyPassword(name: string, password: string, address: string): Promise<string> {
+  async verifyPassword(name: string, password: string, address: string, isKnown = false): Promise<string> {
     const subjects = this.#subjectsAt(name, address);
-    const account = await this.#attempt(subjects, () => this.#findByPassword(name, password));
+    const account = await this.#attempt(subjects, () => this.#findByPassword(name, password, isKnown));
     if (account === undefined || account.isDisabled) {
       this.#recordFailure(subjects);
       // Do not record the name as typed: it may be a password entered in the wrong field.
@@ -510,11 +511,15 @@ export class Identity {
   }
 
   /** Authenticates by password. The directory is never queried for a local account. */
-  async #findByPassword(name: string, password: string): Promise<AccountRecord | undefined> {
+  async #findByPassword(
+    name: string,
+    password: string,
+    isUrgent: boolean,
+  ): Promise<AccountRecord | undefined> {
     const { cache, passwords, providers } = this.options;
     const account = cache.findByName(name);
     // Verify even for unknown names, so that response times do not reveal which accounts exist.
-    const isRight = await passwords.verify(account?.passwordHash, password);
+    const isRight = await passwords.verify(account?.passwordHash, password, isUrgent);
     const isLocal = account !== undefined && account.origin === undefined;
     if (isLocal || providers.directory === undefined || this.isFirst) return isRight ? account : undefined;
     try {

@@ -1,7 +1,7 @@
 /**
  * Counts failed passwords and codes. The counts are local to this node, because login must work without any other node
- * (continuity rule 20). Subjects are user names and client addresses. A locked subject is rejected before any
- * credential is compared. Pure.
+ * (continuity rule 20). Subjects are user names, and client addresses or known browsers (known-browser.ts). A locked
+ * subject is rejected before any credential is compared. Pure.
  *
  *     `free` failures cost nothing -> each further failure doubles the lockout -> forgotten after `forgetMs`
  */

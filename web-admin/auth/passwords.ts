@@ -13,10 +13,11 @@ let running = 0;
 const waiting: (() => void)[] = [];
 
 /** Limits the number of concurrent hashes, because each needs 64 MiB. Further requests are queued. */
-async function withConcurrencyLimit<T>(work: () => Promise<T>): Promise<T> {
+async function withConcurrencyLimit<T>(work: () => Promise<T>, isUrgent = false): Promise<T> {
   if (running >= CONCURRENT_HASHES_MAX)
     await new Promise<void>((resolve) => {
-      waiting.push(resolve);
+      if (isUrgent) waiting.unshift(resolve);
+      else waiting.push(resolve);
     });
   running += 1;
   try {
@@ -32,14 +33,15 @@ export interface PasswordsPort {
   /**
    * Verifies a password against its hash.
    * @param stored Undefined if the account does not exist; verification then fails but takes equally long.
+   * @param isUrgent The check goes ahead of those that are queued.
    */
-  verify(stored: string | undefined, password: string): Promise<boolean>;
+  verify(stored: string | undefined, password: string, isUrgent?: boolean): Promise<boolean>;
 }
 
 export const argon2Passwords: PasswordsPort = {
   hash: (password) => withConcurrencyLimit(() => hash(password, COST)),
-  verify: async (stored, password) => {
-    const isRight = await withConcurrencyLimit(() => verify(stored ?? DUMMY_HASH, password));
+  verify: async (stored, password, isUrgent) => {
+    const isRight = await withConcurrencyLimit(() => verify(stored ?? DUMMY_HASH, password), isUrgent);
     return stored !== undefined && isRight;
   },
 };

@@ -12,6 +12,7 @@ const COOKIES = {
   twoFactor: '__Host-wardline-two-factor',
   sso: '__Host-wardline-sso',
   step: '__Host-wardline-step',
+  browser: '__Host-wardline-browser',
 } as const;
 const COOKIE = { path: '/', secure: true, httpOnly: true, sameSite: 'strict' } as const;
 
@@ -28,8 +29,10 @@ export function setCookie(
   void reply.setCookie(COOKIES[kind], token, { ...COOKIE, ...(maxAge === undefined ? {} : { maxAge }) });
 }
 
+/** The browser stays known after a logout. */
 export function clearCookies(reply: FastifyReply): void {
-  for (const name of Object.values(COOKIES)) void reply.clearCookie(name, COOKIE);
+  for (const name of Object.values(COOKIES))
+    if (name !== COOKIES.browser) void reply.clearCookie(name, COOKIE);
 }
 
 export function findCookie(request: FastifyRequest, kind: keyof typeof COOKIES): string {

@@ -2,6 +2,7 @@
 import { isIPv4 } from 'node:net';
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
+import { findBrowserId, rememberAccount } from '../../auth/known-browser.js';
 import { clearCookies, findCookie, setCookie } from '../../http/access.js';
 import type { AccountView, SessionView } from './api.js';
 import { panelErrors } from '../../errors.js';
@@ -13,6 +14,8 @@ import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
 
 /** Time allowed for single sign-on: enough to type a password and fetch a phone. */
 const SSO_TIMEOUT_SECONDS = 600;
+/** The longest lifetime that browsers allow. */
+const KNOWN_BROWSER_SECONDS = 400 * 86_400;
 
 /** Returns the public view of an account, without secrets. */
 export function viewAccount(account: AccountRecord): AccountView {
@@ -93,6 +96,20 @@ function setSession(reply: FastifyReply, { account }: Session, token: string): v
   setCookie(reply, 'session', token, isWallBoard(account.roles) ? IDLE_MS / 1000 : undefined);
 }
 
+/** Returns what failed attempts are counted for: the browser if the account has logged in there, or else the address. */
+function clientOf(
+  { options }: Identity,
+  request: FastifyRequest,
+  account: AccountRecord | undefined,
+): string {
+  return (account && findBrowserId(options.dataKey, findCookie(request, 'browser'), account)) ?? request.ip;
+}
+
+function rememberBrowser({ options }: Identity, reply: FastifyReply, account: AccountRecord): void {
+  const cookie = rememberAccount(options.dataKey, findCookie(reply.request, 'browser'), account);
+  setCookie(reply, 'browser', cookie, KNOWN_BROWSER_SECONDS);
+}
+
 /** Sets the cookie for a newly issued token and returns the session state. */
 async function respondWithToken(
   identity: Identity,
@@ -106,6 +123,7 @@ async function respondWithToken(
   clearCookies(reply);
   if (kind === 'session') {
     setSession(reply, session, token);
+    rememberBrowser(identity, reply, session.account);
     return viewOpen(identity, session);
   }
   setCookie(reply, kind, token);
@@ -120,7 +138,8 @@ function respondWithStep<T>(reply: FastifyReply, { answer, step }: StartedFlow<T
 function addFirstStep(routes: RouteRegistry, identity: Identity): void {
   routes.add('GET /api/session', ({ request }) => describeSession(identity, request));
   routes.add('POST /api/session', async ({ body, request, reply }) => {
-    const token = await identity.verifyPassword(body.name, body.password, request.ip);
+    const client = clientOf(identity, request, identity.options.cache.findByName(body.name));
+    const token = await identity.verifyPassword(body.name, body.password, client, client !== request.ip);
     return respondWithToken(identity, reply, 'twoFactor', token);
   });
   routes.add('POST /api/session/first', async ({ body, request, reply }) =>
@@ -163,7 +182,8 @@ function addSecondStep(routes: RouteRegistry, identity: Identity): void {
     respondWithStep(reply, await identity.beginEnrolment(session)),
   );
   routes.add('POST /api/session/totp', async ({ session, body, request, reply }) => {
-    const token = await identity.verifyTotp(session, body.code, request.ip, findCookie(request, 'step'));
+    const client = clientOf(identity, request, session.account);
+    const token = await identity.verifyTotp(session, body.code, client, findCookie(request, 'step'));
     return respondWithToken(identity, reply, 'session', token);
   });
   routes.add('POST /api/session/passkey/options', async ({ session, request, reply }) =>
@@ -171,7 +191,8 @@ function addSecondStep(routes: RouteRegistry, identity: Identity): void {
   );
   routes.add('POST /api/session/passkey', async ({ session, body, request, reply }) => {
     const answer = { response: body.response, step: findCookie(request, 'step') };
-    const token = await identity.verifyPasskey(session, answer, relyingPartyOf(request), request.ip);
+    const client = clientOf(identity, request, session.account);
+    const token = await identity.verifyPasskey(session, answer, relyingPartyOf(request), client);
     return respondWithToken(identity, reply, 'session', token);
   });
 }
@@ -199,8 +220,15 @@ export function addSessionRoutes(routes: RouteRegistry, { identity, clock }: Rou
     return { done: true };
   });
   routes.add('POST /api/session/password', async ({ session, body, request, reply }) => {
-    const token = await identity.changePassword(session, body.old, body.password, request.ip);
+    const { account } = session;
+    const token = await identity.changePassword(
+      session,
+      body.old,
+      body.password,
+      clientOf(identity, request, account),
+    );
     setSession(reply, session, token);
+    rememberBrowser(identity, reply, identity.options.cache.findAccount(account.accountId) ?? account);
     return { done: true };
   });
   routes.add('POST /api/passkeys/options', async ({ session, request, reply }) =>

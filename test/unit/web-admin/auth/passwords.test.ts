@@ -13,4 +13,14 @@ spec('passwords', { deadlineMs: 30_000 }, (it) => {
   it('fail verification for an unknown account', async () => {
     assert.is(await argon2Passwords.verify(undefined, 'p'), false);
   });
+
+  it('of a known browser are checked ahead of the queued guesses', async () => {
+    const cheap =
+      '$argon2id$v=19$m=8,t=1,p=1$cY5UKQF6C7fgjeulf1ruRw$y25ncNRDD+HOf9dpn88cVHWA6AN/wVgXxa7tMoxkS0c';
+    const finished: string[] = [];
+    const check = (name: string, isUrgent: boolean) =>
+      argon2Passwords.verify(cheap, name, isUrgent).then(() => finished.push(name));
+    await Promise.all([...Array.from({ length: 200 }, () => check('guess', false)), check('known', true)]);
+    assert.ok(finished.indexOf('known') < 198);
+  });
 });

@@ -1,0 +1,38 @@
+/**
+ * Recognises a browser in which an account has completed a login (OWASP's "device cookie"). Such a browser has its own
+ * lockout and rate limit, so guesses from a shared address cannot lock its users out. The cookie grants no access.
+ *
+ *     <random browser ID>.<MAC of the ID>.<MAC of the ID and an account>...
+ */
+import { randomBytes } from 'node:crypto';
+import type { DataKeyPort } from '../../cluster/store/data-key-port.js';
+import type { AccountRecord } from '../../cluster/store/identity/identity-port.js';
+
+type Account = Pick<AccountRecord, 'accountId' | 'passwordHash'>;
+
+/** Many users may share a desk. The one who logged in longest ago is forgotten. */
+const ACCOUNTS_MAX = 16;
+
+/** Returns one MAC for each data key, the current one first. A new password invalidates an account's MACs. */
+function macsOf(dataKey: DataKeyPort, browserId: string, account?: Account): readonly string[] {
+  return dataKey.hashes(
+    JSON.stringify(['known browser', browserId, account?.accountId, account?.passwordHash]),
+  );
+}
+
+/** Returns the browser's ID if the cookie is genuine and, where an account is given, names that account. */
+export function findBrowserId(dataKey: DataKeyPort, cookie: string, account?: Account): string | undefined {
+  const [browserId = '', ...macs] = cookie.split('.');
+  if (macs.length === 0 || !dataKey.isLoaded) return undefined;
+  return macsOf(dataKey, browserId, account).some((mac) => macs.includes(mac)) ? browserId : undefined;
+}
+
+/** Returns the cookie with the account added. */
+export function rememberAccount(dataKey: DataKeyPort, cookie: string, account: Account): string {
+  if (!dataKey.isLoaded) return cookie;
+  const knownId = findBrowserId(dataKey, cookie);
+  const browserId = knownId ?? randomBytes(12).toString('base64url');
+  const earlier = knownId === undefined ? [] : cookie.split('.').slice(2);
+  const accounts = [...new Set([macsOf(dataKey, browserId, account)[0], ...earlier])].slice(0, ACCOUNTS_MAX);
+  return [browserId, macsOf(dataKey, browserId)[0], ...accounts].join('.');
+}
