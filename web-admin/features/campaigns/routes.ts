@@ -1,16 +1,22 @@
 /** Routes for reminders, broadcasts and the agents' call lists. */
 import Type from 'typebox';
-import type { CallTask, RecipientEntry } from '../../../cluster/contracts/campaigns.js';
+import type {
+  CallTask,
+  CampaignDetail,
+  CampaignProgress,
+  RecipientEntry,
+} from '../../../cluster/contracts/campaigns.js';
 import { LIST_COLUMNS } from '../../../firmware-config/schema/campaign-states.js';
 import type { Session } from '../../auth/identity.js';
 import type { ApprovalContext } from '../../auth/model/approval-actions.js';
-import { callerScopeOf } from '../../auth/model/roles.js';
+import { callerScopeOf, isInScope } from '../../auth/model/roles.js';
 import { panelErrors } from '../../errors.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import { controlOwnPhone } from '../agents/phone-routes.js';
 import { BOM, csvLine } from '../calls/calls-csv.js';
 import { maskNumber, seesFullNumbers } from '../calls/model/mask-numbers.js';
 import { readCsv } from '../phones/read-csv.js';
+import { checkDepartment } from '../reports/filter.js';
 import { managersOf } from './model/roles.js';
 
 const LIST_ROWS_MAX = 10_000;
@@ -73,6 +79,18 @@ function checkManager({ account }: Session, kind: string): void {
     throw panelErrors.PANEL_NOT_ALLOWED({ roles: roles.join(', ') });
 }
 
+/** A campaign without a department belongs to the whole hospital. */
+function isVisible({ account }: Session, { settings: { departmentId } }: CampaignProgress): boolean {
+  return departmentId === undefined || isInScope(callerScopeOf(account), departmentId);
+}
+
+/** @throws PANEL_NOT_FOUND for another department's campaign. */
+async function getCampaign({ commands }: RouteParts, session: Session, id: string): Promise<CampaignDetail> {
+  const campaign = await commands.ask('business', 'campaign', { id });
+  if (!isVisible(session, campaign)) throw panelErrors.PANEL_NOT_FOUND({ what: 'campaign', id });
+  return campaign;
+}
+
 function masked(entries: readonly RecipientEntry[], { account }: Session): readonly RecipientEntry[] {
   if (seesFullNumbers(account.roles)) return entries;
   return entries.map((one) => ({
@@ -82,27 +100,34 @@ function masked(entries: readonly RecipientEntry[], { account }: Session): reado
   }));
 }
 
-function addManagementRoutes(routes: RouteRegistry, { commands, identity }: RouteParts): void {
-  routes.add('GET /api/campaigns', async () => (await commands.ask('business', 'campaigns')).campaigns);
-  routes.add('GET /api/campaigns/:id', ({ params }) => commands.ask('business', 'campaign', params));
+function addManagementRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { commands, identity } = parts;
+  routes.add('GET /api/campaigns', async ({ session }) =>
+    (await commands.ask('business', 'campaigns')).campaigns.filter((one) => isVisible(session, one)),
+  );
+  routes.add('GET /api/campaigns/:id', ({ params, session }) => getCampaign(parts, session, params.id));
 
   routes.add('POST /api/campaigns', async ({ body: { csvBase64, ...settings }, session }) => {
     const { accountId, name: by } = session.account;
     checkManager(session, settings.kind);
+    checkDepartment(settings.departmentId, callerScopeOf(session.account), 'departmentId');
     const list = csvBase64 === undefined ? {} : await readRows(csvBase64);
     const { id } = await commands.ask('business', 'createCampaign', { settings, ...list, by });
     identity.audit(accountId, 'campaignCreated', id, 'done', { name: settings.name });
     return { id };
   });
 
-  routes.add('POST /api/campaigns/:id', async ({ params: { id }, body: settings, session: { account } }) => {
+  routes.add('POST /api/campaigns/:id', async ({ params: { id }, body: settings, session }) => {
+    const { account } = session;
+    await getCampaign(parts, session, id);
+    checkDepartment(settings.departmentId, callerScopeOf(account), 'departmentId');
     await commands.ask('business', 'editCampaign', { id, settings });
     identity.audit(account.accountId, 'campaignEdited', id, 'done', { name: settings.name });
     return { done: true };
   });
 
   routes.add('POST /api/campaigns/:id/control', async ({ params: { id }, body: { action }, session }) => {
-    const { settings } = await commands.ask('business', 'campaign', { id });
+    const { settings } = await getCampaign(parts, session, id);
     checkManager(session, settings.kind);
     await commands.ask('business', 'controlCampaign', { id, action });
     identity.audit(session.account.accountId, AUDITED[action], id, 'done', { name: settings.name });
@@ -110,10 +135,12 @@ function addManagementRoutes(routes: RouteRegistry, { commands, identity }: Rout
   });
 }
 
-function addReportRoutes(routes: RouteRegistry, { commands, identity, settings }: RouteParts): void {
+function addReportRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { commands, identity, settings } = parts;
   const detailOf = ({ account }: Session) => (seesFullNumbers(account.roles) ? { fullNumbers: 'true' } : {});
 
   routes.add('POST /api/campaigns/:id/recipients', async ({ params: { id }, body, session }) => {
+    await getCampaign(parts, session, id);
     const { entries } = await commands.ask('business', 'campaignRecipients', {
       ...body,
       id,
@@ -124,6 +151,7 @@ function addReportRoutes(routes: RouteRegistry, { commands, identity, settings }
   });
 
   routes.add('GET /api/campaigns/:id/report', async ({ params: { id }, session, reply }) => {
+    await getCampaign(parts, session, id);
     const format = new Intl.DateTimeFormat('sv-SE', {
       timeZone: settings.zone,
       dateStyle: 'short',

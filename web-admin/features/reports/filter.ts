@@ -8,12 +8,19 @@ import { addDays } from './model/local-days.js';
 const DAYS_MAX = 366;
 
 export function badField(path: string, fix: string): Error {
-  return panelErrors.PANEL_BAD_REQUEST({ problem: `wrong: ${path}`, problems: [{ path, problem: 'is not valid', fix }] });
+  return panelErrors.PANEL_BAD_REQUEST({
+    problem: `wrong: ${path}`,
+    problems: [{ path, problem: 'is not valid', fix }],
+  });
 }
 
 /** @throws PANEL_BAD_REQUEST */
-export function checkDepartment(department: string | undefined, scope: CallerScope): void {
-  if (department !== undefined && !isInScope(scope, department)) throw badField('department', DEPARTMENT_FIX);
+export function checkDepartment(
+  department: string | undefined,
+  scope: CallerScope,
+  field = 'department',
+): void {
+  if (department !== undefined && !isInScope(scope, department)) throw badField(field, DEPARTMENT_FIX);
 }
 
 /** @throws PANEL_BAD_REQUEST */
@@ -23,7 +30,10 @@ export function checkFilter(filter: Filter, scope: CallerScope): void {
     if (Number.isNaN(Date.parse(day)) || addDays(day, 0) !== day) throw badField(field, DAY_FIX);
   }
   if (filter.last < filter.first || filter.last >= addDays(filter.first, DAYS_MAX))
-    throw badField('last', 'Choose a last day that is not before the first, and a period of at most 366 days.');
+    throw badField(
+      'last',
+      'Choose a last day that is not before the first, and a period of at most 366 days.',
+    );
   checkDepartment(filter.department, scope);
 }
 
@@ -37,8 +47,18 @@ export function equals(column: string, value: string | undefined): readonly Stat
 }
 
 /** The conditions apply to the segments and to the roll-ups alike. */
-export function conditionsOf({ department, agent, channel }: Filter, scope: CallerScope): readonly Statement[] {
+export function conditionsOf(
+  { department, agent, channel }: Filter,
+  scope: CallerScope,
+): readonly Statement[] {
   const inScope: Statement[] =
-    scope.kind === 'all' ? [] : [['department IN (SELECT value FROM json_each(?))', JSON.stringify([...scope.ids])]];
-  return [...inScope, ...equals('department', department), ...equals('agent', agent), ...equals('channel', channel)];
+    scope.kind === 'all'
+      ? []
+      : [['department IN (SELECT value FROM json_each(?))', JSON.stringify([...scope.ids])]];
+  return [
+    ...inScope,
+    ...equals('department', department),
+    ...equals('agent', agent),
+    ...equals('channel', channel),
+  ];
 }
