@@ -17,7 +17,10 @@ export function clientKeyOf(peer: string, forwardedFor: string, trustedProxies: 
   if (!trustedProxies.includes(peer)) return peer;
   const last = (forwardedFor.split(',').at(-1) ?? '').trim().replace(/^::ffff:(?=\d+\.)/i, '');
   if (!isIPv6(last)) return isIPv4(last) ? last : peer;
-  const [head = [], tail = []] = last.split('::').map((part) => part.split(':').filter(Boolean));
+  const [head = [], tail = []] = last
+    .replace(/%.*/, '')
+    .split('::')
+    .map((part) => part.split(':').filter(Boolean));
   const groups = [...head, ...Array<string>(8 - head.length - tail.length).fill('0'), ...tail];
   return groups
     .slice(0, 4)
@@ -57,6 +60,8 @@ export class Admission {
   readonly pending = new Slots(2500);
   /** New conversations. */
   readonly opens: RateLimit;
+  /** The characters of chat responses. A short request can ask for a whole conversation. */
+  readonly responses: RateLimit;
   readonly #requests: RateLimit;
   readonly #reads: RateLimit;
   readonly #writes: RateLimit;
@@ -65,6 +70,7 @@ export class Admission {
 
   constructor(clock: Clock) {
     this.opens = new RateLimit(clock, 1 / 30, 20);
+    this.responses = new RateLimit(clock, 50_000, 2_000_000);
     this.#requests = new RateLimit(clock, 30, 120);
     this.#reads = new RateLimit(clock, 300, 600);
     this.#writes = new RateLimit(clock, 1, 40);
@@ -77,8 +83,8 @@ export class Admission {
     return this.#requests.take(client);
   }
 
-  admitRead(): boolean {
-    return this.#reads.take(NODE);
+  admitRead(client: string): boolean {
+    return this.responses.left(client) > 0 && this.#reads.take(NODE);
   }
 
   /** The client's own limit comes first, so that one address cannot use up the node's. */

@@ -224,7 +224,7 @@ export class PublicListener {
     if (name === undefined) throw publicErrors.PUBLIC_NOT_FOUND();
     await this.#getSettingsFor(request);
     const body = await readBody(request, CHAT_BYTES_MAX);
-    const { opens } = this.#admission;
+    const { opens, responses } = this.#admission;
     const params = { ...parseObject(body), mayOpen: opens.left(client) >= 1 } as ParamsOf<
       PublicContract[typeof name]
     >;
@@ -232,7 +232,9 @@ export class PublicListener {
       this.#options.business(name, params),
     );
     if ('outcome' in result && result.outcome === 'opened') opens.take(client);
-    return json(200, result);
+    const answer = json(200, result);
+    responses.charge(client, answer.body.length);
+    return answer;
   }
 
   #serveWidget({ headers: given }: IncomingMessage): Answer {
@@ -273,7 +275,7 @@ export class PublicListener {
   ): Promise<Result> {
     const admission = this.#admission;
     const isAdmitted =
-      written === undefined ? admission.admitRead() : admission.admitWrite(client, written.length);
+      written === undefined ? admission.admitRead(client) : admission.admitWrite(client, written.length);
     const free = isAdmitted ? admission.pending.take(client) : undefined;
     if (free === undefined) throw publicErrors.PUBLIC_RATE_LIMITED();
     try {

@@ -25,11 +25,16 @@ export class RateLimit {
 
   /** Takes the tokens, if there are enough. */
   take(key: string, cost = 1): boolean {
+    if (this.left(key) < cost) return false;
+    this.charge(key, cost);
+    return true;
+  }
+
+  /** Takes the tokens, on credit if there are too few. */
+  charge(key: string, cost: number): void {
     const tokens = this.left(key) - cost;
-    if (tokens < 0) return false;
     this.#buckets.delete(key);
     this.#buckets.set(key, { tokens, atMs: this.#clock.monotonicMs() });
     if (this.#buckets.size > KEYS_MAX) this.#buckets.delete(this.#buckets.keys().next().value ?? '');
-    return true;
   }
 }

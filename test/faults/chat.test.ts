@@ -228,6 +228,32 @@ spec('web chat', { deadlineMs: 60_000 }, (it, before) => {
     assert.is(await statusOf({ ...message, id: '3' }), 503);
   });
 
+  it('limits how often one address can fetch a long conversation', async (t) => {
+    const { a } = await openChatScene(t, store, new FakeClock());
+    const client = new ChatClient(a.url, '203.0.113.1');
+    await client.send('你好');
+    const message = (index: number) =>
+      ({ id: String(index), sender: 'bot', text: 'x'.repeat(2000), wallMs: 1 }) as const;
+    const id = conversationIdOf(client.token);
+    await store.execute(
+      Array.from({ length: 398 }, (_, index) => planAddMessage(dataKey, id, message(index))),
+      10_000,
+    );
+    const statuses: number[] = [];
+    for (let count = 0; count < 4; count += 1) {
+      const response = await post(
+        a.url,
+        'chat/wait',
+        { token: client.token, revision: 0 },
+        { 'x-forwarded-for': '203.0.113.1' },
+      );
+      statuses.push(await response.text().then(() => response.status));
+    }
+    assert.equal(statuses, [200, 200, 200, 429]);
+    const later = await post(a.url, 'chat/wait', { token: client.token, revision: 0, lastId: '396' });
+    assert.match(await later.text(), /"kept":399,"messages":\[\{[^{]*"id":"397"/);
+  });
+
   it('limits a flood from one address, and still serves another', async (t) => {
     const { a, configure } = await openChatScene(t, store, new FakeClock());
     const open = (address: string): Promise<string> =>

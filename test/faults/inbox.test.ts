@@ -234,6 +234,22 @@ spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
     assert.ok(panel.store.entries.some(({ action }) => action === 'conversationViewed'));
   });
 
+  it("keeps a callback number out of the ticket's description, which is not masked", async (t) => {
+    const { write, inbox, nodes } = await open(t);
+    await write('c', '胸痛');
+    await inbox.requestCallback('c', '13800138000');
+    nodes.skip(60 * MINUTE_MS);
+    await nodes.tick();
+    const [row] = await query('SELECT phone, description FROM tickets');
+    assert.equal(
+      [
+        dataKey.decrypt('tickets.phone', String(row?.['phone'])),
+        dataKey.decrypt('tickets.description', String(row?.['description'])),
+      ],
+      ['+8613800138000', '胸痛'],
+    );
+  });
+
   it('ends silent conversations, and opens one ticket for a text that no agent has answered', async (t) => {
     const { text, queueChat, nodes, whereAre, transcript } = await open(t);
     await queueChat('c');

@@ -11,6 +11,7 @@ import type { PromptFiles } from '../../ops/backup/backup-file.js';
 import type { BackupHost } from '../../ops/backup/backup-host.js';
 import type { Task } from '../../ops/schedule/schedule.js';
 import { securityOf } from './access.js';
+import { findShapeProblem } from './body-shape.js';
 import {
   CONTRACT,
   type ApiResponse,
@@ -174,7 +175,9 @@ export class RouteRegistry {
           done(panelErrors.PANEL_BAD_REQUEST({ problem: 'the body is not valid JSON' }));
           return;
         }
-        done();
+        const isChecked = endpoint.access !== 'peer' && !Buffer.isBuffer(request.body);
+        const problem = isChecked ? findShapeProblem(request.body) : undefined;
+        done(problem === undefined ? undefined : panelErrors.PANEL_BAD_REQUEST({ problem }));
       },
       handler: (request, reply) =>
         handle({

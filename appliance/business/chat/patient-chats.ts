@@ -127,9 +127,8 @@ export class PatientChats {
 
   async #view(conversation: Conversation, lastId: string | undefined): Promise<ChatView> {
     const { id, state, revision, callback } = conversation;
-    const all = await this.#parts.conversations.readMessages(id);
-    const kept = all.findIndex((message) => message.id === lastId) + 1;
-    const messages = all.slice(kept).map(({ author: _author, ...message }) => message);
+    const { skipped: kept, messages: later } = await this.#parts.conversations.readMessagesAfter(id, lastId);
+    const messages = later.map(({ author: _author, ...message }) => message);
     const ratingPath = state === 'ended' ? await this.#parts.offerRating(conversation) : undefined;
     return { state, revision, callback, kept, messages, ...(ratingPath !== undefined && { ratingPath }) };
   }

@@ -22,6 +22,11 @@ const WAIT_MS_MAX = 60_000;
 const CHANGED = `SELECT * FROM conversations
   WHERE revision >= MIN(? + 1, (SELECT MAX(revision) FROM conversations)) ORDER BY revision`;
 
+const MESSAGES_FROM = `WITH numbered AS (
+    SELECT id, ROW_NUMBER() OVER (ORDER BY position, wall_ms) AS number FROM conversation_messages WHERE conversation_id = ?1)
+  SELECT * FROM numbered JOIN conversation_messages USING (id)
+  WHERE conversation_id = ?1 AND number >= COALESCE((SELECT number FROM numbered WHERE id = ?2), 0) ORDER BY number`;
+
 export class Conversations implements Feature {
   readonly #context: FeatureContext;
   readonly #signal: ChangeSignal | undefined;
@@ -75,6 +80,20 @@ export class Conversations implements Feature {
   async readMessages(id: string): Promise<readonly ConversationMessage[]> {
     const { store, dataKey } = this.#context;
     return (await store.read(selectMessages(id))).map((row) => readMessage(dataKey, row));
+  }
+
+  /**
+   * Returns the messages after `lastId`, or all if it is unknown. The earlier ones are only counted, because any patient
+   * can cause this read many times a second.
+   */
+  async readMessagesAfter(
+    id: string,
+    lastId = '',
+  ): Promise<{ readonly skipped: number; readonly messages: readonly ConversationMessage[] }> {
+    const { store, dataKey } = this.#context;
+    const rows = await store.read([MESSAGES_FROM, id, lastId]);
+    const skipped = rows[0]?.['id'] === lastId ? Number(rows[0]['number']) : 0;
+    return { skipped, messages: rows.slice(skipped > 0 ? 1 : 0).map((row) => readMessage(dataKey, row)) };
   }
 
   /** The listener is called on every serving node. It does not learn of changes from before this process started. */

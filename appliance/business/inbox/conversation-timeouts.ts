@@ -6,7 +6,11 @@ import {
   planEndConversation,
   readConversation,
 } from '../../../cluster/conversations/conversation-rows.js';
-import { CALLBACK_MESSAGE_ID, noticeOf, UNANSWERED_WALL_MS } from '../../../cluster/conversations/queue-rows.js';
+import {
+  CALLBACK_MESSAGE_ID,
+  noticeOf,
+  UNANSWERED_WALL_MS,
+} from '../../../cluster/conversations/queue-rows.js';
 import type { Statement } from '../../../cluster/store/store-port.js';
 import { planOpenTicket } from '../../../cluster/tickets/open-ticket.js';
 import { loadSla } from '../../../cluster/tickets/sla.js';
@@ -56,7 +60,9 @@ async function planTicket(
     patientRef: patientRef ?? undefined,
     phone: number,
     subject: '',
+    // The ticket shows the number only masked.
     description: written
+      .filter((message) => message.id !== CALLBACK_MESSAGE_ID)
       .map(({ text }) => text)
       .join('\n')
       .slice(-DESCRIPTION_MAX),
@@ -67,7 +73,10 @@ async function planTicket(
 }
 
 /** Also tells the patient of a chat, once, that no agent is free yet. Safe to run on every node at once. */
-export async function endSilentConversations(context: FeatureContext, conversations: Conversations): Promise<void> {
+export async function endSilentConversations(
+  context: FeatureContext,
+  conversations: Conversations,
+): Promise<void> {
   const { store, dataKey, clock } = context;
   const nowWallMs = Math.floor(clock.wallMs());
   const statements: Statement[] = [];

@@ -18,6 +18,8 @@ const APPROVAL_MS = 1_800_000;
 const DEADLINE_MS = 3000;
 /** Anyone can send these requests, and each one reaches call control and the store. */
 const PER_SECOND_MAX = { address: 10, all: 50 };
+/** Further unknown devices of the same second share one commit, so that a flood cannot occupy the store. */
+const NOTES_PER_SECOND_MAX = 3;
 const WAITING_MAX = 500;
 const WAITING_KEPT_MS = 7 * 86_400_000;
 const USER_AGENT_LENGTH_MAX = 120;
@@ -49,7 +51,9 @@ function isProvisioned(phone: PhoneSecrets): phone is Phone {
 class Provisioning {
   readonly #parts: RouteParts;
   /** The requests of the current second. */
-  #counted = { second: 0, all: 0, byAddress: new Map<string, number>() };
+  #counted = { second: 0, all: 0, notes: 0, byAddress: new Map<string, number>() };
+
+  readonly #deferredNotes: Statement[] = [];
 
   constructor(parts: RouteParts) {
     this.#parts = parts;
@@ -82,7 +86,7 @@ class Provisioning {
       nowMs,
       isServed,
     ];
-    if (!isAllowed) await this.#write([note(0), [PRUNE, nowMs, nowMs - WAITING_KEPT_MS]]);
+    if (!isAllowed) await this.#noteWaiting(note(0), [PRUNE, nowMs, nowMs - WAITING_KEPT_MS]);
     if (phone === undefined || file === undefined) throw deviceErrors.PROVISIONING_NO_FILE({});
     if (file.hasSecrets) {
       identity.audit('', 'phoneProvisioned', phone.id, 'done', { mac, deviceAddress: address });
@@ -94,13 +98,20 @@ class Provisioning {
 
   #count(address: string): void {
     const second = Math.floor(this.#parts.clock.monotonicMs() / 1000);
-    if (second !== this.#counted.second) this.#counted = { second, all: 0, byAddress: new Map() };
+    if (second !== this.#counted.second) this.#counted = { second, all: 0, notes: 0, byAddress: new Map() };
     const { all, byAddress } = this.#counted;
     const own = byAddress.get(address) ?? 0;
     if (own >= PER_SECOND_MAX.address || all >= PER_SECOND_MAX.all)
       throw panelErrors.PANEL_TOO_MANY_REQUESTS({ seconds: 1 });
     byAddress.set(address, own + 1);
     this.#counted.all += 1;
+  }
+
+  async #noteWaiting(note: Statement, prune: Statement): Promise<void> {
+    this.#counted.notes += 1;
+    if (this.#counted.notes <= NOTES_PER_SECOND_MAX) await this.#write([note, prune]);
+    else if (this.#deferredNotes.push(note) === 1)
+      this.#parts.clock.schedule(1000, () => void this.#write([...this.#deferredNotes.splice(0), prune]));
   }
 
   async #findPhone(mac: string): Promise<Phone | undefined> {

@@ -122,7 +122,7 @@ const RECIPIENTS_FIX = 'Enter 1 to 20 e-mail addresses.';
 const ScheduleInput = Type.Object(
   {
     name: Type.String({
-      pattern: '^[^\\r\\n]*\\S[^\\r\\n]*$',
+      pattern: '^ *\\S[^\\r\\n]*$',
       maxLength: 60,
       description: 'Enter a name of at most 60 characters, on one line.',
     }),

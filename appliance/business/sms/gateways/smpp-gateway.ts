@@ -29,6 +29,8 @@ const THROTTLED_PAUSE_MS = 1000;
 const LATER_PART_ATTEMPTS = 4;
 /** An SMS centre that ignores the window must not fill the memory. */
 const UNANSWERED_MAX = 1000;
+/** Nor must one that sends requests and never reads the responses. */
+const UNREAD_BYTES_MAX = 256 * 1024;
 const SMPP_3_4 = 0x34;
 const MESSAGE_TYPE = 0x3c;
 const RECEIPT = 0x04;
@@ -177,6 +179,7 @@ export class SmppGateway implements SmsGateway {
       // The command has no response, as `alert_notification` does not.
     }
     if (pdu.command === 'unbind') session.socket.destroySoon();
+    if (session.socket.writableLength > UNREAD_BYTES_MAX) session.destroy();
   }
 
   /** @returns The command status. After an error the SMS centre delivers the message again. */

@@ -15,6 +15,7 @@ spec('admission to the public listener', (it) => {
     assert.is(keyOf('::ffff:203.0.113.9'), '203.0.113.9');
     assert.equal([keyOf(''), keyOf('unknown')], [PROXY, PROXY]);
     assert.is(keyOf('2001:db8::1'), keyOf('2001:0DB8:0:0:1:2:3:4'));
+    assert.is(keyOf('fe80::1%a:b:c:d:e:f:g:h'), keyOf('fe80::1'));
     assert.is.not(keyOf('2001:db8::1'), keyOf('2001:db8:0:1::1'));
   });
 
@@ -34,6 +35,15 @@ spec('admission to the public listener', (it) => {
       countAdmitted(1000, () => admission.admitWrite('flooder', 100)),
       2,
     );
+  });
+
+  it('stops the reads of an address that has fetched too much, until that has been made up for', async () => {
+    const clock = new FakeClock();
+    const admission = new Admission(clock);
+    admission.responses.charge('flooder', 2_500_000);
+    assert.equal([admission.admitRead('flooder'), admission.admitRead('patient')], [false, true]);
+    await clock.advance(11_000);
+    assert.ok(admission.admitRead('flooder'));
   });
 
   it('limits the connections of one address until one closes', () => {

@@ -1,0 +1,21 @@
+/**
+ * Bounds the shape of a JSON body before it is validated. The validator reports every error and compares list items in
+ * pairs, so one list of a megabyte would block the panel for minutes.
+ */
+
+/** No schema allows more. */
+const ENTRIES_MAX = 5000;
+const DEPTH_MAX = 32;
+
+/** Returns the problem of a body that is nested too deeply or has too long a list. Pure. */
+export function findShapeProblem(value: unknown, path = 'body', depth = 0): string | undefined {
+  if (typeof value !== 'object' || value === null) return undefined;
+  if (depth >= DEPTH_MAX) return `the body is nested more than ${String(DEPTH_MAX)} levels deep`;
+  const names = Array.isArray(value) ? value : Object.keys(value);
+  if (names.length > ENTRIES_MAX) return `${path.slice(0, 200)} has more than ${String(ENTRIES_MAX)} entries`;
+  for (const [name, entry] of Object.entries(value)) {
+    const problem = findShapeProblem(entry, `${path}.${name}`, depth + 1);
+    if (problem !== undefined) return problem;
+  }
+  return undefined;
+}
