@@ -10,7 +10,7 @@ import { MessageBuilder } from '../../appliance/sip-engine/message/message-build
 import { parseSipMessage } from '../../appliance/sip-engine/message/parse-sip-message.js';
 import { readAllAsApplication } from '../support/sip-corpus/drachtio-srf-reader.js';
 import { fuzz } from '../support/sip-corpus/fuzz.js';
-import { NASTY_TOKENS } from '../support/sip-corpus/mutate.js';
+import { NASTY_TOKENS } from '../support/fuzz/mutate.js';
 import { scaledMs } from '../support/slowness.js';
 import { assert, spec } from '../support/spec.js';
 

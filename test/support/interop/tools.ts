@@ -18,6 +18,7 @@ export const MEDPLUM = join(FOLDER, 'medplum');
 export const SPYNE = join(FOLDER, 'spyne');
 /** A Python environment for test/interop/transcribe.py, which downloads its model from Hugging Face. */
 export const WHISPER = join(FOLDER, 'whisper');
+export const SCHEMATHESIS = join(FOLDER, 'schemathesis/bin/schemathesis');
 const DEBIAN = join(FOLDER, 'debian');
 export const PROMTOOL = join(DEBIAN, 'usr/bin/promtool');
 /** The PYTHONPATH of aiosmtpd. */
@@ -172,6 +173,12 @@ function installSpyne(): void {
   run('python3', ['-m', 'pip', 'install', '--upgrade', '--target', SPYNE, 'spyne==2.14.0', 'lxml']);
 }
 
+function installSchemathesis(): void {
+  const environment = join(FOLDER, 'schemathesis');
+  run('python3', ['-m', 'venv', '--clear', environment]);
+  run(join(environment, 'bin/pip'), ['install', 'schemathesis==4.32.5']);
+}
+
 function installWhisper(): void {
   run('python3', ['-m', 'venv', '--clear', WHISPER]);
   const packages = ['faster-whisper==1.2.1', 'safetensors', 'pypinyin', 'opencc-python-reimplemented'];
@@ -191,6 +198,7 @@ export function installInteropTools(print: (lines: readonly string[]) => void): 
     { path: join(MEDPLUM, 'package-lock.json'), name: 'Medplum from npm', install: installMedplum },
     { path: join(SMS_TOOLS, 'usr'), name: 'Kannel and Net::SMPP from Debian', install: installSmsTools },
     { path: join(CLOUD_SDKS, 'package-lock.json'), name: 'cloud SDKs from npm', install: installCloudSdks },
+    { path: SCHEMATHESIS, name: 'Schemathesis from PyPI', install: installSchemathesis },
     { path: SPYNE, name: 'spyne from PyPI', install: installSpyne },
     { path: join(WHISPER, 'bin/pypinyin'), name: 'faster-whisper from PyPI', install: installWhisper },
     { path: GOSOP, name: 'gosop from Debian 13', install: installGosop },

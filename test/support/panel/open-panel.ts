@@ -138,9 +138,12 @@ export interface PanelSetup {
   readonly peer?: (nodeId: string) => Promise<NodeSnapshot>;
   /** Answers the requests to other panels. */
   readonly peerRequest?: PeerRequests['request'];
+  /** Answers the requests to the processes of all nodes, in place of `answers`. */
+  readonly serve?: Parameters<typeof commandsOver>[0];
   readonly attachmentFolder?: string;
   /** The partner API also needs `tls`. */
   readonly partnerPort?: number;
+  readonly dataFolder?: string;
   readonly tls?: NonNullable<PanelOptions['tls']>;
   readonly pages?: NonNullable<PanelOptions['pages']>;
 }
@@ -223,10 +226,15 @@ function makeIdentity(
   });
 }
 
-function makeCommands(asked: RecordedCommand[], answers: ReadonlyMap<string, unknown>): CommandsPort {
+function makeCommands(
+  asked: RecordedCommand[],
+  answers: ReadonlyMap<string, unknown>,
+  { serve }: PanelSetup,
+): CommandsPort {
   return commandsOver(async (service, method, params) => {
     asked.push({ service, method, params });
     if (method === 'snapshot') return Object.fromEntries(answers);
+    if (serve !== undefined) return serve(service, method, params);
     const answer = answers.get(method);
     return typeof answer === 'function' ? (answer as (params: unknown) => unknown)(params) : answer;
   });
@@ -242,6 +250,7 @@ function makePeers(
     command: (node, ...request) =>
       commandsOver(async (service, method, params) => {
         asked.push({ service: `${node} ${service}`, method, params });
+        if (setup.serve !== undefined) return setup.serve(service, method, params);
         return answers.get(`${node} ${method}`) ?? { ok: true };
       }).ask(...request),
     request: setup.peerRequest ?? (() => Promise.reject(new Error('this panel has no peer'))),
@@ -329,7 +338,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   const asked: RecordedCommand[] = [];
   const answers = new Map<string, unknown>(Object.entries(EMPTY_CONTROL));
   answers.set('membership', { isManaged: false, hosts: [], needsServiceAddress: [], invitations: [] });
-  const [commands, peers] = [makeCommands(asked, answers), makePeers(asked, answers, setup)];
+  const [commands, peers] = [makeCommands(asked, answers, setup), makePeers(asked, answers, setup)];
   const prompts = setup.prompts ?? NO_PROMPTS;
   const machine = { facts: { disk: null, certificates: [] } };
   const vaults = watchVaults(setup.vaults ?? [], clock);
@@ -384,7 +393,11 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
       promptFiles: { list: async () => new Set(), find: async () => undefined, put: async () => undefined },
       backupHost: backupHostOf({
         site,
-        node: parseNode({ version: 1, nodeId, paths: { config: NO_FOLDER, data: NO_FOLDER } }),
+        node: parseNode({
+          version: 1,
+          nodeId,
+          paths: { config: NO_FOLDER, data: setup.dataFolder ?? NO_FOLDER },
+        }),
         own: getNode(site, nodeId),
       }),
       attachmentFolder: setup.attachmentFolder ?? NO_FOLDER,

@@ -1,7 +1,7 @@
 /** Fuzzes the parser with mutations of all corpus messages, checking each against the contract. */
 import type { Rng } from '../../../cluster/base/rng.js';
 import { assertContract, type InputOutcome } from './message-contract.js';
-import { mutated } from './mutate.js';
+import { mutated } from '../fuzz/mutate.js';
 import { REALISTIC } from './realistic.js';
 import { RFC4475 } from './rfc4475.js';
 import { RFC5118 } from './rfc5118.js';

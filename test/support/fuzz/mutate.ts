@@ -1,4 +1,4 @@
-/** Mutates messages randomly: by bytes, by lines and with tokens that trouble parsers. */
+/** The mutator of all fuzz tests. It changes messages by bytes, lines and tokens, and JSON values by parts. */
 import type { Rng } from '../../../cluster/base/rng.js';
 
 /** Each of these has made some parser slow, wrong or crash. */
@@ -126,4 +126,29 @@ export function mutated(original: Buffer, rng: Rng): Buffer {
   for (let count = rng.integer(1, 4); count > 0; count -= 1)
     bytes = Buffer.from(rng.pick(MUTATIONS)(bytes, rng));
   return bytes.subarray(0, 65_535);
+}
+
+/** JSON values that trouble validators, SQL, full-text search, regular expressions and formatters. */
+export const NASTY_VALUES: readonly unknown[] = [
+  ...['', ' ', '\u0000', '\r\n', '\ud800', '😀', '\u202e', '%', '$&', '{code}', '__proto__', 'constructor'],
+  ...['../../etc/passwd', "' OR 1=1 --", '" NEAR( * ^', '<script>', '=cmd|', '2027-02-30', '9999-12-31'],
+  'x'.repeat(5000),
+  '㍿'.repeat(900),
+  ...[-1, 0, 1e308, -0.5, 8.64e15, 2 ** 53 - 1, 2 ** 53],
+  ...[true, null, [], {}, [[]], { __proto__: null }, { constructor: 1 }, { toString: 1 }],
+];
+
+/** Returns a copy of a JSON value in which one part is mutated, replaced or removed. */
+export function mutatedValue(value: unknown, rng: Rng): unknown {
+  const entries = typeof value === 'object' && value !== null ? Object.entries(value) : [];
+  if (entries.length > 0 && rng.integer(0, 19) > 0) {
+    const [chosen] = rng.pick(entries);
+    const changed = entries.map(
+      ([name, one]) => [name, name === chosen ? mutatedValue(one, rng) : one] as const,
+    );
+    return Array.isArray(value) ? changed.map(([, one]): unknown => one) : Object.fromEntries(changed);
+  }
+  if (typeof value === 'string' && rng.integer(0, 1) === 0)
+    return mutated(Buffer.from(value), rng).toString();
+  return rng.integer(0, 9) === 0 ? undefined : rng.pick(NASTY_VALUES);
 }

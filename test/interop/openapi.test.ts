@@ -1,0 +1,76 @@
+/** Runs Schemathesis against the panel's OpenAPI document, with a real store and business process behind the routes. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { writeFileSync } from 'node:fs';
+import { ROLES } from '../../firmware-config/schema/roles.js';
+import { LEFT_OUT } from '../support/fuzz/requests.js';
+import { HOST, tally } from '../support/fuzz/send.js';
+import { isFault, openWholePanel } from '../support/fuzz/whole-panel.js';
+import { SCHEMATHESIS } from '../support/interop/tools.js';
+import { assert, spec } from '../support/spec.js';
+import { makeFolder } from '../support/store/make-folder.js';
+import { startRqlited } from '../support/store/rqlited-group.js';
+
+const EXAMPLES = process.env['WARDLINE_OPENAPI_EXAMPLES'] ?? '5';
+/** 503 is correct, because call control does not run. The other server errors are found by `isFault`. */
+const CHECKS = [
+  'status_code_conformance',
+  'content_type_conformance',
+  'response_schema_conformance',
+  'negative_data_rejection',
+];
+
+spec('the OpenAPI document', { deadlineMs: 280_000 }, (it) => {
+  it('describes every response to the requests that Schemathesis generates, and none is an internal error', async (t) => {
+    const panel = await openWholePanel(t, (await startRqlited(t)).client);
+    // The panel's clock runs fast, so the session is renewed here.
+    const roles = ROLES.filter((role) => role !== 'wallBoard');
+    const { identity } = panel;
+    const session = await identity.findSession((await panel.logIn(roles, ['reception'])).split('=')[1] ?? '');
+    assert.ok(session);
+    const statuses: number[] = [];
+    const faults = new Map<string, string>();
+    panel.server.addHook('onRequest', async (request) => {
+      request.headers.cookie = `__Host-wardline=${await identity.renew(session)}`;
+    });
+    panel.server.addHook('onSend', async ({ method, url, routeOptions, body }, { statusCode }, payload) => {
+      statuses.push(statusCode);
+      const cause = statusCode === 500 ? panel.logged.at(-1) : String(payload);
+      if (isFault(statusCode, typeof payload === 'string' ? payload : ''))
+        faults.set(
+          `${method} ${routeOptions.url}`,
+          `${method} ${url} ${JSON.stringify(body ?? null).slice(0, 400)} ${cause?.slice(0, 500)}`,
+        );
+      return payload;
+    });
+    const url = await panel.server.listen({ host: HOST, port: 0 });
+    t.defer(() => panel.server.close());
+    const cwd = makeFolder(t);
+    writeFileSync(`${cwd}/openapi.json`, JSON.stringify(panel.server.swagger()));
+    const options = {
+      url,
+      header: 'x-wardline:1',
+      checks: CHECKS.join(),
+      phases: 'fuzzing',
+      'max-examples': EXAMPLES,
+      seed: t.rng.integer(0, 1e9),
+      'exclude-name-regex': LEFT_OUT,
+      'suppress-health-check': 'all',
+      'generation-with-security-parameters': false,
+      'generation-database': 'none',
+      warnings: 'off',
+    };
+    const args = Object.entries(options).map(([name, value]) => `--${name}=${value}`);
+    const child = spawn(SCHEMATHESIS, ['run', 'openapi.json', '--no-shrink', '--no-color', ...args], {
+      cwd,
+      stdio: 'inherit',
+    });
+    t.defer(() => void child.kill());
+    const [code] = (await once(child, 'exit')) as [number];
+    const counts = tally(statuses);
+    process.stdout.write(`  ${JSON.stringify(counts)}\n`);
+    assert.is([...faults.values()].join('\n\n'), '');
+    assert.is(code, 0, 'Schemathesis has reported failures');
+    assert.ok((counts[200] ?? 0) > 200 && (counts[400] ?? 0) > 200);
+  });
+});
