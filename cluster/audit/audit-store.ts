@@ -17,6 +17,9 @@ const BLOCK_SIZE = 4096;
 const LOGS_MAX = 1000;
 const COLUMNS = 'log_id, idx, entry, seal';
 const CANDIDATES = "json_extract(entry, '$.detail.candidates')";
+/** Without the subquery, SQLite prefers the index on the time and reads every entry. */
+const AMONG_CANDIDATES = `instr(${CANDIDATES}, ?) AND wall_ms IN (SELECT wall_ms FROM audit_entries
+  INDEXED BY audit_entries_candidates WHERE ${CANDIDATES} <> '' AND instr(${CANDIDATES}, ?))`;
 
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
 
@@ -149,7 +152,7 @@ export class AuditStore {
       ['subject IN (SELECT value FROM json_each(?))', filter.subjects && JSON.stringify(filter.subjects)],
       ['+action IN (SELECT value FROM json_each(?))', filter.actions && JSON.stringify(filter.actions)],
       ["json_extract(entry, '$.detail.patient') = ?", filter.patient],
-      [`${CANDIDATES} <> '' AND instr(${CANDIDATES}, ?)`, filter.candidate],
+      [AMONG_CANDIDATES, filter.candidate, filter.candidate],
       ['(wall_ms, log_id, idx) < (?, ?, ?)', before?.wallMs, before?.logId, before?.index],
     ];
     const given = conditions.filter((one): one is Statement => one[1] !== undefined);
