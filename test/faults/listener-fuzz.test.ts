@@ -32,6 +32,7 @@ import { HOST, httpSample, post, sendMutations, tally, type Target } from '../su
 import { isFault, openWholePanel } from '../support/fuzz/whole-panel.js';
 import { inboundOn } from '../support/his/hl7-peer.js';
 import { makeLoopbackCertificate } from '../support/panel/loopback-certificate.js';
+import { startSharingSite } from '../support/sharing/sharing-site.js';
 import { REALISTIC } from '../support/sip-corpus/realistic.js';
 import { EngineProcess } from '../support/sip/engine-process.js';
 import { RawDialog } from '../support/sip/raw-dialog.js';
@@ -396,6 +397,42 @@ spec('fuzzing of the listeners', { deadlineMs: 120_000 }, (it, before) => {
       assert.not.match((await fuzzHttp(target, samples, t.rng)).join(), secrets.password);
     const url = `/provision/${secrets.provisioningKey}/${device.mac}.cfg`;
     assert.match((await panel.server.inject({ url, remoteAddress: '10.0.0.1' })).body, secrets.password);
+  });
+
+  it('the partner API, from a partner and from a stranger', async (t) => {
+    const site = await startSharingSite(t);
+    await site.addPartner();
+    const id = await site.agree();
+    await site.consent(id, 1);
+    const port = Number(new URL(site.origin).port);
+    const tls = { ...ANY_CERTIFICATE, cert: site.partner.read('client.pem'), key: site.partner.read('client.key') };
+    const get = (path: string): string => httpSample(`GET /fhir/${id}/${path}`, '', 'x-purpose-of-use: TREAT');
+    const head = { logId: 'a', size: 1, rootHash: 'a'.repeat(64), signature: 'AAAA' };
+    const cosignature = (value: unknown): string => httpSample('POST /log/cosignatures', jsonOf(value));
+    const samples = [
+      get('Patient?identifier=P0000001'),
+      get('DiagnosticReport?patient.identifier=P0000002'),
+      get('Binary/call-1?patient=Patient/ref-1'),
+      httpSample('GET /log?from=1&entry=1'),
+      ...Array.from({ length: 3 }, () => cosignature(mutatedValue(head, t.rng))),
+    ];
+    const replies: string[] = [];
+    // The listener admits 16 connections from one address, and two requests a second.
+    for (let round = 0; round < 40; round += 1) {
+      await site.panel.clock.advance(5000);
+      replies.push(...(await sendMutations({ port, tls }, samples, 10, t.rng)));
+    }
+    assert.equal(
+      replies.filter((reply) => reply.startsWith('HTTP/1.1 5')),
+      [],
+    );
+    assertReached(
+      replies.map((reply) => reply.slice(9, 12)),
+      400,
+    );
+    for (const stranger of [{ port }, { port, tls: ANY_CERTIFICATE }])
+      assert.not.match((await sendMutations(stranger, samples, 10, t.rng)).join(), /HTTP\/1.1 (?!401)/);
+    assert.is((await site.read(id, 'Patient?identifier=P0000001')).status, 200);
   });
 
   it('the key vault, from a panel and from a client without a certificate', async (t) => {

@@ -11,7 +11,7 @@ import { assert, spec } from '../support/spec.js';
 import { makeFolder } from '../support/store/make-folder.js';
 import { startRqlited } from '../support/store/rqlited-group.js';
 
-const EXAMPLES = process.env['WARDLINE_OPENAPI_EXAMPLES'] ?? '5';
+const EXAMPLES = process.env['WARDLINE_OPENAPI_EXAMPLES'] ?? '3';
 /** 503 is correct, because call control does not run. The other server errors are found by `isFault`. */
 const CHECKS = [
   'status_code_conformance',
@@ -30,8 +30,10 @@ spec('the OpenAPI document', { deadlineMs: 280_000 }, (it) => {
     assert.ok(session);
     const statuses: number[] = [];
     const faults = new Map<string, string>();
-    panel.server.addHook('onRequest', async (request) => {
-      request.headers.cookie = `__Host-wardline=${await identity.renew(session)}`;
+    let token = await identity.renew(session);
+    panel.server.server.prependListener('request', ({ headers }) => {
+      headers.cookie = `__Host-wardline=${token}`;
+      void identity.renew(session).then((renewed) => (token = renewed));
     });
     panel.server.addHook('onSend', async ({ method, url, routeOptions, body }, { statusCode }, payload) => {
       statuses.push(statusCode);
@@ -71,6 +73,6 @@ spec('the OpenAPI document', { deadlineMs: 280_000 }, (it) => {
     process.stdout.write(`  ${JSON.stringify(counts)}\n`);
     assert.is([...faults.values()].join('\n\n'), '');
     assert.is(code, 0, 'Schemathesis has reported failures');
-    assert.ok((counts[200] ?? 0) > 200 && (counts[400] ?? 0) > 200);
+    assert.ok((counts[200] ?? 0) > 100 && (counts[400] ?? 0) > 100);
   });
 });

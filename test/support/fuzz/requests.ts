@@ -4,8 +4,8 @@ import { CONTRACT, type ContractKey } from '../../../web-admin/http/contract.js'
 import type { Endpoint } from '../../../web-admin/http/endpoint.js';
 import { NASTY_VALUES } from './mutate.js';
 
-/** The event stream never ends, and the other two end the session. */
-export const LEFT_OUT = '^(GET /api/stream|DELETE /api/session(/others)?)$';
+/** The event stream never ends, two routes end the session, and the recovery kit needs an installed node's files. */
+export const LEFT_OUT = '^(GET /api/stream|DELETE /api/session(/others)?|POST /api/recovery-kit)$';
 export const ROUTES = (Object.keys(CONTRACT) as ContractKey[]).filter(
   (key) => !new RegExp(LEFT_OUT).test(key),
 );

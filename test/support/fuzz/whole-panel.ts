@@ -1,4 +1,5 @@
 /** A panel with a real store and a real business process, so that generated requests reach the SQL. */
+import { mkdirSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { baseErrors } from '../../../cluster/base/base-errors.js';
 import { FakeClock } from '../../../cluster/base/clock.js';
@@ -33,13 +34,15 @@ export async function openWholePanel(
 ): Promise<OpenedPanel> {
   refuseOtherHosts(t);
   const { a: business } = await HisScene.open(t, database);
+  const dataFolder = makeFolder(t);
+  mkdirSync(`${dataFolder}/admin`);
   const clock = new FakeClock({ wallMs: Date.now() });
   const panel: OpenedPanel = await openPanel({
     ...setup,
     database,
     clock,
     attachmentFolder: makeFolder(t),
-    dataFolder: makeFolder(t),
+    dataFolder,
     serve: async (service, method, params) => {
       if (service === 'business') return business.business.panelMethods[method]?.(params);
       const answer = panel.answers.get(method);
@@ -57,8 +60,6 @@ export async function openWholePanel(
 
 /** Returns true for a response that shows a defect. 503 is correct while another process is unreachable. */
 export function isFault(status: number, body: string): boolean {
-  return (
-    (status >= 500 && status !== 503) ||
-    /"code":"(?:\w*INTERNAL|STORE_REFUSED|BUSINESS_BAD_PARAM)"/.test(body)
-  );
+  if (status >= 500 && status !== 503) return true;
+  return /\{"error":\{"code":"(?:\w*INTERNAL|STORE_REFUSED|BUSINESS_BAD_PARAM)"/.test(body);
 }
