@@ -66,6 +66,7 @@ function renderConfig(root: string, libraries: string, folder: string): Record<s
 
 export class AsteriskServer implements Contender {
   readonly name = 'Asterisk';
+  readonly recordingDelayMs = 0;
   readonly addresses = [ADDRESS];
   readonly namespaces: readonly string[];
   readonly #folder = mkdtempSync(`${tmpdir()}/pbx-`);

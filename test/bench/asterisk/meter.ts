@@ -13,13 +13,12 @@ const PACKETS_PER_SECOND = 50;
 const THREE_MINUTES_MS = 180_000;
 /** Includes the work that follows a call, such as writing its CDR. */
 const TAIL_MS = 1000;
-/**
- * - `connectMs`: all calls are connected this long after the last INVITE. Wardline plays its recording notice first.
- * - `tailMs`: Wardline closes and replicates a recording within this time.
- */
+/** All calls are connected this long after the last INVITE. */
+const CONNECT_MS = 1500;
+/** Wardline closes and replicates a recording within the longer tail. */
 const LONG_CALLS = {
-  plain: { calls: 100, connectMs: 1500, tailMs: TAIL_MS },
-  recorded: { calls: 50, connectMs: 10_000, tailMs: 3000 },
+  plain: { calls: 100, tailMs: TAIL_MS },
+  recorded: { calls: 50, tailMs: 3000 },
 } as const;
 
 /** Adds up usages, each multiplied by its factor. The lab's supervisor is not part of a node, and speech is optional. */
@@ -103,9 +102,9 @@ export class Meter {
     kind: keyof typeof LONG_CALLS,
     sampleMs: number,
   ): Promise<{ readonly cpuMs: Usage; readonly pssMiB: Usage }> {
-    const { name, namespaces } = this.#system;
-    const { calls, connectMs, tailMs } = LONG_CALLS[kind];
-    const leadMs = (calls / CALLS_PER_SECOND) * 1000 + connectMs;
+    const { name, namespaces, recordingDelayMs } = this.#system;
+    const { calls, tailMs } = LONG_CALLS[kind];
+    const leadMs = (calls / CALLS_PER_SECOND) * 1000 + CONNECT_MS + (kind === 'recorded' ? recordingDelayMs : 0);
     const talkMs = leadMs + sampleMs + 500;
     await this.#system.register?.();
     const bytesBefore = await this.#system.readRecordedBytes();

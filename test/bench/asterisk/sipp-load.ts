@@ -76,7 +76,7 @@ export class SippLoad {
       isHighPriority: true,
       address: '10.77.0.20',
       port: 5080,
-      target: { address: addresses[0] ?? '', port: 5060 },
+      target: { address: addresses[0] ?? '', port: 5060, protocol: 'udp' },
       service: dialled,
       calls,
       callsPerSecond,

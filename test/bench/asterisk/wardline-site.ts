@@ -54,7 +54,7 @@ async function registerSeats(box: Box): Promise<void> {
     ...AGENTS,
     scenario: registerScenario(),
     namespace: getSpace(box.plan, 'phones').namespace,
-    target: { address: SERVICE_ADDRESSES.a, port: 5060 },
+    target: { address: SERVICE_ADDRESSES.a, port: 5060, protocol: 'udp' },
     calls: SEATS,
     callsPerSecond: 100,
     files: { 'seats.csv': injectionFile(rows) },
@@ -74,6 +74,8 @@ export async function staffWardline(box: Box): Promise<Contender> {
   }
   return {
     name: 'Wardline',
+    // The notice takes 9 s. The recorder then replaces the session keys that it has used.
+    recordingDelayMs: 12_000,
     addresses: Object.values(SERVICE_ADDRESSES),
     namespaces: SITE_NODES.map((id) => getSpace(box.plan, id).namespace),
     register: async () => {
