@@ -29,6 +29,12 @@ const PER_SECOND_MIN = 5;
 const WAITED_MS_MAX = 500;
 /** The limit is lifted after this many adjustments without a rejection. */
 const CALM_CHANGES = 20;
+/**
+ * A new process handles about this many calls slowly, until V8 has compiled the call path. Rejecting calls would only
+ * prolong that, so this much lag is tolerated meanwhile.
+ */
+export const WARM_UP_CALLS = 300;
+const WARM_UP_LAG_MS = 400;
 
 export class OverloadControl {
   readonly #clock: Clock;
@@ -48,12 +54,15 @@ export class OverloadControl {
   /** Token bucket of calls that may be accepted now. Bounded, so that a quiet minute does not admit a flood. */
   #tokens = 0;
   #calmChanges = 0;
+  #warmUpCallsLeft: number;
 
   /**
    * @param readRelayMs Returns rtpengine's latency since the previous sample. Each call needs several rtpengine
    *   commands.
+   * @param warmUpCalls The number of calls to accept with a higher lag.
    */
-  constructor(clock: Clock, readRelayMs: () => number) {
+  constructor(clock: Clock, readRelayMs: () => number, warmUpCalls = 0) {
+    this.#warmUpCallsLeft = warmUpCalls;
     this.#clock = clock;
     this.#readRelayMs = readRelayMs;
   }
@@ -95,6 +104,7 @@ export class OverloadControl {
       this.#tokens -= 1;
     }
     this.#taken += 1;
+    if (this.#warmUpCallsLeft > 0) this.#warmUpCallsLeft -= 1;
     return true;
   }
 
@@ -118,7 +128,8 @@ export class OverloadControl {
   }
 
   #recordLag(lateMs: number): void {
-    this.#lagMs += (Math.min(lateMs, LAG_SAMPLE_MS_MAX) - this.#lagMs) * WEIGHT;
+    const excessMs = this.#warmUpCallsLeft > 0 ? Math.max(0, lateMs - WARM_UP_LAG_MS) : lateMs;
+    this.#lagMs += (Math.min(excessMs, LAG_SAMPLE_MS_MAX) - this.#lagMs) * WEIGHT;
   }
 
   get #tokensMax(): number {

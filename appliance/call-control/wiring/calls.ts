@@ -8,7 +8,7 @@ import { LegRouter } from '../calls/leg-router.js';
 import { Admission } from '../inbound/admission.js';
 import { DelayedOffers } from '../inbound/delayed-offers.js';
 import { InboundHandler } from '../inbound/inbound-handler.js';
-import { OverloadControl } from '../inbound/overload-control.js';
+import { OverloadControl, WARM_UP_CALLS } from '../inbound/overload-control.js';
 import { RejectedEmergencies } from '../inbound/rejected-emergencies.js';
 import { CallPickup } from '../transfers/call-pickup.js';
 import { CarrierRedirects } from '../transfers/carrier-redirects.js';
@@ -122,7 +122,7 @@ export function wireInbound(
     clock,
     log,
   } = options;
-  const load = new OverloadControl(clock, () => media.readSlownessMs());
+  const load = new OverloadControl(clock, () => media.readSlownessMs(), WARM_UP_CALLS);
   const admission = new Admission({
     node,
     isDrSite,

@@ -110,6 +110,19 @@ spec('overload control', (it) => {
     }
   });
 
+  it('tolerates the lag of a new process for its first calls, but not a collapse', () => {
+    /** @returns How many of 100 calls at 20 per second were rejected. */
+    const countRejected = (watch: OverloadControl, lateMs: number): number =>
+      Array.from({ length: 100 }, () => {
+        watch.note(0, lateMs);
+        return watch.takeCall(lateMs, true);
+      }).filter((isTaken) => !isTaken).length;
+    const watch = new OverloadControl(new FakeClock(), () => 0, 100);
+    assert.is(countRejected(watch, 450), 0);
+    assert.ok(countRejected(watch, 450) > 30, 'the same lag is overload after the warm-up');
+    assert.ok(countRejected(new OverloadControl(new FakeClock(), () => 0, 100), 700) > 30);
+  });
+
   it('lifts the limit after a period without rejections', () => {
     const watch = new OverloadControl(new FakeClock(), () => 0);
     serve(watch, 75, 20);
