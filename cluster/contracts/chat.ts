@@ -24,7 +24,7 @@ export type ChatMessage = Omit<ConversationMessage, 'author'>;
 export interface ChatView extends Pick<Conversation, 'revision' | 'callback'> {
   /** `new`: the token has no conversation, or that ended more than an hour ago. */
   readonly state: Conversation['state'] | 'new';
-  /** How many of the browser's messages stay valid. `messages` follow them. */
+  /** How many of the browser's messages stay valid, at most. `messages` follow them. */
   readonly kept: number;
   readonly messages: readonly ChatMessage[];
   /** The rating form of a conversation that has ended. */

@@ -53,6 +53,7 @@ const WAIT_MS = 10_000;
 /** After this time the token shows nothing, which protects the patient on a shared computer. */
 const READABLE_AFTER_END_MS = 3_600_000;
 const MESSAGES_MAX = 400;
+const KEEP_ALL = Number.MAX_SAFE_INTEGER;
 const NO_CHAT: ChatView = { state: 'new', revision: 0, callback: null, kept: 0, messages: [] };
 
 const PROGRESS = `SELECT c.*, COUNT(m.id) AS message_count, SUM(m.id = ?) AS is_stored, SUM(m.id = ?) AS is_answered
@@ -111,7 +112,9 @@ export class PatientChats {
       this.seen.add(id);
       if (found.revision !== revision) return await this.#view(found, lastId);
       await changed;
-      return await this.#view(latest ?? found, lastId);
+      if (latest !== undefined || found.state === 'ended') return await this.#view(latest ?? found, lastId);
+      // Most waits end without a change, and then the messages need not be read.
+      return { state: found.state, revision, callback: found.callback, kept: KEEP_ALL, messages: [] };
     } finally {
       cancel();
     }

@@ -22,6 +22,8 @@ import type { BenchContext } from '../frame.js';
 
 const OPEN_CHATS = 200;
 const OPENED_AT_ONCE = 20;
+/** How long the server holds a wait without a change. */
+const WAIT_MS = 10_000;
 const QUESTION_EVERY_MS = 40_000;
 const SECONDS = { full: 90, quick: 12 };
 /** Keeps the measured patient within the listener's limit of one message a second. */
@@ -86,7 +88,9 @@ async function openChats(url: string): Promise<readonly ChatClient[]> {
 }
 
 function keepChatting(clients: readonly ChatClient[], stop: AbortSignal): Promise<unknown> {
-  const follow = async (client: ChatClient): Promise<void> => {
+  const follow = async (client: ChatClient, index: number): Promise<void> => {
+    // Real browsers do not wait in step.
+    await clock.sleep((index / clients.length) * WAIT_MS, stop);
     while (!stop.aborted) await client.wait(stop).catch(() => clock.sleep(500));
   };
   const ask = async (client: ChatClient, index: number): Promise<void> => {
@@ -168,7 +172,7 @@ export async function measureChatDelivery(context: BenchContext, box: Box, phone
     context.log(`${(await box.requestBusiness('a', 'chatCounts')).openChats} chats are open`);
     const load = keepChatting(others, stop.signal);
     // Each of the other chats now opens a TLS connection, which is not part of the measurement.
-    await clock.sleep(10_000);
+    await clock.sleep(WAIT_MS + 2000);
     await patient.send('转人工', 'agent');
     await exchange(
       context,
