@@ -32,6 +32,7 @@ import { decidePasswordProblems } from './decide-password-problems.js';
 import { decideHostProblems } from './decide-host-problems.js';
 import { refuseLeadingZeros } from './leading-zeros.js';
 import { readHostFacts } from './read-host-facts.js';
+import { findRtpengineWarning } from './rtpengine-version.js';
 import type { HostFacts } from './host-facts.js';
 
 const USAGE =
@@ -105,6 +106,8 @@ async function main(): Promise<number> {
     process.stderr.write(
       'warning: could not determine whether the clock is synchronised; check it with "chronyc tracking"\n',
     );
+  const untested = own.role === 'full' ? await findRtpengineWarning(new RealClock()) : undefined;
+  if (untested !== undefined) process.stderr.write(`warning: ${untested}\n`);
   const { cert } = pkiFiles(node, own.role === 'vault' ? 'vault' : 'store');
   if (!existsSync(cert))
     process.stderr.write(

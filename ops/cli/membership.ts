@@ -12,6 +12,7 @@ import { configErrors } from '../../firmware-config/errors.js';
 import { readSite } from '../../firmware-config/load/read-config.js';
 import { openSealed } from '../../firmware-config/load/sealed-config.js';
 import type { NodeConfig } from '../../firmware-config/schema/node.js';
+import { findRtpengineWarning } from '../../firmware-config/preflight/rtpengine-version.js';
 import { invalidConfig } from '../../firmware-config/validate/problems.js';
 import type { SetupResult } from '../init/answers.js';
 import { membershipErrors } from '../membership/errors.js';
@@ -37,6 +38,11 @@ const STEP_TITLES = {
 
 function print(...lines: readonly string[]): void {
   process.stdout.write(`${lines.join('\n')}\n`);
+}
+
+async function warnOfRtpengine(): Promise<void> {
+  const warning = await findRtpengineWarning(clock);
+  if (warning !== undefined) print(`Warning: ${warning}`);
 }
 
 /** @throws SITE_NOT_MANAGED */
@@ -82,6 +88,7 @@ async function init(options: { readonly answers?: string; readonly ca?: string }
   const { prepareFirstNode, readRecoveredSecrets, readSetupDefaults } = await import('../init/first-node.js');
   const defaults = await readSetupDefaults(clock);
   for (const reason of defaults.labOnlyReasons) print(`Warning: this package is for a lab only: ${reason}.`);
+  await warnOfRtpengine();
   const recovered = options.ca === undefined ? undefined : await readRecoveredSecrets(options.ca);
   const prepare = (answers: unknown) => prepareFirstNode(answers, recovered, clock);
   if (options.answers !== undefined) {
@@ -115,6 +122,7 @@ async function join(token: string): Promise<void> {
   const { assertUnused, checkMachine, ensureKeys, packagedNode, runApply, saveAdmission } =
     await loadMachine();
   await assertUnused();
+  await warnOfRtpengine();
   const { admission, checked: node } = await requestAdmission({
     token,
     joinKey: await askJoinKey(),

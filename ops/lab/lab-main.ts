@@ -10,6 +10,7 @@ import { RealClock } from '../../cluster/base/clock.js';
 import { isOperatingError, describeErrorChain } from '../../cluster/base/errors.js';
 import { systemRng } from '../../cluster/base/rng.js';
 import type { RecogniserSetting } from '../../firmware-config/speech/recogniser-setting.js';
+import { findRtpengineWarning } from '../../firmware-config/preflight/rtpengine-version.js';
 import { labHelp, parseLabArguments } from './command/lab-arguments.js';
 import { runLabCommand, runWardline } from './command/lab-client.js';
 import { parseStartArguments, START_HELP } from './command/start-arguments.js';
@@ -60,6 +61,8 @@ async function start(argv: readonly string[]): Promise<void> {
   const { RQLITED, WARDLINE_LOG_ARCHIVE } = process.env;
   const isNamed = RQLITED !== undefined && RQLITED !== '';
   const rqlited = findRqlited(RQLITED, projectRoot);
+  const warning = await findRtpengineWarning(clock);
+  if (warning !== undefined) print(`Warning: ${warning}`);
   await runStart({
     boxId: args.box ?? `x${systemRng().integer(0, 99_999).toString(36)}`,
     site: parseSite(labSite(args.layout)),

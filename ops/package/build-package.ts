@@ -6,9 +6,10 @@ import { join } from 'node:path';
 import type { Clock } from '../../cluster/base/clock.js';
 import { runCommand } from '../../cluster/base/run-command.js';
 import { DEBIAN_DEPENDENCIES } from './dependencies.js';
-import { addModules, renderNotices } from './modules.js';
+import { addModules, listPackages, renderNotices } from './modules.js';
 import { ACTIVE_RELEASE, RELEASE_KEYS_FILE, type Release } from './release.js';
 import { addNode, addRqlited, decideLabOnlyReasons, type PinnedArchive } from './runtimes.js';
+import { renderSbom } from './sbom.js';
 import { signPackage } from './signature.js';
 
 export interface PackageOptions {
@@ -34,7 +35,8 @@ exec "$release/bin/node" "$release/artefacts/programs/wardline.js" "$@"
 `;
 
 const COPYRIGHT = `Wardline is licensed under Apache-2.0; see /usr/share/common-licenses/Apache-2.0.
-The notices of the included software are in /${PAYLOAD}/licences.
+The notices of the included software are in /${PAYLOAD}/licences, and its CycloneDX bill of materials is
+/${PAYLOAD}/sbom.cdx.json.
 
 OpenPGP.js is licensed under LGPL-3.0-or-later; see /usr/share/common-licenses/LGPL-3. It is not bundled into the
 programs, and can be replaced in ${ACTIVE_RELEASE}/node_modules/openpgp.
@@ -43,7 +45,20 @@ The Chinese prompts and voice.alaw in ${ACTIVE_RELEASE}/artefacts/prompts are ed
 gcin-voice package, copyright 2014 Edward Der-Hua Liu, and are licensed under LGPL-3.0; see
 /usr/share/common-licenses/LGPL-3. They are separate files and can be replaced.
 
-rqlite is copyright Philip O'Toole and licensed under the MIT licence.
+rqlite is copyright Philip O'Toole and licensed under the MIT licence:
+
+Permission is hereby granted, free of charge, to any person obtaining a copy of this software and associated
+documentation files (the "Software"), to deal in the Software without restriction, including without limitation the
+rights to use, copy, modify, merge, publish, distribute, sublicense, and/or sell copies of the Software, and to permit
+persons to whom the Software is furnished to do so, subject to the following conditions:
+
+The above copyright notice and this permission notice shall be included in all copies or substantial portions of the
+Software.
+
+THE SOFTWARE IS PROVIDED "AS IS", WITHOUT WARRANTY OF ANY KIND, EXPRESS OR IMPLIED, INCLUDING BUT NOT LIMITED TO THE
+WARRANTIES OF MERCHANTABILITY, FITNESS FOR A PARTICULAR PURPOSE AND NONINFRINGEMENT. IN NO EVENT SHALL THE AUTHORS OR
+COPYRIGHT HOLDERS BE LIABLE FOR ANY CLAIM, DAMAGES OR OTHER LIABILITY, WHETHER IN AN ACTION OF CONTRACT, TORT OR
+OTHERWISE, ARISING FROM, OUT OF OR IN CONNECTION WITH THE SOFTWARE OR THE USE OR OTHER DEALINGS IN THE SOFTWARE.
 `;
 
 function renderControl({ version, node, rqlited, labOnlyReasons }: Release, sizeKiB: number): string {
@@ -73,7 +88,8 @@ async function addRelease(folder: string, scratch: string, options: PackageOptio
   for (const path of ['artefacts/programs', 'artefacts/panel', 'artefacts/prompts', 'ops/monitoring'])
     await cp(join(project, path), join(folder, path), { recursive: true });
   await addModules(project, folder);
-  await writeFile(`${folder}/licences/npm.txt`, await renderNotices(project));
+  const packages = await listPackages(project);
+  await writeFile(`${folder}/licences/npm.txt`, await renderNotices(packages));
   await writeFile(`${folder}/bin/wardline`, COMMAND, { mode: 0o755 });
   if (options.signingKey !== undefined) {
     const pem = createPublicKey(options.signingKey).export({ format: 'pem', type: 'spki' });
@@ -86,6 +102,8 @@ async function addRelease(folder: string, scratch: string, options: PackageOptio
   const version = `${about.version}+${builtAt}${labOnlyReasons.length > 0 ? '.lab' : ''}`;
   const release: Release = { version, node: node.version, rqlited: rqlited.version, labOnlyReasons };
   await writeFile(`${folder}/release.json`, `${JSON.stringify(release, undefined, 2)}\n`);
+  const sbom = renderSbom({ version, builtWallMs: clock.wallMs(), node, rqlited, packages });
+  await writeFile(`${folder}/sbom.cdx.json`, sbom);
   await writeFile(
     `${folder}/package.json`,
     `${JSON.stringify({ name: 'wardline', version, type: 'module' })}\n`,

@@ -22,9 +22,20 @@ const UNUSED = /\.(map|d\.[cm]?ts)$|\/cedar-wasm\/(esm|web)$|\/pkcs11js\/build\/
 interface LockEntry {
   readonly version?: string;
   readonly license?: string;
+  readonly integrity?: string;
   readonly dev?: boolean;
   readonly dependencies?: Readonly<Record<string, string>>;
   readonly optionalDependencies?: Readonly<Record<string, string>>;
+}
+
+export interface NpmPackage {
+  readonly name: string;
+  readonly version: string;
+  /** As its manifest declares it; usually an SPDX expression. */
+  readonly license: string | undefined;
+  /** The hash of its archive, in Subresource Integrity format. */
+  readonly integrity: string | undefined;
+  readonly folder: string;
 }
 
 /** Returns the installed packages, keyed by a path such as `node_modules/pino`. */
@@ -59,16 +70,26 @@ export async function addModules(project: string, release: string): Promise<void
   }
 }
 
-/** Returns the name, licence and licence text of every npm package that the programs or the pages may contain. */
-export async function renderNotices(project: string): Promise<string> {
+/** Lists each version of each npm package that the programs or the pages may contain, once. */
+export async function listPackages(project: string): Promise<readonly NpmPackage[]> {
+  const packages = new Map<string, NpmPackage>();
+  for (const [path, { version = '', license, integrity, dev }] of await readInstalled(project)) {
+    const name = path.replace(/^.*node_modules\//, '');
+    if (dev !== true)
+      packages.set(`${name}@${version}`, { name, version, license, integrity, folder: join(project, path) });
+  }
+  return [...packages.values()];
+}
+
+/** Returns the name, licence and licence text of each package. */
+export async function renderNotices(packages: readonly NpmPackage[]): Promise<string> {
   const notices: string[] = [];
-  for (const [path, { version = '', license = 'see below', dev }] of await readInstalled(project)) {
-    if (dev === true) continue;
-    const files = await readdir(join(project, path), { withFileTypes: true });
+  for (const { name, version, license = 'not declared', folder } of packages) {
+    const files = await readdir(folder, { withFileTypes: true });
     const texts = files
       .filter((file) => file.isFile() && /^(licen[cs]e|copying|notice)/i.test(file.name))
-      .map(({ name }) => readFile(join(project, path, name), 'utf8'));
-    const title = `${path.replace(/^.*node_modules\//, '')} ${version} (${license})`;
+      .map((file) => readFile(join(folder, file.name), 'utf8'));
+    const title = `${name} ${version} (${license})`;
     notices.push([title, '='.repeat(title.length), ...(await Promise.all(texts))].join('\n'));
   }
   return `${notices.join('\n\n')}\n`;

@@ -1,6 +1,10 @@
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { RealClock } from '../../../cluster/base/clock.js';
+import { describeUntestedRtpengine } from '../../../firmware-config/preflight/rtpengine-version.js';
+import { listPackages } from '../../../ops/package/modules.js';
+import { renderSbom } from '../../../ops/package/sbom.js';
+import { projectRoot } from '../../support/project-files.js';
 import { addNode, decideLabOnlyReasons } from '../../../ops/package/runtimes.js';
 import { assert, assertRejects, spec } from '../../support/spec.js';
 
@@ -25,6 +29,30 @@ spec('the runtimes of the package', (it) => {
       reasons.map(({ length }) => length),
       [1, 1, 1, 1, 1],
     );
+  });
+
+  it('warns about any rtpengine but those of Debian 12 and 13', () => {
+    assert.is(describeUntestedRtpengine('Version: 10.5.3.5-1+deb12u1\n'), undefined);
+    assert.is(describeUntestedRtpengine('Version: 12.5.1.31-1\n'), undefined);
+    assert.match(describeUntestedRtpengine('Version: 13.5.1.1-1\n') ?? '', 'rtpengine 13.5 is untested');
+  });
+
+  it('are listed in the SBOM with the shipped npm packages, each once', async () => {
+    const packages = await listPackages(projectRoot);
+    const text = renderSbom({ version: '1.0.0', builtWallMs: NOW, node: NODE, rqlited: RQLITED, packages });
+    const { components } = JSON.parse(text) as { components: { purl?: string }[] };
+    const purls = components.flatMap(({ purl }) => purl ?? []);
+    assert.is(new Set(purls).size, purls.length);
+    for (const start of [
+      'github/nodejs/node@v24.16.0',
+      'npm/%40fastify/cookie@',
+      'deb/debian/rtpengine-daemon',
+    ])
+      assert.ok(
+        purls.some((purl) => purl.startsWith(`pkg:${start}`)),
+        start,
+      );
+    assert.not.match(text, 'pkg:npm/eslint@');
   });
 
   it('refuses an archive with another checksum', async (t) => {
