@@ -52,6 +52,7 @@ function wantedPorts(site: Site, node: NodeConfig): readonly WantedPort[] {
     wanted('control', [LOOPBACK]),
     wanted('rtpengineCli', [LOOPBACK]),
     wanted('rtpengineHttp', [LOOPBACK]),
+    wanted('rtpengineHttp', [LOOPBACK], 'udp'),
     wanted('dtmfLog', [LOOPBACK], 'udp'),
     wanted('redisOwn', [LOOPBACK, ...lan]),
     ...(partner === undefined

@@ -215,6 +215,12 @@ function inputChain(site: Site, node: NodeConfig): string[] {
   return [
     '  chain input {',
     '    type filter hook input priority filter; policy drop;',
+    ...(isFull
+      ? [
+          '    # An SDP with a loopback address must not make rtpengine relay packets to its own control and event ports.',
+          `    iif lo ip saddr != 127.0.0.1 udp dport { ${String(site.ports.rtpengineHttp)}, ${String(site.ports.dtmfLog)} } drop`,
+        ]
+      : []),
     '    iif lo accept',
     ...ICMP,
     ...(isFull ? [`    ip daddr @service${onlyMedia} goto to-service`] : []),

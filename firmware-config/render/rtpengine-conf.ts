@@ -1,5 +1,5 @@
 /**
- * Renders the config for rtpengine 10.5.3, with the settings tested for two nodes that replicate each other's calls
+ * Renders the config for rtpengine 10.5 and 12.5, with the settings tested for two nodes that replicate each other's calls
  * (docs/developer/media-relay.md; continuity rules 10, 17). Pure.
  */
 import {
@@ -79,6 +79,7 @@ export function renderRtpengineConf(site: Site, node: NodeConfig, password: stri
     '# The control interfaces have no authentication, so they listen on loopback only.',
     `listen-cli = 127.0.0.1:${String(site.ports.rtpengineCli)}`,
     `listen-http = 127.0.0.1:${String(site.ports.rtpengineHttp)}`,
+    `listen-ng = 127.0.0.1:${String(site.ports.rtpengineHttp)}`,
     '# DTMF events, one datagram per digit.',
     `dtmf-log-dest = 127.0.0.1:${String(site.ports.dtmfLog)}`,
     `port-min = ${String(site.rtp.portMin)}`,

@@ -28,6 +28,7 @@ const ALWAYS = [
   'openssl',
   'procps',
   'util-linux',
+  'mount',
   'build-essential',
   'python3',
   // For the prompts.
@@ -108,7 +109,7 @@ export function explainAptFailure(output, missing, logPath) {
     return `Debian packages are missing (${names}) and no package source can be reached: connect this machine to a network or give apt an offline mirror, and start again (log: ${logPath}).`;
   }
   if (unknown.length > 0) {
-    return `The package sources of this machine do not have ${unknown.join(', ')}: add the "main" section of Debian 12 to the sources of apt and start again (log: ${logPath}).`;
+    return `The package sources of this machine do not have ${unknown.join(', ')}: add the "main" section of Debian to the sources of apt and start again (log: ${logPath}).`;
   }
   if (/Packages need to be removed but remove is disabled/.test(output)) {
     return `Installing ${names} would remove other packages of this machine, which Wardline does not do: install them by hand or use another machine (log: ${logPath}).`;

@@ -37,7 +37,7 @@ const CAP_SYS_ADMIN = 21n;
  */
 export function findHostProblem(facts, command) {
   if (facts.platform !== 'linux' || !facts.hasApt) {
-    return 'Wardline requires Debian 12 or a derivative, and this system has no apt-get: use a Debian 12 machine.';
+    return 'Wardline requires Debian 12 or 13, and this system has no apt-get: use a Debian machine.';
   }
   const [major = 0, minor = 0] = facts.nodeVersion.split('.').map(Number);
   if (major <= 22 && minor < (NODE_MINORS.get(major) ?? Infinity)) {

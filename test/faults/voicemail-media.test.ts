@@ -15,8 +15,8 @@ const CALLERS: Readonly<Record<string, RtpPartyOptions>> = {
   'in-band tones': { hz: 550 },
 };
 const BLOB_HZ = 1500;
-/** 30 s, which is more than one WebSocket frame and one UDP datagram. */
-const BLOB = aLawWav(Buffer.concat(Array.from({ length: 1500 }, () => toneFrame(BLOB_HZ, 'PCMA'))));
+/** 7 s, which is nearly the limit for audio from memory. */
+const BLOB = aLawWav(Buffer.concat(Array.from({ length: 350 }, () => toneFrame(BLOB_HZ, 'PCMA'))));
 /** An SRTP call gets new keys and a new session after a takeover. */
 const REKEY_MS = 2000;
 
@@ -56,7 +56,7 @@ spec('voicemail media', { deadlineMs: 90_000 }, (it) => {
     await forAll(callers, async (caller) => {
       const { mediaCallId, caller: leg } = lab.callOf(caller)!;
       const { lengthMs } = await lab.media.play({ mediaCallId, legTag: leg.legId }, [], { file: BLOB });
-      assert.is(lengthMs, 30_000);
+      assert.is(lengthMs, 7000);
       await caller.hears(BLOB_HZ);
       caller.rtp.press('2');
       await untilRecorded(lab, caller);

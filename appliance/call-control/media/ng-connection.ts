@@ -5,7 +5,7 @@
  * s. Send one command at a time (see ng-pool.ts).
  */
 
-import client, { type BaseClient, type Command, type WsClient } from 'rtpengine-client';
+import client, { type BaseClient, type Client, type Command, type WsClient } from 'rtpengine-client';
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import { mediaErrors } from './errors.js';
@@ -13,6 +13,12 @@ import { mediaErrors } from './errors.js';
 /** rtpengine can block for half a second on a write when its Redis hangs (docs/developer/media-relay.md, trap C). */
 export const DEADLINE_MS = 1500;
 const RECONNECT_MS = 100;
+
+/**
+ * Commands that make rtpengine 12.5 crash if they arrive by WebSocket. They are sent by UDP, to the same port number
+ * (docs/developer/media-relay.md, "Differences in 12.5").
+ */
+const UDP_COMMANDS: ReadonlySet<Command> = new Set(['playMedia', 'playDTMF']);
 
 /**
  * The package converts each message to a UTF-8 string, which corrupts binary values. The `blob` of `play media` is
@@ -46,6 +52,7 @@ export interface NgConnectionOptions {
 export class NgConnection {
   readonly #options: NgConnectionOptions;
   #client: WsClient | undefined;
+  #udpClient: Client | undefined;
   #isOpen = false;
   #isClosed = false;
 
@@ -82,6 +89,8 @@ export class NgConnection {
   close(): void {
     this.#isClosed = true;
     this.#client?.close();
+    this.#udpClient?.close();
+    this.#udpClient = undefined;
   }
 
   /**
@@ -119,7 +128,7 @@ export class NgConnection {
 
   async #sendOnce(command: Command, options: object): Promise<NgAnswer> {
     const one = this.#client;
-    if (one === undefined || !this.#isOpen) throw new Error('the connection is not open');
+    if (one === undefined || !this.#isOpen || this.#isClosed) throw new Error('the connection is not open');
     let onClose: (() => void) | undefined;
     const broken = new Promise<never>((_resolve, reject) => {
       onClose = () => {
@@ -128,10 +137,22 @@ export class NgConnection {
       one.once('close', onClose);
     });
     try {
-      return (await Promise.race([one.send_internal(command, options), broken])) as NgAnswer;
+      const sent = UDP_COMMANDS.has(command)
+        ? this.#sendByUdp(command, options)
+        : one.send_internal(command, options);
+      return (await Promise.race([sent, broken])) as NgAnswer;
     } finally {
       if (onClose !== undefined) one.off('close', onClose);
     }
+  }
+
+  #sendByUdp(command: Command, options: object): Promise<unknown> {
+    const { url, log } = this.#options;
+    const { hostname: host, port } = new URL(url);
+    this.#udpClient ??= new client.Client({ localAddress: host, timeout: DEADLINE_MS }).on('error', (error) => {
+      log.debug({ err: error }, 'rtpengine UDP socket error');
+    });
+    return this.#udpClient[command]({ host, port: Number(port) }, options);
   }
 
   #setOpen(isOpen: boolean): void {

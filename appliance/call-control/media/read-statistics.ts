@@ -35,8 +35,10 @@ export function readStatistics(answer: Fields): MediaStatistics {
     const packets = streams
       .filter((stream) => Array.isArray(stream['flags']) && stream['flags'].includes('RTP'))
       .reduce((sum, stream) => sum + count(fields(stream['stats'])['packets']), 0);
-    const ssrc = streams.map((stream) => stream['SSRC']).find((one) => typeof one === 'number');
-    return [tag, { packets, quality: qualityOf(bySsrc[String(ssrc)]) }] as const;
+    // rtpengine 10.5 names a stream's current SSRC; 12.5 lists the recent ones.
+    const ssrcs = streams.flatMap((stream) => [stream, ...list(stream['ingress SSRCs'])]);
+    const qualities = ssrcs.map((one) => qualityOf(bySsrc[String(one['SSRC'])]));
+    return [tag, { packets, quality: qualities.find((one) => one !== undefined) }] as const;
   });
   return Object.fromEntries(legs);
 }
@@ -58,4 +60,13 @@ export function readSource(answer: Fields, legTag: string): string | undefined {
   const [media] = list(fields(fields(answer['tags'])[legTag])['medias']);
   const { address, port } = fields(list(media?.['streams'])[0]?.['endpoint']);
   return typeof address === 'string' ? `${address}:${String(count(port))}` : undefined;
+}
+
+/** Tells rtpengine 12.5 from 10.5 by the response to a query for a call that has had an offer. */
+export function isVersion12(answer: Fields): boolean {
+  return Object.values(fields(answer['tags'])).some((tagInfo) =>
+    list(fields(tagInfo)['medias']).some((media) =>
+      list(media['streams']).some((stream) => 'ingress SSRCs' in stream),
+    ),
+  );
 }

@@ -26,12 +26,23 @@ declare module 'rtpengine-client' {
     _connect: (...args: unknown[]) => void;
   }
 
+  type Send = (to: { readonly host: string; readonly port: number }, options: object) => Promise<unknown>;
+
+  /** The UDP client. */
+  interface Client extends Record<Command, Send> {
+    on(event: 'error', listener: (error: unknown) => void): this;
+    close(): void;
+  }
+
   /** The static side of the superclass of `WsClient`. */
   interface BaseClient {
     encodeMessage: (cookie: string, options: { readonly blob?: Uint8Array }) => Buffer;
   }
 
-  const client: { readonly WsClient: typeof WsClient };
+  const client: {
+    readonly WsClient: typeof WsClient;
+    readonly Client: new (options: { readonly localAddress: string; readonly timeout: number }) => Client;
+  };
   export default client;
-  export { type BaseClient, type Command, type WsClient };
+  export { type BaseClient, type Client, type Command, type WsClient };
 }

@@ -1,5 +1,5 @@
 /**
- * Implements `MediaPort` on the local rtpengine 10.5.3. Each telephone call is one rtpengine call, with a tag per leg
+ * Implements `MediaPort` on the local rtpengine 10.5 or 12.5. Each telephone call is one rtpengine call, with a tag per leg
  * and a branch per leg that may answer (docs/adr/0012). Measured: `port-latching` keeps the caller's port across all
  * offers and answers, and a former party stays audible until it is blocked.
  */
@@ -22,7 +22,7 @@ import { mediaErrors } from './errors.js';
 import { openDtmfListener, type DtmfListener } from './dtmf-listener.js';
 import type { NgAnswer } from './ng-connection.js';
 import { NgPool, type Rank } from './ng-pool.js';
-import { readSource, readStatistics } from './read-statistics.js';
+import { isVersion12, readSource, readStatistics } from './read-statistics.js';
 import { RtpengineTaps } from './rtpengine-taps.js';
 import { readSessions, type RelaySessions } from './model/relay-sessions.js';
 import {
@@ -32,6 +32,7 @@ import {
   needsConversion,
   withAgreedCodec,
   withoutEvents,
+  withCodecsOf,
   withTypesOf,
   type CodecName,
   codecOf,
@@ -142,6 +143,7 @@ export class RtpengineMedia implements MediaPort {
   readonly #codecs = new Set<CodecName>(BUILT_IN_CODECS);
   #dtmfListener: DtmfListener | undefined;
   #hasBeenReachable = false;
+  #isVersion12: boolean | undefined;
   #returns = 0;
   #isStopped = false;
 
@@ -453,7 +455,19 @@ export class RtpengineMedia implements MediaPort {
       codec: { accept: ['all'], transcode: withoutEvents(answer) === answer ? [] : ['telephone-event'] },
       flags: CONVERSION_FLAGS,
     };
-    await this.#negotiate('offer', offer, rankOf(leg));
+    this.#isVersion12 ??= isVersion12(await this.#ng.send('query', { 'call-id': leg.mediaCallId }, rankOf(leg)));
+    if (!this.#isVersion12) {
+      await this.#negotiate('offer', offer, rankOf(leg));
+      return;
+    }
+    // rtpengine 12.5 accepts a payload type only with the codec that it has offered. A first offer therefore gives the
+    // peer the answer's types, and `static-codecs` keeps them. For a party that sends tones, the first offer only clears
+    // the earlier event type, because rtpengine detects tones only for a type that it has added itself.
+    const isStatic = withoutEvents(sdp) !== sdp;
+    const first = withCodecsOf(sdp, isStatic ? answer : withoutEvents(answer));
+    await this.#negotiate('offer', { ...offer, sdp: first, codec: {} }, rankOf(leg));
+    const second = isStatic ? { ...offer, sdp, flags: [...CONVERSION_FLAGS, 'static-codecs'] } : offer;
+    await this.#negotiate('offer', second, rankOf(leg));
   }
 
   /**

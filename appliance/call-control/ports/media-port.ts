@@ -63,6 +63,9 @@ export type MediaEvent =
 /** The absolute path of a WAV file that rtpengine can read, or the contents of one. Never log the contents. */
 export type Audio = string | Uint8Array;
 
+/** The size limit of audio that is passed as contents, which must fit into one UDP datagram. */
+export const AUDIO_BYTES_MAX = 60_000;
+
 export interface PlayOptions {
   readonly file: Audio;
   /** Plays once if undefined. */

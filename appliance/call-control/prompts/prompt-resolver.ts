@@ -1,4 +1,5 @@
 /** Maps prompts and spoken values to playable audio. Pure. */
+import { aLawWav, HEAD_BYTES } from '../../../firmware-config/speech/a-law-wav.js';
 import { allPrompts } from '../../../firmware-config/speech/model/prompt-catalogue.js';
 import type {
   SpeechLanguage,
@@ -6,11 +7,11 @@ import type {
   ValueSegment,
 } from '../../../firmware-config/speech/model/speech-segment.js';
 import { SPOKEN_MINUTES, SPOKEN_POSITIONS } from '../../../firmware-config/speech/model/spoken-numbers.js';
-import type { Audio } from '../ports/media-port.js';
+import { AUDIO_BYTES_MAX, type Audio } from '../ports/media-port.js';
 
 export type PromptLanguage = SpeechLanguage;
 
-/** Joins prepared clips into a WAV file in memory. Returns undefined if there is nothing to say. */
+/** Joins prepared clips into an A-law WAV file in memory. Returns undefined if there is nothing to say. */
 export type SpeakValues = (
   values: readonly ValueSegment[],
   language: SpeechLanguage,
@@ -24,6 +25,16 @@ const FOLDERS: Readonly<Record<PromptLanguage, string>> = { zh: 'zh-CN', en: 'en
 /** Rounds an estimate up to a recorded number of minutes; undefined if it is too long to announce. */
 function spokenMinutes(estimateMs: number): number | undefined {
   return SPOKEN_MINUTES.find((minutes) => estimateMs <= minutes * 60_000);
+}
+
+/** Splits an A-law WAV file into files that are small enough to be played. */
+function splitWav(wav: Uint8Array | undefined): readonly Uint8Array[] {
+  if (wav === undefined) return [];
+  if (wav.length <= AUDIO_BYTES_MAX) return [wav];
+  const samples = wav.subarray(HEAD_BYTES);
+  const count = Math.ceil(samples.length / (AUDIO_BYTES_MAX - HEAD_BYTES));
+  const size = Math.ceil(samples.length / count);
+  return Array.from({ length: count }, (_, index) => aLawWav(samples.subarray(index * size, (index + 1) * size)));
 }
 
 /**
@@ -61,7 +72,7 @@ export class PromptResolver {
    * in that language.
    */
   say(segments: readonly SpeechSegment[], language: SpeechLanguage): readonly Audio[] {
-    const audio: (Audio | undefined)[] = [];
+    const audio: Audio[] = [];
     const values: ValueSegment[] = [];
     for (const [index, segment] of segments.entries()) {
       if (segment.kind === 'prompt') {
@@ -70,9 +81,9 @@ export class PromptResolver {
       }
       values.push(segment);
       if ((segments[index + 1]?.kind ?? 'prompt') === 'prompt')
-        audio.push(this.#speakValues(values.splice(0), language));
+        audio.push(...splitWav(this.#speakValues(values.splice(0), language)));
     }
-    return audio.filter((one) => one !== undefined);
+    return audio;
   }
 
   /** Returns the files for these prompts: all of them in the first language, then all in the next. */

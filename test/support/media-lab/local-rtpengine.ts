@@ -40,6 +40,7 @@ export class LocalRtpengine {
         '--table=-1',
         `--interface=lo/${ADDRESS}`,
         `--listen-http=127.0.0.1:${http}`,
+        `--listen-ng=127.0.0.1:${http}`,
         '--num-threads=2',
         '--port-min=10000',
         '--port-max=29999',

@@ -1,4 +1,4 @@
-/** Parses the output of `list sessions all` in rtpengine 10.5.3, which has one line per call. Pure. */
+/** Parses the output of rtpengine's `list sessions all`, which has one line per call. Pure. */
 
 export interface RelaySessions {
   /** Calls that this rtpengine owns. */
@@ -7,13 +7,14 @@ export interface RelaySessions {
   readonly replicas: readonly string[];
 }
 
-const LINE = /^callid:\s*(\S+)\s*\|.*\|\s*foreign:(yes|no)\s*$/;
+/** rtpengine 10.5 writes `callid:` and `foreign:yes`; 12.5 writes `ID:` and `frgn:y`. */
+const LINE = /^(?:callid|ID):\s*(\S+)\s*\|.*\|\s*(?:foreign|frgn):([yn])/;
 
 export function readSessions(text: string): RelaySessions {
   const [own, replicas]: [string[], string[]] = [[], []];
   for (const line of text.split('\n')) {
     const [, mediaCallId = '', isForeign] = LINE.exec(line) ?? [];
-    if (isForeign !== undefined) (isForeign === 'yes' ? replicas : own).push(mediaCallId);
+    if (isForeign !== undefined) (isForeign === 'y' ? replicas : own).push(mediaCallId);
   }
   return { own, replicas };
 }

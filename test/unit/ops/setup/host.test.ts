@@ -35,8 +35,8 @@ spec('host check', (it) => {
   });
 
   it('rejects a host without apt-get or Linux', () => {
-    assert.match(problemWith({ hasApt: false }), /no apt-get: use a Debian 12 machine/);
-    assert.match(problemWith({ platform: 'darwin' }), /use a Debian 12 machine/);
+    assert.match(problemWith({ hasApt: false }), /no apt-get: use a Debian machine/);
+    assert.match(problemWith({ platform: 'darwin' }), /use a Debian machine/);
   });
 
   it('rejects a Node version that the bundler does not support, and names it', () => {
