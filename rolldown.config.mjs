@@ -15,6 +15,7 @@ const PROGRAMS = {
   recorder: 'appliance/recorder/main',
   'rtp-worker-main': 'appliance/recorder/capture/rtp-worker-main',
   business: 'appliance/business/main',
+  'signer-main': 'appliance/business/consents/signer/signer-main',
   public: 'appliance/public/main',
   // It runs outside the hospital, and is not a service of a node.
   'survey-service': 'appliance/survey-service/main',

@@ -38,6 +38,7 @@ import { addSharingRoutes } from './features/sharing/routes.js';
 import { addRiskRoutes } from './features/risk/routes.js';
 import { addSurgeRoutes } from './features/surge/routes.js';
 import { addSurveyRoutes } from './features/surveys/routes.js';
+import { addConsentRoutes } from './features/consents/routes.js';
 import { addHisRoutes } from './features/his/routes.js';
 import { addMetricsRoutes } from './features/metrics/routes.js';
 import { addAuditRoutes } from './features/audit/routes.js';
@@ -286,6 +287,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addRiskRoutes(routes, parts);
     addSurgeRoutes(routes, parts);
     addSurveyRoutes(routes, parts);
+    addConsentRoutes(routes, parts);
     const business = addHisRoutes(routes, parts);
     addMetricsRoutes(routes, parts, business);
     addAuditRoutes(routes, parts);

@@ -15,6 +15,8 @@ import { LOAD_CONTRACT } from '../../cluster/contracts/surge.js';
 import { CALL_SURVEY_CONTRACT } from '../../cluster/contracts/surveys.js';
 import type { Feature, FeatureContext } from './base/feature.js';
 import { ChatFeature } from './chat/chat-feature.js';
+import type { DocumentKey } from './consents/consent-documents.js';
+import { ConsentsFeature } from './consents/consents-feature.js';
 import type { ChangeSignal } from './conversations/change-signal.js';
 import { Conversations } from './conversations/conversations.js';
 import { DialerFeature } from './dialer/dialer-feature.js';
@@ -50,7 +52,9 @@ export function composeBusiness(
 ): Business {
   const { nodeId, clock, log } = context;
   const sms = new SmsFeature(context);
-  const his = new HisFeature(context, options.his, sms.sendReportLink.bind(sms));
+  const readConsentPdf = async (key: DocumentKey): Promise<string> => (await consents.documents.read(key)).pdf;
+  const his = new HisFeature(context, options.his, sms.sendReportLink.bind(sms), readConsentPdf);
+  const consents = new ConsentsFeature(context, sms, his);
   const surveys = new SurveysFeature(context, sms);
   const conversations = new Conversations(context, options.signal);
   const inbox = new InboxFeature(context, conversations, sms);
@@ -75,6 +79,7 @@ export function composeBusiness(
     his,
     surveys,
     campaigns,
+    consents,
     new TicketsFeature(context),
     new RiskFeature(context),
   ];
@@ -89,7 +94,7 @@ export function composeBusiness(
       patientCount,
       sms: sms.status,
       chat: chat.status,
-      alarms: [...ownAlarms, ...alarms, ...sms.alarms, ...surveys.alarms, ...surge.alarms, ...chat.alarms],
+      alarms: [...ownAlarms, ...alarms, ...sms.alarms, ...surveys.alarms, ...surge.alarms, ...chat.alarms, ...consents.alarms],
     };
   };
   return {
@@ -110,12 +115,13 @@ export function composeBusiness(
         ...conversations.panel,
         ...chat.panel,
         ...campaigns.panel,
+        ...consents.panel,
       },
       invalidParam,
     ),
     publicMethods: implement(
       PUBLIC_CONTRACT,
-      { ...chat.publicMethods, surveyPage: (request) => surveys.surveyPage(request) },
+      { ...chat.publicMethods, ...consents.publicMethods, surveyPage: (request) => surveys.surveyPage(request) },
       invalidParam,
     ),
     tick: async () => {

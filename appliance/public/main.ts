@@ -1,5 +1,5 @@
 /**
- * The public listener: serves the chat widget and the survey forms to patients (docs/developer/chat.md).
+ * The public listener: serves the chat widget, surveys and consent forms to patients (docs/developer/chat.md).
  *
  *     node artefacts/programs/public.js --site <site config> --node <node config>
  *

@@ -75,6 +75,10 @@ function page(status: number, html: string, policy: string): Answer {
   return { status, headers, body: html };
 }
 
+function languageOf({ url = '', headers }: IncomingMessage): string {
+  return /[?&]lang=(zh|en)/.exec(url)?.[1] ?? headers['accept-language'] ?? '';
+}
+
 /** @throws PUBLIC_TOO_LARGE, PUBLIC_BAD_REQUEST */
 function readBody(request: IncomingMessage, bytesMax: number): Promise<Buffer> {
   return new Promise((resolve, reject) => {
@@ -220,6 +224,7 @@ export class PublicListener {
       );
     if (route === 'GET /chat/config') return json(200, (await this.#getSettingsFor(request)).widget);
     if (/^(?:GET|POST) \/s\/[\w./-]{1,100}$/.test(route)) return this.#serveSurvey(request, client, path);
+    if (/^(?:GET|POST) \/c\/[\w-]{1,100}$/.test(route)) return this.#serveConsent(request, client, path);
     const name = CHAT_METHODS.get(route);
     if (name === undefined) throw publicErrors.PUBLIC_NOT_FOUND();
     await this.#getSettingsFor(request);
@@ -254,17 +259,32 @@ export class PublicListener {
 
   async #serveSurvey(request: IncomingMessage, client: string, path: string): Promise<Answer> {
     const { allowedOrigins } = await this.#getSettings();
-    const chosenLanguage = /[?&]lang=(zh|en)/.exec(request.url ?? '')?.[1];
     const body = request.method === 'POST' ? await readBody(request, FORM_BYTES_MAX) : undefined;
     const { status, html } = await this.#pass(client, body, () =>
       this.#options.business('surveyPage', {
         method: body === undefined ? 'GET' : 'POST',
         path,
         body: body?.toString() ?? '',
-        acceptLanguage: chosenLanguage ?? request.headers['accept-language'] ?? '',
+        acceptLanguage: languageOf(request),
       }),
     );
     return page(status, html, ["frame-ancestors 'self'", ...allowedOrigins].join(' '));
+  }
+
+  async #serveConsent(request: IncomingMessage, client: string, path: string): Promise<Answer> {
+    const body = request.method === 'POST' ? await readBody(request, FORM_BYTES_MAX) : undefined;
+    const result = await this.#pass(client, body, () =>
+      this.#options.business('consentPage', {
+        token: path.slice('/c/'.length),
+        language: languageOf(request),
+        address: client,
+        userAgent: request.headers['user-agent'] ?? '',
+        ...(body && { body: body.toString() }),
+      }),
+    );
+    if ('html' in result) return page(result.status, result.html, `script-src ${result.scriptSource}; frame-ancestors 'none'`);
+    const headers = { 'content-type': 'application/pdf', 'content-disposition': 'attachment; filename="consent.pdf"' };
+    return { status: 200, headers, body: Buffer.from(result.pdf, 'base64') };
   }
 
   /** @param written The body of a request that writes to the store. */

@@ -12,6 +12,7 @@ import type {
 } from '../../firmware-config/schema/interfaces.js';
 import { CHAT_CONTRACT, type ChatStatus } from './chat.js';
 import { CAMPAIGNS_CONTRACT } from './campaigns.js';
+import { CONSENTS_CONTRACT } from './consents.js';
 import { method } from './contract.js';
 import { CONVERSATIONS_CONTRACT } from './conversations.js';
 import { anyValue, array, boolean, integer, object, oneOf, optional, string, text } from './params.js';
@@ -148,6 +149,7 @@ export interface PatientCard extends Freshness {
  * - `hisBacklog`: a write has been waiting for 15 minutes.
  * - `hisDeadLetters`: writes have failed or have an unknown outcome, and need a decision.
  * - `hisMessagesRefused`: inbound messages were refused within the last hour.
+ * - `consentsPending`: a consent form has been waiting for its signature or time stamp for 10 minutes.
  * - `publicListenerDown`: web chat is enabled, but this node's public listener is not running.
  * - `surgeRunning`: the surge plan is running.
  * - `surveyLinksStalled`: for 10 minutes, survey links could not be sent or their answers not fetched.
@@ -159,6 +161,7 @@ export type BusinessAlarmCode =
   | 'hisDeadLetters'
   | 'hisMessagesRefused'
   | 'smsGatewayDown'
+  | 'consentsPending'
   | 'publicListenerDown'
   | 'surgeRunning'
   | 'surveyLinksStalled'
@@ -229,7 +232,7 @@ export interface MessageContent {
 }
 
 /**
- * - `waiting`, `sending`: not finished. Only call notes and the answers to reminders wait for a retry.
+ * - `waiting`, `sending`: not finished. Only documents and the answers to reminders wait for a retry.
  * - `done`: the HIS has confirmed the write.
  * - `failed`: a caller's request was refused or not sent, and the caller was told so.
  * - `dead`: a call note was refused, or could not be sent for 24 hours.
@@ -243,7 +246,7 @@ export type WriteState = 'waiting' | 'sending' | 'done' | 'failed' | 'dead' | 'u
 export interface OutboxEntry {
   readonly id: string;
   readonly interfaceId: string;
-  readonly kind: 'confirm' | 'cancel' | 'book' | 'callNote' | 'http';
+  readonly kind: 'confirm' | 'cancel' | 'book' | 'callNote' | 'consent' | 'http';
   readonly callId: string;
   readonly state: WriteState;
   readonly attempts: number;
@@ -264,6 +267,7 @@ export const BUSINESS_CONTRACT = {
   ...SURGE_CONTRACT,
   ...SURVEY_CONTRACT,
   ...CAMPAIGNS_CONTRACT,
+  ...CONSENTS_CONTRACT,
   ...CONVERSATIONS_CONTRACT,
   /** Answers from memory. */
   status: method({}).returns<BusinessStatus>(),

@@ -1,5 +1,6 @@
 /** The web chat's methods of the business process (docs/developer/chat.md). */
 import type { ChatSettings } from '../../firmware-config/schema/chat.js';
+import { CONSENT_PAGE_CONTRACT } from './consents.js';
 import { method } from './contract.js';
 import type {
   Conversation,
@@ -58,6 +59,7 @@ const token: Schema<string> = {
  * by its token. Every method is safe to repeat, on any node.
  */
 export const PUBLIC_CONTRACT = {
+  ...CONSENT_PAGE_CONTRACT,
   /** @param refused The number of refusals since the last call. */
   publicSettings: method({ refused: integer(0) }).returns<PublicSettings>(),
   /**

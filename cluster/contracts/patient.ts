@@ -2,6 +2,7 @@
  * What Wardline knows about a patient. Adapters produce these records, and the patient index stores them encrypted.
  * Every value is patient data: keep it out of logs, metrics, CDRs and audit details.
  */
+import type { ConsentKind, DocumentKind } from '../../firmware-config/schema/consent-types.js';
 
 export interface Patient {
   /** The hospital's patient ID. All interfaces must use the same one. */
@@ -67,4 +68,19 @@ export interface CallNote {
   readonly text: string;
   /** The address of the recording in the panel, which still requires a grant. */
   readonly recordingUrl?: string;
+}
+
+/** Describes the signed PDF of a consent form, or of its withdrawal. */
+export interface ConsentRecord {
+  /** The form's ID, which both documents share. */
+  readonly id: string;
+  readonly kind: DocumentKind;
+  readonly consentKind: ConsentKind;
+  readonly title: string;
+  readonly callId: string | null;
+  /** The clinician's name. */
+  readonly author: string;
+  readonly signedWallMs: number;
+  readonly isWithdrawn: boolean;
+  readonly isDemo: boolean;
 }

@@ -14,6 +14,8 @@ export interface MergeRule {
   readonly separate?: readonly [string, ...string[]];
   /** For a table without a primary key. */
   readonly key?: readonly string[];
+  /** Limits the size of a request for a table with large rows. */
+  readonly pageRows?: number;
 }
 
 const OF_RECENT_PART = 'part_id IN (SELECT part_id FROM recording_parts WHERE started_wall_ms >= ?)';
@@ -72,6 +74,9 @@ export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
   risk_events: { since: 'changed_wall_ms >= ?', version: ['changed_wall_ms'] },
   risk_packs: { since: ALWAYS, version: ['changed_wall_ms'] },
   risk_settings: { since: ALWAYS, version: ['changed_wall_ms'] },
+  consent_templates: { since: ALWAYS },
+  consents: { since: 'changed_wall_ms >= ?', version: ['stage', 'changed_wall_ms'], pageRows: 100 },
+  consent_documents: { since: 'COALESCE(signed_wall_ms, created_wall_ms) >= ?', version: ['signed_wall_ms'], pageRows: 20 },
   session_revocations: { since: ALWAYS, version: ['before_wall_ms'] },
 };
 
@@ -91,6 +96,7 @@ const IGNORED = [
   'report_segments',
   'report_trunk_days',
   'campaign_counts',
+  'consent_links',
   'his_identity_checks',
   'his_lookup',
   'his_messages',
@@ -157,7 +163,7 @@ export async function* comparePages(
   for (;;) {
     const after = last === undefined ? '' : `AND (${listOf(key)}) > ${marksOf(key)}`;
     const sql = `${select} WHERE ${since} ${after}
-      ORDER BY ${listOf(key)} LIMIT ${String(PAGE_ROWS)}`;
+      ORDER BY ${listOf(key)} LIMIT ${String(MERGE_RULES[name]?.pageRows ?? PAGE_ROWS)}`;
     const from = last === undefined ? [] : valuesOf(last, key);
     const rows = await outdated.query([sql, sinceWallMs ?? 0, ...from], 'weak', DEADLINE_MS);
     last = rows.at(-1);

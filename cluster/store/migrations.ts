@@ -9,6 +9,7 @@
 import { isOperatingError } from '../base/errors.js';
 import { CONVERSATION_TABLES } from './conversation-tables.js';
 import { CAMPAIGN_TABLES } from './campaign-tables.js';
+import { CONSENT_TABLES } from './consent-tables.js';
 import { HIS_TABLES } from './his-tables.js';
 import { DIALER_TABLES } from './dialer-tables.js';
 import { KNOWLEDGE_TABLES, PUBLIC_ARTICLES } from './knowledge-tables.js';
@@ -490,6 +491,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 31, statements: ROSTER_TABLES },
   { version: 32, statements: RISK_TABLES },
   { version: 33, statements: SHARING_TABLES },
+  { version: 34, statements: CONSENT_TABLES },
 ];
 
 const SCHEMA_VERSION =

@@ -16,6 +16,7 @@ export const INTERFACE_USES = [
   'reports',
   'medication',
   'callNotes',
+  'consents',
 ] as const;
 
 const text = (maxLength: number, description: string) =>

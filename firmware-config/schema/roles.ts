@@ -7,6 +7,7 @@ export const ROLES = [
   'complianceOfficer',
   'agent',
   'pharmacist',
+  'clinician',
   'auditor',
   'wallBoard',
   'integration',

@@ -19,7 +19,7 @@ import type { DerivedCertificate } from './deterministic-certificate.js';
 const ECDSA_SHA256 = der(SEQUENCE, Buffer.from('06082a8648ce3d040302', 'hex'));
 const VERSION_3 = Buffer.from('a003020102', 'hex');
 /** Critical basic constraints (CA, path length 0) and critical key usage (certificate and CRL signing). */
-const CA_EXTENSIONS = Buffer.from(
+export const CA_EXTENSIONS = Buffer.from(
   '30120603551d130101ff040830060101ff020100300e0603551d0f0101ff040403020106',
   'hex',
 );
@@ -76,7 +76,7 @@ function signCertificate(
   return certificatePem(der(SEQUENCE, signed, ECDSA_SHA256, der(0x03, Buffer.from([0]), signature)));
 }
 
-function createCertificate(fields: CertificateFields): DerivedCertificate {
+export function createCertificate(fields: CertificateFields): DerivedCertificate {
   const { issuer, key = createKey() } = fields;
   return {
     certificate: signCertificate(fields, createPublicKey(key), issuer?.key ?? key),

@@ -28,6 +28,7 @@ export type ConfigKind =
   | 'flows'
   | 'chat'
   | 'surge'
+  | 'signing'
   | 'survey'
   | 'SMS';
 

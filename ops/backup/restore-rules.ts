@@ -10,6 +10,7 @@ export const NOT_COPIED: readonly string[] = [
   'backup_keys',
   'campaign_counts',
   'config_versions',
+  'consent_links',
   'drill_marker',
   'flow_drafts',
   'his_identity_checks',

@@ -41,6 +41,7 @@ const ROUTES = [
   'sms',
   'surge',
   'surveys',
+  'consents',
   'reminders',
   'broadcasts',
   'call-lists',

@@ -326,23 +326,42 @@ export class Identity {
    */
   async verifyPasskey(
     session: Session,
-    { response, step }: PasskeyAnswer,
+    answer: PasskeyAnswer,
     relyingParty: RelyingParty,
     address: string,
   ): Promise<string> {
-    const { account, claims } = session;
-    const subjects = this.#subjects(account.name, address);
-    this.#refuseLocked(subjects);
-    const { challenge } = await this.#findStep(claims, step);
-    const isRight =
-      challenge !== undefined &&
-      (await this.options.passkeys.isLogin(account, response, challenge, relyingParty));
-    if (!isRight) {
-      this.#recordFailure(subjects);
+    const { account } = session;
+    if (!(await this.confirmSecondFactor(session, answer, relyingParty, address))) {
       this.audit(account.accountId, 'login', account.name, 'refused', { factor: 'passkey' });
       throw panelErrors.PANEL_WRONG_PASSKEY();
     }
-    return this.#open(session, 'passkey', subjects);
+    return this.#open(session, 'passkey', this.#subjects(account.name, address));
+  }
+
+  /**
+   * Checks an unused TOTP code or a passkey response. A failure counts towards the lockout.
+   * @throws PANEL_LOCKED, DATA_KEY_...
+   */
+  async confirmSecondFactor(
+    { account, claims }: Session,
+    proof: string | PasskeyAnswer,
+    relyingParty: RelyingParty,
+    address: string,
+  ): Promise<boolean> {
+    const { dataKey, passkeys } = this.options;
+    const subjects = this.#subjects(account.name, address);
+    this.#refuseLocked(subjects);
+    let isRight: boolean;
+    if (typeof proof === 'string') {
+      const key = account.totpKey && dataKey.decrypt('accounts.totpKey', account.totpKey);
+      isRight = key !== undefined && this.#isCodeRight(account.accountId, key, proof);
+    } else {
+      const { challenge } = await this.#findStep(claims, proof.step);
+      isRight = !!challenge && (await passkeys.isLogin(account, proof.response, challenge, relyingParty));
+    }
+    if (isRight) this.#recordSuccess(subjects);
+    else this.#recordFailure(subjects);
+    return isRight;
   }
 
   /**

@@ -9,6 +9,7 @@ import { SHARING_API } from '../features/sharing/api.js';
 import { RISK_API } from '../features/risk/api.js';
 import { SURGE_API } from '../features/surge/api.js';
 import { SURVEYS_API } from '../features/surveys/api.js';
+import { CONSENTS_API } from '../features/consents/api.js';
 import { HIS_API } from '../features/his/api.js';
 import { DR_STATUS_API } from '../features/dr-status/api.js';
 import { METRICS_API } from '../features/metrics/api.js';
@@ -62,6 +63,7 @@ export const CONTRACT = {
   ...RISK_API,
   ...SURGE_API,
   ...SURVEYS_API,
+  ...CONSENTS_API,
   ...CAMPAIGNS_API,
   ...DR_STATUS_API,
   ...METRICS_API,

@@ -54,6 +54,7 @@ export const VIEWERS = [
   'complianceOfficer',
   'agent',
   'pharmacist',
+  'clinician',
   'auditor',
   'systemAdministrator',
   'securityAdministrator',

@@ -28,6 +28,8 @@ import { en as surgeEn } from '../features/surge/messages.en.js';
 import { zh as surgeZh } from '../features/surge/messages.zh.js';
 import { en as surveysEn } from '../features/surveys/messages.en.js';
 import { zh as surveysZh } from '../features/surveys/messages.zh.js';
+import { en as consentsEn } from '../features/consents/messages.en.js';
+import { zh as consentsZh } from '../features/consents/messages.zh.js';
 import { en as hisEn } from '../features/his/messages.en.js';
 import { zh as hisZh } from '../features/his/messages.zh.js';
 import { en as drStatusEn } from '../features/dr-status/messages.en.js';
@@ -126,6 +128,7 @@ export const zh = {
   ...riskZh,
   ...surgeZh,
   ...surveysZh,
+  ...consentsZh,
   ...drStatusZh,
   ...auditZh,
   ...backupsZh,
@@ -184,6 +187,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...riskEn,
   ...surgeEn,
   ...surveysEn,
+  ...consentsEn,
   ...drStatusEn,
   ...auditEn,
   ...backupsEn,

@@ -43,6 +43,7 @@ import {
   ScheduleOutlined,
   SettingOutlined,
   ShareAltOutlined,
+  SignatureOutlined,
   SmileOutlined,
   SoundOutlined,
   StarOutlined,
@@ -69,6 +70,7 @@ import { SHARING_READERS } from '../features/sharing/model/roles.ts';
 import { RISK_VIEWERS } from '../features/risk/model/roles.ts';
 import { SURGE_MANAGERS } from '../features/surge/model/roles.ts';
 import { SURVEY_VIEWERS } from '../features/surveys/model/roles.ts';
+import { CONSENT_VIEWERS } from '../features/consents/model/roles.ts';
 import { KEY_READER_ROLES } from '../features/keys/model/key-roles.ts';
 import { ARTICLE_READERS } from '../features/knowledge/model/articles.ts';
 import { REPORT_READERS } from '../features/reports/model/roles.ts';
@@ -270,6 +272,14 @@ export const PAGES: readonly Page[] = [
     icon: <SmileOutlined />,
     component: lazyPage(() => import('../features/surveys/ui/surveys-page.tsx')),
     roles: SURVEY_VIEWERS,
+  },
+  {
+    route: 'consents',
+    group: 'compliance',
+    title: 'nav.consents',
+    icon: <SignatureOutlined />,
+    component: lazyPage(() => import('../features/consents/ui/consents-page.tsx')),
+    roles: CONSENT_VIEWERS,
   },
   {
     route: 'approvals',

@@ -85,7 +85,7 @@ export class ChatFeature implements Feature {
     };
   }
 
-  get publicMethods(): Omit<Handlers<PublicContract>, 'surveyPage'> {
+  get publicMethods(): Omit<Handlers<PublicContract>, 'consentPage' | 'surveyPage'> {
     return {
       publicSettings: async ({ refused }) => {
         this.#listenerMs = this.#context.clock.monotonicMs();

@@ -40,7 +40,7 @@ export class OneTimeCodes {
   readonly #findPatients: FindPatients;
   readonly #numberPlan: NumberPlanSource;
   #hisQueries = 0;
-  #last = Promise.resolve();
+  #last: Promise<unknown> = Promise.resolve();
 
   constructor(context: FeatureContext, sms: SmsFeature, findPatients: FindPatients) {
     this.#context = context;
@@ -73,12 +73,19 @@ export class OneTimeCodes {
     return (await this.#context.store.read([WAS_SENT, idOf(`out ${key}`)])).length > 0;
   }
 
-  async #send(request: CodeRequest): Promise<void> {
-    if (!(await this.#isRegistered(request.phone))) return;
+  /**
+   * Sends a code to a number that is known to be a patient's.
+   * @returns False if a limit has been reached.
+   */
+  queue(request: CodeRequest): Promise<boolean> {
     // One at a time, so that parallel requests cannot pass the limits together.
     const queued = this.#last.then(() => this.#queue(request));
     this.#last = queued.catch(() => undefined);
-    await queued;
+    return queued;
+  }
+
+  async #send(request: CodeRequest): Promise<void> {
+    if (await this.#isRegistered(request.phone)) await this.queue(request);
   }
 
   async #isRegistered(number: string): Promise<boolean> {
@@ -92,7 +99,7 @@ export class OneTimeCodes {
     }
   }
 
-  async #queue({ key, phone, code, text, templateId }: CodeRequest): Promise<void> {
+  async #queue({ key, phone, code, text, templateId }: CodeRequest): Promise<boolean> {
     const { store, dataKey, clock, log } = this.#context;
     const nowWallMs = Math.floor(clock.wallMs());
     const hourAgo = nowWallMs - HOUR_MS;
@@ -109,7 +116,7 @@ export class OneTimeCodes {
       Number(sent?.['site_hour']) >= LIMITS.sitePerHour
     ) {
       log.info('a one-time code was not sent, because a limit has been reached');
-      return;
+      return false;
     }
     const values = [
       { name: 'code', value: code },
@@ -120,5 +127,6 @@ export class OneTimeCodes {
       validMs: CODE_VALID_MS,
       messages: [{ key, number: phone, values, ...(templateId !== undefined && { templateId }) }],
     });
+    return true;
   }
 }

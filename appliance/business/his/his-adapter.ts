@@ -7,6 +7,7 @@ import type { Log } from '../../../cluster/base/log.js';
 import type {
   Appointment,
   CallNote,
+  ConsentRecord,
   Medication,
   Patient,
   Report,
@@ -76,6 +77,8 @@ export interface HisAdapter {
   confirm?(patient: Patient, appointment: Appointment, exchange: WriteExchange): Promise<void>;
   cancel?(patient: Patient, appointment: Appointment, exchange: WriteExchange): Promise<void>;
   sendCallNote?(patient: Patient, note: CallNote, exchange: WriteExchange): Promise<void>;
+  /** @param pdf In base64. */
+  sendConsent?(patient: Patient, record: ConsentRecord, pdf: string, exchange: WriteExchange): Promise<void>;
 
   /** Sends a request of an `http` interface. */
   request?(

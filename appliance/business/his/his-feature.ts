@@ -7,8 +7,10 @@ import type {
 } from '../../../cluster/contracts/business.js';
 import type { ChatContract } from '../../../cluster/contracts/chat.js';
 import type { CampaignsContract } from '../../../cluster/contracts/campaigns.js';
+import type { ConsentsContract } from '../../../cluster/contracts/consents.js';
 import type { Handlers } from '../../../cluster/contracts/contract.js';
 import type { ConversationsContract } from '../../../cluster/contracts/conversations.js';
+import type { ConsentRecord } from '../../../cluster/contracts/patient.js';
 import type { SmsContract } from '../../../cluster/contracts/sms.js';
 import type { SurgeContract } from '../../../cluster/contracts/surge.js';
 import type { SurveyContract } from '../../../cluster/contracts/surveys.js';
@@ -23,7 +25,7 @@ import { InterfaceConfigs } from './interfaces/interface-configs.js';
 import { InterfaceLinks, type InterfaceLinksOptions } from './interfaces/interface-links.js';
 import { MessageLog } from './interfaces/message-log.js';
 import { OutboxStore, type Backlog } from './outbox/outbox-store.js';
-import { WriteOutbox } from './outbox/write-outbox.js';
+import { WriteOutbox, type ReadConsentPdf } from './outbox/write-outbox.js';
 import { IndexKeys } from './patients/index-keys.js';
 import { IndexWriter } from './patients/index-writer.js';
 import { OutreachIndex } from './patients/outreach-index.js';
@@ -57,7 +59,7 @@ export class HisFeature implements Feature {
   #upkeepMs = -Infinity;
   #isStopped = false;
 
-  constructor(context: FeatureContext, options: HisOptions, sendReportLink: SendReportLink) {
+  constructor(context: FeatureContext, options: HisOptions, sendReportLink: SendReportLink, readConsentPdf: ReadConsentPdf) {
     this.#context = context;
     this.#configs = new InterfaceConfigs(context);
     this.#numberPlan = new NumberPlanSource(context.store);
@@ -76,7 +78,7 @@ export class HisFeature implements Feature {
     const directory = new PatientDirectory(context, { keys, writer, links });
     const identity = new IdentityChecks(context, keys, directory);
     const table = new OutboxStore(context);
-    const outbox = new WriteOutbox(context, { table, keys, writer, links, directory });
+    const outbox = new WriteOutbox(context, { table, keys, writer, links, directory, readConsentPdf });
     this.#keys = keys;
     this.#writer = writer;
     this.#messages = messages;
@@ -124,6 +126,7 @@ export class HisFeature implements Feature {
     | keyof ChatContract
     | keyof SurveyContract
     | keyof CampaignsContract
+    | keyof ConsentsContract
   > {
     const [configs, links, messages, table, cards] = [
       this.#configs,
@@ -161,6 +164,24 @@ export class HisFeature implements Feature {
         return this.#outbox.enqueue({ id, interfaceId: config.id, callId: note.callId, target: id, write });
       },
     };
+  }
+
+  get takesConsents(): boolean {
+    return this.#enabled.some(({ uses }) => uses.includes('consents'));
+  }
+
+  /**
+   * Stores a signed document in the outbox, and returns the ID of the write. Safe to repeat.
+   * @throws HIS_NO_INTERFACE, HIS_NOT_FOUND
+   */
+  async writeConsent(patientRef: string, record: ConsentRecord): Promise<string> {
+    const config = this.#enabled.find(({ uses }) => uses.includes('consents'));
+    if (config === undefined) throw businessErrors.HIS_NO_INTERFACE({ use: 'consent forms' });
+    const { patient } = await this.#cards.getPatient(patientRef);
+    const id = this.#outbox.idOf(`${record.kind} ${record.id}`);
+    const write = { kind: 'consent', patient, record } as const;
+    await this.#outbox.enqueue({ id, interfaceId: config.id, callId: record.callId ?? '', target: id, write });
+    return id;
   }
 
   /** Without interfaces this is one query of the local replica. */

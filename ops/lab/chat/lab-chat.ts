@@ -39,7 +39,8 @@ export class LabChat {
     this.#server = createSampleSite({
       target: () => ({ socketPath: socket }),
       readSms: async () => {
-        const messages = ((await his?.ask('smsReceived')) ?? []).filter(({ to }) => to.endsWith(phone));
+        // An agent can send a consent form to any simulated caller.
+        const messages = ((await his?.ask('smsReceived')) ?? []).filter(({ to, text }) => to.endsWith(phone) || text.includes('签署'));
         return messages
           .slice(-SMS_SHOWN)
           .toReversed()

@@ -21,6 +21,7 @@ import { createDemoCampaigns } from '../sms/demo-campaigns.js';
 import { sendDemoSms } from '../sms/demo-sms.js';
 import { saveDemoSurgePlan } from '../traffic/demo-surge.js';
 import { enableDemoSurveys } from '../surveys/demo-surveys.js';
+import { enableDemoConsents } from '../chat/demo-consents.js';
 import { EVERY_ADDRESS, LOOPBACK, PanelForwarder, type PanelListen } from '../panel/panel-forwarder.js';
 import { commandSocketOf, panelSocketOf } from '../state-folder.js';
 import { renderStatus } from '../status-table.js';
@@ -281,7 +282,7 @@ class BoxStart {
     try {
       this.#sampleUrl = await this.#chat.start(SAMPLE_PAGE_PORT, this.#options.args.panelListen?.address);
       const url = this.#sampleUrl;
-      await retrySetUp(this.#options.clock, () => enableDemoSurveys(this.#box, url));
+      await Promise.all([enableDemoSurveys, enableDemoConsents].map((enable) => retrySetUp(this.#options.clock, () => enable(this.#box, url))));
       return `sample hospital page: ${this.#sampleUrl}`;
     } catch (error) {
       return `sample hospital page: not started: ${describeErrorChain(error)}`;

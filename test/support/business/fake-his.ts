@@ -62,6 +62,7 @@ export class FakeHis {
           setStatus(id, 'cancelled');
         }),
       sendCallNote: (_patient, { text }) => this.#serve(`note ${text}`, () => undefined),
+      sendConsent: (_patient, { kind }, pdf) => this.#serve(`${kind} ${pdf}`, () => undefined),
       request: (requestId, values) => this.#serve(`http ${requestId}`, () => values),
     };
   }

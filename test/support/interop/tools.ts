@@ -31,6 +31,9 @@ export const PYTHON_HL7 = join(FOLDER, 'python-hl7/usr/lib/python3/dist-packages
 export const SMS_TOOLS = join(FOLDER, 'sms');
 /** An npm project with the request signers of Aliyun and Tencent Cloud. */
 export const CLOUD_SDKS = join(FOLDER, 'cloud-sdks');
+const PYHANKO = join(FOLDER, 'pyhanko');
+/** Python with pyHanko and the Certomancer CSC server. */
+export const PYHANKO_PYTHON = join(PYHANKO, 'bin/python');
 
 /** Debian 12's gosop predates RFC 9580. Debian 13's binary runs on Debian 12 as it is. */
 const GOSOP_RELEASE = 'trixie';
@@ -185,6 +188,11 @@ function installWhisper(): void {
   run(join(WHISPER, 'bin/pip'), ['install', ...packages]);
 }
 
+function installPyHanko(): void {
+  run('python3', ['-m', 'venv', '--clear', PYHANKO]);
+  run(join(PYHANKO, 'bin/pip'), ['install', 'pyhanko==0.38.1', 'certomancer-csc-dummy==0.4.2']);
+}
+
 function installOfficeTools(): void {
   run('apt-get', ['install', '-y', '--no-install-recommends', 'libreoffice-calc-nogui', 'poppler-utils']);
 }
@@ -200,6 +208,7 @@ export function installInteropTools(print: (lines: readonly string[]) => void): 
     { path: join(CLOUD_SDKS, 'package-lock.json'), name: 'cloud SDKs from npm', install: installCloudSdks },
     { path: SCHEMATHESIS, name: 'Schemathesis from PyPI', install: installSchemathesis },
     { path: SPYNE, name: 'spyne from PyPI', install: installSpyne },
+    { path: join(PYHANKO, 'bin/certomancer'), name: 'pyHanko and Certomancer from PyPI', install: installPyHanko },
     { path: join(WHISPER, 'bin/pypinyin'), name: 'faster-whisper from PyPI', install: installWhisper },
     { path: GOSOP, name: 'gosop from Debian 13', install: installGosop },
     { path: PROMTOOL, name: 'promtool and aiosmtpd from Debian', install: installMonitoringTools },

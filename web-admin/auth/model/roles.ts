@@ -25,6 +25,7 @@ export const DEMO_ROLES = [
   'supervisor',
   'agent',
   'pharmacist',
+  'clinician',
   'wallBoard',
   'complianceOfficer',
   'auditor',

@@ -34,6 +34,7 @@ export const en: Record<keyof typeof zh, string> = {
   'role.complianceOfficer': 'Compliance officer',
   'role.agent': 'Agent',
   'role.pharmacist': 'Pharmacist',
+  'role.clinician': 'Clinician',
   'role.auditor': 'Auditor',
   'role.wallBoard': 'Wallboard',
   'role.integration': 'Integration',

@@ -31,6 +31,7 @@ export const zh = {
   'role.complianceOfficer': '合规专员',
   'role.agent': '坐席',
   'role.pharmacist': '药师',
+  'role.clinician': '医师',
   'role.auditor': '审计员',
   'role.wallBoard': '监控大屏',
   'role.integration': '系统集成',

@@ -26,6 +26,7 @@ export interface SiteFacts {
   readonly backup: Run | null | undefined;
   readonly drill: Run | null | undefined;
   readonly isClockSynchronised: boolean | undefined;
+  readonly signingProvider: string | null | undefined;
   /** For each data-sharing agreement that is in force or invalid, when its partner last co-signed the audit log. */
   readonly sharing: readonly SharingFact[] | undefined;
 }
@@ -131,6 +132,12 @@ function checkSharing(facts: SiteFacts): Verdict {
   return ['met', sharing.length === 0 ? 'noSharing' : 'sharingWitnessed'];
 }
 
+function checkSignatures({ signingProvider }: SiteFacts): Verdict {
+  if (signingProvider === undefined) return UNREADABLE;
+  if (signingProvider === null) return ['met', 'signingUnused'];
+  return signingProvider === 'demo' ? ['notMet', 'signingDemo'] : ['met', 'signingConfigured'];
+}
+
 interface Definition {
   readonly decide: (facts: SiteFacts) => Verdict;
   /** Matches the codes of the alarms that fail the check. */
@@ -164,6 +171,7 @@ const CHECKS: Readonly<Record<string, Definition>> = {
   drill: { decide: (facts) => checkRun(facts.drill, DRILL_DAYS_MAX, facts) },
   sharing: { decide: checkSharing },
   clock: { decide: checkClock, alarms: /^clockSkew$/ },
+  signatures: { decide: checkSignatures, alarms: /^business\.consentsPending$/ },
 };
 
 export function decideChecks(facts: SiteFacts): readonly Check[] {

@@ -54,6 +54,7 @@ async function readFacts(parts: RouteParts): Promise<SiteFacts> {
     drill,
     sharing: await readSharingFacts(parts).catch(unread),
     isClockSynchronised: ntp === undefined ? undefined : ntp.trim() === 'yes',
+    signingProvider: await parts.commands.ask('business', 'consentSettings').then(({ settings }) => settings?.provider ?? null).catch(unread),
   };
 }
 

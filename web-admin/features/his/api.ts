@@ -78,7 +78,7 @@ const Content = Type.Object({
 const Write = Type.Object({
   id: Type.String(),
   interfaceId: Type.String(),
-  kind: Type.Enum(['confirm', 'cancel', 'book', 'callNote', 'http']),
+  kind: Type.Enum(['confirm', 'cancel', 'book', 'callNote', 'consent', 'http']),
   callId: Type.String(),
   state: Type.Enum(['waiting', 'sending', 'done', 'failed', 'dead', 'unknown', 'discarded']),
   attempts: Type.Integer(),

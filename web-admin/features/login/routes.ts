@@ -41,7 +41,7 @@ export function viewAccount(account: AccountRecord): AccountView {
   };
 }
 
-function relyingPartyOf(request: FastifyRequest): RelyingParty {
+export function relyingPartyOf(request: FastifyRequest): RelyingParty {
   return { host: request.hostname, origin: `https://${request.host}` };
 }
 
@@ -130,7 +130,7 @@ async function respondWithToken(
   return viewSecond(identity, session.account);
 }
 
-function respondWithStep<T>(reply: FastifyReply, { answer, step }: StartedFlow<T>): T {
+export function respondWithStep<T>(reply: FastifyReply, { answer, step }: StartedFlow<T>): T {
   setCookie(reply, 'step', step);
   return answer;
 }

@@ -12,6 +12,7 @@ import { RISK_FIXES } from '../../features/risk/model/fixes-zh.js';
 import { SMS_FIXES } from '../../features/sms/model/fixes-zh.js';
 import { SURGE_FIXES } from '../../features/surge/model/fixes-zh.js';
 import { SURVEY_FIXES } from '../../features/surveys/model/fixes-zh.js';
+import { CONSENT_FIXES } from '../../features/consents/model/fixes-zh.js';
 import { STAFFING_FIXES } from '../../features/staffing/model/fixes-zh.js';
 
 const FIXES: Readonly<Record<string, string>> = {
@@ -25,6 +26,7 @@ const FIXES: Readonly<Record<string, string>> = {
   ...SMS_FIXES,
   ...SURGE_FIXES,
   ...SURVEY_FIXES,
+  ...CONSENT_FIXES,
   ...STAFFING_FIXES,
   // Recording storage.
   'Enter an address without a path, such as https://s3.example.org:9000.':

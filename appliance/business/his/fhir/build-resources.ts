@@ -1,11 +1,13 @@
 /** Builds the FHIR R4 resources that Wardline creates. */
-import type { CallNote } from '../../../../cluster/contracts/patient.js';
+import type { CallNote, ConsentRecord } from '../../../../cluster/contracts/patient.js';
 import { present } from '../records.js';
 import type { Reference, Resource } from './resources.js';
 
 /** The identifier that makes a conditional create idempotent. */
 export const WRITE_ID_SYSTEM = 'urn:wardline:write-id';
 const CALL_ID_SYSTEM = 'urn:wardline:call-id';
+const CONSENT_ID_SYSTEM = 'urn:wardline:consent-id';
+const CONSENT_DOCUMENT = { coding: [{ system: 'http://loinc.org', code: '59284-0' }] };
 
 interface Write {
   readonly writeId: string;
@@ -66,5 +68,41 @@ export function buildCommunication(write: Write, note: CallNote, documentId: str
     subject: subjectOf(write),
     sent: instant(note.callWallMs),
     payload: [{ contentReference: { reference: `DocumentReference/${documentId}` } }],
+  } as const;
+}
+
+export function buildConsentDocument(write: Write, record: ConsentRecord, pdf: string) {
+  const { id, title, callId, author, signedWallMs } = record;
+  const call = callId === null ? [] : [{ system: CALL_ID_SYSTEM, value: callId }];
+  return {
+    resourceType: 'DocumentReference',
+    identifier: [identifierOf(write)],
+    status: 'current',
+    docStatus: 'final',
+    type: CONSENT_DOCUMENT,
+    subject: subjectOf(write),
+    date: instant(signedWallMs),
+    author: [{ display: author }],
+    description: title,
+    content: [{ attachment: { contentType: 'application/pdf', data: pdf, title } }],
+    context: { related: [{ system: CONSENT_ID_SYSTEM, value: id }, ...call].map((identifier) => ({ identifier })) },
+  } as const;
+}
+
+/** A form of the demo CA never becomes active. */
+export function buildConsent(write: Write, record: ConsentRecord, documentId: string) {
+  const { id, consentKind, title, signedWallMs, isWithdrawn, isDemo } = record;
+  const code = consentKind === 'dataSharing' ? 'patient-privacy' : 'treatment';
+  const inForce = isDemo ? 'draft' : 'active';
+  return {
+    resourceType: 'Consent',
+    identifier: [{ system: CONSENT_ID_SYSTEM, value: id }],
+    status: isWithdrawn ? 'inactive' : inForce,
+    scope: { coding: [{ system: 'http://terminology.hl7.org/CodeSystem/consentscope', code }] },
+    category: [CONSENT_DOCUMENT],
+    patient: subjectOf(write),
+    dateTime: instant(signedWallMs),
+    sourceReference: { reference: `DocumentReference/${documentId}` },
+    policyRule: { text: title },
   } as const;
 }

@@ -5,6 +5,7 @@
 import type {
   Appointment,
   CallNote,
+  ConsentRecord,
   Medication,
   Patient,
   Report,
@@ -23,6 +24,8 @@ import { isSameNumber } from '../records.js';
 import {
   buildAppointment,
   buildCommunication,
+  buildConsent,
+  buildConsentDocument,
   buildDocumentReference,
   WRITE_ID_SYSTEM,
 } from './build-resources.js';
@@ -34,7 +37,7 @@ const DAY_MS = 86_400_000;
 /** Slots, reports and prescriptions are sorted, and only the first ones are needed. */
 const ENOUGH = 100;
 
-/** What the connection test searches for. Call notes need only the patient, so that a client may be unable to read them. */
+/** What the connection test searches for. Documents need only the patient, so that a client may be unable to read them. */
 const TESTED_TYPES: Readonly<Record<InterfaceUse, ResourceType>> = {
   patients: 'Patient',
   appointments: 'Appointment',
@@ -43,6 +46,7 @@ const TESTED_TYPES: Readonly<Record<InterfaceUse, ResourceType>> = {
   reports: 'DiagnosticReport',
   medication: 'MedicationRequest',
   callNotes: 'Patient',
+  consents: 'Patient',
 };
 
 const instant = (wallMs: number): string => new Date(wallMs).toISOString();
@@ -241,6 +245,20 @@ export class FhirAdapter implements HisAdapter {
     };
     const { id } = await this.#client.write(planCreate(buildDocumentReference(write, note)), [], exchange);
     await this.#client.write(planCreate(buildCommunication(write, note, id)), [], exchange);
+  }
+
+  /** The creates are conditional, so a form that arrives after its withdrawal leaves the Consent inactive. */
+  async sendConsent(patient: Patient, record: ConsentRecord, pdf: string, exchange: WriteExchange): Promise<void> {
+    const write = {
+      writeId: exchange.writeId,
+      patientId: await prepare(() => this.#getLogicalId(patient, exchange)),
+    };
+    const document = await this.#client.write(planCreate(buildConsentDocument(write, record, pdf)), [], exchange);
+    const consent = buildConsent(write, record, document.id);
+    const { id } = await this.#client.write(planCreate(consent), [], exchange);
+    if (!record.isWithdrawn) return;
+    const resource = { ...consent, id };
+    await this.#client.write({ resource, request: { method: 'PUT', url: `Consent/${encodeURIComponent(id)}` } }, [], exchange);
   }
 
   /** The logical ID is not cached, because it may denote another patient after the server has been replaced. */

@@ -17,6 +17,7 @@ import { receiveFrame } from './receiver.js';
 import {
   buildCallNote,
   buildChange,
+  buildConsent,
   buildPatientQuery,
   buildScheduleQuery,
   type Change,
@@ -123,6 +124,8 @@ function createOperations(
     },
     sendCallNote: (patient, note, exchange) =>
       sender.send(buildCallNote(exchange.writeId, patient, note, dialect), exchange, () => undefined),
+    sendConsent: (patient, record, pdf, exchange) =>
+      sender.send(buildConsent(exchange.writeId, patient, { ...record, pdf }, dialect), exchange, () => undefined),
   };
 }
 

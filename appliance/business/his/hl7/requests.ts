@@ -1,5 +1,5 @@
 /** Builds the outbound HL7 v2.5 messages, without their MSH segment (docs/integrator/hl7.md). Pure. */
-import type { Appointment, CallNote, Patient, Slot } from '../../../../cluster/contracts/patient.js';
+import type { Appointment, CallNote, ConsentRecord, Patient, Slot } from '../../../../cluster/contracts/patient.js';
 import { segment } from '../../../../cluster/hl7/message.js';
 import type { SlotQuery } from '../his-adapter.js';
 import type { Dialect } from './read-records.js';
@@ -136,6 +136,40 @@ export function buildCallNote(writeId: string, patient: Patient, note: CallNote,
         9: note.author,
         12: [writeId, 'WARDLINE'],
         17: 'DO',
+        18: 'R',
+        19: 'AV',
+      }),
+      ...observations.map((fields, index) => segment('OBX', { ...fields, 1: String(index + 1), 11: 'F' })),
+    ],
+  };
+}
+
+/** TXA-12 identifies the form. A withdrawal is a document of its own, whose parent in TXA-13 is the form. */
+export function buildConsent(writeId: string, patient: Patient, record: ConsentRecord & { readonly pdf: string }, dialect: Dialect): Request {
+  const { id, kind, title, callId, author, signedWallMs, isWithdrawn, pdf } = record;
+  const signed = dialect.timestamps.format(signedWallMs);
+  const observations = [
+    { 2: 'ED', 3: ['59284-0', title, 'LN'], 5: ['WARDLINE', 'AP', 'PDF', 'Base64', pdf] },
+    { 2: 'ST', 3: ['CONSENT', 'Consent status', 'L'], 5: isWithdrawn ? 'withdrawn' : 'given' },
+    ...(callId === null ? [] : [{ 2: 'ST', 3: ['CALL', 'Call ID', 'L'], 5: callId }]),
+  ];
+  return {
+    type: ['MDM', 'T02', 'MDM_T02'],
+    responseType: undefined,
+    controlId: writeId,
+    segments: [
+      segment('EVN', { 1: 'T02', 2: signed }),
+      patientSegment(patient, dialect),
+      segment('PV1', { 1: '1', 2: 'N' }),
+      segment('TXA', {
+        1: '1',
+        2: 'CONSENT',
+        3: 'AP',
+        4: signed,
+        5: author,
+        9: author,
+        ...(kind === 'consent' ? { 12: [id, 'WARDLINE'] } : { 12: [`${id}-W`, 'WARDLINE'], 13: [id, 'WARDLINE'] }),
+        17: record.isDemo ? 'DO' : 'LA',
         18: 'R',
         19: 'AV',
       }),

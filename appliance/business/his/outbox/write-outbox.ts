@@ -1,11 +1,12 @@
 /**
  * Sends writes to hospital systems. A caller's write is sent at once and never retried, because the caller is offered an
- * agent instead. A call note or the answer to a reminder is retried until it is a day old. No write is repeated after an
+ * agent instead. A document or the answer to a reminder is retried until it is a day old. No write is repeated after an
  * unknown outcome, unless an operator replays it.
  */
 import { describeErrorChain, isOperatingError } from '../../../../cluster/base/errors.js';
 import type { OutboxEntry } from '../../../../cluster/contracts/business.js';
-import type { Appointment } from '../../../../cluster/contracts/patient.js';
+import type { Appointment, ConsentRecord } from '../../../../cluster/contracts/patient.js';
+import type { InterfaceUse } from '../../../../firmware-config/schema/interfaces.js';
 import { BackgroundTask } from '../../base/background-task.js';
 import { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
@@ -22,7 +23,11 @@ export type Outcome =
   | { readonly outcome: 'done'; readonly values: Values }
   | { readonly outcome: 'refused' | 'unknown' | 'unavailable' };
 
+/** Returns the PDF in base64. */
+export type ReadConsentPdf = (record: ConsentRecord) => Promise<string>;
+
 interface Parts {
+  readonly readConsentPdf: ReadConsentPdf;
   readonly table: OutboxStore;
   readonly keys: IndexKeys;
   readonly writer: IndexWriter;
@@ -43,6 +48,7 @@ const SEND_MS_MIN = 200;
 const RETRY_MS = { first: 5000, max: 300_000 };
 const RECORD_ATTEMPTS = 12;
 const RECONCILE_WINDOW_MS = 3_600_000;
+const USES: Readonly<Partial<Record<Write['kind'], InterfaceUse>>> = { callNote: 'callNotes', consent: 'consents' };
 
 async function perform(adapter: HisAdapter, write: Write, exchange: WriteExchange): Promise<Confirmation> {
   const supported = <T>(started: Promise<T> | undefined): Promise<T> =>
@@ -67,6 +73,9 @@ async function perform(adapter: HisAdapter, write: Write, exchange: WriteExchang
       return changed({ ...write.appointment, status: 'cancelled' });
     case 'callNote':
       await supported(adapter.sendCallNote?.(patient, write.note, exchange));
+      return { events: [] };
+    case 'consent':
+      await supported(adapter.sendConsent?.(patient, write.record, write.pdf ?? '', exchange));
       return { events: [] };
   }
 }
@@ -174,7 +183,7 @@ export class WriteOutbox {
   }
 
   async #sendDue(): Promise<void> {
-    const { table, links } = this.#parts;
+    const { table, links, readConsentPdf } = this.#parts;
     await table.expireClaims();
     for (const waiting of await table.listDue()) {
       const { kind, interfaceId } = waiting.entry;
@@ -182,10 +191,12 @@ export class WriteOutbox {
       const link =
         kind === 'http'
           ? links.find(interfaceId)
-          : links.findFor(kind === 'callNote' ? 'callNotes' : 'booking');
+          : links.findFor(USES[kind] ?? 'booking');
       if (this.#isStopping || link?.isReadyForWrites !== true) continue;
+      const { write: stored } = waiting;
+      const write = stored.kind === 'consent' ? { ...stored, pdf: await readConsentPdf(stored.record) } : stored;
       const claimed = await table.claim(waiting, link.config.id, link.config.deadlineMs + LEASE_MARGIN_MS);
-      if (claimed !== undefined) await this.#attempt(link, claimed, undefined);
+      if (claimed !== undefined) await this.#attempt(link, { ...claimed, write }, undefined);
     }
   }
 
@@ -253,7 +264,7 @@ export class WriteOutbox {
   async #reconcile(stored: StoredWrite, deadline: Deadline): Promise<boolean> {
     const { table, keys, directory } = this.#parts;
     const { write } = stored;
-    if (write.kind === 'http' || write.kind === 'callNote') return false;
+    if (write.kind === 'http' || write.kind === 'callNote' || write.kind === 'consent') return false;
     const patient = await directory.latest.find(keys.patientRef(write.patient.id));
     if (patient === undefined) return false;
     const { items } = await directory.listItems(patient, 'appointment', deadline);

@@ -37,7 +37,7 @@ interface Parts {
 type Params<Name extends keyof SelfServiceContract> = ParamsOf<SelfServiceContract[Name]>;
 type Result<Name extends keyof SelfServiceContract> = ResultOf<SelfServiceContract[Name]>;
 type WriteRequest = Params<'cancelAppointment'>;
-type AppointmentWrite = Exclude<Write, { kind: 'callNote' | 'http' }>;
+type AppointmentWrite = Exclude<Write, { kind: 'callNote' | 'consent' | 'http' }>;
 
 const DEFAULT_DEADLINE_MS = 5000;
 /** The part of a deadline that is kept for the store once the HIS has been asked. */

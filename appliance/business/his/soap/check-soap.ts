@@ -16,6 +16,7 @@ const OPERATIONS_OF_USE: Readonly<Record<InterfaceUse, readonly SoapOperation['n
   reports: ['listReports'],
   medication: ['listMedication'],
   callNotes: ['sendCallNote'],
+  consents: [],
 };
 
 function isAccepted(action: () => unknown): boolean {

@@ -13,6 +13,7 @@ const KEYS = Object.keys(CONTRACT) as ContractKey[];
 const ANY_OBJECT = [
   'GET /api/peer/snapshot',
   'POST /api/config-file/export',
+  'POST /api/consents/:id/passkey-options',
   'POST /api/passkeys/options',
   'POST /api/peer/audit',
   'POST /api/peer/command',

@@ -8,6 +8,7 @@ import { useTexts } from '../../../ui/i18n.tsx';
 import { ErrorNotice } from '../../../ui/notice.tsx';
 import { useQueryError } from '../../../ui/queries.tsx';
 import { WorkspacePanel } from '../../agents/ui/workspace-panel.tsx';
+import { CallConsents } from '../../consents/ui/call-consents.tsx';
 import { CallerWarning } from '../../risk/ui/caller-warning.tsx';
 import type { CardView, PopView } from '../api.ts';
 import { PatientCard, PatientName } from './patient-card.tsx';
@@ -129,6 +130,7 @@ function SelectedPatient({
           <Button size="small" onClick={() => setWanted({})}>
             {t('patient.record')}
           </Button>
+          <CallConsents params={dialog.params} />
           <AccessState access={access} />
         </p>
       ) : null}

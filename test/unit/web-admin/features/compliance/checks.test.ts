@@ -37,11 +37,15 @@ const GOOD: SiteFacts = {
   drill: { state: 'passed', startedWallMs: NOW - 365 * DAY_MS },
   isClockSynchronised: true,
   sharing: [{ partnerName: 'p', isValid: true, witnessedWallMs: NOW - 7 * DAY_MS }],
+  signingProvider: 'pkcs11',
 };
 
 /** A change to the good site, and the checks that are then not met. */
 const CASES: readonly (readonly [Partial<SiteFacts>, string])[] = [
   [{}, ''],
+  [{ signingProvider: 'demo' }, 'signatures notMet'],
+  [{ signingProvider: undefined }, 'signatures unknown'],
+  [{ signingProvider: null }, ''],
   [{ retentionYears: { emergency: 50, outpatient: 14, inpatient: 50 } }, 'retention notMet'],
   [{ retentionYears: undefined, respondingVaults: 0 }, 'retention unknown, recordingKeys unknown'],
   [{ audit: null }, 'logAge unknown, auditIntegrity unknown'],

@@ -1,0 +1,37 @@
+/** Chinese translations of the validation hints of consent forms (http/model/fixes-zh.ts). */
+export const CONSENT_FIXES: Readonly<Record<string, string>> = {
+  'Enter at most 200 characters.': '最多 200 个字符。',
+  'Enter at most 4,096 characters.': '最多 4096 个字符。',
+  'Paste one or more certificates in PEM format.': '请粘贴一份或多份 PEM 格式的证书。',
+  'Enter a title of at most 100 characters.': '请填写标题，最多 100 个字符。',
+  'Enter a text of at most 8,000 characters.': '请填写正文，最多 8000 个字符。',
+  'Choose the type of the form.': '请选择文书类型。',
+  'Enter the title in both languages.': '请填写中英文标题。',
+  'Enter the text in both languages.': '请填写中英文正文。',
+  "Enter the hospital's name in both languages.": '请填写医院的中英文名称。',
+  'Enter the address of the public listener, such as https://chat.example.org.':
+    '请填写患者访问的地址，例如 https://chat.example.org。',
+  'Choose a signing provider.': '请选择签章方式。',
+  'Enter the path of a PKCS#11 module below /usr or /opt.': '请填写位于 /usr 或 /opt 下的 PKCS#11 模块路径。',
+  'Enter the https address of the CSC API, such as https://ca.example/csc/v1.':
+    '请填写 CSC 接口的 https 地址，例如 https://ca.example/csc/v1。',
+  'Enter the address of an RFC 3161 time-stamp service.': '请填写 RFC 3161 时间戳服务的地址。',
+  'Fill in this field for the chosen provider.': '所选签章方式须填写此项。',
+  'Enter a valid https address.': '请填写有效的 https 地址。',
+  'Paste the root certificate of the time-stamp service.': '请粘贴时间戳服务的根证书。',
+  'Enter an ID for the template using a-z, 0-9 and "-", starting with a letter.':
+    '模板编号只能用 a-z、0-9 和“-”，以字母开头。',
+  'Give the version that you have edited, or 0 for a new template.': '请提供所编辑的版本号；新模板为 0。',
+  'Choose whether the template can be sent.': '请选择是否启用此模板。',
+  'Choose an enabled template.': '请选择已启用的模板。',
+  'Choose the clinician who countersigns.': '请选择负责签名的医师。',
+  'Enter details of at most 2,000 characters.': '补充说明最多 2000 个字符。',
+  'Enter the whole patient ID or ID number.': '请填写完整的患者编号或身份证号。',
+  "Enter the patient's name as the HIS has it.": '请填写 HIS 中登记的患者姓名。',
+  'Choose a state of a consent form.': '请选择签署状态。',
+  'Give the time of the last form of the previous page.': '请提供上一页最后一份文书的时间。',
+  'Enter a reason of at most 500 characters.': '请填写原因，最多 500 个字符。',
+  'Enter the six digits from your authenticator.': '请输入身份验证器中的 6 位数字。',
+  'Give the response of your passkey.': '请提供通行密钥的应答。',
+  'Choose a PDF file of at most 2 MB.': '请选择不超过 2 MB 的 PDF 文件。',
+};
