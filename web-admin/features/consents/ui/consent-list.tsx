@@ -68,8 +68,8 @@ export function ConsentList(): ReactNode {
     { title: t('consents.sent'), render: (one: ConsentRow) => timeText(one.createdWallMs, settings.zone, true) },
     { title: t('consents.form'), render: (one: ConsentRow) => <a href={`#/consents/${one.id}`}>{one.titles[language]}</a> },
     { title: t('consents.patient'), dataIndex: 'patientName' },
-    { title: t('consents.sender'), dataIndex: ['sender', 'name'] },
-    { title: t('consents.clinician'), dataIndex: ['clinician', 'name'] },
+    { title: t('consents.sender'), render: (one: ConsentRow) => one.sender.name },
+    { title: t('consents.clinician'), render: (one: ConsentRow) => one.clinician.name },
     { title: t('consents.state'), render: (one: ConsentRow) => <StateTag state={one.state} /> },
   ];
   return (
