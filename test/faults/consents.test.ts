@@ -84,6 +84,8 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
       assert.match(html, 'ends in 8000');
       assert.ok(!/王珅|胃镜|Informed/.test(html));
     }
+    const { entries } = await scene.a.node.panel('smsMessages', {});
+    assert.match((await scene.a.node.panel('smsText', { id: entries[0]!.id })).text, /\/c\/\*{3}$/);
     const first = await patient.requestCode();
     const guesses = Array.from({ length: 5 }, (_, at) => patient.read({ do: 'verify', code: `x${at}` }));
     await Promise.all(guesses);

@@ -12,6 +12,7 @@ import { findOptOut } from '../../../firmware-config/sms/model/sms-text.js';
 import type { FeatureContext } from '../base/feature.js';
 import type { Conversations } from '../conversations/conversations.js';
 import type { SmsFeature } from '../sms/sms-feature.js';
+import { hideConsentLinks } from '../sms/sms-history.js';
 import { DAY_MS, SEALED } from '../sms/sms-outbox.js';
 import { isEmergencyText, planEmergency, planQueue, type QueueContext } from './plan-queue.js';
 
@@ -137,7 +138,7 @@ export class SmsConversations {
       ...rows
         .map((row) => this.#read(row))
         .map((sent) =>
-          planAddMessage(dataKey, id, { id: sent.id, sender: 'bot', text: sent.text, wallMs: sent.wallMs }),
+          planAddMessage(dataKey, id, { id: sent.id, sender: 'bot', text: hideConsentLinks(sent.text), wallMs: sent.wallMs }),
         ),
     ];
   }

@@ -12,6 +12,9 @@ const RECEIPT_DAYS = 7;
 /** A large deletion would hold up every other write. */
 const DELETE_MAX = 2000;
 
+/** Anyone who has a consent link can lock it, or use up the number's codes. */
+export const hideConsentLinks = (text: string): string => text.replaceAll(/\/c\/[\w-]{22}/g, '/c/***');
+
 export class SmsHistory {
   readonly #context: FeatureContext;
 
@@ -45,7 +48,7 @@ export class SmsHistory {
     ]);
     if (row === undefined) throw businessErrors.SMS_NOT_FOUND();
     const { text } = this.#open(row['sealed']);
-    return row['purpose'] === 'code' ? text.replaceAll(/[A-Za-z\d]/g, '*') : text;
+    return row['purpose'] === 'code' ? text.replaceAll(/[A-Za-z\d]/g, '*') : hideConsentLinks(text);
   }
 
   async listOptOuts(number: string | undefined): Promise<ResultOf<SmsContract['smsOptOuts']>['entries']> {

@@ -6,7 +6,7 @@ import type { AccountRecord } from '../../../cluster/store/identity/identity-por
 import type { Session } from '../../auth/identity.js';
 import { findCookie } from '../../http/access.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
-import { relyingPartyOf, respondWithStep } from '../login/routes.js';
+import { clientOf, relyingPartyOf, respondWithStep } from '../login/routes.js';
 import { maskName } from '../screen-pop/model/mask-patient.js';
 import type { ConsentRow } from './api.js';
 import { consentRouteErrors } from './errors.js';
@@ -104,7 +104,7 @@ export function addFormRoutes(routes: RouteRegistry, parts: RouteParts): void {
       return changeConsent(parts, account, { id, kind: 'countersigned', factor: 'demo' });
     const proof = passkey === undefined ? code : { response: passkey, step: findCookie(request, 'step') };
     const factor = passkey === undefined ? 'totp' : 'passkey';
-    if (await identity.confirmSecondFactor(sessionFor(session, id), proof, relyingPartyOf(request), request.ip))
+    if (await identity.confirmSecondFactor(sessionFor(session, id), proof, relyingPartyOf(request), clientOf(identity, request, account)))
       return changeConsent(parts, account, { id, kind: 'countersigned', factor });
     identity.audit(account.accountId, 'consentCountersigned', id, 'refused', { factor });
     throw consentRouteErrors.CONSENT_WRONG_FACTOR();

@@ -97,7 +97,7 @@ function setSession(reply: FastifyReply, { account }: Session, token: string): v
 }
 
 /** Returns what failed attempts are counted for: the browser if the account has logged in there, or else the address. */
-function clientOf(
+export function clientOf(
   { options }: Identity,
   request: FastifyRequest,
   account: AccountRecord | undefined,
