@@ -8,7 +8,7 @@ export const RISK_MANAGERS = [
   'complianceOfficer',
 ] as const satisfies readonly Role[];
 
-/** They decide whose packs are trusted, and so may not approve one. */
+/** They decide whose packs are trusted. This role alone cannot approve one. */
 export const RISK_SOURCE_MANAGERS = ['securityAdministrator'] as const satisfies readonly Role[];
 
 export const RISK_VIEWERS = [
