@@ -465,7 +465,7 @@ async function keepReporting(
     monitors.handOver?.check(failure);
     if (relay.observe(monitors.health.last)) void restartRelay(context);
     try {
-      await writeNodeReport(path, describe(context, monitors));
+      writeNodeReport(path, describe(context, monitors));
       isFailing = false;
     } catch (error) {
       if (!isFailing)

@@ -61,6 +61,9 @@ export async function reportMediaFlows(path: string, clock: Clock, log: Log): Pr
   for (;;) {
     await clock.sleep(INTERVAL_MS);
     try {
+      // Starting nft costs far more than asking whether there are calls.
+      const status = await request('status').catch(() => undefined);
+      if (status?.calls === 0) continue;
       const listing = await runCommand(['/usr/sbin/nft', '-j', 'list', 'table', 'inet', 'wardline'], {
         clock,
       });

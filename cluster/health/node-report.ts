@@ -2,7 +2,7 @@
  * This node's status report for its panel. It is a file on tmpfs, replaced atomically so that readers never see a
  * partial report.
  */
-import { rename, writeFile } from 'node:fs/promises';
+import { renameSync, writeFileSync } from 'node:fs';
 import type { DaemonHealth } from './daemon-probe.js';
 import type { ReplicaStatus } from './replica-monitor.js';
 
@@ -58,10 +58,10 @@ export function describeNode(
 }
 
 /**
- * Replaces the report file atomically.
+ * Replaces the report file atomically. Synchronous, because that is cheaper for a file in memory.
  * @throws The system error if the directory is full or missing.
  */
-export async function writeNodeReport(path: string, report: NodeReport): Promise<void> {
-  await writeFile(`${path}.new`, JSON.stringify(report));
-  await rename(`${path}.new`, path);
+export function writeNodeReport(path: string, report: NodeReport): void {
+  writeFileSync(`${path}.new`, JSON.stringify(report));
+  renameSync(`${path}.new`, path);
 }

@@ -8,9 +8,10 @@
 import { Agent } from 'node:https';
 import { createSecureContext } from 'node:tls';
 import { DataApiClient } from 'rqlite-js';
-import type { Clock } from '../base/clock.js';
+import type { Clock, Timer } from '../base/clock.js';
 import { clusterErrors } from '../errors.js';
 import { checkPinnedServer, expiresWallMsOf, type Credentials } from '../pki/credentials.js';
+import { QueryBatcher } from './query-batcher.js';
 import { refusalOf } from './refusal.js';
 import type { ReadLevel, Row, Statement, StorePort } from './store-port.js';
 
@@ -101,19 +102,21 @@ export class RqliteClient implements StorePort {
     this.#resultsOf(body, statements);
   }
 
-  async query(statement: Statement, level: ReadLevel, deadlineMs: number): Promise<readonly Row[]> {
+  query(statement: Statement, level: ReadLevel, deadlineMs: number): Promise<readonly Row[]> {
+    return this.#batcher.query(statement, level, deadlineMs);
+  }
+
+  readonly #batcher = new QueryBatcher(async (statements, level, deadlineMs) => {
     const query = { level, associative: true };
     const body = await this.#request({
       method: 'POST',
       path: 'db/query',
       query,
-      body: [statement],
+      body: statements,
       deadlineMs,
     });
-    const [result] = this.#resultsOf(body, [statement]);
-    const rows = result?.['rows'];
-    return Array.isArray(rows) ? (rows as Row[]) : [];
-  }
+    return this.#resultsOf(body, statements).map(({ rows }) => (Array.isArray(rows) ? (rows as Row[]) : []));
+  });
 
   /** True when the node has a leader and has caught up with it. */
   async isReady(deadlineMs: number): Promise<boolean> {
@@ -226,10 +229,12 @@ export class RqliteClient implements StorePort {
         maxRedirects: 0,
       }),
     );
-    const over = new AbortController();
+    let timer: Timer | undefined;
     // The package's timeout restarts with every byte received, so enforce an overall deadline here.
-    const tooLate = clock.sleep(deadlineMs, over.signal).then(() => {
-      throw this.#unavailable(`no answer within ${String(deadlineMs)} ms`);
+    const tooLate = new Promise<never>((_resolve, reject) => {
+      timer = clock.schedule(deadlineMs, () => {
+        reject(this.#unavailable(`no answer within ${String(deadlineMs)} ms`));
+      });
     });
     const explained = sent.catch((error: unknown) => {
       this.#shouldReadCredentials = true;
@@ -238,7 +243,7 @@ export class RqliteClient implements StorePort {
     try {
       return (await Promise.race([explained, tooLate])).body;
     } finally {
-      over.abort();
+      timer?.cancel();
     }
   }
 

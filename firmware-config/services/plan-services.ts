@@ -37,6 +37,7 @@ import {
   grantSecrets,
   grantStoreLogin,
   NICENESS,
+  ONE_HELPER_THREAD,
   ourCommand,
   OUT_OF_MEMORY,
   WATCHDOG_SECONDS,
@@ -240,7 +241,7 @@ function planNodeService(node: NodeConfig, hasPartner: boolean): ServiceSpec {
     ...COMMON,
     name: 'node',
     description: 'node service: address ownership and health',
-    command: ourCommand(node, 'node'),
+    command: ourCommand(node, 'node', [ONE_HELPER_THREAD]),
     prepare: [
       ...grantRead(NODE_USER, liveStateFiles(node).passwordOfNode),
       grantStoreLogin(node, 'node', NODE_USER),

@@ -108,7 +108,7 @@ const YOUNG_GENERATION = ['--min-semi-space-size=16', '--max-semi-space-size=16'
  * By default V8 compiles and collects garbage in four more threads, which share the main thread's priority and compete
  * for its core.
  */
-const ONE_HELPER_THREAD = '--v8-pool-size=1';
+export const ONE_HELPER_THREAD = '--v8-pool-size=1';
 
 /** Node flags for processes that handle messages continuously. */
 export const NODE_FLAGS = [...YOUNG_GENERATION, ONE_HELPER_THREAD];

@@ -3,7 +3,7 @@
  * from a slow one. The scheduler can: each of these daemons has a timer, so a slow one is still runnable, waits for the
  * disk or is switched in now and then. A frozen one is none of these.
  */
-import { readdir, readFile } from 'node:fs/promises';
+import { readdirSync, readFileSync } from 'node:fs';
 import type { Clock } from '../../cluster/base/clock.js';
 import type { Log } from '../../cluster/base/log.js';
 import type { HostStatus } from '../../cluster/contracts/host.js';
@@ -19,11 +19,11 @@ export interface WatchedProcess {
 }
 
 /** Returns a text that changes whenever the process runs, or undefined if it is runnable, waits for a disk or is gone. */
-async function readRestingState({ pid, hasOneEventLoop }: WatchedProcess): Promise<string | undefined> {
+function readRestingState({ pid, hasOneEventLoop }: WatchedProcess): string | undefined {
   const tasks = `/proc/${String(pid)}/task`;
   try {
-    const threads = hasOneEventLoop ? [String(pid)] : await readdir(tasks);
-    const texts = await Promise.all(threads.map((thread) => readFile(`${tasks}/${thread}/status`, 'utf8')));
+    const threads = hasOneEventLoop ? [String(pid)] : readdirSync(tasks);
+    const texts = threads.map((thread) => readFileSync(`${tasks}/${thread}/status`, 'utf8'));
     if (texts.some((text) => /^State:\s+[RDZ]/m.test(text))) return undefined;
     return [pid, ...texts.flatMap((text) => text.match(/ctxt_switches:\s+\d+/g) ?? [])].join();
   } catch {
@@ -56,7 +56,7 @@ export class FreezeGuard {
     this.#resting = new Map();
     for (const watched of processes) {
       const { service } = watched;
-      const state = await readRestingState(watched);
+      const state = readRestingState(watched);
       if (state === undefined) continue;
       const last = before.get(service);
       const checks = last?.state === state ? last.checks + 1 : 0;

@@ -20,8 +20,12 @@ export interface Task {
 const LATE_MS = 30_000;
 const CLOCK_CHECK_INTERVAL_MS = 10_000;
 
-function startTask(task: Task, log: Log): { stop(): unknown } {
-  const run = async (): Promise<void> => {
+/** Returns a function that runs the task, unless its previous run is still in progress. It never rejects. */
+function runnerOf(task: Task, log: Log): () => Promise<void> {
+  let isRunning = false;
+  return async () => {
+    if (isRunning) return;
+    isRunning = true;
     try {
       if (task.isOurs()) await task.run();
     } catch (error) {
@@ -30,10 +34,16 @@ function startTask(task: Task, log: Log): { stop(): unknown } {
         'a scheduled task failed; it will run again at its next scheduled time',
       );
     }
+    isRunning = false;
   };
-  return schedule(task.expression, run, {
-    name: task.name,
-    noOverlap: true,
+}
+
+/** Tasks with the same expression share a trigger, because node-cron needs milliseconds to compute each next time. */
+function startTrigger(expression: string, runners: readonly (() => Promise<void>)[]): { stop(): unknown } {
+  const trigger = (): void => {
+    for (const run of runners) void run();
+  };
+  return schedule(expression, trigger, {
     missedExecutionTolerance: LATE_MS,
     unref: true,
     suppressMissedWarning: true,
@@ -43,7 +53,10 @@ function startTask(task: Task, log: Log): { stop(): unknown } {
 /** Starts the tasks and returns a handle that stops all of them. */
 export function startSchedule(tasks: readonly Task[], clock: Clock, log: Log): { stop(): void } {
   const steady = new SteadyClock(clock);
-  const start = (): readonly { stop(): unknown }[] => tasks.map((task) => startTask(task, log));
+  const runners = new Map<string, (() => Promise<void>)[]>();
+  for (const task of tasks)
+    runners.set(task.expression, [...(runners.get(task.expression) ?? []), runnerOf(task, log)]);
+  const start = (): readonly { stop(): unknown }[] => [...runners].map((entry) => startTrigger(...entry));
   let started = start();
   const stop = (): void => {
     for (const one of started) void one.stop();

@@ -19,6 +19,8 @@ export const ABSOLUTE_MS = 12 * 3_600_000;
 export const RENEW_AFTER_MS = 60_000;
 const STEP_MS = 5 * 60_000;
 const PEER_MS = 30_000;
+/** A peer token is reused for this long, which saves a signature and its verification for most requests. */
+const PEER_REUSE_MS = 5000;
 /** Tolerated clock skew between nodes, which are synchronised by NTP. */
 const SKEW_SECONDS = 10;
 /**
@@ -77,6 +79,7 @@ export class SessionTokens {
   readonly #keys: TokenKeys;
   readonly #clock: Clock;
   readonly #verified = new Map<string, { readonly claims: Claims; readonly atMs: number }>();
+  #peerToken: { readonly token: Promise<string>; readonly wallMs: number } | undefined;
 
   constructor(options: { readonly keys: TokenKeys; readonly clock: Clock }) {
     this.#keys = options.keys;
@@ -117,7 +120,10 @@ export class SessionTokens {
   }
 
   issuePeer(): Promise<string> {
-    return this.#sign('peer', this.#clock.wallMs() + PEER_MS, { sub: this.#keys.nodeId });
+    const wallMs = this.#clock.wallMs();
+    if (this.#peerToken === undefined || Math.abs(wallMs - this.#peerToken.wallMs) >= PEER_REUSE_MS)
+      this.#peerToken = { token: this.#sign('peer', wallMs + PEER_MS, { sub: this.#keys.nodeId }), wallMs };
+    return this.#peerToken.token;
   }
 
   /** Verifies a token and returns its claims, or undefined if it is not valid for this audience. */

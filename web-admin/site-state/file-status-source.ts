@@ -1,7 +1,7 @@
 /**
  * Reads the node's status report from a file on tmpfs. The writer replaces the file atomically (write, then rename).
  */
-import { open } from 'node:fs/promises';
+import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import type { Clock } from '../../cluster/base/clock.js';
 import {
   parseNodeReport,
@@ -18,14 +18,15 @@ interface ReportFile {
   readonly writtenAtMs: number;
 }
 
-async function readReportFile(path: string): Promise<ReportFile> {
-  const file = await open(path, 'r');
+/** Synchronous, because the file is in memory and four trips to the thread pool would cost more than the read. */
+function readReportFile(path: string): ReportFile {
+  const file = openSync(path, 'r');
   try {
-    const { mtimeMs, size } = await file.stat();
-    const { buffer, bytesRead } = await file.read(Buffer.alloc(Math.min(size, REPORT_BYTES_MAX)), 0);
-    return { text: buffer.toString('utf8', 0, bytesRead), writtenAtMs: mtimeMs };
+    const { mtimeMs, size } = fstatSync(file);
+    const buffer = Buffer.alloc(Math.min(size, REPORT_BYTES_MAX));
+    return { text: buffer.toString('utf8', 0, readSync(file, buffer)), writtenAtMs: mtimeMs };
   } finally {
-    await file.close();
+    closeSync(file);
   }
 }
 
@@ -38,10 +39,14 @@ export class FileStatusSource implements StatusSourcePort {
     this.#clock = options.clock;
   }
 
-  async read(): Promise<NodeStatus> {
+  read(): Promise<NodeStatus> {
+    return Promise.resolve(this.#read());
+  }
+
+  #read(): NodeStatus {
     let file: ReportFile;
     try {
-      file = await readReportFile(this.#path);
+      file = readReportFile(this.#path);
     } catch {
       // A missing file and an unreadable one both mean that there is no report.
       return { state: 'absent' };

@@ -35,6 +35,8 @@ const CALM_CHANGES = 20;
  */
 export const WARM_UP_CALLS = 300;
 const WARM_UP_LAG_MS = 400;
+/** Sampling pauses after this many samples without a call, unless a limit is in force. */
+const IDLE_SAMPLES = 100;
 
 export class OverloadControl {
   readonly #clock: Clock;
@@ -55,6 +57,8 @@ export class OverloadControl {
   #tokens = 0;
   #calmChanges = 0;
   #warmUpCallsLeft: number;
+  #samplesSinceCall = 0;
+  #isPaused = false;
 
   /**
    * @param readRelayMs Returns rtpengine's latency since the previous sample. Each call needs several rtpengine
@@ -71,11 +75,14 @@ export class OverloadControl {
     const dueMs = this.#clock.monotonicMs() + SAMPLE_INTERVAL_MS;
     this.#timer = this.#clock.schedule(SAMPLE_INTERVAL_MS, () => {
       this.note(this.#clock.monotonicMs() - dueMs, this.#readRelayMs());
-      this.start();
+      this.#samplesSinceCall += 1;
+      this.#isPaused = this.#samplesSinceCall >= IDLE_SAMPLES && !this.isOverloaded;
+      if (!this.#isPaused) this.start();
     });
   }
 
   stop(): void {
+    this.#isPaused = false;
     this.#timer?.cancel();
   }
 
@@ -93,6 +100,7 @@ export class OverloadControl {
    * @returns false if the call is better served elsewhere or would delay too many others.
    */
   takeCall(waitedMs: number, isTakenElsewhere: boolean): boolean {
+    this.#resume();
     const areOthersLate = this.#lagMs > OVERLOAD_LAG_MS;
     this.#recordLag(waitedMs);
     if (isTakenElsewhere && areOthersLate && waitedMs > WAITED_MS_MAX) return false;
@@ -125,6 +133,16 @@ export class OverloadControl {
     this.#sinceChangeMs = 0;
     this.#taken = 0;
     this.#adjustLimit();
+  }
+
+  #resume(): void {
+    this.#samplesSinceCall = 0;
+    if (!this.#isPaused) return;
+    this.#isPaused = false;
+    // Discard what was measured before and during the pause.
+    this.#lagMs = 0;
+    this.#readRelayMs();
+    this.start();
   }
 
   #recordLag(lateMs: number): void {

@@ -7,8 +7,11 @@ import type { Chunk } from '../capture/audio-buffer.js';
 import type { CallUpdate } from '../capture/call-capture.js';
 import type { MirrorContract } from './mirror-contract.js';
 
-/** Without calls, a heartbeat tells the partner that this recorder is alive. It is also the retry interval. */
+/** After the last call, a heartbeat tells the partner that this recorder is alive. It is also the retry interval. */
 const HEARTBEAT_MS = 500;
+/** The partner has discarded the last call's audio by then. From then on the heartbeat only serves the alarm. */
+const IDLE_AFTER_MS = 15_000;
+const IDLE_HEARTBEAT_MS = 5000;
 const ALARM_MS = 30_000;
 
 export interface MirrorSenderOptions {
@@ -27,6 +30,7 @@ export class MirrorSender {
   readonly #options: MirrorSenderOptions;
   #isSending = false;
   #sentAtMs = -Infinity;
+  #updatedAtMs = -Infinity;
   #failure: { readonly sinceMs: number; readonly detail: string } | undefined;
 
   constructor(options: MirrorSenderOptions) {
@@ -51,7 +55,9 @@ export class MirrorSender {
     const { partner, takeUpdates, processId } = this.#options;
     const updates = takeUpdates();
     const isUrgent = updates.length > 0 && this.#failure === undefined;
-    if (partner === undefined || (!isUrgent && nowMs - this.#sentAtMs < HEARTBEAT_MS)) return;
+    if (updates.length > 0) this.#updatedAtMs = nowMs;
+    const intervalMs = nowMs - this.#updatedAtMs < IDLE_AFTER_MS ? HEARTBEAT_MS : IDLE_HEARTBEAT_MS;
+    if (partner === undefined || (!isUrgent && nowMs - this.#sentAtMs < intervalMs)) return;
     this.#sentAtMs = nowMs;
     try {
       await partner('mirror', {

@@ -3,8 +3,8 @@
  * machine's state folder. Writes one JSON object per line to standard output: {"event":"report",...} whenever a service
  * comes up, crashes or is given up, and {"event":"ready"} once every service has been tried.
  */
-import { existsSync } from 'node:fs';
-import { appendFile, mkdir, readdir, readFile, rm } from 'node:fs/promises';
+import { existsSync, readdirSync } from 'node:fs';
+import { appendFile, mkdir, readFile, rm } from 'node:fs/promises';
 import { RealClock } from '../../../cluster/base/clock.js';
 import { callRpc, serveRpc, type RpcParams } from '../../../cluster/base/local-rpc.js';
 import { businessFiles } from '../../../firmware-config/paths/business-files.js';
@@ -158,7 +158,7 @@ async function pollRestartRequests(): Promise<never> {
   const folder = restartFolder(node);
   for (;;) {
     // The folder does not exist until the node service has been prepared.
-    const names = await readdir(folder).catch(() => []);
+    const names = existsSync(folder) ? readdirSync(folder) : [];
     await Promise.all(
       names.map(async (name) => {
         await rm(`${folder}/${name}`, { recursive: true });

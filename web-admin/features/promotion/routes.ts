@@ -213,12 +213,13 @@ export function addPromotionRoutes(routes: RouteRegistry, parts: RouteParts): vo
   operations.register(KINDS.failback, failbackPlan(services));
   operations.register(KINDS.fullSite, fullSitePlan(services));
   operations.register(AUTOMATIC_KIND, automaticPromotionPlan(services));
-  schedule({
-    name: 'automatic-promotion',
-    expression: '*/2 * * * * *',
-    isOurs: () => services.isAutomatic === true,
-    run: () => reportAutomaticPromotion(parts),
-  });
+  if (services.isAutomatic === true)
+    schedule({
+      name: 'automatic-promotion',
+      expression: '*/2 * * * * *',
+      isOurs: () => true,
+      run: () => reportAutomaticPromotion(parts),
+    });
   operations.addCommands(DR_CONTRACT, {
     startDrOperation: ({ action, participants, actor = CONSOLE_ACTOR }) => {
       const names = new Set(participants.map((name) => name.trim().toLowerCase()).filter(Boolean));

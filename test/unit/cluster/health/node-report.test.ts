@@ -45,8 +45,8 @@ spec('node report', (it) => {
       isolatedSinceWallMs: null,
       isFenced: false,
     };
-    await writeNodeReport(path, report);
-    await writeNodeReport(path, { ...report, summary: 'two' });
+    writeNodeReport(path, report);
+    writeNodeReport(path, { ...report, summary: 'two' });
     assert.equal(JSON.parse(await readFile(path, 'utf8')), { ...report, summary: 'two' });
     assert.equal(await readdir(folder), ['status.json']);
   });
