@@ -18,6 +18,8 @@ import {
 } from '../../../cluster/openpgp/segment.js';
 
 const REFRESH_MS = 30_000;
+/** Unchanged certificates are verified again only to notice their expiry. */
+const VERIFY_INTERVAL_MS = 600_000;
 const RETRY_MS = 1000;
 /** A vault may start later than the recorder. */
 const MISSING_ALARM_MS = 20_000;
@@ -40,6 +42,7 @@ export class KeySupply {
   readonly #options: KeySupplyOptions;
   readonly #startedAtMs: number;
   readonly #recipients = new Map<string, ReadonlyMap<RetentionClass, Recipient>>();
+  readonly #verified = new Map<string, { readonly text: string; readonly wallMs: number }>();
   readonly #cached = new Map<string, string>();
   /** Why the last fetch from each vault failed. */
   readonly #problems = new Map<string, string>();
@@ -128,9 +131,13 @@ export class KeySupply {
 
   /** @throws If any certificate is unusable. The previous ones then stay in use. */
   async #adopt(vaultId: string, certificates: Certificates): Promise<void> {
+    const [text, wallMs] = [JSON.stringify(certificates), this.#options.clock.wallMs()];
+    const verified = this.#verified.get(vaultId);
+    if (verified?.text === text && Math.abs(wallMs - verified.wallMs) < VERIFY_INTERVAL_MS) return;
     const recipients = new Map<RetentionClass, Recipient>();
     for (const name of RETENTION_CLASSES)
-      recipients.set(name, await readRecipient(vaultId, certificates[name], this.#options.clock.wallMs()));
+      recipients.set(name, await readRecipient(vaultId, certificates[name], wallMs));
+    this.#verified.set(vaultId, { text, wallMs });
     const previous = this.#recipients.get(vaultId);
     this.#recipients.set(vaultId, recipients);
     for (const [name, { subkey }] of recipients) {
