@@ -61,6 +61,7 @@ import { LinuxServiceAddress } from './ownership/linux-service-address.js';
 import { Ownership } from './ownership/ownership.js';
 import { ensureSoleAddress } from './ownership/sole-address.js';
 import { StrandedConnections } from './ownership/stranded-connections.js';
+import { UdpBeacons } from './ownership/udp-beacons.js';
 import { VrrpListener } from './ownership/vrrp-listener.js';
 import { VrrpNotify } from './ownership/vrrp-notify.js';
 import { drRoleOf, queryNode, serveDrQueries } from './site-role/dr-query.js';
@@ -127,6 +128,12 @@ async function openOwnership(
     identity: { own: own.id, partner: partner.id },
     addresses,
     records,
+    beacons: new UdpBeacons({
+      ownAddress: own.address,
+      partnerAddress: partner.address,
+      port: site.ports.callLink,
+      log,
+    }),
     interface: context.interface,
     heartbeat: new VrrpListener({
       partnerAddress: partner.address,
@@ -147,6 +154,7 @@ async function openOwnership(
   });
   vrrp.onState((instance, state) => {
     log.info({ instance, state }, 'keepalived changed state');
+    context.interface.forgetAddresses();
     ownership.poll();
   });
   void trackConnections(context, ownership, new RedisOwnershipRecords({ ...endpoints, key: 'connections' }));

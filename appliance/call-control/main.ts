@@ -95,7 +95,7 @@ const SECRET_RETRY_MS = 200;
 const ENGINE_STATUS_TIMEOUT_MS = 1000;
 const ENGINE_PEERS_TIMEOUT_MS = 3000;
 const LINK_TIMEOUT_MS = 2500;
-const CLOCK_POLL_INTERVAL_MS = 20;
+const CLOCK_POLL_INTERVAL_MS = 250;
 
 interface ProcessContext {
   readonly clock: Clock;
@@ -185,7 +185,7 @@ function openSelfTest({
   });
 }
 
-/** On each poll, notifies the components that depend on which service addresses this node holds. */
+/** Notifies the components that depend on which service addresses this node holds. */
 function watchHolders(
   node: string,
   options: Omit<AddressOwnershipOptions, 'onHolder'>,

@@ -150,3 +150,23 @@ export class RedisConnection {
     return client;
   }
 }
+
+/** Returns a connection, not yet open, that is subscribed to a channel. It cannot run other commands. */
+export function subscribe(
+  options: RedisConnectionOptions,
+  channel: string,
+  listener: (message: string) => void,
+): RedisConnection {
+  const connection = new RedisConnection({
+    ...options,
+    // Subscribe again after each reconnect. The same listener is registered only once.
+    onUp: () => {
+      connection
+        .request(`subscribe to ${channel}`, (client) => client.subscribe(channel, listener))
+        .catch((error: unknown) => {
+          options.log.debug({ err: error, channel }, 'not yet subscribed');
+        });
+    },
+  });
+  return connection;
+}

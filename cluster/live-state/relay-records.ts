@@ -5,7 +5,7 @@
  */
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
-import { RedisConnection, type RedisAccess } from './redis-connection.js';
+import { RedisConnection, subscribe, type RedisAccess } from './redis-connection.js';
 
 export interface RelayRecordsOptions {
   readonly host: string;
@@ -55,7 +55,9 @@ export class RelayRecords {
     this.#database = options.database;
     this.#connection = new RedisConnection({ ...options, deadlineMs: DEADLINE_MS });
     const { onWritten } = options;
-    if (onWritten !== undefined) this.#listening = this.#listen(options, onWritten);
+    const channel = `__keyevent@${String(options.database)}__:set`;
+    if (onWritten !== undefined)
+      this.#listening = subscribe({ ...options, deadlineMs: DEADLINE_MS }, channel, onWritten);
   }
 
   async open(): Promise<void> {
@@ -65,23 +67,6 @@ export class RelayRecords {
   close(): void {
     this.#connection.close();
     this.#listening?.close();
-  }
-
-  #listen(options: RelayRecordsOptions, onWritten: (mediaCallId: string) => void): RedisConnection {
-    const channel = `__keyevent@${String(options.database)}__:set`;
-    const connection = new RedisConnection({
-      ...options,
-      deadlineMs: DEADLINE_MS,
-      // Subscribe again after each reconnect. The same listener is registered only once.
-      onUp: () => {
-        connection
-          .request('subscribe to rtpengine records', (client) => client.subscribe(channel, onWritten))
-          .catch((error: unknown) => {
-            options.log.debug({ err: error }, 'not yet subscribed to rtpengine records');
-          });
-      },
-    });
-    return connection;
   }
 
   /**

@@ -23,8 +23,8 @@ const SEND_SEGMENTS = `
     select(undef, undef, undef, 0.01);
   }`;
 const SEGMENT_MS_MAX = 20;
-/** How long the interface's address list is cached: just long enough for one check of both addresses. */
-const ADDRESS_CACHE_MS = 1;
+/** The delay in noticing a manual change to the interface. It must be shorter than REPAIR_MS_MIN in ownership.ts. */
+const ADDRESS_CACHE_MS = 140;
 
 export interface LinuxServiceAddressOptions {
   readonly interface: string;
@@ -48,6 +48,7 @@ export class LinuxServiceAddress implements ServiceAddressPort {
   }
 
   announce(address: string): void {
+    this.forgetAddresses();
     if (!this.has(address)) return;
     const { interface: name, clock, log } = this.#options;
     // arping sends immediately and then waits a second for replies that never come, so it is not awaited.
@@ -104,8 +105,12 @@ export class LinuxServiceAddress implements ServiceAddressPort {
     }
   }
 
+  /** Makes the next `has` query the kernel. Call this whenever keepalived may have changed the interface. */
+  forgetAddresses(): void {
+    this.#readAtMs = -Infinity;
+  }
+
   has(address: string): boolean {
-    // Both addresses are checked together 50 times a second; one kernel query serves both.
     const nowMs = this.#options.clock.monotonicMs();
     if (nowMs - this.#readAtMs >= ADDRESS_CACHE_MS) {
       this.#entries = networkInterfaces()[this.#options.interface] ?? [];
@@ -116,8 +121,7 @@ export class LinuxServiceAddress implements ServiceAddressPort {
 
   async #change(args: readonly string[]): Promise<void> {
     await runCommand(['ip', 'address', ...args], this.#limits());
-    // Invalidate the cache: a read made while the command ran may be stale.
-    this.#readAtMs = -Infinity;
+    this.forgetAddresses();
   }
 
   #limits(): { clock: Clock; deadlineMs: number } {

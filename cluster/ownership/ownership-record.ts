@@ -34,7 +34,7 @@ export interface OwnershipClaim {
 const VERSION = 1;
 
 export interface OwnershipRecord extends OwnershipClaim {
-  /** Heartbeat counter. It advances while the publisher is alive and its live state reaches the reader. */
+  /** Heartbeat counter. It advances with each record that is published. Beacons refer to it. */
   readonly heartbeat: number;
   /** The publisher's wall clock at this heartbeat. Older releases omit it. */
   readonly wallMs?: number;

@@ -4,11 +4,15 @@
  * Invariants: each decision uses the information available at that instant and is written to keepalived's track file
  * immediately. Live state is read and written in the background; neither decisions nor interface changes wait for it.
  * Every poll compares the actual state with the desired one, so a failed step is repaired by a later poll.
+ *
+ * While beacons pass in both directions, records are written and read only when they change or are refreshed.
+ * Otherwise both happen on every poll.
  */
 import { renameSync, writeFileSync } from 'node:fs';
 import type { Clock, Timer } from '../base/clock.js';
 import type { Log } from '../base/log.js';
 import { clusterErrors } from '../errors.js';
+import type { Beacon, BeaconPort } from './beacon-port.js';
 import type { HeartbeatPort } from './heartbeat-port.js';
 import {
   parseOwnershipRecord,
@@ -18,6 +22,7 @@ import {
 } from './ownership-record.js';
 import type { OwnershipRecordsPort } from './ownership-records-port.js';
 import {
+  ALIVE_MS_MAX,
   DEAD_MS_MIN,
   decideClaim,
   decideRepair,
@@ -33,10 +38,12 @@ import {
 import type { ServiceAddressPort } from './service-address-port.js';
 
 /**
- * Interval for polling and exchanging records. It is shorter than the VRRP advertisement interval, so that the partner
+ * Interval for polling and sending beacons. It is shorter than the VRRP advertisement interval, so that the partner
  * is still known to be alive when its advertisements are lost.
  */
 const POLL_INTERVAL_MS = 20;
+/** Unchanged records are published at this interval, because Redis may have lost earlier writes (rule 10). */
+const REFRESH_INTERVAL_MS = 500;
 /** The track file is rewritten at this interval, in case keepalived missed a change or the file was edited. */
 const WEIGHT_INTERVAL_MS = 1000;
 /**
@@ -76,6 +83,7 @@ export interface OwnershipOptions {
   readonly identity: OwnershipIdentity;
   readonly addresses: readonly OwnedAddress[];
   readonly records: OwnershipRecordsPort;
+  readonly beacons: BeaconPort;
   readonly interface: ServiceAddressPort;
   readonly heartbeat: HeartbeatPort;
   /** Whether keepalived last reported this node as master for an address. */
@@ -116,6 +124,9 @@ interface Move {
   readonly id: string;
   readonly end: (how: MoveEnd) => void;
 }
+
+/** This node's records without their heartbeat, each with the home node ID of its address. */
+type Claims = readonly (readonly [string, Omit<OwnershipRecord, 'heartbeat'>])[];
 
 interface RecordReading {
   readonly record: OwnershipRecord | undefined;
@@ -187,6 +198,20 @@ class AddressOwnership {
     if (isNew ? isStale(before, read) : read.readMs - before.readMs < AT_REST_MS) return;
     if (isNew) this.#partnerAheadMs = record?.wallMs === undefined ? 0 : record.wallMs - clock.wallMs();
     this.#partner = record;
+  }
+
+  /**
+   * Counts a beacon as a heartbeat if it names the last record read, which is then known to be current.
+   * @returns False if the record must be read again.
+   */
+  confirmPartner({ heartbeat }: Beacon): boolean {
+    const { record, readMs } = this.#read;
+    const nowMs = this.#options.clock.monotonicMs();
+    // A live partner refreshes its record, so a beacon for an older one is late or forged.
+    if (record?.heartbeat !== heartbeat || nowMs - readMs > 2 * REFRESH_INTERVAL_MS) return false;
+    this.#partner = record;
+    this.#partnerHeartbeatMs = nowMs;
+    return true;
   }
 
   /** Accounts for a pause of this process, which must not count as silence of the partner. */
@@ -472,6 +497,11 @@ export class Ownership {
   #isStopped = false;
   #polledMs: number;
   #heartbeat: number;
+  /** The records that `#heartbeat` stands for, as JSON, and when it last advanced. */
+  #current = { json: '', wallMs: 0 };
+  #publishedHeartbeat: number | undefined;
+  /** What the partner's last beacon showed. */
+  #beacon = { atMs: -Infinity, isReceiving: false, isConfirmed: false };
   #isOwnKnown = false;
   #isReading = false;
   #isPublishing = false;
@@ -493,6 +523,9 @@ export class Ownership {
     const ownership = new Ownership(options);
     await ownership.#remember();
     await ownership.#read();
+    options.beacons.onBeacon((beacon) => {
+      ownership.#receive(beacon);
+    });
     ownership.#tick();
     return ownership;
   }
@@ -542,11 +575,46 @@ export class Ownership {
   #tick(): void {
     if (this.#isStopped) return;
     this.poll();
-    if (!this.#isReading) void this.#read();
-    if (!this.#isPublishing) void this.#publish();
-    this.#timer = this.#options.clock.schedule(POLL_INTERVAL_MS, () => {
+    const { beacons, clock } = this.#options;
+    const isReceiving = clock.monotonicMs() - this.#beacon.atMs <= ALIVE_MS_MAX;
+    if (!this.#isReading && !(isReceiving && this.#beacon.isConfirmed)) void this.#read();
+    const claims = this.#advanceHeartbeat(isReceiving && this.#beacon.isReceiving);
+    if (!this.#isPublishing && this.#publishedHeartbeat !== this.#heartbeat) void this.#publish(claims);
+    beacons.send({ heartbeat: this.#heartbeat, isReceiving });
+    this.#timer = clock.schedule(POLL_INTERVAL_MS, () => {
       this.#tick();
     });
+  }
+
+  #receive(beacon: Beacon): void {
+    const confirmed = [...this.#addresses.values()].map((address) => address.confirmPartner(beacon));
+    this.#beacon = {
+      atMs: this.#options.clock.monotonicMs(),
+      isReceiving: beacon.isReceiving,
+      isConfirmed: confirmed.every(Boolean),
+    };
+  }
+
+  /**
+   * Advances the heartbeat if new records are due. It does so even while Redis hangs, so that no beacon confirms an
+   * outdated record.
+   */
+  #advanceHeartbeat(isBeaconEnough: boolean): Claims {
+    const { clock, whyUnready, isIsolated } = this.#options;
+    const unreadyReason = whyUnready();
+    const own = {
+      ...(unreadyReason === undefined ? {} : { unreadyReason }),
+      ...(isIsolated() ? { isIsolated: true as const } : {}),
+    };
+    const claims = [...this.#addresses].map(([id, address]) => [id, { ...address.claim(), ...own }] as const);
+    const [json, wallMs] = [JSON.stringify(claims), clock.wallMs()];
+    // The interval is measured on the wall clock, so that a clock step is published at once.
+    const isFresh = Math.abs(wallMs - this.#current.wallMs) < REFRESH_INTERVAL_MS;
+    if (!isBeaconEnough || !isFresh || json !== this.#current.json) {
+      this.#heartbeat += 1;
+      this.#current = { json, wallMs };
+    }
+    return claims;
   }
 
   /**
@@ -572,28 +640,18 @@ export class Ownership {
     });
   }
 
-  /** Publishes all records every time, because Redis may have lost earlier writes (rule 10). */
-  async #publish(): Promise<void> {
+  async #publish(claims: Claims): Promise<void> {
     this.#isPublishing = true;
-    if (!this.#isOwnKnown) await this.#remember();
     if (this.#isOwnKnown) {
-      await this.#withLiveState("cannot publish this node's ownership records", () => {
-        this.#heartbeat += 1;
-        const { clock, whyUnready, isIsolated } = this.#options;
-        const unreadyReason = whyUnready();
-        const own = {
-          heartbeat: this.#heartbeat,
-          wallMs: clock.wallMs(),
-          ...(unreadyReason === undefined ? {} : { unreadyReason }),
-          ...(isIsolated() ? { isIsolated: true as const } : {}),
-        };
-        const texts = [...this.#addresses].map(
-          ([homeNodeId, address]) =>
-            [homeNodeId, writeOwnershipRecord({ ...address.claim(), ...own })] as const,
+      await this.#withLiveState("cannot publish this node's ownership records", async () => {
+        const [heartbeat, { wallMs }] = [this.#heartbeat, this.#current];
+        const texts = claims.map(
+          ([homeNodeId, claim]) => [homeNodeId, writeOwnershipRecord({ ...claim, heartbeat, wallMs })] as const,
         );
-        return this.#options.records.publish(new Map(texts));
+        await this.#options.records.publish(new Map(texts));
+        this.#publishedHeartbeat = heartbeat;
       });
-    }
+    } else await this.#remember();
     this.#isPublishing = false;
   }
 

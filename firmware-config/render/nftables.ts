@@ -90,6 +90,8 @@ function pairRules(site: Site, node: NodeConfig): string[] {
   return [
     '    # Only the partner is allowed: live state contains SRTP keys, and VRRP advertisements decide address ownership.',
     `${from} tcp dport { ${String(site.ports.redisLink)}, ${String(site.ports.callLink)} } accept`,
+    "    # The beacons of the partner's node service.",
+    `${from} udp dport ${String(site.ports.callLink)} accept`,
     '    # 112 is VRRP. Its name would need /etc/protocols, which a minimal Debian lacks.',
     `${from} ip protocol 112 accept`,
   ];

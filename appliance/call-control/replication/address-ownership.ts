@@ -6,7 +6,7 @@
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import { RedisConnection, type RedisAccess } from '../../../cluster/live-state/redis-connection.js';
-import { readOwnershipRecords } from '../../../cluster/live-state/redis-ownership-records.js';
+import { readOwnershipRecords, watchOwnershipRecords } from '../../../cluster/live-state/redis-ownership-records.js';
 import { parseOwnershipRecord } from '../../../cluster/ownership/ownership-record.js';
 
 /** The current holder of the service address of `homeNodeId`. */
@@ -24,18 +24,23 @@ export interface AddressOwnershipOptions {
   /** Port of this node's own live state. */
   readonly port: number;
   readonly access: RedisAccess;
-  /** Called on each poll with the holder of each service address. */
+  /** Called on each read with the holder of each service address. */
   readonly onHolder: (holding: Holding) => void;
   readonly clock: Clock;
   readonly log: Log;
 }
 
-const POLL_INTERVAL_MS = 50;
+/** The node service writes every 20 ms while its partner is down. */
+const READ_INTERVAL_MS_MIN = 50;
+/** The records are read after this time even without a notification, because one may be lost. */
+const READ_INTERVAL_MS_MAX = 600;
 const DEADLINE_MS = 500;
 
 export class AddressOwnership {
   readonly #options: AddressOwnershipOptions;
   readonly #liveRecords: RedisConnection;
+  readonly #notifications: RedisConnection;
+  #onWritten = (): void => undefined;
   /** Generations, keyed by home node ID. */
   readonly #generations = new Map<string, number>();
   #partnerAheadMs = 0;
@@ -44,13 +49,10 @@ export class AddressOwnership {
   constructor(options: AddressOwnershipOptions) {
     this.#options = options;
     const { port, access, clock, log } = options;
-    this.#liveRecords = new RedisConnection({
-      host: '127.0.0.1',
-      port,
-      access,
-      deadlineMs: DEADLINE_MS,
-      clock,
-      log,
+    const endpoint = { host: '127.0.0.1', port, access, deadlineMs: DEADLINE_MS, clock, log };
+    this.#liveRecords = new RedisConnection(endpoint);
+    this.#notifications = watchOwnershipRecords(endpoint, () => {
+      this.#onWritten();
     });
   }
 
@@ -72,6 +74,7 @@ export class AddressOwnership {
   }
 
   start(): void {
+    void this.#notifications.open();
     void this.#watch();
   }
 
@@ -93,11 +96,13 @@ export class AddressOwnership {
   stop(): void {
     this.#isStopped = true;
     this.#liveRecords.close();
+    this.#notifications.close();
   }
 
   async #watch(): Promise<void> {
     const { clock, log, onHolder } = this.#options;
     while (!this.#isStopped) {
+      const isDue = this.#nextWrite();
       try {
         for (const holding of await this.read()) {
           const { homeNodeId, generation } = holding;
@@ -107,7 +112,17 @@ export class AddressOwnership {
       } catch (error) {
         log.debug({ err: error }, 'failed to read service address ownership');
       }
-      await clock.sleep(POLL_INTERVAL_MS);
+      await Promise.all([clock.sleep(READ_INTERVAL_MS_MIN), isDue]);
     }
+  }
+
+  #nextWrite(): Promise<void> {
+    return new Promise((resolve) => {
+      const timer = this.#options.clock.schedule(READ_INTERVAL_MS_MAX, resolve);
+      this.#onWritten = () => {
+        timer.cancel();
+        resolve();
+      };
+    });
   }
 }

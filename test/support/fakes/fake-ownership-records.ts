@@ -6,6 +6,8 @@ import { clusterErrors } from '../../../cluster/errors.js';
 import type { OwnershipRecordsPort } from '../../../cluster/ownership/ownership-records-port.js';
 
 export class FakeOwnershipRecords implements OwnershipRecordsPort {
+  /** The number of reads and writes so far. */
+  requests = 0;
   readonly #own = new Map<string, string>();
   #partner: FakeOwnershipRecords | undefined;
   #isUnavailable = false;
@@ -50,6 +52,7 @@ export class FakeOwnershipRecords implements OwnershipRecordsPort {
   }
 
   async #answer(): Promise<void> {
+    this.requests += 1;
     await (this.#isHanging ? new Promise(() => undefined) : Promise.resolve());
     if (this.#isUnavailable)
       throw clusterErrors.LIVE_STATE_UNAVAILABLE({ host: 'fake', port: 0, what: 'answer', deadlineMs: 0 });

@@ -11,6 +11,7 @@ import {
 } from '../../../../cluster/ownership/ownership-record.js';
 import { Ownership } from '../../../../cluster/ownership/ownership.js';
 import type { ServiceAddressPort } from '../../../../cluster/ownership/service-address-port.js';
+import { FakeBeacons } from '../../../support/fakes/fake-beacons.js';
 import { FakeOwnershipRecords } from '../../../support/fakes/fake-ownership-records.js';
 import { ProcessClock } from '../../../support/sim/process-clock.js';
 import { assert, assertRejects, spec, type TestContext } from '../../../support/spec.js';
@@ -52,6 +53,7 @@ const REPAIRED_MS = 300;
 class Side {
   readonly addresses = new FakeAddresses();
   readonly records: FakeOwnershipRecords;
+  readonly beacons: FakeBeacons;
   readonly lines: string[] = [];
   isMaster = false;
   isHeard = false;
@@ -61,7 +63,8 @@ class Side {
   ownership!: Ownership;
   readonly weightFile: string;
 
-  constructor(folder: string, id: string, records: FakeOwnershipRecords) {
+  constructor(folder: string, id: string, records: FakeOwnershipRecords, beacons = new FakeBeacons()) {
+    this.beacons = beacons;
     this.records = records;
     this.weightFile = join(folder, `${id}.weight`);
   }
@@ -80,6 +83,7 @@ class Side {
       identity: { own, partner },
       addresses: [{ homeNodeId: 'a', address: ADDRESS, weightFile: this.weightFile }],
       records: this.records,
+      beacons: this.beacons,
       interface: this.addresses,
       heartbeat: { isHeard: () => Promise.resolve(this.isHeard) },
       isMaster: () => this.isMaster,
@@ -109,9 +113,10 @@ async function settledPair(t: TestContext): Promise<Pair> {
   const folder = await mkdtemp(join(tmpdir(), 'wardline-test-'));
   t.defer(() => rm(folder, { recursive: true }));
   const [recordsA, recordsB] = FakeOwnershipRecords.pair();
+  const [beaconsA, beaconsB] = FakeBeacons.pair();
   const pair = {
-    a: new Side(folder, 'a', recordsA),
-    b: new Side(folder, 'b', recordsB),
+    a: new Side(folder, 'a', recordsA, beaconsA),
+    b: new Side(folder, 'b', recordsB, beaconsB),
     clock: new FakeClock(),
   };
   await pair.a.start('a', 'b', pair.clock);
@@ -134,6 +139,8 @@ async function publishTwice(
   aheadMs: number,
   clock: FakeClock,
 ): Promise<void> {
+  // The reader must first miss the beacons.
+  await clock.advance(80);
   for (let times = 0; times < 2; times += 1) {
     heartbeat += 1;
     const record = { ...output, heartbeat, wallMs: clock.wallMs() + aheadMs };
@@ -147,6 +154,43 @@ spec('ownership', (it) => {
     const { a, b } = await settledPair(t);
     assert.equal([a.state(), a.weight()], ['Settled', 100]);
     assert.equal([b.state(), b.weight()], ['Other', 0]);
+  });
+
+  it('uses live state only for refreshes while beacons pass, and for every heartbeat otherwise', async (t) => {
+    for (const blocked of ['', 'a', 'b', 'ab']) {
+      const { a, b, clock } = await settledPair(t);
+      a.beacons.isBlocked = blocked.includes('a');
+      b.beacons.isBlocked = blocked.includes('b');
+      await clock.advance(200);
+      const before = a.records.requests + b.records.requests;
+      for (let passedMs = 0; passedMs < 1000; passedMs += 10) {
+        await clock.advance(10);
+        for (const { ownership } of [a, b])
+          assert.ok((ownership.status()[0]?.partnerSilentMs ?? Infinity) <= 40, `blocked: ${blocked}`);
+      }
+      assert.is(a.records.requests + b.records.requests - before <= 10, blocked === '');
+    }
+  });
+
+  it('takes over at once from a partner whose beacons have stopped', async (t) => {
+    const { a, b, clock } = await settledPair(t);
+    a.ownership.stop();
+    await clock.advance(70);
+    b.setMaster(true);
+    assert.is(b.state(), 'Taker');
+  });
+
+  it('does not count beacons for a record that has changed or is too old', async (t) => {
+    const { a, b, clock } = await settledPair(t);
+    const silentMs = (): number => b.ownership.status()[0]?.partnerSilentMs ?? 0;
+    const last = parseOwnershipRecord((await a.records.readOwn()).get('a'))?.heartbeat ?? 0;
+    a.records.hang();
+    a.setMaster(false);
+    await clock.advance(100);
+    assert.ok(silentMs() >= 80);
+    await clock.advance(1000);
+    a.beacons.send({ heartbeat: last, isReceiving: true });
+    assert.ok(silentMs() >= 1000);
   });
 
   it("writes keepalived's weight immediately, even without Redis", async (t) => {
@@ -268,7 +312,7 @@ spec('ownership', (it) => {
   it('rejects a move when the partner has been silent for half a second', async (t) => {
     const { a, b, clock } = await settledPair(t);
     b.records.setUnavailable(true);
-    await clock.advance(600);
+    await clock.advance(1100);
     await assertRejects(a.ownership.move('a', 'm1'), /no status has been received from the partner/);
     assert.is(a.state(), 'Settled');
   });
@@ -293,12 +337,14 @@ spec('ownership', (it) => {
       await clock.advance(500);
       assert.is(a.state(), 'Settled');
       a.records.setUnavailable(wasCutOff);
+      a.beacons.isBlocked = b.beacons.isBlocked = wasCutOff;
       await clock.advance(600);
       b.isCutOff = true;
       b.setMaster(true);
       thawsMs = clock.monotonicMs() + 700;
       await clock.advance(700);
       a.records.setUnavailable(false);
+      a.beacons.isBlocked = b.beacons.isBlocked = false;
       await clock.advance(100);
       assert.is(a.state(), wasCutOff ? 'Settled' : 'Superseded');
     }
@@ -332,7 +378,7 @@ spec('ownership', (it) => {
   it('publishes everything again after Redis restarts empty', async (t) => {
     const { a, clock } = await settledPair(t);
     a.records.restartEmpty();
-    await clock.advance(200);
+    await clock.advance(520);
     assert.match((await a.records.readOwn()).get('a') ?? '', /"isHeld":true/);
   });
 
