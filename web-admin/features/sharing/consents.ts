@@ -1,5 +1,4 @@
 /** Patients' consents to an agreement. A withdrawn consent stays as evidence. */
-import { isOperatingError } from '../../../cluster/base/errors.js';
 import type { PatientCard } from '../../../cluster/contracts/business.js';
 import type { Row, Statement } from '../../../cluster/store/store-port.js';
 import type { RouteParts } from '../../http/route-registry.js';
@@ -89,10 +88,7 @@ export async function findSignedForms(
   parts: RouteParts,
   card: PatientCard,
 ): Promise<readonly { readonly formId: string; readonly wallMs: number }[]> {
-  const rows = await readBack(parts, [FORMS, refsOf(card)]).catch((error: unknown) => {
-    if (isOperatingError(error, 'STORE_NO_TABLES')) return [];
-    throw error;
-  });
+  const rows = await readBack(parts, [FORMS, refsOf(card)]);
   return rows.map((row) => ({ formId: String(row['id']), wallMs: Number(row['changed_wall_ms']) }));
 }
 
