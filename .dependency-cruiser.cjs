@@ -69,6 +69,7 @@ const PANEL_IMPORTS = [
   '^cluster/store/(cdr/call-numbers|retry-during-election)[.]ts$',
   '^cluster/(conversations|pdf|qualifications|risk|tickets)/',
   '^cluster/dr/(errors|preconditions)[.]ts$',
+  '^cluster/sm/(profile|reencrypt-fields|sm4)[.]ts$',
 ];
 const NPM = ['npm', 'npm-dev', 'npm-optional', 'npm-peer', 'npm-bundled', 'npm-no-pkg', 'npm-unknown'];
 const TYPES_ONLY = ['type-only', 'type-import'];
@@ -142,7 +143,7 @@ const PACKAGE_ROOMS = [
   {
     package: 'noble-curves',
     names: '@noble/[^/]+',
-    room: '^firmware-config/secrets/panel-certificate[.]ts$',
+    room: '^(firmware-config/secrets/panel-certificate|cluster/sm/sm2)[.]ts$',
   },
   { package: 'zxcvbn', names: '@zxcvbn-ts/[^/]+', room: '^web-admin/auth/password-strength[.]ts$' },
   { package: 'pino', names: 'pino|pino-[^/]+', room: '^cluster/base/' },

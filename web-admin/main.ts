@@ -279,7 +279,7 @@ function openServices(
 }
 
 function openAudit(
-  { site, node, own, clock, log }: Parts,
+  { site, node, own, dataKey, clock, log }: Parts,
   needs: {
     readonly local: LocalLog;
     readonly store: FailoverStore;
@@ -306,6 +306,7 @@ function openAudit(
     })),
     store,
     getCredentials: () => certificate.get(),
+    isSm: () => dataKey.profile === 'sm',
     clock,
     log: log.child({ part: 'audit' }),
   });
@@ -400,6 +401,7 @@ async function main(): Promise<void> {
     isClosed: () => isIsolated(siteRoleFile(node)),
     clock,
   });
+  dataKey.follow(store, clock);
   const local = await LocalLog.open({ folder: panelFiles(node).auditLog, node: own.id, clock, rng, log });
   const { identity, tls, firstCode } = await openIdentity(parts, store, local, stop.signal);
   const { cache, tokens } = identity.options;

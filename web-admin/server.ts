@@ -60,6 +60,7 @@ import { addQueueMetricsRoutes } from './features/queue-metrics/routes.js';
 import { addSupervisionRoutes } from './features/supervision/routes.js';
 import { addPromotionRoutes } from './features/promotion/routes.js';
 import { addReportRoutes } from './features/reports/routes.js';
+import { addCryptoProfileRoutes } from './features/crypto-profile/routes.js';
 import { addComplianceRoutes } from './features/compliance/routes.js';
 import { addRetentionRoutes } from './features/retention/routes.js';
 import { addRecordingRoutes } from './features/recordings/routes.js';
@@ -310,6 +311,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addPromotionRoutes(routes, parts);
     addReportRoutes(routes, parts);
     addRetentionRoutes(routes, parts);
+    addCryptoProfileRoutes(routes, parts);
     addComplianceRoutes(routes, parts);
     addRecordingRoutes(routes, parts);
     addSiteRoutes(routes, parts);

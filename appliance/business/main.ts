@@ -41,12 +41,15 @@ async function main(): Promise<void> {
     ({ id, role, location }) => id !== own.id && role === 'full' && location === own.location,
   );
   const signal = openChangeSignal(endpointOf(own), peers.map(endpointOf), log);
+  const store = openStore(own, { site, login: files.storeLogin, isClosed, clock });
+  const dataKey = await DataKey.read(files.dataKey);
+  dataKey.follow(store, clock);
   const business = composeBusiness(
     {
       nodeId: own.id,
       timeZone: site.timeZone,
-      store: new BusinessStore(openStore(own, { site, login: files.storeLogin, isClosed, clock }), clock),
-      dataKey: await DataKey.read(files.dataKey),
+      store: new BusinessStore(store, clock),
+      dataKey,
       isServing,
       clock,
       log,

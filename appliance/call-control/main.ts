@@ -312,6 +312,13 @@ async function openDurable(
       { problem: dataKey.problem },
       'cannot load the site data key; numbers are stored in clear until a panel encrypts them',
     );
+  const database = openStore(own, {
+    site,
+    login: storeLogin(node, 'calls'),
+    isClosed: () => isIsolated(siteRoleFile(node)),
+    clock,
+  });
+  dataKey.follow(database, clock);
   const store = await openRecords({
     dataKey,
     node: own.id,
@@ -319,12 +326,7 @@ async function openDurable(
     clock,
     rng,
     log,
-    store: openStore(own, {
-      site,
-      login: storeLogin(node, 'calls'),
-      isClosed: () => isIsolated(siteRoleFile(node)),
-      clock,
-    }),
+    store: database,
   });
   const given = { telephony: await readTrunkPasswords(telephony, log), routing };
   const { configVersions, past } = store;

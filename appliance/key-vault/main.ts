@@ -42,7 +42,11 @@ function findPeerVault(site: Site, ownId: string, credentials: Credentials): Pee
     port: site.ports.vault,
     deadlineMs: PEER_DEADLINE_MS,
   });
-  return { id: other.id, fetchCertificates: () => client('certificates') };
+  return {
+    id: other.id,
+    fetchCertificates: () => client('certificates'),
+    fetchSm2Key: async (fingerprint) => (await client('sm2Key', { fingerprint })).publicKey,
+  };
 }
 
 /** Prefers the systemd credential `vault-pin` to a file in the vault's folder. */

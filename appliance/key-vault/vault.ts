@@ -40,7 +40,9 @@ const PIN_LENGTH_MIN = 8;
 const CONSOLE = 'console';
 const DONE = { done: true } as const;
 /** These methods change nothing, and must answer even when the peer is rate-limited. */
-const UNGUARDED = new Set(['status', 'certificates', 'auditSize']);
+const UNGUARDED = new Set(['status', 'certificates', 'sm2Key', 'auditSize']);
+/** The methods for the recorders and the other vault. */
+const PUBLIC_KEYS = new Set(['certificates', 'sm2Key']);
 
 export interface VaultOptions {
   readonly siteId: string;
@@ -179,6 +181,7 @@ function panelHandlers(parts: Parts, peer: string): Handlers<KeyVaultContract> {
     openAccess: whenUnsealed((request) => accesses.open(peer, request)),
     releaseKeys: whenUnsealed((request) => ({ keys: accesses.releaseKeys(peer, request) })),
     signExport: whenUnsealed((request) => ({ signature: accesses.signExport(peer, request) })),
+    sm2Key: whenUnsealed(({ fingerprint }) => ({ publicKey: parts.keyring.sm2PublicKey(fingerprint) })),
     drillCertificate: whenUnsealed(() => ({ certificate: drillKey.certificate() })),
     unwrapDrillKey: whenUnsealed(({ keyPacket }) => ({
       sessionKey: drillKey.unwrap(peer, keyPacket).toString('base64'),
@@ -288,10 +291,12 @@ export function createVault(options: VaultOptions): Vault {
     const { service, hostId } = name;
     const peer = formatServiceName(name);
     const isNode = nodeIds.includes(hostId);
-    if ((service === 'recorder' && isNode) || (service === 'vault' && hostId === peerVault?.id))
-      return { certificates: parts.certificates };
-    if (service !== 'admin' || !isNode) return {};
-    const methods = Object.entries(implement(KEY_VAULT_CONTRACT, panelHandlers(parts, peer), invalidParam));
+    const isPanel = service === 'admin' && isNode;
+    const isEncrypter =
+      (service === 'recorder' && isNode) || (service === 'vault' && hostId === peerVault?.id);
+    const methods = Object.entries(
+      implement(KEY_VAULT_CONTRACT, panelHandlers(parts, peer), invalidParam),
+    ).filter(([method]) => isPanel || (isEncrypter && PUBLIC_KEYS.has(method)));
     return Object.fromEntries(
       methods.map(([method, handle]) => [
         method,

@@ -14,16 +14,21 @@ import { serveRpc } from '../../cluster/base/local-rpc.js';
 import { openLog, type Log } from '../../cluster/base/log.js';
 import { systemRng } from '../../cluster/base/rng.js';
 import { openServiceNotify } from '../../cluster/base/service-notify.js';
-import { implement } from '../../cluster/contracts/contract.js';
+import { implement, type Client } from '../../cluster/contracts/contract.js';
 import type { KeyVaultContract } from '../../cluster/contracts/key-vault.js';
 import { RECORDER_CONTRACT, type RecorderStatus } from '../../cluster/contracts/recorder.js';
 import { sealSegment } from '../../cluster/openpgp/segment.js';
 import { expiresWallMsOf, followCredentials, type Credentials } from '../../cluster/pki/credentials.js';
 import { createMtlsServer, mtlsClient } from '../../cluster/pki/mtls-rpc.js';
+import { isIsolated } from '../../cluster/site-role/site-role-monitor.js';
+import { followProfile } from '../../cluster/sm/profile.js';
+import { openStore } from '../../cluster/store/open-store.js';
 import { findPartner, recorderAddressOf } from '../../firmware-config/derive/site-nodes.js';
 import { vaultsOf } from '../../firmware-config/derive/vaults.js';
 import { readConfigs, type Configs } from '../../firmware-config/load/read-config.js';
 import { pkiFiles, recorderFiles } from '../../firmware-config/paths/recording-files.js';
+import { siteRoleFile } from '../../firmware-config/paths/site-role-file.js';
+import { storeLogin } from '../../firmware-config/paths/store-files.js';
 import { openArchive } from './archive/open-archive.js';
 import { invalidParam, type Archive } from './archive/start-archive.js';
 import { Capture } from './capture/capture.js';
@@ -65,13 +70,16 @@ function createKeySupply({ site, node, credentials, clock, log }: RecorderContex
         }),
     ]),
   );
+  const getVault = (vaultId: string): Client<KeyVaultContract> => {
+    const vault = vaults.get(vaultId);
+    if (vault === undefined) throw new Error('the recorder has no cluster certificate');
+    return vault;
+  };
   return new KeySupply({
     vaultIds: [...vaults.keys()],
-    fetchCertificates: async (vaultId) => {
-      const vault = vaults.get(vaultId);
-      if (vault === undefined) throw new Error('the recorder has no cluster certificate');
-      return (await vault('certificates')).encryption;
-    },
+    fetchCertificates: async (vaultId) => (await getVault(vaultId)('certificates')).encryption,
+    fetchSm2Key: async (vaultId, fingerprint) =>
+      (await getVault(vaultId)('sm2Key', { fingerprint })).publicKey,
     folder: `${recorderFiles(node).folder}/certificates`,
     clock,
     log,
@@ -155,11 +163,18 @@ async function main(): Promise<void> {
   const context = { ...configs, credentials, clock, log };
 
   const keys = createKeySupply(context);
-  const captureStatus = (): Pick<RecorderStatus, 'activeCalls' | 'alarms'> => ({
+  const captureStatus = (): Pick<RecorderStatus, 'activeCalls' | 'cryptoProfile' | 'alarms'> => ({
     activeCalls: capture.activeCalls,
+    cryptoProfile: keys.profile,
     alarms: [...certificateAlarms(), ...keys.alarms, ...sender.alarms],
   });
-  const archive = await openArchive({ site, node, credentials, captureStatus, clock, log });
+  const store = openStore(own, {
+    site,
+    login: storeLogin(node, 'recorder'),
+    isClosed: () => isIsolated(siteRoleFile(node)),
+    clock,
+  });
+  const archive = await openArchive({ site, node, store, credentials, captureStatus, clock, log });
   const sealer = new PartSealer({
     archive: archive.port,
     takeKey: (retentionClass) => keys.take(retentionClass),
@@ -198,6 +213,7 @@ async function main(): Promise<void> {
   };
   tick();
   await keys.start();
+  followProfile(store, clock, (profile) => keys.useProfile(profile));
 
   const { NOTIFY_SOCKET, WATCHDOG_USEC } = process.env;
   const notify = openServiceNotify({ socketPath: NOTIFY_SOCKET, watchdogUsec: WATCHDOG_USEC, clock, log });

@@ -38,6 +38,8 @@ export interface AuditLogOptions {
   readonly store: StorePort;
   /** @throws PKI_UNREADABLE */
   readonly getCredentials: () => Promise<Credentials>;
+  /** Whether heads are also signed with SM2 at the moment. Default: never. */
+  readonly isSm?: () => boolean;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -85,11 +87,11 @@ export class AuditLog implements AuditPort {
 
   constructor(options: AuditLogOptions) {
     this.#options = options;
-    const { node, local, folder, peers, vaults, getCredentials, clock, log } = options;
+    const { node, local, folder, peers, vaults, getCredentials, isSm = () => false, clock, log } = options;
     const store = new AuditStore(options.store);
     const onCosigned = (): void => void this.#replicator.loop.run();
     this.#store = store;
-    this.#heads = new OwnHeads({ local, peers, getCredentials, onCosigned, clock, log });
+    this.#heads = new OwnHeads({ local, peers, getCredentials, isSm, onCosigned, clock, log });
     this.#cosigner = new Cosigner({ path: join(folder, 'cosigned.json'), node, getCredentials, clock, log });
     this.#replicator = new Replicator({
       path: join(folder, 'replicated'),
@@ -201,7 +203,9 @@ export class AuditLog implements AuditPort {
     const report =
       (await waitAtMost(this.#options.clock, LOOKUP_WAIT_MS, this.#auditor.verify('new'))) ?? null;
     // The search adds the accesses that follow a problem in their log.
-    const found = await Promise.all(ACCESS_ACTIONS.map((action) => this.search({ action, subject: callId, limit: ACCESSES_MAX })));
+    const found = await Promise.all(
+      ACCESS_ACTIONS.map((action) => this.search({ action, subject: callId, limit: ACCESSES_MAX })),
+    );
     const all = [...found.flat(), ...this.#auditor.findAccesses(callId)];
     const unique = new Map(all.map((entry) => [`${entry.logId} ${String(entry.index)}`, entry]));
     return { accesses: [...unique.values()].toSorted((a, b) => b.wallMs - a.wallMs), report };

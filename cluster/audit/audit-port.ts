@@ -50,6 +50,8 @@ export interface LogReport {
   readonly size: number;
   /** The newest head signed by the log's node that the entries match. */
   readonly verifiedHead: TreeHead | null;
+  /** The newest of those heads that has an SM2 signature, which covers all entries before it. */
+  readonly sm2?: { readonly size: number; readonly wallMs: number; readonly publicKey: string };
   /** For each co-signer, such as `admin.b` or `vault.v`, the newest of its heads that the entries match. */
   readonly cosigners: readonly { readonly name: string; readonly size: number; readonly wallMs: number }[];
   readonly problem: LogProblem | null;

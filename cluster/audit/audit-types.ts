@@ -10,10 +10,20 @@ export interface TreeHead {
   readonly wallMs: number;
 }
 
+/** All values are in base64. */
+export interface Sm2Signature {
+  /** As SPKI. */
+  readonly publicKey: string;
+  /** The panel's ECDSA signature over `{ publicKey }`. */
+  readonly keySignature: string;
+  /** SM2 with SM3 in DER, over the same bytes as the panel's ECDSA signature of the head. */
+  readonly value: string;
+}
+
 export interface SignedHead {
   readonly head: TreeHead;
-  /** By the panel of the log's node. */
-  readonly signature: Signature;
+  /** By the panel of the log's node, which adds `sm2` under the SM profile. */
+  readonly signature: Signature & { readonly sm2?: Sm2Signature };
   /** By other nodes or a vault, each after checking that the head extends the last one it saw. */
   readonly cosignatures: readonly Signature[];
 }

@@ -9,6 +9,7 @@ import type { LocalLog } from './local-log.js';
 import { proveConsistency } from './merkle.js';
 import type { AuditPeerContract } from './peer-contract.js';
 import { RetryLoop } from './retry-loop.js';
+import { signHeadWithSm2 } from './sm2-signature.js';
 import { signHead } from './verify-proof.js';
 
 export interface AuditPeer {
@@ -20,6 +21,7 @@ export interface OwnHeadsOptions {
   readonly local: LocalLog;
   readonly peers: readonly AuditPeer[];
   readonly getCredentials: () => Promise<Credentials>;
+  readonly isSm: () => boolean;
   readonly onCosigned: () => void;
   readonly clock: Clock;
   readonly log: Log;
@@ -63,10 +65,16 @@ export class OwnHeads {
     const credentials = await this.#options.getCredentials();
     const file = this.#options.local.getFile();
     const wanted = size ?? file.size;
-    if (this.#newest?.head.size === wanted) return this.#newest;
+    const isSm = this.#options.isSm();
+    if (this.#newest?.head.size === wanted && (this.#newest.signature.sm2 !== undefined) === isSm)
+      return this.#newest;
     const wallMs = Math.floor(this.#options.clock.wallMs());
     const head = { logId: file.logId, size: wanted, rootHash: file.rootAt(wanted), wallMs };
-    const signed = { head, signature: signHead(credentials, head), cosignatures: [] };
+    const signature = {
+      ...signHead(credentials, head),
+      ...(isSm ? { sm2: signHeadWithSm2(credentials, head) } : {}),
+    };
+    const signed = { head, signature, cosignatures: [] };
     if (wanted === file.size) this.#newest = signed;
     return signed;
   }

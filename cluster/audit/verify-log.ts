@@ -55,6 +55,7 @@ export class LogVerifier {
   readonly #agreed = new Map<string, number>();
   readonly #disagreed = new Map<string, number>();
   #verifiedHead: TreeHead | null;
+  #sm2: LogReport['sm2'];
   /** The entries since the last matching head. */
   #uncovered: Leaf[] = [];
   #position: number;
@@ -68,6 +69,7 @@ export class LogVerifier {
     this.#evidence = evidence;
     this.#position = this.frontier.size;
     this.#verifiedHead = prefix?.report.verifiedHead ?? null;
+    this.#sm2 = prefix?.report.sm2;
     this.#cosigned = new Map(prefix?.report.cosigners.map((one) => [one.name, one]));
     const heads = evidence.heads
       .filter(({ head }) => head.logId === evidence.logId)
@@ -107,6 +109,7 @@ export class LogVerifier {
       logId: this.#evidence.logId,
       size: this.#signedSize,
       verifiedHead: this.#verifiedHead,
+      ...(this.#sm2 === undefined ? {} : { sm2: this.#sm2 }),
       cosigners: [...this.#cosigned.values()].toSorted((a, b) => a.name.localeCompare(b.name)),
       problem: this.#findProblem() ?? null,
     };
@@ -131,13 +134,14 @@ export class LogVerifier {
     if (this.#mismatch !== undefined) this.#stop();
   }
 
-  #accept({ head, ownerCertificate, cosigners }: ValidHead): void {
+  #accept({ head, ownerCertificate, sm2Key, cosigners }: ValidHead): void {
     for (const name of cosigners) {
       this.#cosigned.set(name, { name, size: head.size, wallMs: head.wallMs });
       this.#agreed.set(name, head.size);
     }
     if (ownerCertificate === undefined) return;
     this.#verifiedHead = head;
+    if (sm2Key !== undefined) this.#sm2 = { size: head.size, wallMs: head.wallMs, publicKey: sm2Key };
     this.#uncovered = [];
   }
 

@@ -1,17 +1,31 @@
 /** Signs and verifies the heads of an audit log, and verifies the proof that a vault receives. Pure. */
 import { canonicalize } from 'json-canonicalize';
-import { array, findInvalidParam, integer, object, oneOf, string, text } from '../contracts/params.js';
+import {
+  array,
+  findInvalidParam,
+  integer,
+  object,
+  oneOf,
+  optional,
+  string,
+  text,
+} from '../contracts/params.js';
 import { formatServiceName, type Credentials } from '../pki/credentials.js';
 import { findSigner, signValue, type Signature } from '../pki/signature.js';
 import type { AuditProof, SignedHead, TreeHead } from './audit-types.js';
 import { hashLeaf, isConsistent, isIncluded } from './merkle.js';
+import { isSm2HeadSignature } from './sm2-signature.js';
 
 const PURPOSE = 'audit head';
 
 export const signatureSchema = object({ certificate: text(4096), value: text(256) });
 export const signedHeadSchema = object({
   head: object({ logId: text(64), size: integer(0), rootHash: text(64), wallMs: integer(0) }),
-  signature: signatureSchema,
+  signature: object({
+    certificate: text(4096),
+    value: text(256),
+    sm2: optional(object({ publicKey: text(256), keySignature: text(256), value: text(256) })),
+  }),
   cosignatures: array(signatureSchema),
 });
 export const entrySchema = object({
@@ -45,22 +59,30 @@ export function signHead(credentials: Credentials, head: TreeHead): Signature {
 export interface HeadSigners {
   /** The certificate with which the panel of the log's node signed, if it did. */
   readonly ownerCertificate: string | undefined;
+  /** The SM2 key with which that panel also signed, if it did. */
+  readonly sm2Key: string | undefined;
   /** The other panels and the vaults that signed, such as `admin.b` and `vault.v`. */
   readonly cosigners: readonly string[];
 }
 
-/** Returns who has signed a head. Invalid signatures and those of other services are ignored. */
+/**
+ * Returns who has signed a head. Invalid signatures and those of other services are ignored. A signature with an invalid
+ * SM2 part is invalid.
+ */
 export function findHeadSigners(ca: string, { head, signature, cosignatures }: SignedHead): HeadSigners {
   let ownerCertificate: string | undefined;
   const cosigners = new Set<string>();
-  for (const one of [signature, ...cosignatures]) {
+  const { sm2 } = signature;
+  const isSm2Invalid = sm2 !== undefined && !isSm2HeadSignature(ca, signature.certificate, head, sm2);
+  for (const one of isSm2Invalid ? cosignatures : [signature, ...cosignatures]) {
     const signer = findSigner(ca, PURPOSE, head, one);
     if (signer?.service === 'admin' && signer.hostId === nodeOfLog(head.logId))
       ownerCertificate = one.certificate;
     else if (signer?.service === 'admin' || signer?.service === 'vault')
       cosigners.add(formatServiceName(signer));
   }
-  return { ownerCertificate, cosigners: [...cosigners] };
+  const sm2Key = !isSm2Invalid && ownerCertificate === signature.certificate ? sm2?.publicKey : undefined;
+  return { ownerCertificate, sm2Key, cosigners: [...cosigners] };
 }
 
 export type ProofVerdict =

@@ -1,5 +1,5 @@
 /**
- * The contract of the key vault, served over mTLS. Recorders may call only `certificates`.
+ * The contract of the key vault, served over mTLS. Recorders may call only `certificates` and `sm2Key`.
  *
  * A person signs a statement by signing the UTF-8 bytes of its canonical JSON (RFC 8785). With a passkey, the WebAuthn
  * challenge is the SHA-256 of those bytes.
@@ -175,6 +175,11 @@ export const KEY_VAULT_CONTRACT = {
    * @throws VAULT_SEALED before the key ceremony.
    */
   certificates: method({}).returns<VaultCertificates>(),
+  /**
+   * Returns the SM2 public key that belongs to an encryption subkey, as SPKI in base64.
+   * @throws VAULT_SEALED, VAULT_REFUSED
+   */
+  sm2Key: method({ fingerprint: text(64) }).returns<{ readonly publicKey: string }>(),
 
   /** Returns the tree size from which the consistency proof for `openAccess` must start; 0 for a new log. */
   auditSize: method({ logId: text(64) }).returns<{ readonly size: number }>(),

@@ -6,6 +6,7 @@
  * session key. A part is a sequence of segments of up to 2 s (cluster/openpgp/segment.ts), or of transcript lines.
  */
 import type { Signature } from '../pki/signature.js';
+import type { CryptoProfile } from '../sm/profile.js';
 import { method } from './contract.js';
 import { array, integer, object, oneOf, optional, text, type Schema } from './params.js';
 import { transcriptLine } from './transcript.js';
@@ -50,6 +51,7 @@ export type ArchiveAlarmCode =
  * - `recordingNoKey`: no vault's certificate is known, so calls are not being recorded.
  * - `recordingVaultMissing`: one vault's certificate is unknown, so that vault cannot decrypt new recordings.
  * - `recordingKeyExpired`: a vault's newest encryption subkey has expired. Recording continues with it.
+ * - `recordingSm2KeyMissing`: a vault's SM2 key is unknown, so its key packets are stored without the SM2 envelope.
  * - `recordingCertificateExpiring`: the recorder's cluster certificate expires within 30 days.
  * - `recordingCertificateInvalid`: it is missing or has expired. Recording continues, but nothing is copied or played.
  * - `recordingMirrorDown`: the partner has not accepted the in-memory mirror for 30 s, so a crash would lose more audio.
@@ -58,6 +60,7 @@ export type CaptureAlarmCode =
   | 'recordingNoKey'
   | 'recordingVaultMissing'
   | 'recordingKeyExpired'
+  | 'recordingSm2KeyMissing'
   | 'recordingCertificateExpiring'
   | 'recordingCertificateInvalid'
   | 'recordingMirrorDown';
@@ -109,7 +112,7 @@ export interface KeyPacket {
   readonly vaultId: string;
   /** The fingerprint of the encryption subkey, in lower-case hexadecimal. */
   readonly fingerprint: string;
-  /** A version 6 PKESK packet (RFC 9580 section 5.1.2), in base64. */
+  /** A version 6 PKESK packet (RFC 9580 section 5.1.2), or its SM2 envelope, in base64. */
   readonly packet: string;
 }
 
@@ -121,7 +124,7 @@ export interface SegmentEntry {
   readonly startWallMs: number;
   readonly durationMs: number;
   readonly bytes: number;
-  /** The hash of the SEIPD packet, in hexadecimal. */
+  /** The hash of the SEIPD packet as it is stored, with any envelope, in hexadecimal. */
   readonly sha256: string;
   /** Why audio is missing before this segment, if the recorder knows. */
   readonly gapBefore?: GapReason;
@@ -161,6 +164,8 @@ export interface StoredPart {
 export interface RecorderStatus {
   readonly nodeId: string;
   readonly activeCalls: number;
+  /** The profile of new parts. Absent in a release that cannot read SM objects. */
+  readonly cryptoProfile?: CryptoProfile;
   readonly disk: {
     /** By recordings on this node's disk. */
     readonly usedBytes: number;

@@ -28,6 +28,7 @@ export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
     version: ['generation', 'revision'],
     separate: ['disposition_wall_ms', 'disposition'],
   },
+  crypto_profile: { since: ALWAYS, version: ['changed_wall_ms'] },
   call_steps: { since: 'wall_ms >= ?' },
   agent_states: { since: 'from_wall_ms >= ?' },
   call_patients: { since: 'wall_ms >= ?', version: ['wall_ms'] },

@@ -1,9 +1,12 @@
 /**
  * Reads a recording segment with node:crypto alone. A segment is one version 2 SEIPD packet (RFC 9580 section 5.13.2)
- * with AES-256-GCM, which contains one literal data packet. segment.ts writes them.
+ * with AES-256-GCM, which contains one literal data packet. segment.ts writes them. Under the SM profile, the packet is
+ * inside an SM4 envelope.
  */
 import { createDecipheriv, hkdfSync } from 'node:crypto';
 import { defineErrors } from '../base/errors.js';
+import { envelopeKeyOf } from '../sm/recording-envelope.js';
+import { isSm4Object, openSm4Object } from '../sm/sm4.js';
 
 /** Audio is 8 kHz A-law, so a sample is one byte. */
 export const SAMPLES_PER_MS = 8;
@@ -143,6 +146,10 @@ function decrypt(segmentKey: Uint8Array, segment: Uint8Array): Buffer {
   return plaintext;
 }
 
+function withoutEnvelope(envelopeKey: Uint8Array, segment: Uint8Array): Uint8Array {
+  return isSm4Object(segment) ? openSm4Object(envelopeKey, segment) : segment;
+}
+
 function orUnreadable<T>(read: () => T): T {
   try {
     return read();
@@ -153,13 +160,15 @@ function orUnreadable<T>(read: () => T): T {
 
 /**
  * Derives the 36 bytes (AES key and nonce prefix) that open one segment. They reveal neither the session key nor the
- * key of any other segment.
+ * key of any other segment. If the segment has an envelope, the part's envelope key follows them.
  * @throws SEGMENT_UNREADABLE
  */
 export function deriveSegmentKey(sessionKey: Uint8Array, segment: Uint8Array): Buffer {
   return orUnreadable(() => {
-    const { info, salt } = readSeipd(segment);
-    return Buffer.from(hkdfSync('sha256', sessionKey, salt, info, SEGMENT_KEY_BYTES));
+    const envelopeKey = isSm4Object(segment) ? envelopeKeyOf(sessionKey) : Buffer.of();
+    const { info, salt } = readSeipd(withoutEnvelope(envelopeKey, segment));
+    const key = Buffer.from(hkdfSync('sha256', sessionKey, salt, info, SEGMENT_KEY_BYTES));
+    return Buffer.concat([key, envelopeKey]);
   });
 }
 
@@ -169,7 +178,8 @@ export function deriveSegmentKey(sessionKey: Uint8Array, segment: Uint8Array): B
  */
 export function openSegment(segmentKey: Uint8Array, segment: Uint8Array): OpenedSegment {
   return orUnreadable(() => {
-    const literal = readBody(decrypt(segmentKey, segment), LITERAL_TAG);
+    const packet = withoutEnvelope(segmentKey.subarray(SEGMENT_KEY_BYTES), segment);
+    const literal = readBody(decrypt(segmentKey.subarray(0, SEGMENT_KEY_BYTES), packet), LITERAL_TAG);
     const filenameEnd = 2 + literal.readUInt8(1);
     const header = parseSegmentHeader(literal.toString('utf8', 2, filenameEnd));
     const data = literal.subarray(filenameEnd + LITERAL_DATE_BYTES);

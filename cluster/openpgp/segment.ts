@@ -5,6 +5,7 @@
 import { randomBytes } from 'node:crypto';
 import { createMessage, encrypt, encryptSessionKey, readKey, type PublicKey, type Subkey } from 'openpgp';
 import type { KeyPacket } from '../contracts/recorder.js';
+import { wrapKeyPacket } from '../sm/recording-envelope.js';
 import {
   checkSegmentData,
   formatSegmentHeader,
@@ -25,12 +26,16 @@ export interface Recipient {
   readonly subkey: Subkey;
   /** Infinity if the subkey never expires. */
   readonly expiresWallMs: number;
+  /** The subkey's SM2 public key. If present, the key packet gets an SM2 envelope. */
+  readonly sm2Key?: string | undefined;
 }
 
 export interface SessionKey {
   readonly sessionKey: Buffer;
   /** One for each recipient. */
   readonly keyPackets: readonly KeyPacket[];
+  /** True if the part's segments get an SM4 envelope. */
+  readonly isSm?: boolean;
 }
 
 /**
@@ -61,10 +66,12 @@ export async function wrapSessionKey(sessionKey: Uint8Array, recipient: Recipien
     date: ANY_DATE,
     format: 'binary',
   });
+  const { sm2Key } = recipient;
+  const stored = sm2Key === undefined ? Buffer.from(packet) : wrapKeyPacket(sm2Key, sessionKey, packet);
   return {
     vaultId: recipient.vaultId,
     fingerprint: recipient.subkey.getFingerprint(),
-    packet: Buffer.from(packet).toString('base64'),
+    packet: stored.toString('base64'),
   };
 }
 

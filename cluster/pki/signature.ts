@@ -11,7 +11,7 @@ export interface Signature {
 }
 
 /** The prefix keeps a signature from being reused for another purpose, or as a TLS handshake signature. */
-function signedBytes(purpose: string, value: object): Buffer {
+export function signedBytes(purpose: string, value: object): Buffer {
   return Buffer.from(`wardline ${purpose}\n${canonicalize(value)}`);
 }
 

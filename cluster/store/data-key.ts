@@ -1,4 +1,7 @@
-/** Encrypts fields with AES-256-GCM, and hashes them with HMAC-SHA-256, under keys derived from the site data key. */
+/**
+ * Encrypts fields with AES-256-GCM, or with SM4 and HMAC-SM3, and hashes them with HMAC-SHA-256, under keys derived from
+ * the site data key.
+ */
 import {
   createCipheriv,
   createDecipheriv,
@@ -9,20 +12,25 @@ import {
   type KeyObject,
 } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
+import type { Clock } from '../base/clock.js';
 import { dataKeyId } from '../base/data-key-file.js';
 import { clusterErrors } from '../errors.js';
+import { followProfile, type CryptoProfile } from '../sm/profile.js';
+import { decryptSm4, deriveSm4Keys, encryptSm4, type Sm4Keys } from '../sm/sm4.js';
 import type { DataKeyPort, EncryptedField } from './data-key-port.js';
+import type { StorePort } from './store-port.js';
 
 const CIPHER = 'aes-256-gcm';
 const NONCE_BYTES = 12;
 const TAG_BYTES = 16;
 const HASH_CHARACTERS = 8;
-const ENCRYPTED = /^enc:([0-9a-f]{8}):([\w-]{38,})$/;
+const ENCRYPTED = /^enc:([0-9a-f]{8}):(sm4:)?([\w-]{38,})$/;
 
 interface Key {
   readonly id: string;
   readonly cipher: KeyObject;
   readonly hash: KeyObject;
+  readonly getSm4Keys: () => Sm4Keys;
 }
 
 function parseKey(line: string): Key {
@@ -31,7 +39,24 @@ function parseKey(line: string): Key {
   if (dataKeyId(secret) !== id) throw new Error('a line of the file is damaged');
   const derive = (purpose: string): KeyObject =>
     createSecretKey(Buffer.from(hkdfSync('sha256', secret, '', `wardline ${purpose}`, 32)));
-  return { id, cipher: derive('field encryption'), hash: derive('lookup hash') };
+  let sm4Keys: Sm4Keys | undefined;
+  return {
+    id,
+    cipher: derive('field encryption'),
+    hash: derive('lookup hash'),
+    getSm4Keys: () => (sm4Keys ??= deriveSm4Keys(secret)),
+  };
+}
+
+function sm4ContextOf(keyId: string, field: EncryptedField): Buffer {
+  return Buffer.from(`${keyId}:${field}:`);
+}
+
+function decryptAes({ id, cipher }: Key, field: EncryptedField, sealed: Buffer): Buffer {
+  const decipher = createDecipheriv(CIPHER, cipher, sealed.subarray(0, NONCE_BYTES))
+    .setAAD(Buffer.from(`${id}:${field}`))
+    .setAuthTag(sealed.subarray(-TAG_BYTES));
+  return Buffer.concat([decipher.update(sealed.subarray(NONCE_BYTES, -TAG_BYTES)), decipher.final()]);
 }
 
 export class DataKey implements DataKeyPort {
@@ -39,6 +64,7 @@ export class DataKey implements DataKeyPort {
   readonly #keys: readonly Key[];
   /** Why no key is loaded. */
   readonly problem: string | undefined;
+  profile: CryptoProfile | undefined;
 
   /** @throws Error if the text is not the content of a key file. */
   static parse(text: string): DataKey {
@@ -67,8 +93,19 @@ export class DataKey implements DataKeyPort {
     return this.#keys.map(({ id }) => id);
   }
 
-  encrypt(field: EncryptedField, text: string): string {
-    const [{ id, cipher: key }] = this.#getKeys();
+  /** Encrypts with the site's profile from now on. */
+  follow(store: StorePort, clock: Clock): void {
+    followProfile(store, clock, (profile) => {
+      this.profile = profile;
+    });
+  }
+
+  encrypt(field: EncryptedField, text: string, profile = this.profile): string {
+    const [{ id, cipher: key, getSm4Keys }] = this.#getKeys();
+    if (profile === 'sm') {
+      const sealed = encryptSm4(getSm4Keys(), sm4ContextOf(id, field), Buffer.from(text));
+      return `enc:${id}:sm4:${sealed.toString('base64url')}`;
+    }
     const nonce = randomBytes(NONCE_BYTES);
     const cipher = createCipheriv(CIPHER, key, nonce).setAAD(Buffer.from(`${id}:${field}`));
     const sealed = Buffer.concat([nonce, cipher.update(text, 'utf8'), cipher.final(), cipher.getAuthTag()]);
@@ -76,19 +113,15 @@ export class DataKey implements DataKeyPort {
   }
 
   decrypt(field: EncryptedField, stored: string): string {
-    const [, keyId, encoded = ''] = ENCRYPTED.exec(stored) ?? [];
+    const [, keyId, algorithm, encoded = ''] = ENCRYPTED.exec(stored) ?? [];
     if (keyId === undefined) return stored;
     const key = this.#getKeys().find(({ id }) => id === keyId);
     if (key === undefined) throw clusterErrors.DATA_KEY_WRONG({ field, keyId, own: this.ids.join(', ') });
     const sealed = Buffer.from(encoded, 'base64url');
-    const decipher = createDecipheriv(CIPHER, key.cipher, sealed.subarray(0, NONCE_BYTES))
-      .setAAD(Buffer.from(`${keyId}:${field}`))
-      .setAuthTag(sealed.subarray(-TAG_BYTES));
     try {
-      return Buffer.concat([
-        decipher.update(sealed.subarray(NONCE_BYTES, -TAG_BYTES)),
-        decipher.final(),
-      ]).toString();
+      return algorithm === undefined
+        ? decryptAes(key, field, sealed).toString()
+        : decryptSm4(key.getSm4Keys(), sm4ContextOf(keyId, field), sealed).toString();
     } catch (error) {
       throw clusterErrors.DATA_KEY_DAMAGED_VALUE({ field }, error);
     }

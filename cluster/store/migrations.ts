@@ -375,6 +375,15 @@ const SITE_LEASE = [
   "INSERT INTO site_lease VALUES (1, 0, 'waiting', '', 0)",
 ];
 
+/** Empty until the site switches its profile. The last two columns are the progress of the re-encryption, as JSON. */
+const CRYPTO_PROFILE = `CREATE TABLE crypto_profile (
+  id INTEGER NOT NULL PRIMARY KEY,
+  profile TEXT NOT NULL,
+  changed_wall_ms INTEGER NOT NULL,
+  fields TEXT NOT NULL DEFAULT 'null',
+  attachments_left TEXT NOT NULL DEFAULT '{}'
+)`;
+
 /** The desk phones that have asked for their configuration, and their approvals (web-admin/features/phones). */
 const PROVISIONING_REQUESTS = `CREATE TABLE provisioning_requests (
   mac TEXT NOT NULL,
@@ -492,6 +501,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 32, statements: RISK_TABLES },
   { version: 33, statements: SHARING_TABLES },
   { version: 34, statements: CONSENT_TABLES },
+  { version: 35, statements: [CRYPTO_PROFILE] },
 ];
 
 const SCHEMA_VERSION =

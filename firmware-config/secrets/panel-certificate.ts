@@ -2,7 +2,7 @@
  * The panel's TLS certificate, which is identical on every node. A browser ties a certificate exception to the exact
  * bytes, so a different certificate after a takeover would block the page until the user accepted it again. It is
  * derived from 32 secret bytes that all nodes share, with deterministic signatures (RFC 6979). It uses ECDSA on P-256,
- * because browsers do not accept Ed25519. This is the only file that imports @noble/curves.
+ * because browsers do not accept Ed25519.
  */
 import { createECDH, createHash, createPrivateKey, createPublicKey } from 'node:crypto';
 import { p256 } from '@noble/curves/nist.js';

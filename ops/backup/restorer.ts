@@ -5,8 +5,10 @@
 import type { Clock } from '../../cluster/base/clock.js';
 import { isOperatingError } from '../../cluster/base/errors.js';
 import { comparePages, MERGE_RULES, planMerge, readTables, type Table } from '../../cluster/dr/salvage.js';
+import { RESTART_REENCRYPTION } from '../../cluster/sm/profile.js';
 import { encryptCallNumbers } from '../../cluster/store/cdr/call-numbers.js';
 import {
+  CIPHERTEXT,
   ENCRYPTED_FIELDS,
   type DataKeyPort,
   type EncryptedField,
@@ -41,7 +43,6 @@ const DEADLINE_MS = 600_000;
 const BATCH_BYTES = 256 * 1024;
 const PAGE_ROWS = 1000;
 const CLOCK_MARGIN_MS = 86_400_000;
-const ENCRYPTED = /enc:([0-9a-f]{8}):[\w-]{38,}/g;
 const NAME_LENGTH_KEPT = 24;
 
 const accountsOf = (rows: readonly Row[]): AccountRecord[] =>
@@ -216,6 +217,8 @@ export class Restorer {
     await backup.execute([[close, createdWallMs]], DEADLINE_MS);
     const closedCallbacks = waiting.length - Number(known?.['count']);
     const restoredRows = await this.#copyTables((name) => ![...PROTECTIONS, ...SETTINGS].includes(name));
+    // The restored values may be in the other cryptography profile.
+    await this.#store.execute([RESTART_REENCRYPTION], DEADLINE_MS);
     return this.#withProblems({
       restoredRows,
       laterCalls: await this.#countLater('calls', 'opened_wall_ms'),
@@ -296,7 +299,7 @@ export class Restorer {
     const { dataKey } = this.#options;
     const convert = (value: unknown): unknown =>
       typeof value === 'string'
-        ? value.replaceAll(ENCRYPTED, (stored, keyId) =>
+        ? value.replaceAll(CIPHERTEXT, (stored, keyId) =>
             keyId === this.#ownKeyId ? stored : this.#reencrypt(stored),
           )
         : value;

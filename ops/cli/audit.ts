@@ -27,7 +27,7 @@ const PROBLEMS: Readonly<Record<LogProblem['kind'], string>> = {
 
 const timeText = (wallMs: number): string => new Date(Math.min(wallMs, 8.64e15)).toISOString();
 
-function describeLog({ logId, size, verifiedHead, cosigners, problem }: LogReport): readonly string[] {
+function describeLog({ logId, size, verifiedHead, sm2, cosigners, problem }: LogReport): readonly string[] {
   if (problem !== null) {
     const { kind, index, lastIndex } = problem;
     const where = index === lastIndex ? String(index) : `${String(index)} to ${String(lastIndex)}`;
@@ -35,6 +35,7 @@ function describeLog({ logId, size, verifiedHead, cosigners, problem }: LogRepor
   }
   return [
     `Log ${logId}: intact, ${String(size)} entries, root ${verifiedHead?.rootHash ?? '(empty)'}`,
+    ...(sm2 === undefined ? [] : [`  SM2 signature: ${String(sm2.size)} entries, key ${sm2.publicKey}`]),
     ...cosigners.map(
       (one) => `  co-signed by ${one.name}: ${String(one.size)} entries, ${timeText(one.wallMs)}`,
     ),

@@ -66,6 +66,7 @@ const ROUTES = [
   'backups',
   'upgrade',
   'approvals',
+  'cryptography',
   'compliance',
   'sharing',
   'access-report',

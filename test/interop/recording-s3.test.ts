@@ -6,7 +6,10 @@ import { DAY_MS } from '../../appliance/recorder/archive/disk-space.js';
 import { S3_KEYS, SeaweedFs } from '../support/interop/seaweedfs.js';
 import { withCode } from '../support/recording/archive-checks.js';
 import { ArchiveSite, type TestPart } from '../support/recording/archive-site.js';
+import { envelopesOf, startSmRecorder } from '../support/recording/sm-recorder.js';
 import { assert, assertRejects, spec, type TestContext } from '../support/spec.js';
+import { makeFolder } from '../support/store/make-folder.js';
+import { VaultScene } from '../support/vault/vault-scene.js';
 import { waitFor } from '../support/wait.js';
 
 const SLOW = { deadlineMs: 30_000 };
@@ -63,6 +66,24 @@ spec('recordings in S3', { deadlineMs: 90_000 }, (it, before) => {
     }
     await b.ask('erase', old.ids);
     assert.is((await server.request('GET', objectOf(old))).status, 404);
+  });
+
+  it('plays a recording of the SM profile from S3 on the other node', async (t) => {
+    const { site, a, b, waitUntilMoved } = await openSite(t, 'envelopes');
+    const scene = new VaultScene();
+    const vault = await scene.startVault(t);
+    const recorder = await startSmRecorder(makeFolder(t), [vault]);
+    await recorder.keys.useProfile('sm');
+    const sealed = await recorder.record();
+    const part = a.record({ keyPackets: sealed.keyPackets });
+    for (const text of sealed.segments) part.append(1, () => Buffer.from(text, 'base64'));
+    await b.waitForPart(part.end());
+    site.clock.jump(31 * DAY_MS);
+    await waitUntilMoved(part);
+    const { keyPackets } = await b.waitForPart(part);
+    const { segments } = await b.ask('segments', { ...part.ids, fromSeq: 0, count: 3 });
+    assert.is(envelopesOf({ keyPackets, segments }), 'SM2 SM4');
+    await scene.assertPlays(vault, { ...sealed, segments }, keyPackets[0]!);
   });
 
   it('refuses wrong settings and a bucket that lacks the moved recordings', async (t) => {

@@ -16,6 +16,7 @@ import { METRICS_API } from '../features/metrics/api.js';
 import { AUDIT_API } from '../features/audit/api.js';
 import { BACKUPS_API } from '../features/backups/api.js';
 import { CALLS_API } from '../features/calls/api.js';
+import { CRYPTO_PROFILE_API } from '../features/crypto-profile/api.js';
 import { COMPLIANCE_API } from '../features/compliance/api.js';
 import { CONFERENCE_API } from '../features/conference/api.js';
 import type { PartOf } from './endpoint.js';
@@ -80,6 +81,7 @@ export const CONTRACT = {
   ...UPGRADE_API,
   ...OPERATIONS_API,
   ...RETENTION_API,
+  ...CRYPTO_PROFILE_API,
   ...COMPLIANCE_API,
   ...RECORDINGS_API,
   ...ROUTING_API,

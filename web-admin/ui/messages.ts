@@ -88,6 +88,8 @@ import { en as supervisionEn } from '../features/supervision/messages.en.js';
 import { zh as supervisionZh } from '../features/supervision/messages.zh.js';
 import { en as reportsEn } from '../features/reports/messages.en.js';
 import { zh as reportsZh } from '../features/reports/messages.zh.js';
+import { en as cryptoProfileEn } from '../features/crypto-profile/messages.en.js';
+import { zh as cryptoProfileZh } from '../features/crypto-profile/messages.zh.js';
 import { en as complianceEn } from '../features/compliance/messages.en.js';
 import { zh as complianceZh } from '../features/compliance/messages.zh.js';
 import { en as retentionEn } from '../features/retention/messages.en.js';
@@ -158,6 +160,7 @@ export const zh = {
   ...supervisionZh,
   ...reportsZh,
   ...retentionZh,
+  ...cryptoProfileZh,
   ...complianceZh,
   ...recordingsZh,
   ...routingZh,
@@ -217,6 +220,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...supervisionEn,
   ...reportsEn,
   ...retentionEn,
+  ...cryptoProfileEn,
   ...complianceEn,
   ...recordingsEn,
   ...routingEn,

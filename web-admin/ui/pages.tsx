@@ -21,6 +21,7 @@ import {
   FundViewOutlined,
   HourglassOutlined,
   KeyOutlined,
+  LockOutlined,
   DatabaseOutlined,
   EyeOutlined,
   FileDoneOutlined,
@@ -513,6 +514,14 @@ export const PAGES: readonly Page[] = [
     title: 'nav.keys',
     icon: <KeyOutlined />,
     component: lazyPage(() => import('../features/keys/ui/keys-page.tsx')),
+    roles: KEY_READER_ROLES,
+  },
+  {
+    route: 'cryptography',
+    group: 'compliance',
+    title: 'nav.cryptoProfile',
+    icon: <LockOutlined />,
+    component: lazyPage(() => import('../features/crypto-profile/ui/profile-page.tsx')),
     roles: KEY_READER_ROLES,
   },
   {

@@ -13,6 +13,8 @@ import {
   type SigningKey,
 } from '../../../cluster/openpgp/certificate.js';
 import { findSessionKey } from '../../../cluster/openpgp/key-packet.js';
+import { findInnerKeyPacket, isWrappedKeyPacket } from '../../../cluster/sm/recording-envelope.js';
+import { sm2PublicKeyOf } from '../../../cluster/sm/sm2.js';
 import { refusal, vaultErrors } from '../errors.js';
 import type { VaultEvent } from '../journal/events.js';
 import type { Journal } from '../journal/journal.js';
@@ -27,6 +29,7 @@ import {
   type CertificateName,
   type KeyName,
 } from './key-plan.js';
+import { openSm2Key } from './sm2-key.js';
 
 /** Keys are dated back, so that a recorder whose clock is slightly behind does not see a key from the future. */
 const BACKDATE_MS = 5 * 60_000;
@@ -125,11 +128,23 @@ export class Keyring {
 
   /** Returns undefined for an invalid packet, and for one whose key is unknown or destroyed. */
   findSessionKey({ fingerprint, packet }: KeyPacket): Buffer | undefined {
-    const key = this.#keys.find((candidate) => candidate.fingerprint === fingerprint);
-    if (key === undefined || key.destroyed !== undefined || !isEncryptionKey(key)) return undefined;
-    return findSessionKey(Buffer.from(packet, 'base64'), fingerprint, (point) =>
-      this.#options.token.derive(formatLabel(key), point),
-    );
+    const { token } = this.#options;
+    const label = this.#findEncryptionLabel(fingerprint);
+    if (label === undefined) return undefined;
+    const stored = Buffer.from(packet, 'base64');
+    const inner = isWrappedKeyPacket(stored) ? findInnerKeyPacket(openSm2Key(token, label), stored) : stored;
+    return inner && findSessionKey(inner, fingerprint, (point) => token.derive(label, point));
+  }
+
+  /** Derives the key twice before it is published, because recordings encrypted to a wrong key would be lost. */
+  sm2PublicKey(fingerprint: string): string {
+    const { token } = this.#options;
+    const label = this.#findEncryptionLabel(fingerprint);
+    if (label === undefined) throw refusal('the vault has no such encryption key');
+    const [first, second] = [openSm2Key(token, label), openSm2Key(token, label)];
+    if (first !== second)
+      throw vaultErrors.VAULT_TOKEN_FAILED({ problem: `ECDH with the key "${label}" is not repeatable` });
+    return sm2PublicKeyOf(first);
   }
 
   /** The export subkey is the only key that signs a digest chosen by a caller. It can certify nothing. */
@@ -148,6 +163,12 @@ export class Keyring {
     const certificate = { statement, signature };
     journal.append({ type: 'keyDestroyed', fingerprint: key.fingerprint, certificate });
     return certificate;
+  }
+
+  #findEncryptionLabel(fingerprint: string): string | undefined {
+    const key = this.#keys.find((candidate) => candidate.fingerprint === fingerprint);
+    const isUsable = key !== undefined && key.destroyed === undefined && isEncryptionKey(key);
+    return isUsable ? formatLabel(key) : undefined;
   }
 
   #usableKeys(): readonly StoredKey[] {

@@ -4,6 +4,7 @@ import type { KeyVaultContract, VaultCertificates } from '../../../cluster/contr
 import { RETENTION_CLASSES, type KeyPacket } from '../../../cluster/contracts/recorder.js';
 import { findRecipient, readFingerprint } from '../../../cluster/openpgp/certificate.js';
 import { wrapSessionKey } from '../../../cluster/openpgp/segment.js';
+import { isWrappedKeyPacket } from '../../../cluster/sm/recording-envelope.js';
 import { refusal } from '../errors.js';
 import { formatFingerprint, isSameFingerprint } from '../fingerprint.js';
 import type { Journal } from '../journal/journal.js';
@@ -14,6 +15,7 @@ import type { Retention } from './retention.js';
 export interface PeerVault {
   readonly id: string;
   readonly fetchCertificates: () => Promise<VaultCertificates>;
+  readonly fetchSm2Key: (fingerprint: string) => Promise<string>;
 }
 
 export interface RewrapperOptions {
@@ -72,10 +74,19 @@ export class Rewrapper {
       throw refusal(
         `vault ${toVaultId} has no ${retentionClass} key for that period that is kept as long as the present key`,
       );
+    const isWrapped = isWrappedKeyPacket(Buffer.from(keyPacket.packet, 'base64'));
+    const sm2Key = isWrapped ? await this.#sm2KeyOf(toVaultId, to) : undefined;
     journal.append({ type: 'rewrapped', peer, from: source.fingerprint, toVaultId, to });
     const sessionKey = keyring.findSessionKey(keyPacket);
     if (sessionKey === undefined) throw refusal('the key packet cannot be opened');
-    return wrapSessionKey(sessionKey, recipient).finally(() => sessionKey.fill(0));
+    return wrapSessionKey(sessionKey, { ...recipient, sm2Key }).finally(() => sessionKey.fill(0));
+  }
+
+  async #sm2KeyOf(vaultId: string, fingerprint: string): Promise<string> {
+    const { peerVault, keyring } = this.#options;
+    return vaultId === peerVault?.id
+      ? await peerVault.fetchSm2Key(fingerprint)
+      : keyring.sm2PublicKey(fingerprint);
   }
 
   /** mTLS alone is not enough: the holder of the cluster CA's key could pose as the other vault and read everything. */

@@ -1,12 +1,8 @@
 /** Opens the archive of a node from its configuration. */
 import type { ReplicationContract } from '../../../cluster/contracts/recorder-replication.js';
 import { mtlsClient } from '../../../cluster/pki/mtls-rpc.js';
-import { isIsolated } from '../../../cluster/site-role/site-role-monitor.js';
-import { openStore } from '../../../cluster/store/open-store.js';
 import { getNode, type Site } from '../../../firmware-config/derive/site-nodes.js';
 import { recorderFiles } from '../../../firmware-config/paths/recording-files.js';
-import { siteRoleFile } from '../../../firmware-config/paths/site-role-file.js';
-import { storeLogin } from '../../../firmware-config/paths/store-files.js';
 import type { NodeConfig } from '../../../firmware-config/schema/node.js';
 import type { SiteNode } from '../../../firmware-config/schema/site.js';
 import type { Peer } from './copy-call.js';
@@ -19,14 +15,14 @@ const WAN_DEADLINE_MS = 30_000;
 
 export interface OpenArchiveOptions extends Pick<
   ArchiveOptions,
-  'credentials' | 'captureStatus' | 'clock' | 'log'
+  'store' | 'credentials' | 'captureStatus' | 'clock' | 'log'
 > {
   readonly site: Site;
   readonly node: NodeConfig;
 }
 
 export function openArchive(options: OpenArchiveOptions): Promise<Archive> {
-  const { site, node, credentials, captureStatus, clock, log } = options;
+  const { site, node, store, credentials, captureStatus, clock, log } = options;
   const own = getNode(site, node.nodeId);
   const isNear = ({ location }: SiteNode): boolean => location === own.location;
   const others = site.nodes
@@ -50,12 +46,7 @@ export function openArchive(options: OpenArchiveOptions): Promise<Archive> {
     folder,
     nodeId: own.id,
     peers: others.filter(({ role }) => role === 'full').map(peerOf),
-    store: openStore(own, {
-      site,
-      login: storeLogin(node, 'recorder'),
-      isClosed: () => isIsolated(siteRoleFile(node)),
-      clock,
-    }),
+    store,
     credentials,
     timeZone: site.timeZone,
     measureDisk: () => measureDisk(folder),

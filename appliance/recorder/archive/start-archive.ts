@@ -49,7 +49,7 @@ export interface ArchiveOptions {
   readonly timeZone: string;
   readonly measureDisk: () => Promise<DiskSize>;
   /** What the capture side adds to the `status` method. */
-  readonly captureStatus: () => Pick<RecorderStatus, 'activeCalls' | 'alarms'>;
+  readonly captureStatus: () => Pick<RecorderStatus, 'activeCalls' | 'cryptoProfile' | 'alarms'>;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -167,9 +167,9 @@ export async function startArchive(options: ArchiveOptions): Promise<Archive> {
     clock,
   };
   const status = async (): Promise<RecorderStatus> => {
-    const { activeCalls, alarms } = options.captureStatus();
+    const capture = options.captureStatus();
     const archive = await readArchiveStatus(sources);
-    return { ...archive, nodeId, activeCalls, alarms: [...alarms, ...archive.alarms] };
+    return { ...archive, ...capture, nodeId, alarms: [...capture.alarms, ...archive.alarms] };
   };
 
   const handlers = panelHandlers({ calls, reader, repair, s3, s3Config, index, status, clock, log });

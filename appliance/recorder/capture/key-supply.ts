@@ -1,4 +1,4 @@
-/** Keeps the vaults' certificates, and session keys that are already encrypted to them. */
+/** Keeps the vaults' public keys, and session keys that are already encrypted to them. */
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import type { Clock } from '../../../cluster/base/clock.js';
 import { describeErrorChain } from '../../../cluster/base/errors.js';
@@ -16,6 +16,8 @@ import {
   type Recipient,
   type SessionKey,
 } from '../../../cluster/openpgp/segment.js';
+import type { CryptoProfile } from '../../../cluster/sm/profile.js';
+import { checkSm2PublicKey } from '../../../cluster/sm/sm2.js';
 
 const REFRESH_MS = 30_000;
 /** Unchanged certificates are verified again only to notice their expiry. */
@@ -26,12 +28,21 @@ const MISSING_ALARM_MS = 20_000;
 const READY_KEYS_PER_CLASS = 4;
 /** A key costs about 15 ms of CPU. The RTP sockets are read in the pause after each. */
 const KEY_PAUSE_MS = 10;
+/** The name of a cache file. It is too long for a vault ID. */
+const SM_STATE = 'sm-profile';
 
 type Certificates = VaultCertificates['encryption'];
+
+interface SmState {
+  readonly profile: CryptoProfile;
+  /** SM2 public keys, keyed by the fingerprint of their subkey. */
+  readonly keys: Readonly<Record<string, string>>;
+}
 
 export interface KeySupplyOptions {
   readonly vaultIds: readonly string[];
   readonly fetchCertificates: (vaultId: string) => Promise<Certificates>;
+  readonly fetchSm2Key: (vaultId: string, fingerprint: string) => Promise<string>;
   /** Where the certificates are cached, so that recording starts even if no vault answers. */
   readonly folder: string;
   readonly clock: Clock;
@@ -47,7 +58,9 @@ export class KeySupply {
   /** Why the last fetch from each vault failed. */
   readonly #problems = new Map<string, string>();
   readonly #ready = new Map<RetentionClass, Promise<SessionKey>[]>();
+  #sm: SmState = { profile: 'international', keys: {} };
   #queue: Promise<unknown> = Promise.resolve();
+  #saving: Promise<void> = Promise.resolve();
 
   constructor(options: KeySupplyOptions) {
     this.#options = options;
@@ -57,10 +70,18 @@ export class KeySupply {
   /** Loads the cache, and then follows the vaults for the life of the process. */
   async start(): Promise<void> {
     const { vaultIds, log } = this.#options;
+    try {
+      const state = JSON.parse(await readFile(this.#fileOf(SM_STATE), 'utf8')) as SmState;
+      Object.values(state.keys).forEach(checkSm2PublicKey);
+      this.#sm = state;
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code !== 'ENOENT')
+        log.warn({ err: error }, 'cannot use the cached cryptography profile');
+    }
     for (const vaultId of vaultIds) {
       try {
         const text = await readFile(this.#fileOf(vaultId), 'utf8');
-        await this.#adopt(vaultId, JSON.parse(text) as Certificates);
+        this.#adopt(vaultId, await this.#readRecipients(vaultId, JSON.parse(text) as Certificates));
         this.#cached.set(vaultId, text);
       } catch (error) {
         if ((error as NodeJS.ErrnoException).code !== 'ENOENT')
@@ -76,6 +97,18 @@ export class KeySupply {
     const key = this.#ready.get(retentionClass)?.shift() ?? this.#create(retentionClass);
     this.#refill(retentionClass);
     return key;
+  }
+
+  get profile(): CryptoProfile {
+    return this.#sm.profile;
+  }
+
+  /** Applies to the parts that start from now on. Never rejects. */
+  async useProfile(profile: CryptoProfile): Promise<void> {
+    if (profile === this.#sm.profile) return;
+    if (profile === 'sm')
+      await Promise.all([...this.#recipients.values()].map((byClass) => this.#fetchSm2Keys(byClass)));
+    await this.#changeSm({ ...this.#sm, profile });
   }
 
   get alarms(): readonly ServiceAlarm<CaptureAlarmCode>[] {
@@ -95,11 +128,15 @@ export class KeySupply {
         : [`vault ${vaultId}: expired at ${new Date(wallMs).toISOString()}`];
     });
     if (expired.length > 0) alarms.push({ code: 'recordingKeyExpired', detail: expired.join('; ') });
+    const withoutSm2 = [...this.#recipients]
+      .filter(([, byClass]) => this.#sm.profile === 'sm' && this.#lackingSm2Key(byClass).length > 0)
+      .map(([vaultId]) => `vault ${vaultId}`);
+    if (withoutSm2.length > 0) alarms.push({ code: 'recordingSm2KeyMissing', detail: withoutSm2.join('; ') });
     return alarms;
   }
 
-  #fileOf(vaultId: string): string {
-    return `${this.#options.folder}/${vaultId}.json`;
+  #fileOf(name: string): string {
+    return `${this.#options.folder}/${name}.json`;
   }
 
   async #follow(vaultId: string): Promise<never> {
@@ -107,7 +144,9 @@ export class KeySupply {
     for (;;) {
       try {
         const certificates = await fetchCertificates(vaultId);
-        await this.#adopt(vaultId, certificates);
+        const recipients = await this.#readRecipients(vaultId, certificates);
+        if (this.#sm.profile === 'sm') await this.#fetchSm2Keys(recipients);
+        this.#adopt(vaultId, recipients);
         await this.#cache(vaultId, JSON.stringify(certificates));
         this.#problems.delete(vaultId);
       } catch (error) {
@@ -120,24 +159,58 @@ export class KeySupply {
     }
   }
 
-  async #cache(vaultId: string, text: string): Promise<void> {
-    if (this.#cached.get(vaultId) === text) return;
-    const file = this.#fileOf(vaultId);
+  #lackingSm2Key(recipients: ReadonlyMap<RetentionClass, Recipient>): readonly Recipient[] {
+    return [...recipients.values()].filter(({ subkey }) => !(subkey.getFingerprint() in this.#sm.keys));
+  }
+
+  /** Never rejects. Recording goes on without a missing key, which raises an alarm and is requested again. */
+  async #fetchSm2Keys(recipients: ReadonlyMap<RetentionClass, Recipient>): Promise<void> {
+    const fetches = this.#lackingSm2Key(recipients).map(async ({ vaultId, subkey }) => {
+      const fingerprint = subkey.getFingerprint();
+      const key = await this.#options.fetchSm2Key(vaultId, fingerprint);
+      checkSm2PublicKey(key);
+      await this.#changeSm({ ...this.#sm, keys: { ...this.#sm.keys, [fingerprint]: key } });
+    });
+    await Promise.allSettled(fetches);
+  }
+
+  #changeSm(state: SmState): Promise<void> {
+    this.#sm = state;
+    this.#ready.clear();
+    this.#saving = this.#saving
+      .then(() => this.#cache(SM_STATE, JSON.stringify(this.#sm)))
+      .catch((error: unknown) => {
+        this.#options.log.warn({ err: error }, 'cannot cache the cryptography profile');
+      });
+    return this.#saving;
+  }
+
+  async #cache(name: string, text: string): Promise<void> {
+    if (this.#cached.get(name) === text) return;
+    const file = this.#fileOf(name);
     await mkdir(this.#options.folder, { recursive: true });
     await writeFile(`${file}.new`, text, { flush: true });
     await rename(`${file}.new`, file);
-    this.#cached.set(vaultId, text);
+    this.#cached.set(name, text);
   }
 
   /** @throws If any certificate is unusable. The previous ones then stay in use. */
-  async #adopt(vaultId: string, certificates: Certificates): Promise<void> {
+  async #readRecipients(
+    vaultId: string,
+    certificates: Certificates,
+  ): Promise<ReadonlyMap<RetentionClass, Recipient>> {
     const [text, wallMs] = [JSON.stringify(certificates), this.#options.clock.wallMs()];
-    const verified = this.#verified.get(vaultId);
-    if (verified?.text === text && Math.abs(wallMs - verified.wallMs) < VERIFY_INTERVAL_MS) return;
+    const [verified, known] = [this.#verified.get(vaultId), this.#recipients.get(vaultId)];
+    const isFresh = verified?.text === text && Math.abs(wallMs - verified.wallMs) < VERIFY_INTERVAL_MS;
+    if (isFresh && known !== undefined) return known;
     const recipients = new Map<RetentionClass, Recipient>();
     for (const name of RETENTION_CLASSES)
       recipients.set(name, await readRecipient(vaultId, certificates[name], wallMs));
     this.#verified.set(vaultId, { text, wallMs });
+    return recipients;
+  }
+
+  #adopt(vaultId: string, recipients: ReadonlyMap<RetentionClass, Recipient>): void {
     const previous = this.#recipients.get(vaultId);
     this.#recipients.set(vaultId, recipients);
     for (const [name, { subkey }] of recipients) {
@@ -153,11 +226,14 @@ export class KeySupply {
   }
 
   #create(retentionClass: RetentionClass): Promise<SessionKey> {
-    const key = this.#queue.then(() =>
-      createSessionKey(
-        [...this.#recipients.values()].flatMap((byClass) => byClass.get(retentionClass) ?? []),
-      ),
-    );
+    const key = this.#queue.then(async () => {
+      const { profile, keys } = this.#sm;
+      const isSm = profile === 'sm';
+      const recipients = [...this.#recipients.values()]
+        .flatMap((byClass) => byClass.get(retentionClass) ?? [])
+        .map((one) => (isSm ? { ...one, sm2Key: keys[one.subkey.getFingerprint()] } : one));
+      return { ...(await createSessionKey(recipients)), isSm };
+    });
     const pause = (): Promise<void> => this.#options.clock.sleep(KEY_PAUSE_MS);
     this.#queue = key.then(pause, pause);
     return key;

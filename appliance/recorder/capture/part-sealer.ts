@@ -3,6 +3,7 @@ import type { Log } from '../../../cluster/base/log.js';
 import type { PartManifest, RetentionClass } from '../../../cluster/contracts/recorder.js';
 import { SAMPLES_PER_MS } from '../../../cluster/openpgp/open-segment.js';
 import type { sealSegment, SessionKey } from '../../../cluster/openpgp/segment.js';
+import { wrapSegment } from '../../../cluster/sm/recording-envelope.js';
 import type { ArchivePort, NewPart, PartWriter } from '../archive/archive-port.js';
 import type { PlainSegment } from './audio-buffer.js';
 
@@ -100,7 +101,9 @@ export class PartSealer {
       samples: entry.durationMs * SAMPLES_PER_MS,
       codec: identity.isTranscript === true ? 'TEXT' : 'PCMA',
     } as const;
-    const data = await seal(part.key.sessionKey, header, plaintext);
+    const { sessionKey, isSm = false } = part.key;
+    const packet = await seal(sessionKey, header, plaintext);
+    const data = isSm ? wrapSegment(sessionKey, packet) : packet;
     part.writer ??= archive.openPart({ ...identity, partId, keyPackets: part.key.keyPackets });
     part.writer.append({ ...entry, seq, data });
     part.seq += 1;

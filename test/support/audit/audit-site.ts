@@ -40,6 +40,7 @@ export class AuditSite {
   readonly folder: string;
   vaultHeads: VaultStatus['auditHeads'] = [];
   isStoreDown = false;
+  isSm = false;
   readonly #store: StorePort;
   readonly #nodes = new Map<string, AuditLog>();
 
@@ -77,6 +78,7 @@ export class AuditSite {
         query: (...args) => this.#store.query(...args),
       },
       getCredentials: async () => credentials,
+      isSm: () => this.isSm,
       clock,
       log,
     });

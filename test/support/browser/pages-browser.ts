@@ -44,7 +44,7 @@ const STREAM = `
 
 export interface PagesOptions extends Pick<
   PanelSetup,
-  'prompts' | 'database' | 'hasDemoLogin' | 'attachmentFolder' | 'clock' | 'peer'
+  'prompts' | 'database' | 'hasDemoLogin' | 'attachmentFolder' | 'clock' | 'peer' | 'vaults' | 'archives'
 > {
   readonly roles: readonly string[];
   readonly departments?: readonly string[];

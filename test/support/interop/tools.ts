@@ -1,6 +1,6 @@
 /**
- * Installs the third-party programs of `npm run test:interop` into `artefacts/interop`. Only LibreOffice and
- * Poppler are installed on the machine itself, because Debian's builds run nowhere else.
+ * Installs the third-party programs of `npm run test:interop` into `artefacts/interop`. Only LibreOffice,
+ * Poppler and jq are installed on the machine itself, because Debian's builds run nowhere else.
  */
 import { execFileSync } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -193,6 +193,10 @@ function installPyHanko(): void {
   run(join(PYHANKO, 'bin/pip'), ['install', 'pyhanko==0.38.1', 'certomancer-csc-dummy==0.4.2']);
 }
 
+function installJq(): void {
+  run('apt-get', ['install', '-y', '--no-install-recommends', 'jq']);
+}
+
 function installOfficeTools(): void {
   run('apt-get', ['install', '-y', '--no-install-recommends', 'libreoffice-calc-nogui', 'poppler-utils']);
 }
@@ -210,6 +214,7 @@ export function installInteropTools(print: (lines: readonly string[]) => void): 
     { path: SPYNE, name: 'spyne from PyPI', install: installSpyne },
     { path: join(PYHANKO, 'bin/certomancer'), name: 'pyHanko and Certomancer from PyPI', install: installPyHanko },
     { path: join(WHISPER, 'bin/pypinyin'), name: 'faster-whisper from PyPI', install: installWhisper },
+    { path: '/usr/bin/jq', name: 'jq from Debian', install: installJq },
     { path: GOSOP, name: 'gosop from Debian 13', install: installGosop },
     { path: PROMTOOL, name: 'promtool and aiosmtpd from Debian', install: installMonitoringTools },
     { path: HAPI_HL7, name: 'HAPI HL7v2 from Maven Central', install: installHapiHl7 },

@@ -31,6 +31,7 @@ import { buildServer, type PanelOptions } from '../../../web-admin/server.js';
 import type { NodeStatus, StatusSourcePort } from '../../../web-admin/site-state/status-source.js';
 import type { KeyVaultContract } from '../../../cluster/contracts/key-vault.js';
 import type { ArchiveContract } from '../../../cluster/contracts/recorder.js';
+import type { DataKeyPort } from '../../../cluster/store/data-key-port.js';
 import type { StorePort } from '../../../cluster/store/store-port.js';
 import type { Task } from '../../../ops/schedule/schedule.js';
 import { watchedServices } from '../../../web-admin/site-state/service-alarms.js';
@@ -144,6 +145,8 @@ export interface PanelSetup {
   /** The partner API also needs `tls`. */
   readonly partnerPort?: number;
   readonly dataFolder?: string;
+  /** For the features only. Default: the key that all tests share. */
+  readonly dataKey?: DataKeyPort;
   readonly tls?: NonNullable<PanelOptions['tls']>;
   readonly pages?: NonNullable<PanelOptions['pages']>;
 }
@@ -387,7 +390,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
       peers,
       clock,
       log,
-      dataKey,
+      dataKey: setup.dataKey ?? dataKey,
       records: makeRecords(records, filters),
       prompts,
       promptFiles: { list: async () => new Set(), find: async () => undefined, put: async () => undefined },

@@ -13,7 +13,7 @@ import { openPanel, type OpenedPanel } from '../panel/open-panel.js';
 import { assert, type TestContext } from '../spec.js';
 import { startRqlited } from '../store/rqlited-group.js';
 import { createApprover, type TestApprover } from '../vault/test-approver.js';
-import type { TestVault } from '../vault/test-vault.js';
+import { peerVaultOf, type TestVault } from '../vault/test-vault.js';
 import { DAY_MS, VaultScene, type TestPart } from '../vault/vault-scene.js';
 import { notYet, waitFor } from '../wait.js';
 import { ArchiveSite } from './archive-site.js';
@@ -65,7 +65,7 @@ export class CustodySite {
       ['v', 'w'],
       ['w', 'v'],
     ] as const) {
-      const peerVault = { id, fetchCertificates: () => site.vault(id).panel('certificates') };
+      const peerVault = peerVaultOf(id, () => site.vault(id).panel);
       site.vaults.push(await site.scene.startVault(t, { vaultId, siteId: 'box', peerVault, isDemoLogin }));
     }
     site.panel = await openPanel({

@@ -41,6 +41,17 @@ export interface TestVault {
   readonly journalEvents: () => readonly VaultEvent[];
 }
 
+export function peerVaultOf(
+  id: string,
+  getClient: () => Client<KeyVaultContract>,
+): VaultOptions['peerVault'] {
+  return {
+    id,
+    fetchCertificates: () => getClient()('certificates'),
+    fetchSm2Key: async (fingerprint) => (await getClient()('sm2Key', { fingerprint })).publicKey,
+  };
+}
+
 /** By default: vault `v` of site `test` with nodes a, b and c, initialised, and pinning every enrolled credential. */
 export async function startTestVault(
   t: Pick<TestContext, 'defer'>,

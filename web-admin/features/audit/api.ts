@@ -43,6 +43,12 @@ const LogReportView = Type.Object({
       wallMs: Type.Number(),
     }),
   ),
+  sm2: Type.Optional(
+    Type.Object(
+      { size: Type.Number(), wallMs: Type.Number(), publicKey: Type.String() },
+      { description: 'The newest verified head that has an SM2 signature.' },
+    ),
+  ),
   cosigners: Type.Array(Type.Object({ name: Type.String(), size: Type.Number(), wallMs: Type.Number() })),
   problem: nullable(
     Type.Object({

@@ -10,7 +10,7 @@ const ComplianceView = Type.Object({
   checks: Type.Array(
     Type.Object({
       id: Type.String(),
-      state: Type.Enum(['met', 'notMet', 'unknown']),
+      state: Type.Enum(['met', 'notMet', 'unknown', 'notApplicable']),
       finding: Type.String({ description: 'A code for what was found; params holds its values.' }),
       params,
       alarms: Type.Array(Type.Object({ code: Type.String(), params }), {

@@ -21,6 +21,7 @@ export interface SiteFacts {
   readonly oldestAuditWallMs: number | undefined;
   readonly hasDataKey: boolean;
   readonly respondingVaults: number;
+  readonly cryptography: { readonly profile: string; readonly isApplied: boolean } | undefined;
   readonly hasDrNode: boolean;
   /** The latest that has finished. */
   readonly backup: Run | null | undefined;
@@ -39,7 +40,7 @@ export interface SharingFact {
 
 export interface Check {
   readonly id: string;
-  readonly state: 'met' | 'notMet' | 'unknown';
+  readonly state: 'met' | 'notMet' | 'unknown' | 'notApplicable';
   /** What was found. Its text is `complianceFinding.<finding>`, filled with `params`. */
   readonly finding: string;
   readonly params: Readonly<Record<string, string>>;
@@ -108,6 +109,12 @@ function checkSeparation(facts: SiteFacts): Verdict {
   return isFilled ? ['met', 'rolesSeparate'] : ['notMet', 'rolesUnfilled'];
 }
 
+function checkSmProfile({ cryptography }: SiteFacts): Verdict {
+  if (cryptography === undefined) return UNREADABLE;
+  if (cryptography.profile !== 'sm') return ['notApplicable', 'smOff'];
+  return cryptography.isApplied ? ['met', 'smApplied'] : ['notMet', 'smIncomplete'];
+}
+
 function checkRun(run: Run | null | undefined, daysMax: number, facts: SiteFacts): Verdict {
   if (run === undefined) return UNREADABLE;
   if (run === null) return ['notMet', 'neverRun'];
@@ -159,6 +166,7 @@ const CHECKS: Readonly<Record<string, Definition>> = {
       count > 0 ? ['met', 'vaults', { count: String(count) }] : ['unknown', 'noVault'],
     alarms: /^vault\.vault(?!\w*Expiring)|^recorder\.recording(NoKey|KeyExpired|VaultMissing)$/,
   },
+  smProfile: { decide: checkSmProfile, alarms: /^recorder\.recordingSm2KeyMissing$/ },
   offsiteCopy: {
     decide: ({ hasDrNode }) => (hasDrNode ? ['met', 'drNode'] : ['notMet', 'noDrNode']),
     alarms:

@@ -4,6 +4,7 @@ import { buffer } from 'node:stream/consumers';
 import { runCommand } from '../../../cluster/base/run-command.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import { en, zh } from '../../ui/messages.js';
+import { describeSetting, findSetting } from '../crypto-profile/setting.js';
 import { wallTimeText } from '../operations/model/describe-operation.js';
 import { createPdf } from '../../../cluster/pdf/create-pdf.js';
 import { textsOf } from '../operations/texts.js';
@@ -16,7 +17,7 @@ const TIMEOUT_MS = 3000;
 const RECENT_RUNS = 20;
 const NTP_QUERY = ['timedatectl', 'show', '--property=NTPSynchronized', '--value'] as const;
 const [INK, GREY] = ['#1c2530', '#5b6773'];
-const STATE_COLORS = { met: '#13795b', notMet: '#b42318', unknown: '#8a5a00' };
+const STATE_COLORS = { met: '#13795b', notMet: '#b42318', unknown: '#8a5a00', notApplicable: GREY };
 /** In points. A check does not start this close to the bottom margin. */
 const CHECK_HEIGHT = 90;
 
@@ -32,7 +33,8 @@ async function readFacts(parts: RouteParts): Promise<SiteFacts> {
   // Otherwise two checks would be unknown from a restart until the nightly verification.
   if (audit.verification.report === null && audit.verification.progress === null) void audit.verify();
   const unread = (): undefined => undefined;
-  const [oldest, backup, drill, ntp] = await Promise.all([
+  const [cryptography, oldest, backup, drill, ntp] = await Promise.all([
+    findSetting(parts, 'none').then((setting) => describeSetting(parts, setting), unread),
     store.query(['SELECT MIN(wall_ms) AS wall_ms FROM audit_entries'], 'none', TIMEOUT_MS).catch(unread),
     findLastRun(parts, 'backup').catch(unread),
     findLastRun(parts, 'shadow', 'fullSite').catch(unread),
@@ -49,6 +51,7 @@ async function readFacts(parts: RouteParts): Promise<SiteFacts> {
     oldestAuditWallMs: typeof oldestWallMs === 'number' ? oldestWallMs : undefined,
     hasDataKey: dataKey.isLoaded,
     respondingVaults: vaults.all.filter(({ status }) => status !== undefined).length,
+    cryptography,
     hasDrNode: nodes.some(({ location }) => location === 'dr'),
     backup,
     drill,

@@ -1,10 +1,11 @@
-/** Routes for attachments. Each file has its own AES-256-GCM key, which is stored encrypted with the site data key. */
-import { createCipheriv, createDecipheriv, randomBytes } from 'node:crypto';
+/** Routes for attachments. Each file has its own key, which is stored encrypted with the site data key. */
+import { randomBytes } from 'node:crypto';
 import { isOperatingError } from '../../../cluster/base/errors.js';
 import type { Statement } from '../../../cluster/store/store-port.js';
 import { panelErrors } from '../../errors.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import { badField } from '../recordings/access-rules.js';
+import { decryptFile, encryptFile } from './attachment-cipher.js';
 import { AttachmentFiles, sha256Of } from './attachment-files.js';
 import { ticketErrors } from './errors.js';
 import {
@@ -24,22 +25,8 @@ interface Attachment {
   readonly key: string;
 }
 
-const CIPHER = 'aes-256-gcm';
-/** A key encrypts only one file, so the nonce can be fixed. */
-const NONCE = Buffer.alloc(12);
-const TAG_BYTES = 16;
 const ADD = `INSERT INTO ticket_attachments (sha256, ticket_id, bytes, added_by, wall_ms, sealed)
   VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT DO NOTHING`;
-
-function encrypt(key: Buffer, content: Buffer): Buffer {
-  const cipher = createCipheriv(CIPHER, key, NONCE);
-  return Buffer.concat([cipher.update(content), cipher.final(), cipher.getAuthTag()]);
-}
-
-function decrypt(key: Buffer, file: Buffer): Buffer {
-  const decipher = createDecipheriv(CIPHER, key, NONCE).setAuthTag(file.subarray(-TAG_BYTES));
-  return Buffer.concat([decipher.update(file.subarray(0, -TAG_BYTES)), decipher.final()]);
-}
 
 /**
  * Encrypts a file and copies it to the other nodes.
@@ -58,7 +45,7 @@ export async function storeAttachment(
     'ticket_attachments.sealed',
     JSON.stringify({ name, key: key.toString('base64') }),
   );
-  const file = encrypt(key, content);
+  const file = encryptFile(key, content, parts.dataKey.profile);
   const sha256 = sha256Of(file);
   await new AttachmentFiles(parts).distribute(file);
   return {
@@ -71,7 +58,7 @@ export async function storeAttachment(
 export async function openAttachment(parts: RouteParts, { sha256, key }: Attachment): Promise<Buffer> {
   const file = await new AttachmentFiles(parts).find(sha256);
   if (file === undefined || key === '') throw ticketErrors.TICKET_ATTACHMENT_UNAVAILABLE();
-  return decrypt(Buffer.from(key, 'base64'), file);
+  return decryptFile(Buffer.from(key, 'base64'), file);
 }
 
 /** An attachment whose key cannot be decrypted is named after the error, so that it does not hide the ticket. */

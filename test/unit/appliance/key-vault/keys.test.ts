@@ -12,7 +12,7 @@ import pkcs11 from 'pkcs11js';
 import { decideAlarms } from '../../../../appliance/key-vault/alarms.js';
 import type { VaultOptions } from '../../../../appliance/key-vault/vault.js';
 import { assert, assertRejects, spec } from '../../../support/spec.js';
-import type { TestVault } from '../../../support/vault/test-vault.js';
+import { peerVaultOf, type TestVault } from '../../../support/vault/test-vault.js';
 import {
   alarmCodesOf,
   assertFails,
@@ -31,7 +31,7 @@ function pinOf({ folder }: TestVault): string {
 }
 
 function peerOf(vault: TestVault, callerId: string): VaultOptions['peerVault'] {
-  return { id: vault.vaultId, fetchCertificates: () => vault.clientAs(`vault.${callerId}`)('certificates') };
+  return peerVaultOf(vault.vaultId, () => vault.clientAs(`vault.${callerId}`));
 }
 
 async function stateOf(vault: TestVault): Promise<string> {
@@ -56,7 +56,7 @@ spec('the tokens of the site and the DR site', { deadlineMs: 30_000 }, (it, befo
   before(async (t) => {
     dr = await scene.startVault(t, {
       vaultId: 'c',
-      peerVault: { id: 'v', fetchCertificates: () => site.clientAs('vault.c')('certificates') },
+      peerVault: peerVaultOf('v', () => site.clientAs('vault.c')),
     });
     site = await scene.startVault(t, { peerVault: peerOf(dr, 'v') });
     part = await scene.record([site, dr]);

@@ -36,6 +36,7 @@ async function openSupply(folder: string, vaults: ReadonlyMap<string, SoftwareVa
         ? Promise.reject(new Error('connection refused'))
         : Promise.resolve({ emergency: text, outpatient: text, inpatient: text });
     },
+    fetchSm2Key: () => Promise.reject(new Error('the international profile needs no SM2 key')),
     folder,
     clock,
     log: openLog({ name: 'recorder', level: 'silent' }),

@@ -2,8 +2,9 @@
 import { spawnSync } from 'node:child_process';
 import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { signHeadWithSm2 } from '../../../../cluster/audit/sm2-signature.js';
 import { verifyExport } from '../../../../cluster/audit/verify-export.js';
-import { signHead, verifyAuditProof } from '../../../../cluster/audit/verify-proof.js';
+import { findHeadSigners, signHead, verifyAuditProof } from '../../../../cluster/audit/verify-proof.js';
 import { auditStatement } from '../../../../cluster/store/identity/plan-panel-statements.js';
 import { applyMigrations, MIGRATIONS } from '../../../../cluster/store/migrations.js';
 import type { StorePort } from '../../../../cluster/store/store-port.js';
@@ -97,6 +98,25 @@ spec('the audit log', { deadlineMs: 30_000 }, (it, before) => {
       found.map(({ subject, isSigned, detail }) => [subject, isSigned, detail['importedFrom']]),
       ['takeover', 'older release', 'old'].map((subject) => [subject, true, 'store']),
     );
+  });
+
+  it('verifies SM2 signatures beside older heads, and rejects a false one or an uncertified key', async (t) => {
+    const { site, logId } = await openSite(t);
+    site.isSm = true;
+    await site.append('c6');
+    assert.is(await site.verify('b', logId), 'intact');
+    assert.is(site.node('b').verification.report?.logs.find((log) => log.logId === logId)?.sm2?.size, 7);
+    const { signedHead } = await site.node('a').appendProven(exampleEntry('c7'), 0);
+    const { head, signature } = signedHead;
+    const forged = signHeadWithSm2(issue('admin.b'), head);
+    const isAccepted = (sm2: typeof forged): boolean =>
+      findHeadSigners(issue('admin.a').ca, { ...signedHead, signature: { ...signature, sm2 } })
+        .ownerCertificate !== undefined;
+    assert.equal([signature.sm2!, { ...signature.sm2!, value: forged.value }, forged].map(isAccepted), [
+      true,
+      false,
+      false,
+    ]);
   });
 
   it('locates each kind of tampering in the store, online and in an export, and can be restored', async (t) => {

@@ -66,13 +66,18 @@ export function LogTable(props: {
           {
             title: t('auditPage.head'),
             key: 'head',
-            render: (_, { verifiedHead: head }) =>
+            render: (_, { verifiedHead: head, sm2 }) =>
               head === null ? null : (
                 <>
                   <div>{headText(head)}</div>
                   <Typography.Text className="code" copyable={{ text: head.rootHash }}>
                     {head.rootHash.slice(0, ROOT_DIGITS_SHOWN)}…
                   </Typography.Text>
+                  {sm2 === undefined ? null : (
+                    <div>
+                      {t('cryptoProfile.sm2Signed')} <span className="hint">{headText(sm2)}</span>
+                    </div>
+                  )}
                 </>
               ),
           },

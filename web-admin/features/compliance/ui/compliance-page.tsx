@@ -15,8 +15,8 @@ import { describeCheck } from '../model/describe-check.ts';
 
 const REFRESH_MS = 30_000;
 /** In the order of the list, which puts what needs attention first. */
-const STATES = ['notMet', 'unknown', 'met'] as const;
-const BADGES = { notMet: 'error', unknown: 'warning', met: 'success' } as const;
+const STATES = ['notMet', 'unknown', 'met', 'notApplicable'] as const;
+const BADGES = { notMet: 'error', unknown: 'warning', met: 'success', notApplicable: 'default' } as const;
 
 function CheckTable({ checks }: { readonly checks: readonly Check[] }): ReactNode {
   const t = useTexts();

@@ -32,6 +32,7 @@ const GOOD: SiteFacts = {
   oldestAuditWallMs: 0,
   hasDataKey: true,
   respondingVaults: 2,
+  cryptography: { profile: 'sm', isApplied: true },
   hasDrNode: true,
   backup: { state: 'passed', startedWallMs: NOW - 7 * DAY_MS },
   drill: { state: 'passed', startedWallMs: NOW - 365 * DAY_MS },
@@ -64,6 +65,10 @@ const CASES: readonly (readonly [Partial<SiteFacts>, string])[] = [
   [{ hasDataKey: false }, 'fieldEncryption notMet'],
   [{ alarms: [{ code: 'vault.vaultSealed', params: {} }] }, 'recordingKeys notMet'],
   [{ alarms: [{ code: 'drOffline', params: {} }] }, 'offsiteCopy notMet'],
+  [{ cryptography: { profile: 'international', isApplied: true } }, 'smProfile notApplicable'],
+  [{ cryptography: { profile: 'sm', isApplied: false } }, 'smProfile notMet'],
+  [{ cryptography: undefined }, 'smProfile unknown'],
+  [{ alarms: [{ code: 'recorder.recordingSm2KeyMissing', params: {} }] }, 'smProfile notMet'],
   [{ hasDrNode: false }, 'offsiteCopy notMet'],
   [
     { backup: { state: 'passed', startedWallMs: NOW - 8 * DAY_MS }, drill: null },
