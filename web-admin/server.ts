@@ -2,7 +2,7 @@
  * The panel's HTTP server. It reads state from the nodes' processes and sends changes to them as commands. Nothing on
  * the call path depends on it.
  */
-import { createServer, type RequestListener, type Server } from 'node:http';
+import { createServer, maxHeaderSize, type RequestListener, type Server } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import cookie from '@fastify/cookie';
 import helmet from '@fastify/helmet';
@@ -234,6 +234,8 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     // Request logging would bury important lines, because every open page polls every two seconds.
     logController: new LogController({ disableRequestLogging: true }),
     bodyLimit: BODY_BYTES_MAX,
+    // The schemas limit path parameters, and their errors name the field. The router would stop at 100 characters.
+    routerOptions: { maxParamLength: maxHeaderSize },
     serverFactory: (listener) => makeHttpServer(options.tls, listener),
     // Shutdown must not wait for browsers' keep-alive connections.
     forceCloseConnections: true,

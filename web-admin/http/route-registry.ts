@@ -112,6 +112,15 @@ const changeHeaders = Type.Object({
   }),
 });
 
+/** A parameter with a default is always set for the handler, but a client may omit it. */
+function withOptionalDefaults(query: object): object {
+  const { properties = {}, required = [] } = query as {
+    readonly properties?: Readonly<Record<string, object>>;
+    readonly required?: readonly string[];
+  };
+  return { ...query, required: required.filter((name) => !('default' in (properties[name] ?? {}))) };
+}
+
 function schemaOf(method: string, endpoint: Endpoint): Record<string, unknown> {
   const { params, query, body, response, summary, access, consumes, produces } = endpoint;
   const who = typeof access === 'string' ? access : access.join(', ');
@@ -121,7 +130,7 @@ function schemaOf(method: string, endpoint: Endpoint): Record<string, unknown> {
     security: securityOf(access),
     ...(method === 'GET' ? {} : { headers: changeHeaders }),
     ...(params === undefined ? {} : { params }),
-    ...(query === undefined ? {} : { querystring: query }),
+    ...(query === undefined ? {} : { querystring: withOptionalDefaults(query) }),
     ...(body === undefined ? {} : { body }),
     ...(consumes === undefined ? {} : { consumes: [consumes] }),
     response: {

@@ -23,6 +23,7 @@ const DRAFT = {
   templateId: Type.Optional(text(32, 'Choose an existing template.')),
   values: Type.Record(Type.String(), text(670, 'Enter a value of at most 670 characters.'), {
     maxProperties: 20,
+    propertyNames: text(40, 'Give a value for each variable of the template.'),
     description: 'Give a value for each variable of the template.',
   }),
 };
