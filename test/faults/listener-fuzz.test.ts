@@ -25,6 +25,9 @@ import { configErrors } from '../../firmware-config/errors.js';
 import { ChatClient } from '../../ops/lab/chat/chat-client.js';
 import { BusinessNode, resetStore } from '../support/business/business-node.js';
 import { openChatScene } from '../support/business/chat-scene.js';
+import { catchSms, CODE, SIGNING_LINK } from '../support/business/consent-patient.js';
+import { exampleConsent } from '../support/business/example-consent.js';
+import { NUMBER } from '../support/business/his-scene.js';
 import { SmsScene } from '../support/business/sms-scene.js';
 
 import { mutated, mutatedValue } from '../support/fuzz/mutate.js';
@@ -321,6 +324,41 @@ spec('fuzzing of the listeners', { deadlineMs: 120_000 }, (it, before) => {
     await clock.advance(60_000);
     await a.node.business.tick();
     assert.is(await new ChatClient(a.url).send('你好'), 'opened');
+  });
+
+  it('the signing pages of the public listener', async (t) => {
+    const clock = new FakeClock();
+    const { a, centre } = await openChatScene(t, store, clock);
+    const target = { port: a.port, tls: ANY_CERTIFICATE };
+    const readTexts = async (): Promise<string[]> => centre.smsReceived().map(({ text }) => text);
+    const example = exampleConsent(Date.now());
+    const { hospital, clinician } = example;
+    const settings = { provider: 'demo', hospital, publicUrl: 'https://sign.hospital.example', validHours: 24 };
+    await a.node.panel('putConsentSettings', { settings, version: 0, by: 'test' });
+    const { cards } = await a.node.panel('patientCards', { number: NUMBER, refresh: true });
+    const template = { ...example, id: 'example', version: 1 };
+    const request = { template, details: '<script>', patientRef: cards[0]!.ref, sender: clinician, clinician };
+    const path = await catchSms(readTexts, SIGNING_LINK, () => a.node.panel('sendConsent', request));
+    const statuses: number[] = [];
+    const send = async (body: string | Buffer): Promise<string> => {
+      await clock.advance(30_000);
+      const { status, text } = await post(target, path, body);
+      assert.ok(status < 500, `${status} for ${jsonOf(body.toString().slice(0, 500))}`);
+      statuses.push(status);
+      return text;
+    };
+    const code = await catchSms(readTexts, CODE, () => send('do=code'));
+    const session = /name="session" value="([\w-]+)"/.exec(await send(`do=verify&code=${code}`))?.[1] ?? '';
+    const form = `do=sign&relation=self&name=%E7%8E%8B&drawing=M1.1${'L20.30'.repeat(9)}`;
+    for (let count = 0; count < 100; count += 1) {
+      // Without the patient's tick, the link is not used up.
+      const fields = mutated(Buffer.from(form), t.rng).toString();
+      assert.not.match(await send(`session=${session}&${fields}`), '"text"><script>');
+      assert.not.match(await send(`session=x${session}&${fields}&agree=on`), example.patientName);
+    }
+    assertReached(statuses, 200, 400);
+    await fuzzHttp(target, [httpSample(`GET ${path}?lang=en`, '', 'user-agent: WeChat')], t.rng);
+    assert.match(await send(`session=${session}&${form}&agree=on`), '您的签名已提交');
   });
 
   it('the outside survey service', async (t) => {

@@ -23,20 +23,15 @@ const CHECKS = [
 spec('the OpenAPI document', { deadlineMs: 280_000 }, (it) => {
   it('describes every response to the requests that Schemathesis generates, and none is an internal error', async (t) => {
     const panel = await openWholePanel(t, (await startRqlited(t)).client);
-    // The panel's clock runs fast, so the session is renewed here.
     const roles = ROLES.filter((role) => role !== 'wallBoard');
-    const { identity } = panel;
-    const session = await identity.findSession((await panel.logIn(roles, ['reception'])).split('=')[1] ?? '');
-    assert.ok(session);
+    let cookie = await panel.logIn(roles, ['reception']);
     const statuses: number[] = [];
     const faults = new Map<string, string>();
-    let token = await identity.renew(session);
-    panel.server.server.prependListener('request', ({ headers }) => {
-      headers.cookie = `__Host-wardline=${token}`;
-      void identity.renew(session).then((renewed) => (token = renewed));
-    });
+    panel.server.server.prependListener('request', ({ headers }) => (headers.cookie = cookie));
     panel.server.addHook('onSend', async ({ method, url, routeOptions, body }, { statusCode }, payload) => {
       statuses.push(statusCode);
+      // Schemathesis learns the account's ID from a response, and may then revoke its sessions.
+      if (url.startsWith('/api/accounts/')) cookie = await panel.logIn(roles, ['reception']);
       const cause = statusCode === 500 ? panel.logged.at(-1) : String(payload);
       if (isFault(statusCode, typeof payload === 'string' ? payload : ''))
         faults.set(
@@ -56,7 +51,8 @@ spec('the OpenAPI document', { deadlineMs: 280_000 }, (it) => {
       phases: 'fuzzing',
       'max-examples': EXAMPLES,
       seed: t.rng.integer(0, 1e9),
-      'exclude-name-regex': LEFT_OUT,
+      // The directory comes from a fake, and Schemathesis cannot generate audio.
+      'exclude-name-regex': `${LEFT_OUT}|^GET /api/directory$|^POST /api/prompts/`,
       'suppress-health-check': 'all',
       'generation-with-security-parameters': false,
       'generation-database': 'none',
@@ -72,6 +68,7 @@ spec('the OpenAPI document', { deadlineMs: 280_000 }, (it) => {
     const counts = tally(statuses);
     process.stdout.write(`  ${JSON.stringify(counts)}\n`);
     assert.is([...faults.values()].join('\n\n'), '');
+    assert.ok((counts[401] ?? 0) < 150, 'the session has lasted');
     assert.is(code, 0, 'Schemathesis has reported failures');
     assert.ok((counts[200] ?? 0) > 100 && (counts[400] ?? 0) > 100);
   });

@@ -44,6 +44,8 @@ export async function openWholePanel(
     attachmentFolder: makeFolder(t),
     dataFolder,
     serve: async (service, method, params) => {
+      // Its timer would outlast the test.
+      if (method === 'waitForConversations') return new Promise(() => undefined);
       if (service === 'business') return business.business.panelMethods[method]?.(params);
       const answer = panel.answers.get(method);
       if (answer === undefined) throw baseErrors.RPC_UNREACHABLE({ path: service });
