@@ -70,6 +70,8 @@ export const REPLICATION_CONTRACT = {
       readonly segments: readonly { readonly entry: SegmentEntry; readonly base64: string }[];
     }[];
     readonly hasMore: boolean;
+    /** Changes whenever `changes` has something new to report. Older releases omit it. */
+    readonly revision?: string;
   }>(),
 };
 

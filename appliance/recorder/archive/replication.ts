@@ -26,6 +26,8 @@ const OPEN_BYTES_MAX = 2 ** 20;
 const OPEN_SEGMENTS_MAX = 8;
 /** Closing early does no harm: the copy is opened again if the recorder turns out to be alive. */
 const ORPHAN_AFTER_MS = 3000;
+/** An unchanged log is still read at this interval, because the request also confirms what has been copied. */
+const CONFIRM_INTERVAL_MS = 10_000;
 
 /** The name under which a peer's position in this node's change log is kept. */
 export function confirmedBy(nodeId: string): string {
@@ -47,7 +49,7 @@ export interface ReplicationOptions {
 }
 
 async function listOpenParts(
-  { nodeId, openParts, calls }: ReplicationOptions,
+  { nodeId, openParts, calls, changes, s3Config }: ReplicationOptions,
   counts: ReadonlyMap<string, number>,
 ): Promise<OpenPartsReply> {
   const parts: ListedPart[] = [];
@@ -71,7 +73,7 @@ async function listOpenParts(
     hasMore ||= data !== undefined && count + segments.length < part.segments.length;
     parts.push({ partId, segments });
   }
-  return { parts, hasMore };
+  return { parts, hasMore, revision: [changes.id, changes.length, s3Config.current.updatedWallMs].join() };
 }
 
 /** Returns the handlers that serve one peer. */
@@ -105,6 +107,10 @@ export class Puller {
   /** Waits after each request for as long as it took, so that catching up uses at most half of any link. */
   readonly #pacedPeer: Peer;
   #answeredAtMs: number;
+  /** The revision in the peer's last list of open parts. Undefined if that request failed. */
+  #revision: string | undefined;
+  /** The revision at which the peer's log last had nothing to copy. */
+  #caughtUp: { readonly revision: string; readonly atMs: number } | undefined;
 
   constructor(options: ReplicationOptions, peer: Peer) {
     const { clock, tasks } = options;
@@ -123,7 +129,11 @@ export class Puller {
   }
 
   async pullChanges(): Promise<boolean> {
-    const { progress, s3Config, copier } = this.#options;
+    const { progress, s3Config, copier, clock } = this.#options;
+    const [revision, atMs, before] = [this.#revision, clock.monotonicMs(), this.#caughtUp];
+    if (before !== undefined && before.revision === revision && atMs - before.atMs < CONFIRM_INTERVAL_MS)
+      return false;
+    this.#caughtUp = undefined;
     const reader = `from:${this.#peer.nodeId}`;
     const { logId, callIds, nextPosition, s3 } = await this.#peer.request('changes', progress.cursor(reader));
     await s3Config.adopt(s3);
@@ -135,6 +145,7 @@ export class Puller {
       });
     }
     progress.setCursor(reader, { logId, position: nextPosition });
+    if (callIds.length === 0 && revision !== undefined) this.#caughtUp = { revision, atMs };
     return callIds.length > 0;
   }
 
@@ -142,15 +153,17 @@ export class Puller {
     const { openParts, clock } = this.#options;
     const copies = openParts.all().filter(({ header }) => header.nodeId === this.#peer.nodeId);
     const have = copies.map(({ header, segments }) => ({ partId: header.partId, count: segments.length }));
-    const { parts, hasMore } = await this.#peer
+    const { parts, hasMore, revision } = await this.#peer
       .request('openParts', { have })
       .catch(async (error: unknown) => {
+        this.#revision = undefined;
         if (clock.monotonicMs() - this.#answeredAtMs >= ORPHAN_AFTER_MS) {
           await Promise.all(copies.map((copy) => openParts.close(copy, { endReason: 'interrupted' })));
         }
         throw error;
       });
     this.#answeredAtMs = clock.monotonicMs();
+    this.#revision = revision;
     const listed = new Set(parts.map(({ partId }) => partId));
     const results = await Promise.allSettled([
       ...parts.map((part) => this.#extendCopy(part)),
