@@ -71,8 +71,14 @@ async function runTrial({ add, log, quick }: BenchContext, meters: Pair<Meter>):
   };
   const first = await inTurn('short calls', (meter) => meter.measureSetup(setupSeconds));
   const second = await inTurn('short calls again', (meter) => meter.measureSetup(setupSeconds));
-  const plain = await inTurn('long calls', (meter) => meter.measureLongCalls('plain', sampleMs));
-  const recorded = await inTurn('recorded calls', (meter) => meter.measureLongCalls('recorded', sampleMs));
+  // An invalid measurement leaves its metric without a sample. The run then fails, but reports the other figures.
+  const measureLongCalls = (kind: 'plain' | 'recorded') =>
+    inTurn(`${kind} long calls`, (meter) => meter.measureLongCalls(kind, sampleMs)).catch((error: unknown) => {
+      log(String(error));
+      return undefined;
+    });
+  const plain = await measureLongCalls('plain');
+  const recorded = await measureLongCalls('recorded');
   // The idle load comes last, when the panels have started and Wardline's SIP transactions have expired.
   const idle = await Promise.all([meters[0].measureIdle(idleMs), meters[1].measureIdle(idleMs)]);
 
@@ -89,11 +95,11 @@ async function runTrial({ add, log, quick }: BenchContext, meters: Pair<Meter>):
   };
   const setupCpuMsOf = (side: 0 | 1): Usage => combine([first[side].cpuMs, 0.5], [second[side].cpuMs, 0.5]);
   add('setupCpuRatio', cpuRatio('one-second call', setupCpuMsOf));
-  add(
-    'threeMinuteCallCpuRatio',
-    cpuRatio('three-minute call', (side) => plain[side].cpuMs),
-  );
-  add(
+  if (plain !== undefined) {
+    add('threeMinuteCallCpuRatio', cpuRatio('three-minute call', (side) => plain[side].cpuMs));
+    add('nodePssMiB', show('memory of a machine, MiB', both((side) => plain[side].pssMiB))[0]);
+  }
+  if (recorded !== undefined) add(
     'recordedCallCpuRatio',
     cpuRatio('recorded call', (side) => recorded[side].cpuMs),
   );
@@ -102,13 +108,6 @@ async function runTrial({ add, log, quick }: BenchContext, meters: Pair<Meter>):
     show(
       'idle, % of a core',
       both((side) => combine([idle[side], 100])),
-    )[0],
-  );
-  add(
-    'nodePssMiB',
-    show(
-      'memory of a machine, MiB',
-      both((side) => plain[side].pssMiB),
     )[0],
   );
   const [ours, theirs] = both((side) => figureOf('ms', [...first[side].ringMs, ...second[side].ringMs]));
