@@ -29,6 +29,7 @@ const ALWAYS = [
   'procps',
   'util-linux',
   'mount',
+  'e2fsprogs',
   'build-essential',
   'python3',
   // For the prompts.

@@ -23,6 +23,7 @@ import { openDtmfListener, type DtmfListener } from './dtmf-listener.js';
 import type { NgAnswer } from './ng-connection.js';
 import { NgPool, type Rank } from './ng-pool.js';
 import { isVersion12, readSource, readStatistics } from './read-statistics.js';
+import { planConversionOffers } from './conversion-offers.js';
 import { RtpengineTaps } from './rtpengine-taps.js';
 import { readSessions, type RelaySessions } from './model/relay-sessions.js';
 import {
@@ -32,7 +33,6 @@ import {
   needsConversion,
   withAgreedCodec,
   withoutEvents,
-  withCodecsOf,
   withTypesOf,
   type CodecName,
   codecOf,
@@ -275,6 +275,9 @@ export class RtpengineMedia implements MediaPort {
       // events (measured).
       codec: { transcode: ['telephone-event'] },
     };
+    // rtpengine 12.5 does not detect tones for an event type that it has restored, so remove that type first.
+    if (withoutEvents(own) === own && this.#open.has(mediaCallId) && (await this.#hasVersion12(leg)))
+      await this.#offer(mediaCallId, { ...toRtp, codec: {} }, rankOf(leg));
     const answered = placeholderAnswer(await this.#offer(mediaCallId, toRtp, rankOf(leg)));
     const answer = await this.#negotiate(
       'answer',
@@ -455,19 +458,19 @@ export class RtpengineMedia implements MediaPort {
       codec: { accept: ['all'], transcode: withoutEvents(answer) === answer ? [] : ['telephone-event'] },
       flags: CONVERSION_FLAGS,
     };
-    this.#isVersion12 ??= isVersion12(await this.#ng.send('query', { 'call-id': leg.mediaCallId }, rankOf(leg)));
-    if (!this.#isVersion12) {
-      await this.#negotiate('offer', offer, rankOf(leg));
-      return;
+    const offers = (await this.#hasVersion12(leg)) ? planConversionOffers(offer, sdp, answer) : [offer];
+    for (const one of offers) await this.#negotiate('offer', one, rankOf(leg));
+  }
+
+  /** Queries the leg's call once. Returns false, and asks again next time, if rtpengine does not have the call. */
+  async #hasVersion12(leg: MediaLeg): Promise<boolean> {
+    try {
+      const call = { 'call-id': leg.mediaCallId };
+      return (this.#isVersion12 ??= isVersion12(await this.#ng.send('query', call, rankOf(leg))));
+    } catch (error) {
+      if (isOperatingError(error, 'MEDIA_REFUSED')) return false;
+      throw error;
     }
-    // rtpengine 12.5 accepts a payload type only with the codec that it has offered. A first offer therefore gives the
-    // peer the answer's types, and `static-codecs` keeps them. For a party that sends tones, the first offer only clears
-    // the earlier event type, because rtpengine detects tones only for a type that it has added itself.
-    const isStatic = withoutEvents(sdp) !== sdp;
-    const first = withCodecsOf(sdp, isStatic ? answer : withoutEvents(answer));
-    await this.#negotiate('offer', { ...offer, sdp: first, codec: {} }, rankOf(leg));
-    const second = isStatic ? { ...offer, sdp, flags: [...CONVERSION_FLAGS, 'static-codecs'] } : offer;
-    await this.#negotiate('offer', second, rankOf(leg));
   }
 
   /**

@@ -158,18 +158,6 @@ export function withTypesOf(offer: string, answer: string): string {
   });
 }
 
-/** Replaces the codecs of an SDP with those of another. */
-export function withCodecsOf(sdp: string, other: string): string {
-  const theirs = findAudio(parse(other));
-  if (theirs === undefined) return sdp;
-  const isCodecLine = (line: string): boolean => formatOfLine(line) !== undefined;
-  return editAudio(sdp, (audio) => ({
-    ...audio,
-    formats: theirs.formats,
-    lines: [...audio.lines.filter((line) => !isCodecLine(line)), ...theirs.lines.filter(isCodecLine)],
-  }));
-}
-
 export function withoutEvents(sdp: string): string {
   return editAudio(sdp, (audio) => {
     const events = eventTypesOf(audio);

@@ -1,7 +1,7 @@
-/** A clean Debian 12 root file system with the package's dependencies, built once and cached outside the repository. */
+/** A clean root file system of this machine's Debian release with the package's dependencies, built once and cached outside the repository. */
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
-import { mkdir, rename, rm } from 'node:fs/promises';
+import { mkdir, readFile, rename, rm } from 'node:fs/promises';
 import type { Clock } from '../../../cluster/base/clock.js';
 import { run } from '../../../ops/lab/shell.js';
 import { DEBIAN_DEPENDENCIES } from '../../../ops/package/dependencies.js';
@@ -16,14 +16,15 @@ const BUILD_DEADLINE_MS = 15 * 60_000;
  */
 export async function ensureDebianImage(clock: Clock): Promise<string> {
   const packages = DEBIAN_DEPENDENCIES.join(',');
-  const image = `${CACHE}/bookworm-${createHash('sha256').update(packages).digest('hex').slice(0, 12)}`;
+  const release = /^VERSION_CODENAME=(\w+)/m.exec(await readFile('/etc/os-release', 'utf8'))?.[1] ?? 'bookworm';
+  const image = `${CACHE}/${release}-${createHash('sha256').update(packages).digest('hex').slice(0, 12)}`;
   if (existsSync(image)) return image;
   const partial = `${image}.${String(process.pid)}`;
   await mkdir(CACHE, { recursive: true });
   const options = ['--mode=root', '--variant=apt', '--dpkgopt=force-unsafe-io', `--include=${packages}`];
   const sources = SOURCES.filter((path) => existsSync(path));
   try {
-    await run(['unshare', '--mount', 'mmdebstrap', ...options, 'bookworm', partial, ...sources], {
+    await run(['unshare', '--mount', 'mmdebstrap', ...options, release, partial, ...sources], {
       clock,
       deadlineMs: BUILD_DEADLINE_MS,
     });

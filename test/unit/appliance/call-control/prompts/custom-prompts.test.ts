@@ -5,8 +5,20 @@ import { PromptResolver } from '../../../../../appliance/call-control/prompts/pr
 import { CustomPrompts } from '../../../../../appliance/call-control/prompts/custom-prompts.js';
 import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
+import { AUDIO_BYTES_MAX } from '../../../../../appliance/call-control/ports/media-port.js';
+import { aLawWav, HEAD_BYTES } from '../../../../../firmware-config/speech/a-law-wav.js';
 import { assert, spec } from '../../../../support/spec.js';
 import { notYet, waitFor } from '../../../../support/wait.js';
+
+spec('spoken values', (it) => {
+  it('are split into files that fit into a datagram, without losing a sample', () => {
+    const samples = Buffer.from(Array.from({ length: 130_001 }, (_, index) => index % 251));
+    const resolver = new PromptResolver('/prompts', () => ['zh'], undefined, () => aLawWav(samples));
+    const files = resolver.say([{ kind: 'text', text: '五' }], 'zh') as readonly Uint8Array[];
+    assert.ok(files.every(({ length }) => length <= AUDIO_BYTES_MAX));
+    assert.ok(Buffer.concat(files.map((file) => file.subarray(HEAD_BYTES))).equals(samples));
+  });
+});
 
 spec('custom prompts', (it) => {
   it('replace the built-in ones from the next poll, and a truncated index changes nothing', async (t) => {
