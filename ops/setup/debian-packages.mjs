@@ -37,8 +37,8 @@ const ALWAYS = [
   'espeak-ng',
   'sox',
 ];
-/** A call generator, a third-party softphone, a browser, an LDAP server and a builder of container images. */
-const FOR_TESTS = ['sip-tester', 'baresip-core', 'chromium', 'slapd', 'gnupg', 'strace', 'mmdebstrap'];
+/** An HTTP client, a call generator, a third-party softphone, a browser, an LDAP server and a builder of container images. */
+const FOR_TESTS = ['curl', 'sip-tester', 'baresip-core', 'chromium', 'slapd', 'gnupg', 'strace', 'mmdebstrap'];
 
 /** @typedef {import('./runner.mjs').Run} Run */
 
