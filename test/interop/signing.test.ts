@@ -1,6 +1,7 @@
 /** Signs through the Certomancer CSC server with Certomancer's time-stamp service, and validates the result with pyHanko. */
 import { execFile, spawn } from 'node:child_process';
 import { generateKeyPairSync } from 'node:crypto';
+import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
@@ -82,7 +83,7 @@ spec('signing with third-party software', { deadlineMs: 120_000 }, (it) => {
     }
     writeFileSync(join(cwd, 'config.json'), JSON.stringify(CONFIG));
     const server = spawn(PYHANKO_PYTHON, ['-c', SERVER], { cwd, stdio: ['ignore', 'pipe', 'inherit'] });
-    t.defer(() => void server.kill());
+    t.defer(() => server.kill('SIGKILL') && once(server, 'close'));
     const port = String((await createInterface(server.stdout)[Symbol.asyncIterator]().next()).value);
     const trustedRoots = readFileSync(join(cwd, 'root.pem'), 'utf8');
     const remote = (key: string): ConsentSettings => ({

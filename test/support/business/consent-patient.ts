@@ -35,7 +35,9 @@ export class ConsentPatient {
   /** Without fields, it opens the link. */
   send(fields?: Readonly<Record<string, string>>): Promise<Response> {
     const body = new URLSearchParams({ ...(this.#session !== undefined && { session: this.#session }), ...fields });
-    return fetch(new URL(`${this.#path}?lang=en`, this.origin), fields && { method: 'POST', body });
+    // The server may close an idle connection just when it is used again.
+    const headers = { connection: 'close' };
+    return fetch(new URL(`${this.#path}?lang=en`, this.origin), { headers, ...(fields && { method: 'POST', body }) });
   }
 
   async read(fields?: Readonly<Record<string, string>>): Promise<string> {
