@@ -101,7 +101,7 @@ function History({ status, mayRead }: StatusProps & { readonly mayRead: boolean 
         {state === 'signed' && <div className="hint">{t('consents.waitsFor', { name: clinician.name })}</div>}
         {callId !== null && (
           <div>
-            {t('consents.call')} {hasRole(account, ...REQUESTER_ROLES) ? <a href={`#/recordings/${callId}`}>{callId}</a> : callId}
+            {t('consents.call')} {hasRole(account, ...REQUESTER_ROLES) ? <a className="consent-link" href={`#/recordings/${callId}`}>{callId}</a> : callId}
           </div>
         )}
       </Card>
