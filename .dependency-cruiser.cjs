@@ -124,8 +124,16 @@ const PACKAGE_ROOMS = [
   { package: 'fastify', names: 'fastify|fastify-plugin|@fastify/[^/]+', room: '^web-admin/' },
   { package: 'argon2', names: '@node-rs/argon2', room: '^web-admin/auth/passwords[.]ts$' },
   { package: 'pdfkit', names: 'pdfkit', room: '^cluster/pdf/create-pdf[.]ts$' },
-  { package: 'cedar', names: '@cedar-policy/[^/]+', room: '^web-admin/features/(recordings|sharing)/policy[.]ts$' },
-  { package: 'fflate', names: 'fflate', room: '^web-admin/features/(reports/write-xlsx|consents/evidence-bundle)[.]ts$' },
+  {
+    package: 'cedar',
+    names: '@cedar-policy/[^/]+',
+    room: '^web-admin/features/(recordings|sharing)/policy[.]ts$',
+  },
+  {
+    package: 'fflate',
+    names: 'fflate',
+    room: '^web-admin/features/(reports/write-xlsx|consents/evidence-bundle)[.]ts$',
+  },
   { package: 'jose', names: 'jose', room: '^web-admin/auth/session-tokens[.]ts$' },
   { package: 'ldapts', names: 'ldapts', room: '^web-admin/auth/ldap-directory[.]ts$' },
   { package: 'openid-client', names: 'openid-client', room: '^web-admin/auth/oidc-sign-in[.]ts$' },

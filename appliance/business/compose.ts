@@ -52,7 +52,8 @@ export function composeBusiness(
 ): Business {
   const { nodeId, clock, log } = context;
   const sms = new SmsFeature(context);
-  const readConsentPdf = async (key: DocumentKey): Promise<string> => (await consents.documents.read(key)).pdf;
+  const readConsentPdf = async (key: DocumentKey): Promise<string> =>
+    (await consents.documents.read(key)).pdf;
   const his = new HisFeature(context, options.his, sms.sendReportLink.bind(sms), readConsentPdf);
   const consents = new ConsentsFeature(context, sms, his);
   const surveys = new SurveysFeature(context, sms);
@@ -94,7 +95,15 @@ export function composeBusiness(
       patientCount,
       sms: sms.status,
       chat: chat.status,
-      alarms: [...ownAlarms, ...alarms, ...sms.alarms, ...surveys.alarms, ...surge.alarms, ...chat.alarms, ...consents.alarms],
+      alarms: [
+        ...ownAlarms,
+        ...alarms,
+        ...sms.alarms,
+        ...surveys.alarms,
+        ...surge.alarms,
+        ...chat.alarms,
+        ...consents.alarms,
+      ],
     };
   };
   return {
@@ -121,7 +130,11 @@ export function composeBusiness(
     ),
     publicMethods: implement(
       PUBLIC_CONTRACT,
-      { ...chat.publicMethods, ...consents.publicMethods, surveyPage: (request) => surveys.surveyPage(request) },
+      {
+        ...chat.publicMethods,
+        ...consents.publicMethods,
+        surveyPage: (request) => surveys.surveyPage(request),
+      },
       invalidParam,
     ),
     tick: async () => {

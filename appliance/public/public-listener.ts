@@ -282,8 +282,12 @@ export class PublicListener {
         ...(body && { body: body.toString() }),
       }),
     );
-    if ('html' in result) return page(result.status, result.html, `script-src ${result.scriptSource}; frame-ancestors 'none'`);
-    const headers = { 'content-type': 'application/pdf', 'content-disposition': 'attachment; filename="consent.pdf"' };
+    if ('html' in result)
+      return page(result.status, result.html, `script-src ${result.scriptSource}; frame-ancestors 'none'`);
+    const headers = {
+      'content-type': 'application/pdf',
+      'content-disposition': 'attachment; filename="consent.pdf"',
+    };
     return { status: 200, headers, body: Buffer.from(result.pdf, 'base64') };
   }
 

@@ -8,7 +8,14 @@ import { implement } from '../contracts/contract.js';
 import type { Credentials } from '../pki/credentials.js';
 import type { AuditEntry } from '../store/identity/identity-port.js';
 import type { StorePort } from '../store/store-port.js';
-import type { AccessReport, AuditFilter, AuditPort, FoundEntry, LogProof, VerificationState } from './audit-port.js';
+import type {
+  AccessReport,
+  AuditFilter,
+  AuditPort,
+  FoundEntry,
+  LogProof,
+  VerificationState,
+} from './audit-port.js';
 import { AuditStore } from './audit-store.js';
 import type { AuditProof, StoredEntry } from './audit-types.js';
 import { Auditor, isDamaged, type AuditorOptions } from './auditor.js';

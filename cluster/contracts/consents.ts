@@ -29,7 +29,12 @@ export interface ConsentEvent {
   readonly factor?: string;
   readonly reason?: string;
   /** Of the patient's browser, which entered the one-time code for `phone` at `verifiedWallMs`. */
-  readonly browser?: { readonly phone: string; readonly address: string; readonly userAgent: string; readonly verifiedWallMs: number };
+  readonly browser?: {
+    readonly phone: string;
+    readonly address: string;
+    readonly userAgent: string;
+    readonly verifiedWallMs: number;
+  };
 }
 
 export interface PatientSignature {
@@ -165,7 +170,10 @@ export const CONSENTS_CONTRACT = {
     beforeWallMs: optional(integer(0)),
   }).returns<{ readonly consents: readonly ConsentSummary[] }>(),
   /** @throws CONSENT_NOT_FOUND */
-  consent: method({ id }).returns<{ readonly consent: Consent; readonly documents: readonly ConsentDocument[] }>(),
+  consent: method({ id }).returns<{
+    readonly consent: Consent;
+    readonly documents: readonly ConsentDocument[];
+  }>(),
   /** @throws CONSENT_NOT_FOUND, CONSENT_WRONG_STATE; for `resent`, also like `sendConsent`. */
   changeConsent: method({
     id,
@@ -183,7 +191,11 @@ export const CONSENTS_CONTRACT = {
    */
   verifyConsentPdf: method({ pdf: string }).returns<{
     readonly verification: PdfVerification;
-    readonly issued: { readonly id: string; readonly kind: DocumentKind; readonly state: ConsentState } | null;
+    readonly issued: {
+      readonly id: string;
+      readonly kind: DocumentKind;
+      readonly state: ConsentState;
+    } | null;
   }>(),
 };
 
@@ -203,7 +215,8 @@ export const CONSENT_PAGE_CONTRACT = {
     address: string,
     userAgent: string,
   }).returns<
-    { readonly status: number; readonly html: string; readonly scriptSource: string } | { readonly pdf: string }
+    | { readonly status: number; readonly html: string; readonly scriptSource: string }
+    | { readonly pdf: string }
   >(),
 };
 

@@ -77,7 +77,11 @@ export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
   risk_settings: { since: ALWAYS, version: ['changed_wall_ms'] },
   consent_templates: { since: ALWAYS },
   consents: { since: 'changed_wall_ms >= ?', version: ['stage', 'changed_wall_ms'], pageRows: 100 },
-  consent_documents: { since: 'COALESCE(signed_wall_ms, created_wall_ms) >= ?', version: ['signed_wall_ms'], pageRows: 20 },
+  consent_documents: {
+    since: 'COALESCE(signed_wall_ms, created_wall_ms) >= ?',
+    version: ['signed_wall_ms'],
+    pageRows: 20,
+  },
   session_revocations: { since: ALWAYS, version: ['before_wall_ms'] },
 };
 

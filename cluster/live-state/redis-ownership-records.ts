@@ -3,7 +3,13 @@ import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
 import { hasTaken, parseOwnershipRecord } from '../ownership/ownership-record.js';
 import type { OwnershipRecordsPort } from '../ownership/ownership-records-port.js';
-import { RedisConnection, subscribe, type RedisAccess, type RedisConnectionOptions, type RedisEndpoint } from './redis-connection.js';
+import {
+  RedisConnection,
+  subscribe,
+  type RedisAccess,
+  type RedisConnectionOptions,
+  type RedisEndpoint,
+} from './redis-connection.js';
 
 const KEY = 'ownership';
 /** Far above the latency of a healthy local Redis (under 1 ms), and short enough for an operator not to notice. */
@@ -34,7 +40,10 @@ export async function readOwnershipRecords(
 }
 
 /** Returns a connection, not yet open, that reports each write of the ownership records. A report may be lost. */
-export function watchOwnershipRecords(options: RedisConnectionOptions, onWritten: () => void): RedisConnection {
+export function watchOwnershipRecords(
+  options: RedisConnectionOptions,
+  onWritten: () => void,
+): RedisConnection {
   return subscribe(options, `__keyspace@0__:${KEY}`, onWritten);
 }
 

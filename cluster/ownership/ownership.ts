@@ -646,7 +646,8 @@ export class Ownership {
       await this.#withLiveState("cannot publish this node's ownership records", async () => {
         const [heartbeat, { wallMs }] = [this.#heartbeat, this.#current];
         const texts = claims.map(
-          ([homeNodeId, claim]) => [homeNodeId, writeOwnershipRecord({ ...claim, heartbeat, wallMs })] as const,
+          ([homeNodeId, claim]) =>
+            [homeNodeId, writeOwnershipRecord({ ...claim, heartbeat, wallMs })] as const,
         );
         await this.#options.records.publish(new Map(texts));
         this.#publishedHeartbeat = heartbeat;

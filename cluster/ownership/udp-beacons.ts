@@ -27,7 +27,10 @@ export class UdpBeacons implements BeaconPort {
     this.#options = options;
     this.#socket = createSocket('udp4');
     this.#socket.on('error', (error) => {
-      log.warn({ err: error, port }, 'cannot exchange beacons; the heartbeat goes through live state instead');
+      log.warn(
+        { err: error, port },
+        'cannot exchange beacons; the heartbeat goes through live state instead',
+      );
     });
     this.#socket.bind(port, ownAddress, () => (this.#isBound = true));
   }

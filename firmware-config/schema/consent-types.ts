@@ -57,6 +57,13 @@ export const SIGNING_PROVIDERS = ['demo', 'pkcs11', 'remote'] as const;
 export const SIGNING_SECRETS = ['pin', 'password', 'timeStampPassword'] as const;
 
 /** `altered` includes anything that was appended after the signature. */
-export const VERIFICATION_RESULTS = ['valid', 'unsigned', 'altered', 'noTimeStamp', 'badTimeStamp', 'untrusted'] as const;
+export const VERIFICATION_RESULTS = [
+  'valid',
+  'unsigned',
+  'altered',
+  'noTimeStamp',
+  'badTimeStamp',
+  'untrusted',
+] as const;
 
 export const VERIFIED_BYTES_MAX = 2 * 1024 * 1024;

@@ -16,14 +16,28 @@ const certificates = optionalText(65_536, 'Paste one or more certificates in PEM
 const url = (description: string) =>
   Type.String({ pattern: '^https?://[^\\s#@]+$', maxLength: 200, description });
 
-const title = Type.String({ pattern: '\\S', maxLength: 100, description: 'Enter a title of at most 100 characters.' });
-const body = Type.String({ pattern: '\\S', maxLength: 8000, description: 'Enter a text of at most 8,000 characters.' });
+const title = Type.String({
+  pattern: '\\S',
+  maxLength: 100,
+  description: 'Enter a title of at most 100 characters.',
+});
+const body = Type.String({
+  pattern: '\\S',
+  maxLength: 8000,
+  description: 'Enter a text of at most 8,000 characters.',
+});
 
 export const ConsentTextSchema = Type.Object(
   {
     kind: Type.Enum(CONSENT_KINDS, { description: 'Choose the type of the form.' }),
-    titles: Type.Object({ zh: title, en: title }, { ...strict, description: 'Enter the title in both languages.' }),
-    texts: Type.Object({ zh: body, en: body }, { ...strict, description: 'Enter the text in both languages.' }),
+    titles: Type.Object(
+      { zh: title, en: title },
+      { ...strict, description: 'Enter the title in both languages.' },
+    ),
+    texts: Type.Object(
+      { zh: body, en: body },
+      { ...strict, description: 'Enter the text in both languages.' },
+    ),
   },
   strict,
 );
@@ -31,7 +45,10 @@ export const ConsentTextSchema = Type.Object(
 export const ConsentSettingsSchema = Type.Object(
   {
     /** The legal name that the forms show. */
-    hospital: Type.Object(names.properties, { ...strict, description: "Enter the hospital's name in both languages." }),
+    hospital: Type.Object(names.properties, {
+      ...strict,
+      description: "Enter the hospital's name in both languages.",
+    }),
     publicUrl: url('Enter the address of the public listener, such as https://chat.example.org.'),
     validHours: count(1, 168),
     signTemplateId: smsTemplate,
@@ -50,7 +67,9 @@ export const ConsentSettingsSchema = Type.Object(
     keyLabel: shortText,
     /** The certificate of the PKCS#11 key, followed by those of the intermediate CAs. */
     certificates,
-    serviceUrl: Type.Optional(url('Enter the https address of the CSC API, such as https://ca.example/csc/v1.')),
+    serviceUrl: Type.Optional(
+      url('Enter the https address of the CSC API, such as https://ca.example/csc/v1.'),
+    ),
     credentialId: shortText,
     username: shortText,
     /** Without a user name, it is sent as a bearer token. */

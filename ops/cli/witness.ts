@@ -42,7 +42,8 @@ function readState(path: string): Promise<WitnessState> {
   return withFile(path, async () => {
     const text = await findFileText(path);
     const state: unknown = text === undefined ? { heads: [], conflicts: [], replaced: [] } : JSON.parse(text);
-    if (findInvalidParam(stateSchema, state) !== undefined) throw new Error('it is not the state of a witness');
+    if (findInvalidParam(stateSchema, state) !== undefined)
+      throw new Error('it is not the state of a witness');
     return state as WitnessState;
   });
 }
@@ -50,7 +51,12 @@ function readState(path: string): Promise<WitnessState> {
 function connect(url: string, tls: RequestOptions): AskNode {
   return async (path, body) => {
     const method = body === undefined ? 'GET' : 'POST';
-    const sent = request(new URL(path, url), { ...tls, method, agent: false, signal: AbortSignal.timeout(TIMEOUT_MS) });
+    const sent = request(new URL(path, url), {
+      ...tls,
+      method,
+      agent: false,
+      signal: AbortSignal.timeout(TIMEOUT_MS),
+    });
     const [response] = (await once(sent.end(body && JSON.stringify(body)), 'response')) as [IncomingMessage];
     // A later failure also ends the response.
     sent.on('error', () => undefined);
@@ -59,7 +65,8 @@ function connect(url: string, tls: RequestOptions): AskNode {
       text += String(chunk);
       if (text.length > ANSWER_CHARACTERS_MAX) throw new Error('the answer is too long');
     }
-    if (response.statusCode !== 200) throw new Error(`HTTP ${String(response.statusCode)} ${text.slice(0, 400)}`);
+    if (response.statusCode !== 200)
+      throw new Error(`HTTP ${String(response.statusCode)} ${text.slice(0, 400)}`);
     return JSON.parse(text) as unknown;
   };
 }
@@ -76,7 +83,8 @@ async function run(urls: readonly string[], flags: WitnessFlags): Promise<void> 
     signingKey: createPrivateKey(await readPem(flags.signingKey, createPrivateKey)),
     receipts: flags.entry ?? [],
     acceptedLogIds: flags.acceptLog ?? [],
-    save: (state) => withFile(flags.state, () => replaceFile(flags.state, JSON.stringify(state, undefined, 2))),
+    save: (state) =>
+      withFile(flags.state, () => replaceFile(flags.state, JSON.stringify(state, undefined, 2))),
   });
   const findings: Finding[] = [];
   for (const url of urls) {
@@ -97,7 +105,8 @@ async function run(urls: readonly string[], flags: WitnessFlags): Promise<void> 
 }
 
 function addReceipt(receipt: string, earlier: readonly string[] = []): readonly string[] {
-  if (!/^[\w-]+\/\d{1,15}$/.test(receipt)) throw new InvalidArgumentError('Enter the value of an X-Audit-Entry header.');
+  if (!/^[\w-]+\/\d{1,15}$/.test(receipt))
+    throw new InvalidArgumentError('Enter the value of an X-Audit-Entry header.');
   return [...earlier, receipt];
 }
 

@@ -38,7 +38,16 @@ const ALWAYS = [
   'sox',
 ];
 /** An HTTP client, a call generator, a third-party softphone, a browser, an LDAP server and a builder of container images. */
-const FOR_TESTS = ['curl', 'sip-tester', 'baresip-core', 'chromium', 'slapd', 'gnupg', 'strace', 'mmdebstrap'];
+const FOR_TESTS = [
+  'curl',
+  'sip-tester',
+  'baresip-core',
+  'chromium',
+  'slapd',
+  'gnupg',
+  'strace',
+  'mmdebstrap',
+];
 
 /** @typedef {import('./runner.mjs').Run} Run */
 

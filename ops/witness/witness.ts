@@ -7,7 +7,12 @@ import { canonicalize } from 'json-canonicalize';
 import type { LogProof } from '../../cluster/audit/audit-port.js';
 import type { SignedHead } from '../../cluster/audit/audit-types.js';
 import { hashLeaf, isConsistent, isIncluded } from '../../cluster/audit/merkle.js';
-import { entrySchema, findHeadSigners, nodeOfLog, signedHeadSchema } from '../../cluster/audit/verify-proof.js';
+import {
+  entrySchema,
+  findHeadSigners,
+  nodeOfLog,
+  signedHeadSchema,
+} from '../../cluster/audit/verify-proof.js';
 import { array, findInvalidParam, object, optional, text } from '../../cluster/contracts/params.js';
 import { witnessTextOf } from './partner-signature.js';
 
@@ -76,9 +81,15 @@ export class Witness {
     const { head } = signedHead;
     if (head.logId !== logId) throw new Error('another node has taken over the address');
     if (isReplaced && !this.#options.acceptedLogIds.includes(logId))
-      return this.#conflict(signedHead, `log ${last.head.logId} was replaced by ${logId}. If the hospital shows that the node got a new disk, pass --accept-log ${logId}.`);
+      return this.#conflict(
+        signedHead,
+        `log ${last.head.logId} was replaced by ${logId}. If the hospital shows that the node got a new disk, pass --accept-log ${logId}.`,
+      );
     if (!isConsistent(from, head, consistency?.path ?? []))
-      return this.#conflict(signedHead, `log ${logId} was rewritten: its ${String(head.size)} entries do not extend the ${String(from.size)} that were co-signed.`);
+      return this.#conflict(
+        signedHead,
+        `log ${logId} was rewritten: its ${String(head.size)} entries do not extend the ${String(from.size)} that were co-signed.`,
+      );
     // The head is saved first, so that nothing is co-signed that the witness might forget.
     await this.#change({
       heads: [...this.#state.heads.filter((one) => one !== last), signedHead],
@@ -88,15 +99,24 @@ export class Witness {
     for (const receipt of this.#options.receipts.filter((one) => one.startsWith(`${logId}/`)))
       findings.push(await this.#checkReceipt(ask, signedHead, receipt));
     if (head.size === 0) return [{ outcome: 'ok', text: `log ${logId} is empty` }, ...findings];
-    const signature = sign('sha256', Buffer.from(witnessTextOf(head)), this.#options.signingKey).toString('base64');
+    const signature = sign('sha256', Buffer.from(witnessTextOf(head)), this.#options.signingKey).toString(
+      'base64',
+    );
     await ask('/log/cosignatures', { logId, size: head.size, rootHash: head.rootHash, signature });
-    const basis = from.size === 0 ? 'seen for the first time' : `extends the ${String(from.size)} seen before`;
-    return [{ outcome: 'ok', text: `log ${logId}: co-signed ${String(head.size)} entries, ${basis}` }, ...findings];
+    const basis =
+      from.size === 0 ? 'seen for the first time' : `extends the ${String(from.size)} seen before`;
+    return [
+      { outcome: 'ok', text: `log ${logId}: co-signed ${String(head.size)} entries, ${basis}` },
+      ...findings,
+    ];
   }
 
   /** Returns what no node has answered for. Call it after `check` has been called for every node. */
   findUnchecked(): readonly Finding[] {
-    const logIds = [...this.#state.heads.map(({ head }) => head.logId), ...this.#options.receipts.map((one) => one.split('/')[0] ?? '')];
+    const logIds = [
+      ...this.#state.heads.map(({ head }) => head.logId),
+      ...this.#options.receipts.map((one) => one.split('/')[0] ?? ''),
+    ];
     return [...new Set(logIds)]
       .filter((logId) => !this.#seenLogIds.has(logId))
       .map((logId) => ({ outcome: 'unchecked', text: `log ${logId}: no node has presented it` }));

@@ -73,10 +73,12 @@ async function runTrial({ add, log, quick }: BenchContext, meters: Pair<Meter>):
   const second = await inTurn('short calls again', (meter) => meter.measureSetup(setupSeconds));
   // An invalid measurement leaves its metric without a sample. The run then fails, but reports the other figures.
   const measureLongCalls = (kind: 'plain' | 'recorded') =>
-    inTurn(`${kind} long calls`, (meter) => meter.measureLongCalls(kind, sampleMs)).catch((error: unknown) => {
-      log(String(error));
-      return undefined;
-    });
+    inTurn(`${kind} long calls`, (meter) => meter.measureLongCalls(kind, sampleMs)).catch(
+      (error: unknown) => {
+        log(String(error));
+        return undefined;
+      },
+    );
   const plain = await measureLongCalls('plain');
   const recorded = await measureLongCalls('recorded');
   // The idle load comes last, when the panels have started and Wardline's SIP transactions have expired.
@@ -96,13 +98,23 @@ async function runTrial({ add, log, quick }: BenchContext, meters: Pair<Meter>):
   const setupCpuMsOf = (side: 0 | 1): Usage => combine([first[side].cpuMs, 0.5], [second[side].cpuMs, 0.5]);
   add('setupCpuRatio', cpuRatio('one-second call', setupCpuMsOf));
   if (plain !== undefined) {
-    add('threeMinuteCallCpuRatio', cpuRatio('three-minute call', (side) => plain[side].cpuMs));
-    add('nodePssMiB', show('memory of a machine, MiB', both((side) => plain[side].pssMiB))[0]);
+    add(
+      'threeMinuteCallCpuRatio',
+      cpuRatio('three-minute call', (side) => plain[side].cpuMs),
+    );
+    add(
+      'nodePssMiB',
+      show(
+        'memory of a machine, MiB',
+        both((side) => plain[side].pssMiB),
+      )[0],
+    );
   }
-  if (recorded !== undefined) add(
-    'recordedCallCpuRatio',
-    cpuRatio('recorded call', (side) => recorded[side].cpuMs),
-  );
+  if (recorded !== undefined)
+    add(
+      'recordedCallCpuRatio',
+      cpuRatio('recorded call', (side) => recorded[side].cpuMs),
+    );
   add(
     'idleCorePercent',
     show(

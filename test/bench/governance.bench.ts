@@ -8,7 +8,9 @@ import { measureSignPdf } from './governance/sign-pdf.js';
 export const name = 'governance';
 export const metrics: Metrics = {
   policyDecisionMs: {
- unit: 'ms', help: "time of the decision on a partner's request, with 20 agreements; excludes the store and the audit log" },
+    unit: 'ms',
+    help: "time of the decision on a partner's request, with 20 agreements; excludes the store and the audit log",
+  },
   riskCheckMs: {
     unit: 'ms',
     help: "time of call control's decision on a calling number, with 100,000 listed numbers",
@@ -25,7 +27,11 @@ export const metrics: Metrics = {
 /** Each part chooses its own number of samples. */
 export const trials = { full: 1, quick: 1 };
 
-const PARTS: readonly ((context: BenchContext) => Promise<void>)[] = [measureRiskCheck, measurePolicyDecision, measureSignPdf];
+const PARTS: readonly ((context: BenchContext) => Promise<void>)[] = [
+  measureRiskCheck,
+  measurePolicyDecision,
+  measureSignPdf,
+];
 
 export async function run(context: BenchContext): Promise<void> {
   for (const measure of PARTS) if (!context.signal.aborted) await measure(context);

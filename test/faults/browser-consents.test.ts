@@ -22,7 +22,8 @@ import { startRqlited } from '../support/store/rqlited-group.js';
 
 const SHOTS = join(projectRoot, 'artefacts/panel-shots');
 const CALL_ID = 'a-0001';
-const VERIFY_STAMP = 'openssl ts -verify -token_in -in time-stamp.der -data signature-value.bin -CAfile root.pem';
+const VERIFY_STAMP =
+  'openssl ts -verify -token_in -in time-stamp.der -data signature-value.bin -CAfile root.pem';
 const LANGUAGES = [
   ['zh', '.zh-CN'],
   ['en', ''],
@@ -38,7 +39,8 @@ spec('electronic signatures in a browser', { deadlineMs: 120_000 }, (it, before)
 
   const button = (name: string): Locator => pages.page.getByRole('button', { name, exact: true }).last();
   const openTab = (at: number): Promise<void> => pages.page.getByRole('tab').nth(at).click();
-  const fill = (label: string, text: string): Promise<void> => pages.page.getByLabel(label, { exact: true }).fill(text);
+  const fill = (label: string, text: string): Promise<void> =>
+    pages.page.getByLabel(label, { exact: true }).fill(text);
 
   async function choose(label: string, option: string): Promise<void> {
     await pages.page.getByLabel(label, { exact: true }).click();
@@ -63,7 +65,14 @@ spec('electronic signatures in a browser', { deadlineMs: 120_000 }, (it, before)
     t.defer(() => peers.close());
     const clock = new FakeClock({ wallMs: Date.now() });
     const roles = ['dutyManager', 'clinician'];
-    pages = await PagesBrowser.open({ roles, displayName: '陈明', width: 1366, height: 768, database: store, clock });
+    pages = await PagesBrowser.open({
+      roles,
+      displayName: '陈明',
+      width: 1366,
+      height: 768,
+      database: store,
+      clock,
+    });
     t.defer(() => pages.close());
     pages.page.setDefaultTimeout(20_000);
     scene.connect(pages.panel);
@@ -106,10 +115,15 @@ spec('electronic signatures in a browser', { deadlineMs: 120_000 }, (it, before)
     const { panel, page } = pages;
     const { show } = await prepareScreenPop(panel);
     scene.connect(panel);
-    const agents = EXAMPLE_DIRECTORY.agents.slice(0, 1).map((one) => ({ ...one, id: '1001', account: 'someone-0' }));
+    const agents = EXAMPLE_DIRECTORY.agents
+      .slice(0, 1)
+      .map((one) => ({ ...one, id: '1001', account: 'someone-0' }));
     panel.answers.set('directory', { ...EXAMPLE_DIRECTORY, agents });
     const caller = { kind: 'trunk', trunkId: 't', number: NUMBER };
-    await show([callOf(CALL_ID, { ...talkingAt('8001'), caller, openedWallMs: Date.now() })], [seatOf('8001', { state: 'talking', callId: CALL_ID })]);
+    await show(
+      [callOf(CALL_ID, { ...talkingAt('8001'), caller, openedWallMs: Date.now() })],
+      [seatOf('8001', { state: 'talking', callId: CALL_ID })],
+    );
     const { calls, seats } = panel.live.siteSnapshot();
     await pages.goTo('seat');
     await page.reload();
@@ -125,7 +139,10 @@ spec('electronic signatures in a browser', { deadlineMs: 120_000 }, (it, before)
 
   it('is signed by hand on a phone', async (t) => {
     const screen = { viewport: { width: 360, height: 640 }, isMobile: true, hasTouch: true };
-    const context = await pages.page.context().browser()!.newContext({ ...screen, locale: 'en' });
+    const context = await pages.page
+      .context()
+      .browser()!
+      .newContext({ ...screen, locale: 'en' });
     t.defer(() => context.close());
     const phone = await context.newPage();
     await phone.goto(new URL(link, scene.b.url).href);
@@ -138,10 +155,18 @@ spec('electronic signatures in a browser', { deadlineMs: 120_000 }, (it, before)
       await phone.locator('canvas').scrollIntoViewIfNeeded();
       const { x, y } = (await phone.locator('canvas').boundingBox())!;
       // The strokes of 王, as the coordinates of their ends and middles.
-      for (const stroke of [[120, 34, 160, 30, 200, 28], [128, 68, 160, 66, 192, 63], [160, 31, 161, 66, 159, 102], [108, 106, 160, 102, 216, 104]]) {
+      for (const stroke of [
+        [120, 34, 160, 30, 200, 28],
+        [128, 68, 160, 66, 192, 63],
+        [160, 31, 161, 66, 159, 102],
+        [108, 106, 160, 102, 216, 104],
+      ]) {
         for (const at of [0, 2, 4]) {
           const touchPoints = [{ x: x + stroke[at]!, y: y + stroke[at + 1]! }];
-          await touch.send('Input.dispatchTouchEvent', { type: at === 0 ? 'touchStart' : 'touchMove', touchPoints });
+          await touch.send('Input.dispatchTouchEvent', {
+            type: at === 0 ? 'touchStart' : 'touchMove',
+            touchPoints,
+          });
         }
         await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
       }
@@ -169,27 +194,46 @@ spec('electronic signatures in a browser', { deadlineMs: 120_000 }, (it, before)
     await button('Countersign').click();
     await scene.until('the EMR has the form', () => scene.his.count('consent') === 1);
     await page.getByText('Filed in the EMR').waitFor();
-    const [download] = await Promise.all([page.waitForEvent('download'), button('Download evidence').click()]);
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      button('Download evidence').click(),
+    ]);
     const files = unzipSync(await readFile(await download.path()));
     const signature = Buffer.from(files['consent/signature-value.bin']!);
     pdf = Buffer.from(files['consent/document.pdf']!);
     assert.match(Buffer.from(files['record.json']!).toString(), /"callId": "a-0001"[^]*consentCountersigned/);
 
-    assert.match(peers.check('pdfsig a.pdf', { 'a.pdf': pdf }), /ETSI.CAdES.detached[^]*Total document signed[^]*Signature is Valid/);
-    assert.match(peers.check('pdftotext a.pdf -', {}), /王珅[^]*a-0001[^]*示范省人民医院心内科[^]*Authenticator code/);
+    assert.match(
+      peers.check('pdfsig a.pdf', { 'a.pdf': pdf }),
+      /ETSI.CAdES.detached[^]*Total document signed[^]*Signature is Valid/,
+    );
+    assert.match(
+      peers.check('pdftotext a.pdf -', {}),
+      /王珅[^]*a-0001[^]*示范省人民医院心内科[^]*Authenticator code/,
+    );
     peers.check(`pdftoppm -r 80 -png -singlefile a.pdf ${join(SHOTS, 'consent-pdf')}`, {});
     const stamp = Buffer.from(files['consent/time-stamp.der']!);
     for (const part of [signature, stamp]) assert.ok(pdf.includes(part.toString('hex')));
-    assert.match(peers.check(VERIFY_STAMP, { 'time-stamp.der': stamp, 'signature-value.bin': signature }), 'Verification: OK');
+    assert.match(
+      peers.check(VERIFY_STAMP, { 'time-stamp.der': stamp, 'signature-value.bin': signature }),
+      'Verification: OK',
+    );
 
-    const change = (content: Buffer, at: number): Buffer => Buffer.from(content).fill(content[at] === 0x31 ? 0x32 : 0x31, at, at + 1);
+    const change = (content: Buffer, at: number): Buffer =>
+      Buffer.from(content).fill(content[at] === 0x31 ? 0x32 : 0x31, at, at + 1);
     const altered = change(pdf, pdf.lastIndexOf('endstream') - 20);
     assert.match(peers.check('pdfsig b.pdf', { 'b.pdf': altered }), 'Digest Mismatch');
-    assert.match(peers.check(VERIFY_STAMP, { 'signature-value.bin': change(signature, 9) }), 'Verification: FAILED');
+    assert.match(
+      peers.check(VERIFY_STAMP, { 'signature-value.bin': change(signature, 9) }),
+      'Verification: FAILED',
+    );
     await pages.goTo('consents');
     await openTab(2);
     await upload(altered, 'the file was changed');
-    await upload(change(pdf, pdf.indexOf(stamp.toString('hex')) + 2 * stamp.length - 9), 'time stamp is not valid');
+    await upload(
+      change(pdf, pdf.indexOf(stamp.toString('hex')) + 2 * stamp.length - 9),
+      'time stamp is not valid',
+    );
     await upload(Buffer.concat([pdf, Buffer.from('\n')]), 'the file was changed');
     await upload(Buffer.from('%PDF-1.3'), 'has no digital signature');
   });

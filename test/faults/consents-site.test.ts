@@ -39,9 +39,14 @@ spec('consent forms in the lab', { deadlineMs: 150_000 }, (it, before) => {
 
   it('completes a demo form with the demo CA, and files it in the HIS', async () => {
     const panel = await PanelClient.logInDemo(box, 'a', 'clinician');
-    const search = async (body: object) => JSON.parse(await panel.post('consents/search', body)) as ConsentRow[];
+    const search = async (body: object) =>
+      JSON.parse(await panel.post('consents/search', body)) as ConsentRow[];
     await waitFor('the demo forms exist', async () => (await search({})).length === 2, SLOW);
-    const link = await waitFor('a link arrives', async () => SIGNING_LINK.exec((await readTexts()).join('\n'))?.[0] ?? notYet('no SMS'), SLOW);
+    const link = await waitFor(
+      'a link arrives',
+      async () => SIGNING_LINK.exec((await readTexts()).join('\n'))?.[0] ?? notYet('no SMS'),
+      SLOW,
+    );
     const patient = new ConsentPatient(url, link, readTexts);
     assert.match(await patient.read(), 'no legal force');
     await patient.sign();
@@ -54,22 +59,42 @@ spec('consent forms in the lab', { deadlineMs: 150_000 }, (it, before) => {
     const auditor = await PanelClient.logInDemo(box, 'a', 'complianceOfficer');
     await waitFor(
       "the audit log has the patient's signature",
-      async () => JSON.stringify(await auditor.request('GET', `audit?subject=${id}`)).includes('consentSignedByPatient'),
+      async () =>
+        JSON.stringify(await auditor.request('GET', `audit?subject=${id}`)).includes(
+          'consentSignedByPatient',
+        ),
       SLOW,
     );
   });
 
   it('has the PDF at the partner and at the promoted DR site, which signs the withdrawal', async () => {
-    const readAt = async (node: string): Promise<string> => (await box.requestBusiness(node, 'consentPdf', { id, kind: 'consent' })).pdf;
+    const readAt = async (node: string): Promise<string> =>
+      (await box.requestBusiness(node, 'consentPdf', { id, kind: 'consent' })).pdf;
     await box.kill('a');
     assert.ok((await readAt('b')) === pdf);
     await box.kill('b');
-    await waitFor('the promotion is accepted', () => box.requestNode('d', 'promote', { promotionId: 'test', isOverride: false }), SLOW);
-    await waitFor('the store is ready', async () => (await box.requestNode('d', 'drStatus')).own.isStoreReady, SLOW);
+    await waitFor(
+      'the promotion is accepted',
+      () => box.requestNode('d', 'promote', { promotionId: 'test', isOverride: false }),
+      SLOW,
+    );
+    await waitFor(
+      'the store is ready',
+      async () => (await box.requestNode('d', 'drStatus')).own.isStoreReady,
+      SLOW,
+    );
     await box.requestNode('d', 'advanceDr', { phase: 'serving' });
     const withdrawal = { id, kind: 'withdrawn', staff: { accountId: 'test', name: 'test' } } as const;
-    await waitFor('the withdrawal is recorded', () => box.requestBusiness('d', 'changeConsent', withdrawal), SLOW);
+    await waitFor(
+      'the withdrawal is recorded',
+      () => box.requestBusiness('d', 'changeConsent', withdrawal),
+      SLOW,
+    );
     assert.ok((await readAt('d')) === pdf);
-    await waitFor('the withdrawal is signed', () => box.requestBusiness('d', 'consentPdf', { id, kind: 'withdrawal' }), SLOW);
+    await waitFor(
+      'the withdrawal is signed',
+      () => box.requestBusiness('d', 'consentPdf', { id, kind: 'withdrawal' }),
+      SLOW,
+    );
   });
 });

@@ -41,13 +41,24 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
   const api = async <T = ConsentRow>(...request: Parameters<typeof inject>): Promise<Answer<T>> =>
     (await inject(...request)).json<Answer<T>>();
   const statusOf = (id: string) => api<ConsentStatus>('officer', `consents/${id}`);
-  const countersign = async (id: string) => api('clinician', `consents/${id}/countersign`, { code: await nextTotp(panel) });
+  const countersign = async (id: string) =>
+    api('clinician', `consents/${id}/countersign`, { code: await nextTotp(panel) });
   const account = () => panel.identity.options.cache.findByName('someone-0')!;
-  const draft = () => ({ templateId: 'surgery', clinicianId: account().accountId, patientId: 'P1', patientName: '王珅', details: '<b>胃镜</b>' });
+  const draft = () => ({
+    templateId: 'surgery',
+    clinicianId: account().accountId,
+    patientId: 'P1',
+    patientName: '王珅',
+    details: '<b>胃镜</b>',
+  });
 
   async function open(t: TestContext): Promise<void> {
     scene = await openConsentScene(t, store);
-    panel = await openPanel({ database: store, passkeys: webAuthnPasskeys, clock: new FakeClock({ wallMs: Date.now() }) });
+    panel = await openPanel({
+      database: store,
+      passkeys: webAuthnPasskeys,
+      clock: new FakeClock({ wallMs: Date.now() }),
+    });
     scene.connect(panel);
     cookies = {
       clinician: await panel.logIn(['clinician']),
@@ -61,7 +72,11 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
   }
 
   async function follow(cause: () => Promise<unknown>): Promise<ConsentPatient> {
-    return new ConsentPatient(scene.b.url, await catchSms(scene.readTexts, SIGNING_LINK, cause), scene.readTexts);
+    return new ConsentPatient(
+      scene.b.url,
+      await catchSms(scene.readTexts, SIGNING_LINK, cause),
+      scene.readTexts,
+    );
   }
 
   async function send(): Promise<{ id: string; patient: ConsentPatient }> {
@@ -98,43 +113,78 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
     assert.match(await late.read(signing), 'has expired');
     assert.is((await statusOf(id)).state, 'expired');
 
-    await api('officer', 'consent-templates', { ...TEMPLATE, version: 1, texts: { zh: '新', en: 'Changed' } });
-    assert.is((await api('officer', 'consent-templates', { ...TEMPLATE, version: 1 })).error?.code, 'CONSENT_TEMPLATE_CHANGED');
+    await api('officer', 'consent-templates', {
+      ...TEMPLATE,
+      version: 1,
+      texts: { zh: '新', en: 'Changed' },
+    });
+    assert.is(
+      (await api('officer', 'consent-templates', { ...TEMPLATE, version: 1 })).error?.code,
+      'CONSENT_TEMPLATE_CHANGED',
+    );
     const last = await follow(() => api('agent', `consents/${id}/resend`, {}));
     const code = await last.requestCode();
     assert.match(await last.read({ do: 'verify', code }), /clinician has explained[^]*&#60;b&#62;胃镜/);
     assert.match(await last.read({ do: 'verify', code, session: '' }), 'code is wrong');
-    for (const bad of [{ name: '', drawing: 'M1.1"/><script>' }, { name: '', relation: 'guardian', drawing: 'M1.1'.repeat(9) }])
+    for (const bad of [
+      { name: '', drawing: 'M1.1"/><script>' },
+      { name: '', relation: 'guardian', drawing: 'M1.1'.repeat(9) },
+    ])
       assert.match(await last.read({ ...signing, ...bad }), 'role="alert">Draw your signature');
     const answers = await Promise.all([last.send(signing), last.send({ do: 'decline' })]);
     assert.equal(answers.map(({ status }) => status).sort(), [200, 410]);
     assert.is((await last.send(signing)).status, 410);
     assert.is((await statusOf(id)).events.filter(({ by }) => by === null).length, 1);
-    assert.is((await store.query(['SELECT 1 FROM audit_inbox WHERE subject = ?', id], 'weak', 5000)).length, 1);
+    assert.is(
+      (await store.query(['SELECT 1 FROM audit_inbox WHERE subject = ?', id], 'weak', 5000)).length,
+      1,
+    );
   });
 
   it('lets only the named clinician countersign, with a second factor that has not been used', async (t) => {
     await open(t);
-    assert.is((await api('agent', 'consents', { ...draft(), patientName: '李弢' })).error?.code, 'CONSENT_NO_PATIENT');
+    assert.is(
+      (await api('agent', 'consents', { ...draft(), patientName: '李弢' })).error?.code,
+      'CONSENT_NO_PATIENT',
+    );
     const [{ id, patient }, other] = [await send(), await send()];
     const path = `consents/${id}/countersign`;
     const code = await nextTotp(panel);
     assert.is((await api('clinician', path, { code })).error?.code, 'CONSENT_WRONG_STATE');
     await patient.sign();
-    for (const body of [{}, { code }]) assert.is((await api('clinician', path, body)).error?.code, 'CONSENT_WRONG_FACTOR');
+    for (const body of [{}, { code }])
+      assert.is((await api('clinician', path, body)).error?.code, 'CONSENT_WRONG_FACTOR');
     assert.is((await api('colleague', path, { code })).error?.code, 'CONSENT_NOT_YOURS');
     assert.is((await api('colleague', `consents/${id}/content`)).error?.code, 'CONSENT_NOT_YOURS');
     assert.equal(await api<readonly ConsentRow[]>('colleague', 'consents/search', {}), []);
-    assert.equal((await api<readonly ConsentRow[]>('agent', 'consents/search', { state: 'signed' })).map((one) => one.patientName), ['王**']);
+    assert.equal(
+      (await api<readonly ConsentRow[]>('agent', 'consents/search', { state: 'signed' })).map(
+        (one) => one.patientName,
+      ),
+      ['王**'],
+    );
     assert.is((await inject('agent', `consents/${id}/content`)).statusCode, 403);
 
     const authenticator = new SoftwareAuthenticator();
-    const passkey = await webAuthnPasskeys.findRegistered(authenticator.register('c', RELYING_PARTY), 'c', RELYING_PARTY);
-    await panel.identity.change(account(), { passkeys: [{ ...passkey!, name: 'key', addedWallMs: 0 }] }, 'test');
+    const passkey = await webAuthnPasskeys.findRegistered(
+      authenticator.register('c', RELYING_PARTY),
+      'c',
+      RELYING_PARTY,
+    );
+    await panel.identity.change(
+      account(),
+      { passkeys: [{ ...passkey!, name: 'key', addedWallMs: 0 }] },
+      'test',
+    );
     const withPasskeyFor = async (formId: string) => {
       const options = await inject('clinician', `consents/${formId}/passkey-options`, {});
       const response = authenticator.logIn(options.json<{ challenge: string }>().challenge, RELYING_PARTY);
-      return api('clinician', path, { passkey: response }, `; ${options.cookies[0]!.name}=${options.cookies[0]!.value}`);
+      return api(
+        'clinician',
+        path,
+        { passkey: response },
+        `; ${options.cookies[0]!.name}=${options.cookies[0]!.value}`,
+      );
     };
     assert.is((await withPasskeyFor(other.id)).error?.code, 'CONSENT_WRONG_FACTOR');
     assert.is((await withPasskeyFor(id)).state, 'pending');
@@ -150,7 +200,10 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
     await countersign(id);
     await scene.until('the attempt fails', async () => (await statusOf(id)).documents[0]?.problem !== null);
     const { state, documents } = await statusOf(id);
-    assert.equal([state, documents[0]?.problem], ['pending', 'the time-stamp service failed: it answered HTTP 503']);
+    assert.equal(
+      [state, documents[0]?.problem],
+      ['pending', 'the time-stamp service failed: it answered HTTP 503'],
+    );
     assert.is((await inject('clinician', `consents/${id}/documents/consent`)).statusCode, 404);
     assert.match(await receipt.identify(), 'once the clinician and the hospital have signed');
 
@@ -166,7 +219,10 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
     await scene.until('the EMR has the form', () => scene.his.count('consent') === 1);
     const pdf = Buffer.from(await (await receipt.send({ download: 'consent' })).arrayBuffer());
     assert.ok(scene.his.received.includes(`consent ${pdf.toString('base64')}`));
-    assert.match(peers.check('pdfsig a.pdf', { 'a.pdf': pdf }), /test-rsa[^]*Total document signed[^]*Signature is Valid/);
+    assert.match(
+      peers.check('pdfsig a.pdf', { 'a.pdf': pdf }),
+      /test-rsa[^]*Total document signed[^]*Signature is Valid/,
+    );
     assert.ok(!peers.check('pdftotext a.pdf -', {}).includes('DEMO'));
     assert.is((await scene.b.node.panel('consent', { id })).consent.state, 'complete');
   });
@@ -181,7 +237,15 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
     const { client: copy } = await startRqlited(t);
     await resetStore(copy);
     const restore = (backup: StorePort, into: StorePort) =>
-      new Restorer({ backup, createdWallMs: Date.now(), store: into, dataKey, formerKey: undefined, clock: scene.a.node.clock, signal: t.signal }).restoreRecords();
+      new Restorer({
+        backup,
+        createdWallMs: Date.now(),
+        store: into,
+        dataKey,
+        formerKey: undefined,
+        clock: scene.a.node.clock,
+        signal: t.signal,
+      }).restoreRecords();
     await restore(store, copy);
     const restored = new BusinessNode(t, copy, () => Promise.resolve({}));
     const key = { id, kind: 'consent' } as const;
@@ -196,11 +260,19 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
     await salvageRecords({ outdated: copy, current: store }, 0);
     await restore(copy, store);
     const { verification, issued } = await scene.b.node.panel('verifyConsentPdf', { pdf: signed.pdf });
-    assert.equal([verification.result, verification.signer, issued?.state], ['valid', 'test-ecdsa', 'withdrawn']);
+    assert.equal(
+      [verification.result, verification.signer, issued?.state],
+      ['valid', 'test-ecdsa', 'withdrawn'],
+    );
     await salvageRecords({ outdated: store, current: copy }, 0);
     const merged = await restored.panel('consent', { id });
-    assert.equal([merged.consent.state, merged.documents.map(({ kind }) => kind)], ['withdrawn', ['consent', 'withdrawal']]);
-    const rows = await Promise.all(['consents', 'consent_documents'].map((table) => store.query([`SELECT * FROM ${table}`], 'weak', 5000)));
+    assert.equal(
+      [merged.consent.state, merged.documents.map(({ kind }) => kind)],
+      ['withdrawn', ['consent', 'withdrawal']],
+    );
+    const rows = await Promise.all(
+      ['consents', 'consent_documents'].map((table) => store.query([`SELECT * FROM ${table}`], 'weak', 5000)),
+    );
     assert.ok(!/王珅|胃镜|改期|13800138000|JVBERi0/.test(JSON.stringify(rows)));
   });
 
@@ -212,9 +284,13 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
       return api<object>('officer', 'consents/settings', { ...settings, version });
     };
     const pathsOf = async (settings: object) => (await save(settings)).error?.fields?.map(({ path }) => path);
-    const test = async () => (await api<{ problem: string | null }>('officer', 'consents/test', {})).problem ?? '';
+    const test = async () =>
+      (await api<{ problem: string | null }>('officer', 'consents/test', {})).problem ?? '';
     assert.equal(await pathsOf({ ...good, module: '/usr/../tmp/a.so' }), ['module']);
-    assert.equal(await pathsOf({ ...good, pin: undefined, tokenLabel: 'other', trustedRoots: 'x' }), ['pin', 'trustedRoots']);
+    assert.equal(await pathsOf({ ...good, pin: undefined, tokenLabel: 'other', trustedRoots: 'x' }), [
+      'pin',
+      'trustedRoots',
+    ]);
     assert.ok(!JSON.stringify(await save({ ...good, pin: undefined })).includes(good.pin!));
     assert.is(await test(), '');
     peers.tsaMode = 'replaying';
@@ -226,11 +302,27 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
     assert.match(await test(), 'refused the PIN');
 
     const service = await serveHttp(t, ({ url }) =>
-      url.pathname === '/auth/login' ? { body: { access_token: 'token' } } : { status: 400, body: { error: 'invalid_pin' } },
+      url.pathname === '/auth/login'
+        ? { body: { access_token: 'token' } }
+        : { status: 400, body: { error: 'invalid_pin' } },
     );
-    const remote = { provider: 'remote', serviceUrl: service.url, credentialId: 'seal', username: 'u', password: 'p' };
-    await save({ ...BASE_SETTINGS, ...remote, timeStampUrl: good.timeStampUrl, trustedRoots: good.trustedRoots });
+    const remote = {
+      provider: 'remote',
+      serviceUrl: service.url,
+      credentialId: 'seal',
+      username: 'u',
+      password: 'p',
+    };
+    await save({
+      ...BASE_SETTINGS,
+      ...remote,
+      timeStampUrl: good.timeStampUrl,
+      trustedRoots: good.trustedRoots,
+    });
     for (const problem of [await test(), await test()]) assert.match(problem, 'HTTP 400 invalid_pin');
-    assert.equal(service.received.map(({ headers }) => headers.authorization), ['Basic dTpw', 'Bearer token']);
+    assert.equal(
+      service.received.map(({ headers }) => headers.authorization),
+      ['Basic dTpw', 'Bearer token'],
+    );
   });
 });

@@ -333,11 +333,22 @@ spec('fuzzing of the listeners', { deadlineMs: 120_000 }, (it, before) => {
     const readTexts = async (): Promise<string[]> => centre.smsReceived().map(({ text }) => text);
     const example = exampleConsent(Date.now());
     const { hospital, clinician } = example;
-    const settings = { provider: 'demo', hospital, publicUrl: 'https://sign.hospital.example', validHours: 24 };
+    const settings = {
+      provider: 'demo',
+      hospital,
+      publicUrl: 'https://sign.hospital.example',
+      validHours: 24,
+    };
     await a.node.panel('putConsentSettings', { settings, version: 0, by: 'test' });
     const { cards } = await a.node.panel('patientCards', { number: NUMBER, refresh: true });
     const template = { ...example, id: 'example', version: 1 };
-    const request = { template, details: '<script>', patientRef: cards[0]!.ref, sender: clinician, clinician };
+    const request = {
+      template,
+      details: '<script>',
+      patientRef: cards[0]!.ref,
+      sender: clinician,
+      clinician,
+    };
     const path = await catchSms(readTexts, SIGNING_LINK, () => a.node.panel('sendConsent', request));
     const statuses: number[] = [];
     const send = async (body: string | Buffer): Promise<string> => {
@@ -443,8 +454,13 @@ spec('fuzzing of the listeners', { deadlineMs: 120_000 }, (it, before) => {
     const id = await site.agree();
     await site.consent(id, 1);
     const port = Number(new URL(site.origin).port);
-    const tls = { ...ANY_CERTIFICATE, cert: site.partner.read('client.pem'), key: site.partner.read('client.key') };
-    const get = (path: string): string => httpSample(`GET /fhir/${id}/${path}`, '', 'x-purpose-of-use: TREAT');
+    const tls = {
+      ...ANY_CERTIFICATE,
+      cert: site.partner.read('client.pem'),
+      key: site.partner.read('client.key'),
+    };
+    const get = (path: string): string =>
+      httpSample(`GET /fhir/${id}/${path}`, '', 'x-purpose-of-use: TREAT');
     const head = { logId: 'a', size: 1, rootHash: 'a'.repeat(64), signature: 'AAAA' };
     const cosignature = (value: unknown): string => httpSample('POST /log/cosignatures', jsonOf(value));
     const samples = [

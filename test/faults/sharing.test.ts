@@ -12,7 +12,13 @@ import type { AgreementView, PartnerView } from '../../web-admin/features/sharin
 import { FakeStore } from '../support/fakes/fake-store.js';
 import { channelsOf } from '../support/panel/recording-client.js';
 import { byteAt } from '../support/panel/recording-site.js';
-import { dayOf, FINDINGS, refOf, startSharingSite, type SharingSite } from '../support/sharing/sharing-site.js';
+import {
+  dayOf,
+  FINDINGS,
+  refOf,
+  startSharingSite,
+  type SharingSite,
+} from '../support/sharing/sharing-site.js';
 import { TestPartner } from '../support/sharing/test-partner.js';
 import { assert, assertRejects, spec, type TestContext } from '../support/spec.js';
 import { makeFolder } from '../support/store/make-folder.js';
@@ -29,7 +35,8 @@ spec('data sharing', { deadlineMs: 120_000 }, (it, before) => {
     await site.panel.clock.advance(500);
     return (await site.read(...request)).summary;
   };
-  const overview = () => site.officer.call<{ partners: PartnerView[]; agreements: AgreementView[] }>('sharing');
+  const overview = () =>
+    site.officer.call<{ partners: PartnerView[]; agreements: AgreementView[] }>('sharing');
   const entriesOnDisk = (): AuditEntry[] => {
     const file = site.local.getFile();
     return file.read(0, file.size).map((text) => JSON.parse(text) as AuditEntry);
@@ -55,13 +62,18 @@ spec('data sharing', { deadlineMs: 120_000 }, (it, before) => {
 
     const id = await site.agree();
     await site.consent(id, 1);
-    const other = await officer.call<{ partnerId: string }>('sharing/partners', { name: 'other', ...stranger.keys });
+    const other = await officer.call<{ partnerId: string }>('sharing/partners', {
+      name: 'other',
+      ...stranger.keys,
+    });
     assert.is((await stranger.curl(`${origin}/fhir/${id}/${PATIENT}`)).summary, '403 agreement');
     assert.is((await stranger.curl(url)).text, '[]');
     await officer.send('DELETE', `sharing/partners/${other.partnerId}`);
     // One person must not be able to redirect an agreement to other keys.
-    const change = (keys: object) => officer.send('PUT', `sharing/partners/${partnerId}`, { name: '社区中心', ...partner.keys, ...keys });
-    for (const [name, key] of Object.entries(stranger.keys)) assert.is((await change({ [name]: key })).statusCode, 409, name);
+    const change = (keys: object) =>
+      officer.send('PUT', `sharing/partners/${partnerId}`, { name: '社区中心', ...partner.keys, ...keys });
+    for (const [name, key] of Object.entries(stranger.keys))
+      assert.is((await change({ [name]: key })).statusCode, 409, name);
     await partner.run('openssl req -x509 -key client.key -days 400 -subj /CN=renewed -out client.pem');
     assert.is((await change({})).statusCode, 200);
     assert.is(await summaryOf(id, PATIENT), '200');
@@ -70,16 +82,36 @@ spec('data sharing', { deadlineMs: 120_000 }, (it, before) => {
   it('names the field of bad input, and saves no invalid policy', async () => {
     const { officer, partner } = site;
     const privateKey = partner.read('signing.key').toString();
-    for (const [path, value] of [['certificate', 'x'], ['signingKey', privateKey], ['openPgpKey', 'x'], ['certificate', partner.keys.certificate]] as const)
-      await assertRejects(officer.call('sharing/partners', { name: 'x', ...partner.keys, [path]: value }), new RegExp(`"path":"${path}"`));
-    for (const [path, value] of [['condition', 'context.nothing'], ['condition', '1 +'], ['firstDay', '2026-02-30'], ['lastDay', dayOf(-1)], ['data', []]] as const)
+    for (const [path, value] of [
+      ['certificate', 'x'],
+      ['signingKey', privateKey],
+      ['openPgpKey', 'x'],
+      ['certificate', partner.keys.certificate],
+    ] as const)
+      await assertRejects(
+        officer.call('sharing/partners', { name: 'x', ...partner.keys, [path]: value }),
+        new RegExp(`"path":"${path}"`),
+      );
+    for (const [path, value] of [
+      ['condition', 'context.nothing'],
+      ['condition', '1 +'],
+      ['firstDay', '2026-02-30'],
+      ['lastDay', dayOf(-1)],
+      ['data', []],
+    ] as const)
       await assertRejects(site.draft({ [path]: value }), new RegExp(`"path":"${path}"`));
     const id = await site.draft();
     const signature = await partner.sign(Buffer.from('another file'));
-    await assertRejects(officer.call(`sharing/agreements/${id}/partner-signature`, { signature }), /"path":"signature"/);
+    await assertRejects(
+      officer.call(`sharing/agreements/${id}/partner-signature`, { signature }),
+      /"path":"signature"/,
+    );
     await assertRejects(site.consent(id, 0), /"path":"identifier"/);
     await assertRejects(site.consent(id, 1, { method: 'verbal' }), /"path":"method"/);
-    await site.execute(["UPDATE sharing_agreements SET document = replace(document, 'context.purpose', 'context.x') WHERE agreement_id = ?", id]);
+    await site.execute([
+      "UPDATE sharing_agreements SET document = replace(document, 'context.purpose', 'context.x') WHERE agreement_id = ?",
+      id,
+    ]);
     await assertRejects(site.signAsHospital(id), /"path":"condition"/);
   });
 
@@ -91,7 +123,13 @@ spec('data sharing', { deadlineMs: 120_000 }, (it, before) => {
     assert.is(await summaryOf(id, PATIENT), '403 unsigned');
     await site.signAsPartner(id);
     assert.is(await summaryOf(id, PATIENT), '200');
-    const replace = (from: string, to: string) => site.execute(['UPDATE sharing_agreements SET document = replace(document, ?, ?) WHERE agreement_id = ?', from, to, id]);
+    const replace = (from: string, to: string) =>
+      site.execute([
+        'UPDATE sharing_agreements SET document = replace(document, ?, ?) WHERE agreement_id = ?',
+        from,
+        to,
+        id,
+      ]);
     await replace('TREAT', 'HRESCH');
     assert.is(await summaryOf(id, PATIENT, 'HRESCH'), '403 invalid');
     await replace('HRESCH', 'TREAT');
@@ -105,7 +143,10 @@ spec('data sharing', { deadlineMs: 120_000 }, (it, before) => {
     const { text, receipt } = await site.read(id, 'DiagnosticReport?patient=Patient/ref.1');
     assert.is(text.split(FINDINGS).length - 1, 1, 'only the final report has findings');
     const entry = entriesOnDisk()[Number(receipt.split('/')[1])];
-    assert.equal([entry?.action, entry?.actor, entry?.detail['patient']], ['sharingAllowed', `partner:${partnerId}`, refOf(1)]);
+    assert.equal(
+      [entry?.action, entry?.actor, entry?.detail['patient']],
+      ['sharingAllowed', `partner:${partnerId}`, refOf(1)],
+    );
     const patient = (await site.read(id, PATIENT)).text;
     assert.match(patient, '张伟');
     assert.not.match(patient, /13900000001|990000/);
@@ -119,9 +160,17 @@ spec('data sharing', { deadlineMs: 120_000 }, (it, before) => {
     await site.manager.call(`sharing/consents/${consentId}/withdraw`, {});
     denials.push(await summaryOf(id, PATIENT));
     const reasons = ['purpose', 'purpose', 'data', 'consent', 'consent', 'consent'];
-    assert.equal(denials, reasons.map((reason) => `403 ${reason}`));
-    const logged = entriesOnDisk().filter(({ action, subject }) => action === 'sharingDenied' && subject === id);
-    assert.equal(logged.map(({ detail }) => detail['sharingDenial']), reasons);
+    assert.equal(
+      denials,
+      reasons.map((reason) => `403 ${reason}`),
+    );
+    const logged = entriesOnDisk().filter(
+      ({ action, subject }) => action === 'sharingDenied' && subject === id,
+    );
+    assert.equal(
+      logged.map(({ detail }) => detail['sharingDenial']),
+      reasons,
+    );
     await site.panel.clock.advance(10);
     await site.consent(id, 1);
     assert.is(await summaryOf(id, PATIENT), '200');
@@ -169,16 +218,23 @@ spec('data sharing', { deadlineMs: 120_000 }, (it, before) => {
     await site.grant('own', 'another case');
     await site.grant('foreign', `sharing ${consentId}`);
     assert.equal([await fetch('own'), await fetch('foreign')], ['403 grant', '403 grant']);
-    await site.grant('forged', `sharing ${consentId}`, (grant) => manager.sign({ ...grant, reason: 'other' } as typeof grant));
+    await site.grant('forged', `sharing ${consentId}`, (grant) =>
+      manager.sign({ ...grant, reason: 'other' } as typeof grant),
+    );
     assert.is(await fetch('forged'), '503');
     const grantId = await site.grant('own', `sharing ${consentId}`);
     assert.match((await site.read(id, 'DocumentReference?patient=ref.5')).text, '/Binary/own?patient=ref.5');
     assert.is(await fetch('own'), '200');
     partner.write('vault.asc', (await officer.send('GET', 'export-certificates')).rawPayload);
-    const { code, output } = await partner.run('gpg --import vault.asc; gpg --status-fd 1 -o own.tar -d body; tar xf own.tar');
+    const { code, output } = await partner.run(
+      'gpg --import vault.asc; gpg --status-fd 1 -o own.tar -d body; tar xf own.tar',
+    );
     assert.equal([code, output.includes('GOODSIG')], [0, true], output);
     const { caller } = channelsOf(partner.read('own/recording.wav'));
-    assert.equal([...caller], Array.from({ length: 8000 }, (_, frame) => decodeALaw(byteAt(startWallMs + (frame >> 3), 0))));
+    assert.equal(
+      [...caller],
+      Array.from({ length: 8000 }, (_, frame) => decodeALaw(byteAt(startWallMs + (frame >> 3), 0))),
+    );
     await manager.call(`recording-requests/${grantId}/decision`, { decision: 'revoke' });
     assert.is(await fetch('own'), '403 grant');
   });
@@ -189,19 +245,26 @@ spec('data sharing', { deadlineMs: 120_000 }, (it, before) => {
       panel.identity.audit(actor, action, subject, 'done', detail);
     };
     note('popped', 'patientViewed', 'call-1', { patient: refOf(5), candidates: '' });
-    note('candidate', 'patientViewed', 'call-2', { patient: refOf(6), candidates: `${refOf(7)}, ${refOf(5)}` });
+    note('candidate', 'patientViewed', 'call-2', {
+      patient: refOf(6),
+      candidates: `${refOf(7)}, ${refOf(5)}`,
+    });
     note('listener', 'recordingAccessed', 'call-1');
     note('unrelated', 'recordingAccessed', 'call-2');
     panel.identity.audit('refused', 'patientRecordOpened', 'call-1', 'refused', { patient: refOf(5) });
     note('=last', 'callMonitored', 'own');
     const body = { identifier: 'P0000005' };
-    await waitFor('the last entry is stored', async () => (await site.audit.search({ actor: '=last', limit: 1 }))[0]);
+    await waitFor(
+      'the last entry is stored',
+      async () => (await site.audit.search({ actor: '=last', limit: 1 }))[0],
+    );
     const { entries } = await officer.call<AccessReportView>('access-report', body);
     const expected = ['=last', 'candidate', 'listener', `partner:${partnerId}`, 'popped', officer.accountId];
     assert.equal([...new Set(entries.map(({ actor }) => actor))].sort(), expected.sort());
     assert.ok(entries.every(({ isSigned }) => isSigned));
     assert.not.match(JSON.stringify(entries), refOf(7));
-    const save = async (format: string): Promise<Buffer> => (await officer.send('POST', 'access-report/export', { ...body, format, language: 'zh' })).rawPayload;
+    const save = async (format: string): Promise<Buffer> =>
+      (await officer.send('POST', 'access-report/export', { ...body, format, language: 'zh' })).rawPayload;
     assert.match((await save('csv')).toString(), /社区中心.*合作机构.*诊疗/);
     partner.write('report.pdf', await save('pdf'));
     assert.is(partner.read('report.pdf').subarray(0, 5).toString(), '%PDF-');
@@ -219,7 +282,16 @@ spec('data sharing', { deadlineMs: 120_000 }, (it, before) => {
     for (const entry of entries) local.append(entry);
     await local.flush();
     const getCredentials = async () => site.issue('admin.a');
-    const forged = new AuditLog({ ...shared, siteId: 'box', local, folder, peers: [], vaults: [], store: new FakeStore(), getCredentials });
+    const forged = new AuditLog({
+      ...shared,
+      siteId: 'box',
+      local,
+      folder,
+      peers: [],
+      vaults: [],
+      store: new FakeStore(),
+      getCredentials,
+    });
     site.audit.proveLog = (...args) => forged.proveLog(...args);
     t.defer(() => Reflect.deleteProperty(site.audit, 'proveLog'));
   }
@@ -238,9 +310,14 @@ spec('data sharing', { deadlineMs: 120_000 }, (it, before) => {
     await expect(0, /extends the \d+ seen before\n.*is in the log.*sharingAllowed/, `--entry ${receipt}`);
     const logId = audit.getLogId();
     await expect(3, /not one of your requests/, `--entry ${logId}/0`);
-    await waitFor('the panel shows the co-signature', async () => (await overview()).partners[0]?.witnessed[0]?.logId === logId);
+    await waitFor(
+      'the panel shows the co-signature',
+      async () => (await overview()).partners[0]?.witnessed[0]?.logId === logId,
+    );
     const entries = entriesOnDisk();
-    const hidden = entries.map((entry) => (entry.action === 'sharingAllowed' ? { ...entry, detail: {} } : entry));
+    const hidden = entries.map((entry) =>
+      entry.action === 'sharingAllowed' ? { ...entry, detail: {} } : entry,
+    );
     await presentLog(t, logId, hidden);
     await expect(3, /FAILED: log .* was rewritten/);
     await presentLog(t, logId, entries.slice(0, 10));
@@ -261,23 +338,48 @@ spec('data sharing', { deadlineMs: 120_000 }, (it, before) => {
       partner.write('sent', body);
       return (await partner.curl(`${origin}/log/cosignatures`, '', `${client} --data-binary @sent`)).status;
     };
-    const forged = JSON.stringify({ logId: site.audit.getLogId(), size: 1, rootHash: 'a', signature: 'AA==' });
-    assert.equal([await post('{'), await post('null'), await post(forged), await post('x'.repeat(5000))], [400, 400, 400, 400]);
-    for (const path of ['Patient', `${PATIENT}&name=x`, 'Patient/a%00', 'Appointment?patient=', 'Patient?patient=ref.1'])
+    const forged = JSON.stringify({
+      logId: site.audit.getLogId(),
+      size: 1,
+      rootHash: 'a',
+      signature: 'AA==',
+    });
+    assert.equal(
+      [await post('{'), await post('null'), await post(forged), await post('x'.repeat(5000))],
+      [400, 400, 400, 400],
+    );
+    for (const path of [
+      'Patient',
+      `${PATIENT}&name=x`,
+      'Patient/a%00',
+      'Appointment?patient=',
+      'Patient?patient=ref.1',
+    ])
       assert.is(await summaryOf('x', path), '400', path);
     assert.is(await summaryOf('x', 'Observation'), '404');
     assert.is((await partner.curl(`${origin}/log?from=-1`)).status, 400);
     await panel.clock.advance(60_000);
-    const { output } = await partner.run(`curl -s --cacert server.pem ${client} -o 'out#1' -w '%{http_code}\n' '${origin}/fhir/[1-62]/metadata'`);
+    const { output } = await partner.run(
+      `curl -s --cacert server.pem ${client} -o 'out#1' -w '%{http_code}\n' '${origin}/fhir/[1-62]/metadata'`,
+    );
     assert.equal(output.trim().split('\n').slice(-3), ['200', '429', '429']);
   });
 
   it('refuses before the first day and after the last', async () => {
-    const [current, future] = [await site.agree(), await site.agree({ firstDay: dayOf(2), lastDay: dayOf(5) })];
+    const [current, future] = [
+      await site.agree(),
+      await site.agree({ firstDay: dayOf(2), lastDay: dayOf(5) }),
+    ];
     for (const id of [current, future]) await site.consent(id, 1);
-    assert.equal([await summaryOf(current, PATIENT), await summaryOf(future, PATIENT)], ['200', '403 period']);
+    assert.equal(
+      [await summaryOf(current, PATIENT), await summaryOf(future, PATIENT)],
+      ['200', '403 period'],
+    );
     site.panel.clock.jumpWall(2 * 86_400_000);
-    assert.equal([await summaryOf(current, PATIENT), await summaryOf(future, PATIENT)], ['403 period', '200']);
+    assert.equal(
+      [await summaryOf(current, PATIENT), await summaryOf(future, PATIENT)],
+      ['403 period', '200'],
+    );
     site.panel.clock.jumpWall(400 * 86_400_000);
     assert.is(await summaryOf(future, PATIENT), '401', 'the certificate has expired');
   });

@@ -247,12 +247,12 @@ spec('the cryptography profile', { deadlineMs: 120_000 }, (it) => {
     };
     const readAll = async (): Promise<readonly string[]> => {
       const found: string[] = [];
-for (const name of readdirSync(folder)) {
+      for (const name of readdirSync(folder)) {
         const isIntact = (await ask('dutyManager', 'GET', `${path}/${name}`)).rawPayload.equals(PDF);
         const isSm = readFileSync(join(folder, name), 'latin1').startsWith('SM4-SM3:');
-found.push(`${isSm ? 'sm' : 'aes'} ${isIntact ? 'intact' : 'lost'}`);
-}
-return found.sort();
+        found.push(`${isSm ? 'sm' : 'aes'} ${isIntact ? 'intact' : 'lost'}`);
+      }
+      return found.sort();
     };
     await upload();
     await switchTo('sm');

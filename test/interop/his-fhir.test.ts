@@ -194,21 +194,40 @@ spec('FHIR adapter with Medplum', { deadlineMs: 110_000 }, (it) => {
 
   it('files a consent form once, and leaves it inactive after a withdrawal', async (t) => {
     const { adapter, received, stored } = await open(t);
-    const form = { id: 'f1', kind: 'consent', consentKind: 'treatment', title: '知情同意书', callId: 'a-1', author: '陈明', signedWallMs: NOW_WALL_MS, isWithdrawn: false, isDemo: false } as const;
+    const form = {
+      id: 'f1',
+      kind: 'consent',
+      consentKind: 'treatment',
+      title: '知情同意书',
+      callId: 'a-1',
+      author: '陈明',
+      signedWallMs: NOW_WALL_MS,
+      isWithdrawn: false,
+      isDemo: false,
+    } as const;
     const withdrawal = { ...form, kind: 'withdrawal', isWithdrawn: true } as const;
     const statuses = [];
     for (const record of [form, withdrawal, form]) {
       await adapter.sendConsent(PATIENT, record, 'JVBERi0=', createExchange({ writeId: record.kind }));
       statuses.push(...(await stored('Consent')).map((one) => one['status']));
     }
-    assert.equal([statuses, (await stored('DocumentReference')).length], [['active', 'inactive', 'inactive'], 2]);
+    assert.equal(
+      [statuses, (await stored('DocumentReference')).length],
+      [['active', 'inactive', 'inactive'], 2],
+    );
     keep(received);
   });
 
   it('has written only resources that HAPI FHIR finds valid', async (t) => {
     const resources = [...written];
     const types = new Set(resources.map((one) => (JSON.parse(one) as { resourceType: string }).resourceType));
-    assert.equal([...types].sort(), ['Appointment', 'Bundle', 'Communication', 'Consent', 'DocumentReference']);
+    assert.equal([...types].sort(), [
+      'Appointment',
+      'Bundle',
+      'Communication',
+      'Consent',
+      'DocumentReference',
+    ]);
     const invalid = resources[0]!.replace(/"status":"\w+"/, '"status":"maybe"');
     const [control, ...errors] = await validateFhir(t, [invalid, ...resources]);
     assert.match(control ?? '', /maybe/);

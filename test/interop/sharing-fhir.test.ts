@@ -35,6 +35,9 @@ spec('the partner API and HAPI FHIR', { deadlineMs: 240_000 }, (it) => {
     }
     const [control, ...errors] = await validateFhir(t, ['{"resourceType":"Appointment"}', ...texts]);
     assert.ok(control, 'the validator rejects an invalid resource');
-    assert.equal(errors, texts.map(() => ''));
+    assert.equal(
+      errors,
+      texts.map(() => ''),
+    );
   });
 });

@@ -22,13 +22,20 @@ const extension = (id: string, params: readonly string[]) => ({
   critical: true,
   'smart-value': { schema: 'key-usage', params },
 });
-const ca = [{ id: 'basic_constraints', critical: true, value: { ca: true } }, extension('key_usage', ['key_cert_sign'])];
+const ca = [
+  { id: 'basic_constraints', critical: true, value: { ca: true } },
+  extension('key_usage', ['key_cert_sign']),
+];
 const signing = extension('key_usage', ['digital_signature', 'non_repudiation']);
 const CERTIFICATES = {
   root: { issuer: 'root', validity, extensions: ca },
   rsa: { issuer: 'root', validity, extensions: [signing] },
   ecdsa: { issuer: 'root', validity, extensions: [signing] },
-  tsa: { issuer: 'root', validity, extensions: [signing, { id: 'extended_key_usage', critical: true, value: ['time_stamping'] }] },
+  tsa: {
+    issuer: 'root',
+    validity,
+    extensions: [signing, { id: 'extended_key_usage', critical: true, value: ['time_stamping'] }],
+  },
 };
 const NAMES = Object.keys(CERTIFICATES);
 const CONFIG = {
@@ -78,7 +85,10 @@ spec('signing with third-party software', { deadlineMs: 120_000 }, (it) => {
   it('makes PDFs that pyHanko finds valid, with RSA and ECDSA keys at a CSC service and with the demo CA', async (t) => {
     const cwd = makeFolder(t);
     for (const name of NAMES) {
-      const { privateKey } = name === 'ecdsa' ? generateKeyPairSync('ec', { namedCurve: 'P-256' }) : generateKeyPairSync('rsa', { modulusLength: 2048 });
+      const { privateKey } =
+        name === 'ecdsa'
+          ? generateKeyPairSync('ec', { namedCurve: 'P-256' })
+          : generateKeyPairSync('rsa', { modulusLength: 2048 });
       writeFileSync(join(cwd, `${name}.key`), privateKey.export({ format: 'pem', type: 'pkcs8' }));
     }
     writeFileSync(join(cwd, 'config.json'), JSON.stringify(CONFIG));
@@ -100,12 +110,21 @@ spec('signing with third-party software', { deadlineMs: 120_000 }, (it) => {
     for (const [name, settings] of Object.entries(cases)) {
       const nowWallMs = Date.now();
       const document = { kind: 'consent', consent: exampleConsent(nowWallMs) } as const;
-      const job = { job: 'sign', config: { settings, demoCa }, document, isRetry: false, timeZone: 'UTC', nowWallMs } as const;
+      const job = {
+        job: 'sign',
+        config: { settings, demoCa },
+        document,
+        isRetry: false,
+        timeZone: 'UTC',
+        nowWallMs,
+      } as const;
       const signed = await runSigner(job, new RealClock(), 60_000);
       if ('problem' in signed) throw new Error(signed.problem);
       writeFileSync(join(cwd, name), signed.pdf, 'base64');
     }
-    const { stdout } = await promisify(execFile)(PYHANKO_PYTHON, ['-c', VALIDATOR, ...Object.keys(cases)], { cwd });
+    const { stdout } = await promisify(execFile)(PYHANKO_PYTHON, ['-c', VALIDATOR, ...Object.keys(cases)], {
+      cwd,
+    });
     assert.is(stdout, 'True ENTIRE_FILE True\n'.repeat(3));
   });
 });

@@ -38,8 +38,12 @@ const THIS_ONE = 'consent_id = ? AND kind = ?';
 const OPEN = 'FROM consent_documents INDEXED BY consent_documents_open WHERE write_id IS NULL';
 const PENDING = `${OPEN} AND signed_wall_ms IS NULL`;
 
-const keyOf = (row: Row): DocumentKey => ({ id: String(row['consent_id']), kind: row['kind'] as DocumentKind });
-export const sha256Of = (base64: string): string => createHash('sha256').update(base64, 'base64').digest('hex');
+const keyOf = (row: Row): DocumentKey => ({
+  id: String(row['consent_id']),
+  kind: row['kind'] as DocumentKind,
+});
+export const sha256Of = (base64: string): string =>
+  createHash('sha256').update(base64, 'base64').digest('hex');
 
 export class ConsentDocuments {
   readonly #context: FeatureContext;
@@ -67,7 +71,9 @@ export class ConsentDocuments {
     const [row] = isServing() ? await store.readReplica([sql]) : [];
     const nowWallMs = this.#nowWallMs;
     const isLate = nowWallMs - Number(row?.['oldest'] ?? nowWallMs) >= ALARM_AFTER_MS;
-    this.alarms = isLate ? [{ code: 'consentsPending', detail: (row?.['problem'] as string | null) ?? '' }] : [];
+    this.alarms = isLate
+      ? [{ code: 'consentsPending', detail: (row?.['problem'] as string | null) ?? '' }]
+      : [];
     const isDue = Number(row?.['due'] ?? Infinity) <= nowWallMs;
     if (isDue || (row?.['is_unwritten'] === 1 && this.#parts.his.takesConsents)) this.wake();
   }
@@ -98,7 +104,11 @@ export class ConsentDocuments {
   /** @throws CONSENT_NOT_FOUND */
   async read({ id, kind }: DocumentKey): Promise<SignedPdf> {
     const { store, dataKey } = this.#context;
-    const [row] = await store.readLatest([`SELECT sealed FROM consent_documents WHERE ${THIS_ONE}`, id, kind]);
+    const [row] = await store.readLatest([
+      `SELECT sealed FROM consent_documents WHERE ${THIS_ONE}`,
+      id,
+      kind,
+    ]);
     if (typeof row?.['sealed'] !== 'string') throw consentErrors.CONSENT_NOT_FOUND();
     const compressed = Buffer.from(dataKey.decrypt(FIELD, row['sealed']), 'base64');
     return JSON.parse(inflateSync(compressed).toString()) as SignedPdf;
@@ -111,10 +121,18 @@ export class ConsentDocuments {
   }
 
   /** Never rejects. */
-  async sign(config: ActiveConfig, job: Pick<SignJob, 'document' | 'isRetry'>, deadlineMs: number): Promise<SignedPdf | Failure> {
+  async sign(
+    config: ActiveConfig,
+    job: Pick<SignJob, 'document' | 'isRetry'>,
+    deadlineMs: number,
+  ): Promise<SignedPdf | Failure> {
     const { clock, timeZone } = this.#context;
     if (this.#denied?.version === config.version) return this.#denied.failure;
-    const result = await runSigner({ ...job, job: 'sign', config, timeZone, nowWallMs: this.#nowWallMs }, clock, deadlineMs);
+    const result = await runSigner(
+      { ...job, job: 'sign', config, timeZone, nowWallMs: this.#nowWallMs },
+      clock,
+      deadlineMs,
+    );
     if ('problem' in result && result.isDenied) this.#denied = { version: config.version, failure: result };
     return result;
   }
@@ -136,7 +154,14 @@ export class ConsentDocuments {
     const update = (columns: string): string =>
       `UPDATE consent_documents SET ${columns} WHERE ${THIS_ONE} AND claim = ? AND signed_wall_ms IS NULL`;
     await store.write([
-      [update('claim = ?, due_wall_ms = ?, attempts = attempts + 1'), claim, this.#nowWallMs + LEASE_MS, id, kind, readClaim],
+      [
+        update('claim = ?, due_wall_ms = ?, attempts = attempts + 1'),
+        claim,
+        this.#nowWallMs + LEASE_MS,
+        id,
+        kind,
+        readClaim,
+      ],
     ]);
     const [row] = await store.read([`SELECT claim FROM consent_documents WHERE ${THIS_ONE}`, id, kind]);
     if (row?.['claim'] !== claim) return;

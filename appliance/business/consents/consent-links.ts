@@ -33,7 +33,8 @@ const ENTER_CODE = `UPDATE consent_links SET failures = iif(code_hash = ?1, 0, f
     code_expires_wall_ms = iif(code_hash = ?1, 0, code_expires_wall_ms)
   WHERE token_hash = ?4 AND failures < ?5 AND code_expires_wall_ms > ?3`;
 
-const hashOf = (...parts: readonly string[]): string => createHash('sha256').update(parts.join(' ')).digest('hex');
+const hashOf = (...parts: readonly string[]): string =>
+  createHash('sha256').update(parts.join(' ')).digest('hex');
 const createSecret = (): string => randomBytes(16).toString('base64url');
 
 export class ConsentLinks {
@@ -61,7 +62,12 @@ export class ConsentLinks {
       : `签署已提交。请保留此短信，以便下载文件或撤回同意。Your copy, and withdrawal: ${link}`;
     const templateId = isToSign ? settings.signTemplateId : settings.receiptTemplateId;
     const values = Object.entries({ link, token, text }).map(([name, value]) => ({ name, value }));
-    const message = { key: randomUUID(), number: consent.phone, values, ...(templateId !== undefined && { templateId }) };
+    const message = {
+      key: randomUUID(),
+      number: consent.phone,
+      values,
+      ...(templateId !== undefined && { templateId }),
+    };
     const row: Statement = [
       'INSERT OR REPLACE INTO consent_links (consent_id, purpose, token_hash, expires_wall_ms) VALUES (?, ?, ?, ?)',
       consent.id,
@@ -70,7 +76,10 @@ export class ConsentLinks {
       isToSign ? consent.expiresWallMs : this.#nowWallMs + RECEIPT_VALID_MS,
     ];
     // The patient expects the message, so an opt-out of notices does not apply.
-    await this.#sms.queue({ purpose: 'reply', validMs: settings.validHours * HOUR_MS, messages: [message] }, () => [...others, row]);
+    await this.#sms.queue(
+      { purpose: 'reply', validMs: settings.validHours * HOUR_MS, messages: [message] },
+      () => [...others, row],
+    );
   }
 
   /** Returns undefined for an unknown or expired link. */
@@ -97,7 +106,9 @@ export class ConsentLinks {
     const text = '签署验证码 {code}，5分钟内有效，请勿告诉任何人。Signing code; do not share it.';
     if (!(await this.#codes.queue({ key: randomUUID(), phone, code, text, templateId }))) return false;
     const sql = 'UPDATE consent_links SET code_hash = ?, code_expires_wall_ms = ? WHERE token_hash = ?';
-    await this.#context.store.write([[sql, hashOf(token, code), this.#nowWallMs + CODE_VALID_MS, hashOf(token)]]);
+    await this.#context.store.write([
+      [sql, hashOf(token, code), this.#nowWallMs + CODE_VALID_MS, hashOf(token)],
+    ]);
     return true;
   }
 

@@ -40,7 +40,8 @@ function isReadable(pem: string): boolean {
 function* findProblems(settings: ConsentSettings): Generator<Problem> {
   const { provider, publicUrl, serviceUrl, timeStampUrl, trustedRoots } = settings;
   for (const path of REQUIRED[provider])
-    if (settings[path] === undefined) yield { path, problem: 'is missing', fix: 'Fill in this field for the chosen provider.' };
+    if (settings[path] === undefined)
+      yield { path, problem: 'is missing', fix: 'Fill in this field for the chosen provider.' };
   for (const path of ['certificates', 'trustedRoots', 'caCertificate'] as const) {
     const pem = settings[path];
     if (pem !== undefined && !isReadable(pem))
@@ -54,7 +55,11 @@ function* findProblems(settings: ConsentSettings): Generator<Problem> {
       yield { path, problem: 'is invalid or not encrypted', fix: 'Enter a valid https address.' };
   }
   if (provider === 'demo' && timeStampUrl !== undefined && trustedRoots === undefined)
-    yield { path: 'trustedRoots', problem: 'is missing', fix: 'Paste the root certificate of the time-stamp service.' };
+    yield {
+      path: 'trustedRoots',
+      problem: 'is missing',
+      fix: 'Paste the root certificate of the time-stamp service.',
+    };
 }
 
 export class ConsentSettingsStore {
@@ -101,7 +106,9 @@ export class ConsentSettingsStore {
       await this.#readAtLeader();
       const { version = 0, settings: saved = input, demoCa = createDemoSigningCa() } = this.active ?? {};
       if (version !== editedVersion) throw consentErrors.CONSENT_SETTINGS_CHANGED();
-      const kept = SIGNING_SECRETS.filter((name) => DESTINATIONS[name].every((field) => input[field] === saved[field]));
+      const kept = SIGNING_SECRETS.filter((name) =>
+        DESTINATIONS[name].every((field) => input[field] === saved[field]),
+      );
       const settings = { ...Object.fromEntries(kept.map((name) => [name, saved[name]])), ...input };
       const problems = [...findProblems(settings)];
       if (problems.length > 0) throw invalidConfig('signing', problems);

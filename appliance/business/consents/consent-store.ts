@@ -59,7 +59,19 @@ export function planComplete(id: string, nowWallMs: number): Statement {
 export function summaryOf(consent: ConsentSummary): ConsentSummary {
   const { id, state, patientRef, callId, createdWallMs, expiresWallMs } = consent;
   const { titles, patientName, sender, clinician, isDemo } = consent;
-  return { id, state, patientRef, callId, createdWallMs, expiresWallMs, titles, patientName, sender, clinician, isDemo };
+  return {
+    id,
+    state,
+    patientRef,
+    callId,
+    createdWallMs,
+    expiresWallMs,
+    titles,
+    patientName,
+    sender,
+    clinician,
+    isDemo,
+  };
 }
 
 export class ConsentStore {
@@ -71,7 +83,8 @@ export class ConsentStore {
 
   planAdd(consent: Consent): Statement {
     const { dataKey } = this.#context;
-    const { id, kind, templateId, patientRef, callId, sender, clinician, createdWallMs, expiresWallMs } = consent;
+    const { id, kind, templateId, patientRef, callId, sender, clinician, createdWallMs, expiresWallMs } =
+      consent;
     return [
       `INSERT INTO consents (id, kind, template_id, patient_ref, call_id, sender, clinician, state, stage, change_id,
         created_wall_ms, changed_wall_ms, expires_wall_ms, summary, sealed)
@@ -97,7 +110,12 @@ export class ConsentStore {
     return this.#open(row);
   }
 
-  async list({ accountId, patientRefs, state, beforeWallMs }: ConsentFilter): Promise<readonly ConsentSummary[]> {
+  async list({
+    accountId,
+    patientRefs,
+    state,
+    beforeWallMs,
+  }: ConsentFilter): Promise<readonly ConsentSummary[]> {
     const { store, dataKey } = this.#context;
     const isUnanswered = state === 'sent' || state === 'expired';
     const candidates: readonly (readonly [string, SqlValue | undefined])[] = [
@@ -184,7 +202,16 @@ export class ConsentStore {
     const detail = { patient: patientRef };
     return [
       ...statements,
-      auditStatement({ entryId: changeId, node: nodeId, wallMs, actor: '', action, subject: id, outcome: 'done', detail }),
+      auditStatement({
+        entryId: changeId,
+        node: nodeId,
+        wallMs,
+        actor: '',
+        action,
+        subject: id,
+        outcome: 'done',
+        detail,
+      }),
       [`DELETE FROM audit_inbox WHERE entry_id = ? AND NOT ${IS_APPLIED}`, changeId, id, changeId],
     ];
   }

@@ -42,7 +42,12 @@ export class ConsentsFeature implements Feature {
     this.#codes = new OneTimeCodes(context, sms, his.panel.patientCards);
     this.#links = new ConsentLinks(context, sms, this.#codes);
     this.documents = new ConsentDocuments(context, { consents, settings, his });
-    const visits = new PatientVisits(context, { consents, settings, links: this.#links, documents: this.documents });
+    const visits = new PatientVisits(context, {
+      consents,
+      settings,
+      links: this.#links,
+      documents: this.documents,
+    });
     this.publicMethods = { consentPage: (request) => visits.serve(request) };
   }
 
@@ -63,8 +68,13 @@ export class ConsentsFeature implements Feature {
       },
       sendConsent: (request) => this.#send(request).then(summaryOf),
       consents: async ({ patientRef, ...filter }) => {
-        const card = patientRef === undefined ? undefined : await this.#his.panel.patientCard({ patientRef, refresh: false });
-        return { consents: await consents.list({ ...filter, patientRefs: card && [card.ref, ...card.mergedRefs] }) };
+        const card =
+          patientRef === undefined
+            ? undefined
+            : await this.#his.panel.patientCard({ patientRef, refresh: false });
+        return {
+          consents: await consents.list({ ...filter, patientRefs: card && [card.ref, ...card.mergedRefs] }),
+        };
       },
       consent: async ({ id }) => ({ consent: await consents.get(id), documents: await documents.list(id) }),
       changeConsent: (request) => this.#change(request).then(summaryOf),
@@ -142,7 +152,9 @@ export class ConsentsFeature implements Feature {
 
   /** @throws CONSENT_NO_MOBILE */
   async #chooseNumber(phones: readonly string[], preferred: string): Promise<string> {
-    const [wanted, ...mobiles] = await Promise.all([preferred, ...phones].map((one) => this.#codes.findMobileNumber(one)));
+    const [wanted, ...mobiles] = await Promise.all(
+      [preferred, ...phones].map((one) => this.#codes.findMobileNumber(one)),
+    );
     const number = (mobiles.includes(wanted) ? wanted : undefined) ?? mobiles.find(Boolean);
     if (number === undefined) throw consentErrors.CONSENT_NO_MOBILE();
     return number;
@@ -156,10 +168,14 @@ export class ConsentsFeature implements Feature {
     const earlier = key && (await this.documents.read(key));
     const roots = [settings?.trustedRoots, demoCa?.root, earlier?.roots].join('\n');
     const verification = await runSigner({ job: 'verify', pdf, roots }, this.#context.clock, CHECK_MS);
-    if ('problem' in verification) throw consentErrors.CONSENT_CHECK_FAILED({ problem: verification.problem });
+    if ('problem' in verification)
+      throw consentErrors.CONSENT_CHECK_FAILED({ problem: verification.problem });
     if (key === undefined) return { verification, issued: null };
     const { state, isDemo } = await this.#consents.get(key.id);
-    return { verification: { ...verification, isDemo: verification.isDemo || isDemo }, issued: { ...key, state } };
+    return {
+      verification: { ...verification, isDemo: verification.isDemo || isDemo },
+      issued: { ...key, state },
+    };
   }
 
   /** Each check is a process of its own. */

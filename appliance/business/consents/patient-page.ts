@@ -1,7 +1,11 @@
 /** The pages that the patient sees. They load nothing else, and work without their script, which is the signature pad. */
 import { createHash } from 'node:crypto';
 import type { Consent } from '../../../cluster/contracts/consents.js';
-import { SIGNATURE_PAD, SIGNER_RELATIONS, type DocumentKind } from '../../../firmware-config/schema/consent-types.js';
+import {
+  SIGNATURE_PAD,
+  SIGNER_RELATIONS,
+  type DocumentKind,
+} from '../../../firmware-config/schema/consent-types.js';
 import { PATIENT_TEXTS } from './patient-texts.js';
 
 export const NAME_LENGTH_MAX = 60;
@@ -110,7 +114,8 @@ function renderRefusal(session: string, action: 'decline' | 'withdraw', language
 function renderRead({ consent, session }: FormPage, language: Language): string {
   const words = PATIENT_TEXTS[language];
   const { width, height } = SIGNATURE_PAD;
-  const details = consent.details && `<h2>${words.details}</h2><p class="text">${escapeHtml(consent.details)}</p>`;
+  const details =
+    consent.details && `<h2>${words.details}</h2><p class="text">${escapeHtml(consent.details)}</p>`;
   const relations = SIGNER_RELATIONS.map((one) => `<option value="${one}">${words[one]}</option>`);
   const fields = `<h2>${words.signature}</h2>
 <label>${words.relation}<select name="relation">${relations.join('')}</select></label>
@@ -123,11 +128,17 @@ function renderRead({ consent, session }: FormPage, language: Language): string 
 ${formOf(session, fields, 'id="sign"')}${renderRefusal(session, 'decline', language)}<script>${SCRIPT}</script>`;
 }
 
-function renderReceipt({ consent, session }: FormPage, downloads: readonly DocumentKind[], language: Language): string {
+function renderReceipt(
+  { consent, session }: FormPage,
+  downloads: readonly DocumentKind[],
+  language: Language,
+): string {
   const words = PATIENT_TEXTS[language];
   const { state } = consent;
   const status = state === 'complete' || state === 'withdrawn' ? words[state] : words.waiting;
-  const buttons = downloads.map((kind) => `<button name="download" value="${kind}">${words[`${kind}Download`]}</button>`);
+  const buttons = downloads.map(
+    (kind) => `<button name="download" value="${kind}">${words[`${kind}Download`]}</button>`,
+  );
   return `${renderHeading(consent, language)}<p role="status">${status}</p>${formOf(session, buttons.join(''))}
 ${state === 'withdrawn' ? '' : renderRefusal(session, 'withdraw', language)}`;
 }
@@ -139,7 +150,9 @@ function renderContent(page: PatientPage, language: Language): string {
   const problem = 'problem' in page ? `<p role="alert">${words[page.problem]}</p>` : '';
   const top = `${isDemo ? `<p class="demo">${words.demo}</p>` : ''}<p class="hint">${escapeHtml(hospital[language])}</p>${problem}`;
   if (page.step === 'identify') return top + renderIdentify(page, language);
-  return top + (page.step === 'read' ? renderRead(page, language) : renderReceipt(page, page.downloads, language));
+  return (
+    top + (page.step === 'read' ? renderRead(page, language) : renderReceipt(page, page.downloads, language))
+  );
 }
 
 export function renderPatientPage(
@@ -150,7 +163,11 @@ export function renderPatientPage(
   const [other, otherName] = language === 'zh' ? ['en', 'English'] : ['zh', '中文'];
   const switcher =
     'session' in page
-      ? formOf(page.session, `<button class="link" lang="${other}">${otherName}</button>`, `action="?lang=${other}"`)
+      ? formOf(
+          page.session,
+          `<button class="link" lang="${other}">${otherName}</button>`,
+          `action="?lang=${other}"`,
+        )
       : `<a href="?lang=${other}" lang="${other}">${otherName}</a>`;
   const html = `<!doctype html>
 <html lang="${language === 'zh' ? 'zh-CN' : 'en'}"><meta charset="utf-8">

@@ -53,7 +53,8 @@ const en: typeof zh = {
   demo: 'This is a demo. It has no legal force.',
   emergency: 'In an emergency, call 120 now.',
   identify: 'To confirm who you are, we will send a code to the phone number that ends in {phone}.',
-  codeSent: 'We have sent a code to the number that ends in {phone}. It is valid for 5 minutes. If none arrives, call the hospital.',
+  codeSent:
+    'We have sent a code to the number that ends in {phone}. It is valid for 5 minutes. If none arrives, call the hospital.',
   sendCode: 'Send the code',
   sendAgain: 'Send a new code',
   code: 'Six-digit code',
@@ -72,28 +73,35 @@ const en: typeof zh = {
   draw: 'Draw your signature in the box',
   clear: 'Clear',
   name: 'Or type your name (required if you sign for the patient)',
-  agree: 'I have read and understood this form. I consent of my own free will, and I agree to sign electronically.',
+  agree:
+    'I have read and understood this form. I consent of my own free will, and I agree to sign electronically.',
   sign: 'Agree and sign',
-  incomplete: 'Draw your signature or type your name, and tick the box. If you sign for the patient, type your name.',
+  incomplete:
+    'Draw your signature or type your name, and tick the box. If you sign for the patient, type your name.',
   reason: 'Reason (optional)',
   decline: 'I do not agree',
   declineHelp: 'The hospital will be told that you do not agree. This link then stops working.',
   declineConfirm: 'Decline',
   withdraw: 'Withdraw my consent',
-  withdrawHelp: 'This takes effect at once and cannot be undone. If your treatment is about to begin, also call the hospital.',
+  withdrawHelp:
+    'This takes effect at once and cannot be undone. If your treatment is about to begin, also call the hospital.',
   withdrawConfirm: 'Withdraw now',
-  waiting: 'You have signed. You can download the form here once the clinician and the hospital have signed it and it has a time stamp.',
+  waiting:
+    'You have signed. You can download the form here once the clinician and the hospital have signed it and it has a time stamp.',
   complete: 'The form is complete.',
   withdrawn: 'The consent has been withdrawn.',
   consentDownload: 'Download the signed form (PDF)',
   withdrawalDownload: 'Download the withdrawal (PDF)',
-  signed: 'Your signature has been submitted, and the clinician signs next. We have sent you an SMS with a link to download the form or withdraw your consent.',
-  signedWithoutReceipt: 'Your signature has been submitted, and the clinician signs next. For a copy, or to withdraw your consent, call the hospital.',
+  signed:
+    'Your signature has been submitted, and the clinician signs next. We have sent you an SMS with a link to download the form or withdraw your consent.',
+  signedWithoutReceipt:
+    'Your signature has been submitted, and the clinician signs next. For a copy, or to withdraw your consent, call the hospital.',
   declined: 'We have recorded that you do not agree. If you have questions, call the hospital.',
   used: 'This link has already been used.',
   locked: 'This link is locked after too many wrong codes. Call the hospital for a new one.',
   closed: 'This link is not valid, or has expired. Call the hospital for a new one.',
-  unavailable: 'The service is not available at the moment. Open the link again later to see whether your answer was submitted.',
+  unavailable:
+    'The service is not available at the moment. Open the link again later to see whether your answer was submitted.',
 };
 
 export const PATIENT_TEXTS = { zh, en };

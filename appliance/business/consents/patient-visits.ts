@@ -2,13 +2,23 @@
 import { isOperatingError } from '../../../cluster/base/errors.js';
 import type { Consent, ConsentPageContract, PatientSignature } from '../../../cluster/contracts/consents.js';
 import type { ParamsOf, ResultOf } from '../../../cluster/contracts/contract.js';
-import { DOCUMENT_KINDS, SIGNATURE_PAD, SIGNER_RELATIONS } from '../../../firmware-config/schema/consent-types.js';
+import {
+  DOCUMENT_KINDS,
+  SIGNATURE_PAD,
+  SIGNER_RELATIONS,
+} from '../../../firmware-config/schema/consent-types.js';
 import type { FeatureContext } from '../base/feature.js';
 import type { ConsentDocuments } from './consent-documents.js';
 import type { ConsentLinks, Link } from './consent-links.js';
 import type { ConsentSettingsStore } from './consent-settings.js';
 import type { Change, ConsentStore } from './consent-store.js';
-import { DRAWING_LENGTH_MAX, NAME_LENGTH_MAX, REASON_LENGTH_MAX, renderPatientPage, type PatientPage } from './patient-page.js';
+import {
+  DRAWING_LENGTH_MAX,
+  NAME_LENGTH_MAX,
+  REASON_LENGTH_MAX,
+  renderPatientPage,
+  type PatientPage,
+} from './patient-page.js';
 
 type Request = ParamsOf<ConsentPageContract['consentPage']>;
 
@@ -31,7 +41,10 @@ interface Visit {
 const POINTS_MIN = 8;
 
 const lineOf = (value: string | null, lengthMax: number): string =>
-  (value ?? '').replaceAll(/[\p{Cc}\p{Cf}]+/gu, ' ').trim().slice(0, lengthMax);
+  (value ?? '')
+    .replaceAll(/[\p{Cc}\p{Cf}]+/gu, ' ')
+    .trim()
+    .slice(0, lengthMax);
 
 /** The browser sends `M10.20L30.40`, because a form would escape a comma. Returns an SVG path, or '' if it is invalid. */
 function readDrawing(sent: string): string {
@@ -50,7 +63,9 @@ function findSignature({ form, language }: Visit): PatientSignature | undefined 
   const relation = SIGNER_RELATIONS.find((one) => one === form.get('relation'));
   const [name, drawing] = [lineOf(form.get('name'), NAME_LENGTH_MAX), readDrawing(form.get('drawing') ?? '')];
   const isSigned = name !== '' || (drawing !== '' && relation === 'self');
-  return relation !== undefined && isSigned && form.has('agree') ? { language, relation, name, drawing } : undefined;
+  return relation !== undefined && isSigned && form.has('agree')
+    ? { language, relation, name, drawing }
+    : undefined;
 }
 
 export class PatientVisits {
@@ -74,7 +89,10 @@ export class PatientVisits {
     return 'pdf' in page ? page : renderPatientPage(page, language);
   }
 
-  async #visit(request: Request, language: Visit['language']): Promise<PatientPage | { readonly pdf: string }> {
+  async #visit(
+    request: Request,
+    language: Visit['language'],
+  ): Promise<PatientPage | { readonly pdf: string }> {
     const { token, body, address, userAgent } = request;
     const { links, consents } = this.#parts;
     if (!this.#context.isServing()) return { step: 'end', message: 'unavailable' };
@@ -97,9 +115,19 @@ export class PatientVisits {
     return link.purpose === 'sign' ? this.#decide(visit) : this.#serveReceipt(visit);
   }
 
-  async #identify(link: Link, { hospital, phone, isDemo }: Consent, form: URLSearchParams): Promise<PatientPage> {
+  async #identify(
+    link: Link,
+    { hospital, phone, isDemo }: Consent,
+    form: URLSearchParams,
+  ): Promise<PatientPage> {
     const { links, settings } = this.#parts;
-    const page = { step: 'identify', hospital, isDemo, phoneEnd: phone.slice(-4), hasCode: link.hasCode } as const;
+    const page = {
+      step: 'identify',
+      hospital,
+      isDemo,
+      phoneEnd: phone.slice(-4),
+      hasCode: link.hasCode,
+    } as const;
     if (form.get('do') === 'code') {
       const isSent = await links.sendCode(link, phone, (await settings.get()).settings.codeTemplateId);
       return isSent ? { ...page, hasCode: true } : { ...page, problem: 'tooManyCodes' };
@@ -112,7 +140,11 @@ export class PatientVisits {
     const { consents, links, settings } = this.#parts;
     const { consent, form, session, browser } = visit;
     if (form.get('do') === 'decline') {
-      await consents.change(consent.id, { kind: 'declined', browser, reason: lineOf(form.get('reason'), REASON_LENGTH_MAX) });
+      await consents.change(consent.id, {
+        kind: 'declined',
+        browser,
+        reason: lineOf(form.get('reason'), REASON_LENGTH_MAX),
+      });
       return { step: 'end', message: 'declined' };
     }
     if (form.get('do') !== 'sign') return { step: 'read', consent, session };
@@ -123,12 +155,20 @@ export class PatientVisits {
       await links.send(signed, (await settings.get()).settings);
       return { step: 'end', message: 'signed' };
     } catch (error) {
-      this.#context.log.warn({ err: error, consent: consent.id }, 'cannot send the receipt of a consent form');
+      this.#context.log.warn(
+        { err: error, consent: consent.id },
+        'cannot send the receipt of a consent form',
+      );
       return { step: 'end', message: 'signedWithoutReceipt' };
     }
   }
 
-  async #serveReceipt({ consent: known, form, session, browser }: Visit): Promise<PatientPage | { readonly pdf: string }> {
+  async #serveReceipt({
+    consent: known,
+    form,
+    session,
+    browser,
+  }: Visit): Promise<PatientPage | { readonly pdf: string }> {
     const { consents, documents } = this.#parts;
     const kind = DOCUMENT_KINDS.find((one) => one === form.get('download'));
     if (kind !== undefined) return { pdf: (await documents.read({ id: known.id, kind })).pdf };

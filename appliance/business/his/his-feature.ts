@@ -59,7 +59,12 @@ export class HisFeature implements Feature {
   #upkeepMs = -Infinity;
   #isStopped = false;
 
-  constructor(context: FeatureContext, options: HisOptions, sendReportLink: SendReportLink, readConsentPdf: ReadConsentPdf) {
+  constructor(
+    context: FeatureContext,
+    options: HisOptions,
+    sendReportLink: SendReportLink,
+    readConsentPdf: ReadConsentPdf,
+  ) {
     this.#context = context;
     this.#configs = new InterfaceConfigs(context);
     this.#numberPlan = new NumberPlanSource(context.store);
@@ -180,7 +185,13 @@ export class HisFeature implements Feature {
     const { patient } = await this.#cards.getPatient(patientRef);
     const id = this.#outbox.idOf(`${record.kind} ${record.id}`);
     const write = { kind: 'consent', patient, record } as const;
-    await this.#outbox.enqueue({ id, interfaceId: config.id, callId: record.callId ?? '', target: id, write });
+    await this.#outbox.enqueue({
+      id,
+      interfaceId: config.id,
+      callId: record.callId ?? '',
+      target: id,
+      write,
+    });
     return id;
   }
 

@@ -138,7 +138,12 @@ export class SmsConversations {
       ...rows
         .map((row) => this.#read(row))
         .map((sent) =>
-          planAddMessage(dataKey, id, { id: sent.id, sender: 'bot', text: hideConsentLinks(sent.text), wallMs: sent.wallMs }),
+          planAddMessage(dataKey, id, {
+            id: sent.id,
+            sender: 'bot',
+            text: hideConsentLinks(sent.text),
+            wallMs: sent.wallMs,
+          }),
         ),
     ];
   }

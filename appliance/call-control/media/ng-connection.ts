@@ -149,9 +149,12 @@ export class NgConnection {
   #sendByUdp(command: Command, options: object): Promise<unknown> {
     const { url, log } = this.#options;
     const { hostname: host, port } = new URL(url);
-    this.#udpClient ??= new client.Client({ localAddress: host, timeout: DEADLINE_MS }).on('error', (error) => {
-      log.debug({ err: error }, 'rtpengine UDP socket error');
-    });
+    this.#udpClient ??= new client.Client({ localAddress: host, timeout: DEADLINE_MS }).on(
+      'error',
+      (error) => {
+        log.debug({ err: error }, 'rtpengine UDP socket error');
+      },
+    );
     return this.#udpClient[command]({ host, port: Number(port) }, options);
   }
 

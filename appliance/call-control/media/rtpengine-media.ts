@@ -433,7 +433,10 @@ export class RtpengineMedia implements MediaPort {
       'transport-protocol': TRANSPORTS.rtp,
       ...(codecOf(own) === 'PCMA' ? {} : { codec: { transcode: ['PCMA'] } }),
     };
-    const offer = withAgreedCodec(await this.#offer(mediaCallId, request, rankOf(leg)), 'm=audio 9 RTP/AVP 8');
+    const offer = withAgreedCodec(
+      await this.#offer(mediaCallId, request, rankOf(leg)),
+      'm=audio 9 RTP/AVP 8',
+    );
     const answered = { ...dialogue, sdp: withSendRecv(receiverAnswer(offer, mixer)) };
     const answer = await this.#negotiate('answer', answered, rankOf(leg));
     return { source: endpointOf(offer), answer: completeAnswer(sdpOf(answer), sdp) };

@@ -34,7 +34,9 @@ function splitWav(wav: Uint8Array | undefined): readonly Uint8Array[] {
   const samples = wav.subarray(HEAD_BYTES);
   const count = Math.ceil(samples.length / (AUDIO_BYTES_MAX - HEAD_BYTES));
   const size = Math.ceil(samples.length / count);
-  return Array.from({ length: count }, (_, index) => aLawWav(samples.subarray(index * size, (index + 1) * size)));
+  return Array.from({ length: count }, (_, index) =>
+    aLawWav(samples.subarray(index * size, (index + 1) * size)),
+  );
 }
 
 /**

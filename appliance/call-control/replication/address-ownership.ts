@@ -6,7 +6,10 @@
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import { RedisConnection, type RedisAccess } from '../../../cluster/live-state/redis-connection.js';
-import { readOwnershipRecords, watchOwnershipRecords } from '../../../cluster/live-state/redis-ownership-records.js';
+import {
+  readOwnershipRecords,
+  watchOwnershipRecords,
+} from '../../../cluster/live-state/redis-ownership-records.js';
 import { parseOwnershipRecord } from '../../../cluster/ownership/ownership-record.js';
 
 /** The current holder of the service address of `homeNodeId`. */

@@ -40,7 +40,9 @@ export class LabChat {
       target: () => ({ socketPath: socket }),
       readSms: async () => {
         // An agent can send a consent form to any simulated caller.
-        const messages = ((await his?.ask('smsReceived')) ?? []).filter(({ to, text }) => to.endsWith(phone) || text.includes('签署'));
+        const messages = ((await his?.ask('smsReceived')) ?? []).filter(
+          ({ to, text }) => to.endsWith(phone) || text.includes('签署'),
+        );
         return messages
           .slice(-SMS_SHOWN)
           .toReversed()

@@ -11,7 +11,10 @@ const TEXTS = {
       ['问机器人', '输入“门诊几点上班”或“怎么退号”，机器人根据对外公开的知识库文章回答。'],
       ['查询预约', '选择“查询我的预约”，输入手机号 {phone}、下方收到的验证码和出生日期 {birthDate}。'],
       ['转人工', '选择“转人工”，然后在管理后台以坐席身份登录并回复。输入“胸口疼”可体验急症处理。'],
-      ['签署同意书', '在管理后台以医师身份打开“电子签署”，再点击下方短信中的链接签署，最后回到后台完成医师签名。'],
+      [
+        '签署同意书',
+        '在管理后台以医师身份打开“电子签署”，再点击下方短信中的链接签署，最后回到后台完成医师签名。',
+      ],
     ],
     phone: '患者手机 {phone} 收到的短信',
   },
@@ -33,7 +36,10 @@ const TEXTS = {
         'Talk to an agent',
         'Choose “Talk to an agent”, then log in to the panel as Agent and reply. Type “胸口疼” (chest pain) for an emergency.',
       ],
-      ['Sign a consent form', 'Open “Consent forms” in the panel as Clinician. Follow a link from below and sign, then countersign in the panel.'],
+      [
+        'Sign a consent form',
+        'Open “Consent forms” in the panel as Clinician. Follow a link from below and sign, then countersign in the panel.',
+      ],
     ],
     phone: "SMS on the patient's phone, {phone}",
   },

@@ -282,7 +282,11 @@ class BoxStart {
     try {
       this.#sampleUrl = await this.#chat.start(SAMPLE_PAGE_PORT, this.#options.args.panelListen?.address);
       const url = this.#sampleUrl;
-      await Promise.all([enableDemoSurveys, enableDemoConsents].map((enable) => retrySetUp(this.#options.clock, () => enable(this.#box, url))));
+      await Promise.all(
+        [enableDemoSurveys, enableDemoConsents].map((enable) =>
+          retrySetUp(this.#options.clock, () => enable(this.#box, url)),
+        ),
+      );
       return `sample hospital page: ${this.#sampleUrl}`;
     } catch (error) {
       return `sample hospital page: not started: ${describeErrorChain(error)}`;

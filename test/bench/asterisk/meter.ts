@@ -104,7 +104,8 @@ export class Meter {
   ): Promise<{ readonly cpuMs: Usage; readonly pssMiB: Usage }> {
     const { name, namespaces, recordingDelayMs } = this.#system;
     const { calls, tailMs } = LONG_CALLS[kind];
-    const leadMs = (calls / CALLS_PER_SECOND) * 1000 + CONNECT_MS + (kind === 'recorded' ? recordingDelayMs : 0);
+    const leadMs =
+      (calls / CALLS_PER_SECOND) * 1000 + CONNECT_MS + (kind === 'recorded' ? recordingDelayMs : 0);
     const talkMs = leadMs + sampleMs + 500;
     await this.#system.register?.();
     const bytesBefore = await this.#system.readRecordedBytes();

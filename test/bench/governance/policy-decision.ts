@@ -2,7 +2,11 @@
 import { generateKeyPairSync, sign } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';
 import { RealClock } from '../../../cluster/base/clock.js';
-import { agreementOf, draftDocument, signForHospital } from '../../../web-admin/features/sharing/agreements.js';
+import {
+  agreementOf,
+  draftDocument,
+  signForHospital,
+} from '../../../web-admin/features/sharing/agreements.js';
 import { findDenial } from '../../../web-admin/features/sharing/decide-access.js';
 import { CONSENT_METHODS, DATA_KINDS } from '../../../web-admin/features/sharing/model/terms.js';
 import { partnerOf } from '../../../web-admin/features/sharing/partners.js';

@@ -22,7 +22,14 @@ export async function measureSignPdf({ add, signal }: BenchContext): Promise<voi
     for (let count = 0; count < SAMPLES_MAX && clock.monotonicMs() < endMs && !signal.aborted; count += 1) {
       const [startMs, nowWallMs] = [clock.monotonicMs(), Date.now()];
       const document = { kind: 'consent', consent: exampleConsent(nowWallMs) } as const;
-      const job = { job: 'sign', config, document, isRetry: false, timeZone: 'Asia/Shanghai', nowWallMs } as const;
+      const job = {
+        job: 'sign',
+        config,
+        document,
+        isRetry: false,
+        timeZone: 'Asia/Shanghai',
+        nowWallMs,
+      } as const;
       const signed = await runSigner(job, clock, DURATION_MS);
       if ('problem' in signed) throw new Error(signed.problem);
       add('signPdfMs', clock.monotonicMs() - startMs);

@@ -9,7 +9,8 @@ export async function catchSms(
   pattern: RegExp,
   cause: () => Promise<unknown>,
 ): Promise<string> {
-  const findAll = async (): Promise<string[]> => (await readTexts()).flatMap((text) => pattern.exec(text)?.[0] ?? []);
+  const findAll = async (): Promise<string[]> =>
+    (await readTexts()).flatMap((text) => pattern.exec(text)?.[0] ?? []);
   const count = (await findAll()).length;
   await cause();
   return waitFor('the SMS arrives', async () => (await findAll())[count] ?? notYet('no SMS'), SLOW);
@@ -34,10 +35,16 @@ export class ConsentPatient {
 
   /** Without fields, it opens the link. */
   send(fields?: Readonly<Record<string, string>>): Promise<Response> {
-    const body = new URLSearchParams({ ...(this.#session !== undefined && { session: this.#session }), ...fields });
+    const body = new URLSearchParams({
+      ...(this.#session !== undefined && { session: this.#session }),
+      ...fields,
+    });
     // The server may close an idle connection just when it is used again.
     const headers = { connection: 'close' };
-    return fetch(new URL(`${this.#path}?lang=en`, this.origin), { headers, ...(fields && { method: 'POST', body }) });
+    return fetch(new URL(`${this.#path}?lang=en`, this.origin), {
+      headers,
+      ...(fields && { method: 'POST', body }),
+    });
   }
 
   async read(fields?: Readonly<Record<string, string>>): Promise<string> {

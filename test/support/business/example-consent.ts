@@ -4,8 +4,16 @@ import { SAMPLE_TEMPLATES } from '../../../web-admin/features/consents/model/sam
 
 export function exampleConsent(wallMs: number): Consent {
   const clinician = { accountId: 'chen', name: '陈明' };
-  const browser = { phone: '+8613800138000', address: '203.0.113.7', userAgent: 'test', verifiedWallMs: wallMs };
-  const points = Array.from({ length: 200 }, (_, at) => `${40 + at * 2} ${Math.round(120 + 70 * Math.sin(at / 7))}`);
+  const browser = {
+    phone: '+8613800138000',
+    address: '203.0.113.7',
+    userAgent: 'test',
+    verifiedWallMs: wallMs,
+  };
+  const points = Array.from(
+    { length: 200 },
+    (_, at) => `${40 + at * 2} ${Math.round(120 + 70 * Math.sin(at / 7))}`,
+  );
   return {
     ...SAMPLE_TEMPLATES['remote-consultation']!,
     id: '0b7f6c1e-5d0a-4c57-9a41-2f3f4c6d8e90',

@@ -16,7 +16,8 @@ const BUILD_DEADLINE_MS = 15 * 60_000;
  */
 export async function ensureDebianImage(clock: Clock): Promise<string> {
   const packages = DEBIAN_DEPENDENCIES.join(',');
-  const release = /^VERSION_CODENAME=(\w+)/m.exec(await readFile('/etc/os-release', 'utf8'))?.[1] ?? 'bookworm';
+  const release =
+    /^VERSION_CODENAME=(\w+)/m.exec(await readFile('/etc/os-release', 'utf8'))?.[1] ?? 'bookworm';
   const image = `${CACHE}/${release}-${createHash('sha256').update(packages).digest('hex').slice(0, 12)}`;
   if (existsSync(image)) return image;
   const partial = `${image}.${String(process.pid)}`;

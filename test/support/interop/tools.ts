@@ -212,7 +212,11 @@ export function installInteropTools(print: (lines: readonly string[]) => void): 
     { path: join(CLOUD_SDKS, 'package-lock.json'), name: 'cloud SDKs from npm', install: installCloudSdks },
     { path: SCHEMATHESIS, name: 'Schemathesis from PyPI', install: installSchemathesis },
     { path: SPYNE, name: 'spyne from PyPI', install: installSpyne },
-    { path: join(PYHANKO, 'bin/certomancer'), name: 'pyHanko and Certomancer from PyPI', install: installPyHanko },
+    {
+      path: join(PYHANKO, 'bin/certomancer'),
+      name: 'pyHanko and Certomancer from PyPI',
+      install: installPyHanko,
+    },
     { path: join(WHISPER, 'bin/pypinyin'), name: 'faster-whisper from PyPI', install: installWhisper },
     { path: '/usr/bin/jq', name: 'jq from Debian', install: installJq },
     { path: GOSOP, name: 'gosop from Debian 13', install: installGosop },

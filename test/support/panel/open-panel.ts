@@ -337,7 +337,10 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   await cache.refresh();
 
   const example = parseSite(exampleSite());
-  const site = { ...example, ports: { ...example.ports, partner: setup.partnerPort ?? example.ports.partner } };
+  const site = {
+    ...example,
+    ports: { ...example.ports, partner: setup.partnerPort ?? example.ports.partner },
+  };
   const asked: RecordedCommand[] = [];
   const answers = new Map<string, unknown>(Object.entries(EMPTY_CONTROL));
   answers.set('membership', { isManaged: false, hosts: [], needsServiceAddress: [], invitations: [] });

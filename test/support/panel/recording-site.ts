@@ -217,5 +217,18 @@ export async function startRecordingSite(t: TestContext, setup: PanelSetup = {})
     return { ...approver, accountId, send, call, renew };
   }
 
-  return { panel, store, local, vaults, recorders, audit, issue, storePart, addPart, addTranscript, execute, logIn };
+  return {
+    panel,
+    store,
+    local,
+    vaults,
+    recorders,
+    audit,
+    issue,
+    storePart,
+    addPart,
+    addTranscript,
+    execute,
+    logIn,
+  };
 }

@@ -55,9 +55,13 @@ export class SigningPeers {
     this.#issue('ecdsa', ECDSA, SIGNER, 'issuing');
     this.run(`softhsm2-util --init-token --free --label signing --pin ${TOKEN_PIN} --so-pin ${TOKEN_PIN}`);
     for (const [at, label] of ['rsa', 'ecdsa'].entries())
-      this.run(`softhsm2-util --import ${label}.key --token signing --label ${label} --id 0${at} --pin ${TOKEN_PIN}`);
+      this.run(
+        `softhsm2-util --import ${label}.key --token signing --label ${label} --id 0${at} --pin ${TOKEN_PIN}`,
+      );
     this.#server = createServer((request, response) => {
-      void buffer(request).then((query) => response.writeHead(this.tsaMode === 'down' ? 503 : 200).end(this.#reply(query)));
+      void buffer(request).then((query) =>
+        response.writeHead(this.tsaMode === 'down' ? 503 : 200).end(this.#reply(query)),
+      );
     });
   }
 
@@ -105,7 +109,9 @@ export class SigningPeers {
   #issue(name: string, key: string, extensions: readonly string[], issuer?: string): void {
     const by = issuer === undefined ? '' : ` -CA ${issuer}.pem -CAkey ${issuer}.key`;
     const added = extensions.map((one) => `-addext ${one}`).join(' ');
-    this.run(`openssl req -x509 -config /dev/null ${key} -nodes -days 30 -subj /CN=test-${name} -keyout ${name}.key -out ${name}.pem ${added}${by}`);
+    this.run(
+      `openssl req -x509 -config /dev/null ${key} -nodes -days 30 -subj /CN=test-${name} -keyout ${name}.key -out ${name}.pem ${added}${by}`,
+    );
   }
 
   #reply(query: Buffer): Buffer | string {

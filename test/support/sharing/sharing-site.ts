@@ -25,10 +25,24 @@ function cardOf(number: number): PatientCard {
   return {
     ref: refOf(number),
     mergedRefs: number === 8 ? [refOf(9)] : [],
-    patient: { id: `P000000${String(number)}`, name: '张伟', sex: 'male', birthDate: '1980-01-02', idNumber: '990000198001021234', phones: ['13900000001'] },
+    patient: {
+      id: `P000000${String(number)}`,
+      name: '张伟',
+      sex: 'male',
+      birthDate: '1980-01-02',
+      idNumber: '990000198001021234',
+      phones: ['13900000001'],
+    },
     isVerified: false,
     appointments: [
-      { ref: 'a_1', startWallMs: wallMs, endWallMs: wallMs + 900_000, status: 'confirmed', department, doctor: '李医生' },
+      {
+        ref: 'a_1',
+        startWallMs: wallMs,
+        endWallMs: wallMs + 900_000,
+        status: 'confirmed',
+        department,
+        doctor: '李医生',
+      },
       { ref: 'a_2', startWallMs: wallMs, status: 'noShow' },
     ],
     reports: [
@@ -71,7 +85,10 @@ export async function startSharingSite(t: TestContext) {
   let partnerId = '';
 
   async function addPartner(): Promise<string> {
-    ({ partnerId } = await officer.call<{ partnerId: string }>('sharing/partners', { name: '社区中心', ...partner.keys }));
+    ({ partnerId } = await officer.call<{ partnerId: string }>('sharing/partners', {
+      name: '社区中心',
+      ...partner.keys,
+    }));
     return partnerId;
   }
 
@@ -92,7 +109,9 @@ export async function startSharingSite(t: TestContext) {
 
   async function signAsPartner(id: string): Promise<void> {
     const { rawPayload } = await officer.send('GET', `sharing/agreements/${id}/file?content=document`);
-    await officer.call(`sharing/agreements/${id}/partner-signature`, { signature: await partner.sign(rawPayload) });
+    await officer.call(`sharing/agreements/${id}/partner-signature`, {
+      signature: await partner.sign(rawPayload),
+    });
   }
 
   async function signAsHospital(subject: string, approver = manager): Promise<void> {
@@ -129,7 +148,18 @@ export async function startSharingSite(t: TestContext) {
     return request.requestId;
   }
 
-  const read = (id: string, path: string, purpose?: string) => partner.curl(`${origin}/fhir/${id}/${path}`, purpose);
-  const steps = { addPartner, draft, signAsPartner, signAsHospital, agree, consent, addRecording, grant, read };
+  const read = (id: string, path: string, purpose?: string) =>
+    partner.curl(`${origin}/fhir/${id}/${path}`, purpose);
+  const steps = {
+    addPartner,
+    draft,
+    signAsPartner,
+    signAsHospital,
+    agree,
+    consent,
+    addRecording,
+    grant,
+    read,
+  };
   return { ...site, ...steps, officer, manager, partner, origin };
 }

@@ -40,7 +40,11 @@ export class TestPartner {
 
   get keys(): Omit<PartnerInput, 'name'> {
     const read = (name: string): string => this.read(name).toString();
-    return { certificate: read('client.pem'), signingKey: read('signing.pem'), openPgpKey: read('openpgp.asc') };
+    return {
+      certificate: read('client.pem'),
+      signingKey: read('signing.pem'),
+      openPgpKey: read('openpgp.asc'),
+    };
   }
 
   read(name: string): Buffer {
@@ -85,7 +89,8 @@ export class TestPartner {
   }
 
   witness(words: string): ReturnType<TestPartner['run']> {
-    const files = '--cert client.pem --key client.key --signing-key signing.key --site-ca site-ca.pem --cacert server.pem';
+    const files =
+      '--cert client.pem --key client.key --signing-key signing.key --site-ca site-ca.pem --cacert server.pem';
     const program = `${process.execPath} ${projectRoot}/dist/ops/cli/main.js`;
     return this.run(`${this.runner} ${program} witness ${words} ${files} --state witness.json`);
   }

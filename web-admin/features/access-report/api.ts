@@ -6,13 +6,17 @@ import { frozen, strict, text, type Endpoint, type Frozen } from '../../http/end
 export const IDENTIFIER_FIX = 'Enter the exact patient ID or ID number of a patient in the patient index.';
 export const Identifier = text(64, IDENTIFIER_FIX);
 
-const time = Type.Optional(Type.Integer({ minimum: 0, maximum: 8e12, description: 'Enter a Unix time in milliseconds.' }));
+const time = Type.Optional(
+  Type.Integer({ minimum: 0, maximum: 8e12, description: 'Enter a Unix time in milliseconds.' }),
+);
 const QUERY = { identifier: Identifier, from: time, to: time };
 
 const Report = Type.Object({
   patient: Type.String({ description: 'The masked name and patient ID.' }),
   isTruncated: Type.Boolean({ description: 'Older entries were left out. Choose a shorter period.' }),
-  isLogDamaged: Type.Boolean({ description: 'An audit log has failed its verification, so entries may be missing.' }),
+  isLogDamaged: Type.Boolean({
+    description: 'An audit log has failed its verification, so entries may be missing.',
+  }),
   entries: Type.Array(
     Type.Object({
       place: Type.String({ description: 'The log ID and the index of the audit entry.' }),

@@ -15,7 +15,10 @@ const LISTED = '(SELECT value FROM json_each(?))';
 const SHOWN_DETAILS = ['sharedData', 'purposeOfUse', 'sharedCall', 'sharedWith', 'monitorMode'];
 
 /** Finds the entries that name no patient, by the call, conversation, ticket, SMS or call task that they are about. */
-async function planSubjectSearches(parts: RouteParts, card: PatientCard): Promise<readonly Partial<AuditFilter>[]> {
+async function planSubjectSearches(
+  parts: RouteParts,
+  card: PatientCard,
+): Promise<readonly Partial<AuditFilter>[]> {
   const { store, dataKey } = parts;
   const idsOf = async (statement: Statement): Promise<readonly string[]> =>
     (await store.query(statement, 'none', TIMEOUT_MS)).map((row) => String(row['id']));
@@ -23,7 +26,8 @@ async function planSubjectSearches(parts: RouteParts, card: PatientCard): Promis
   const [refs, contacts] = [refsOf(card), JSON.stringify(contactIds)];
   const { numberPlan } = parts.live.directory;
   const hashes = (card.patient.phones ?? []).flatMap((phone) =>
- dataKey.hashes((numberPlan && normaliseNumber(phone, numberPlan)) ?? phone));
+    dataKey.hashes((numberPlan && normaliseNumber(phone, numberPlan)) ?? phone),
+  );
   const tickets = `SELECT number AS id FROM tickets WHERE patient_ref IN ${LISTED}
     OR (patient_ref IS NULL AND contact_id IN ${LISTED})`;
   return [
@@ -44,7 +48,10 @@ async function planSubjectSearches(parts: RouteParts, card: PatientCard): Promis
       actions: ['ticketViewed', 'ticketNumberRevealed', 'ticketFileDownloaded'],
     },
     {
-      subjects: await idsOf([`SELECT id FROM sms_messages WHERE number_hash IN ${LISTED}`, JSON.stringify(hashes)]),
+      subjects: await idsOf([
+        `SELECT id FROM sms_messages WHERE number_hash IN ${LISTED}`,
+        JSON.stringify(hashes),
+      ]),
       actions: ['smsRead'],
     },
     {
@@ -85,7 +92,9 @@ export async function findAccesses(
   const found: FoundEntry[] = [];
   for (const search of searches)
     found.push(...(await audit.search({ ...search, ...period, outcome: 'done', limit: ENTRIES_MAX + 1 })));
-  const views = found.toSorted((a, b) => b.wallMs - a.wallMs || b.index - a.index).map((entry) => viewOf(parts, entry));
+  const views = found
+    .toSorted((a, b) => b.wallMs - a.wallMs || b.index - a.index)
+    .map((entry) => viewOf(parts, entry));
   const entries = [...new Map(views.map((view) => [view.place, view])).values()];
   const logs = audit.verification.report?.logs ?? [];
   return {

@@ -27,7 +27,10 @@ export function labelOf(card: PatientCard): string {
 }
 
 /** @param identifier The exact patient ID or ID number. Duplicate records can share an ID number. */
-export async function findPatients({ commands }: RouteParts, identifier: string): Promise<readonly PatientCard[]> {
+export async function findPatients(
+  { commands }: RouteParts,
+  identifier: string,
+): Promise<readonly PatientCard[]> {
   return (await commands.ask('business', 'patientCards', { identifier, refresh: false })).cards;
 }
 
@@ -35,7 +38,8 @@ export async function findPatients({ commands }: RouteParts, identifier: string)
 export async function getPatient(parts: RouteParts, identifier: string): Promise<PatientCard> {
   const [card, ...others] = await findPatients(parts, identifier);
   if (card === undefined) throw badField('identifier', 'no patient has it', IDENTIFIER_FIX);
-  if (others.length > 0) throw badField('identifier', 'several patients have it', 'Enter the patient ID instead.');
+  if (others.length > 0)
+    throw badField('identifier', 'several patients have it', 'Enter the patient ID instead.');
   return card;
 }
 

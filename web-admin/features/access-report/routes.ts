@@ -34,7 +34,14 @@ async function renderReport(
   ]);
   const warnings = warningsOf(report, all);
   if (format === 'csv') {
-    const header = ['auditPage.time', 'accessReport.who', 'accessReport.kind', 'accessReport.what', 'auditPage.subject', 'auditPage.entry'];
+    const header = [
+      'auditPage.time',
+      'accessReport.who',
+      'accessReport.kind',
+      'accessReport.what',
+      'auditPage.subject',
+      'auditPage.entry',
+    ];
     const lines = [header.map((key) => t(key)), ...rows, ...warnings.map((warning) => [warning])];
     return Buffer.from(BOM + lines.map(csvLine).join(''));
   }
@@ -44,12 +51,19 @@ async function renderReport(
   };
   const period = `${from === undefined ? '' : at(from)} – ${at(Math.min(to ?? Infinity, clock.wallMs()))}`;
   write(18, t('accessReport.title'));
-  write(9.5, t('accessReport.origin', { patient: report.patient, siteId: settings.siteId, period }), ...warnings);
+  write(
+    9.5,
+    t('accessReport.origin', { patient: report.patient, siteId: settings.siteId, period }),
+    ...warnings,
+  );
   write(12, t('accessReport.readers'));
-  const readers = readersOf(report.entries).map(({ name, isPartner, count }) => `${name} (${kindOf(isPartner)}): ${String(count)}`);
+  const readers = readersOf(report.entries).map(
+    ({ name, isPartner, count }) => `${name} (${kindOf(isPartner)}): ${String(count)}`,
+  );
   write(9.5, ...(readers.length > 0 ? readers : [t('accessReport.none')]));
   write(12, t('accessReport.accesses'));
-  for (const [time = '', who = '', , what = '', , place = ''] of rows) write(9, `${time}  ${who}  [${place}]`, what);
+  for (const [time = '', who = '', , what = '', , place = ''] of rows)
+    write(9, `${time}  ${who}  [${place}]`, what);
   write(8.5, t('accessReport.limits'));
   pdf.end();
   return buffer(pdf);

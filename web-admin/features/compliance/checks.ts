@@ -133,7 +133,9 @@ function checkSharing(facts: SiteFacts): Verdict {
   const { sharing } = facts;
   if (sharing === undefined) return UNREADABLE;
   const names = sharing
-    .filter(({ isValid, witnessedWallMs }) => !isValid || daysSince(witnessedWallMs, facts) > WITNESS_DAYS_MAX)
+    .filter(
+      ({ isValid, witnessedWallMs }) => !isValid || daysSince(witnessedWallMs, facts) > WITNESS_DAYS_MAX,
+    )
     .map(({ partnerName }) => partnerName);
   if (names.length > 0) return ['notMet', 'sharingNotWitnessed', { names: [...new Set(names)].join(', ') }];
   return ['met', sharing.length === 0 ? 'noSharing' : 'sharingWitnessed'];

@@ -57,7 +57,10 @@ async function readFacts(parts: RouteParts): Promise<SiteFacts> {
     drill,
     sharing: await readSharingFacts(parts).catch(unread),
     isClockSynchronised: ntp === undefined ? undefined : ntp.trim() === 'yes',
-    signingProvider: await parts.commands.ask('business', 'consentSettings').then(({ settings }) => settings?.provider ?? null).catch(unread),
+    signingProvider: await parts.commands
+      .ask('business', 'consentSettings')
+      .then(({ settings }) => settings?.provider ?? null)
+      .catch(unread),
   };
 }
 

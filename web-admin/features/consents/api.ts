@@ -21,7 +21,13 @@ import {
   type Endpoint,
   type Frozen,
 } from '../../http/endpoint.js';
-import { CONSENT_OFFICERS, CONSENT_SENDERS, CONSENT_USERS, CONSENT_VIEWERS, SIGNING_VIEWERS } from './model/roles.js';
+import {
+  CONSENT_OFFICERS,
+  CONSENT_SENDERS,
+  CONSENT_USERS,
+  CONSENT_VIEWERS,
+  SIGNING_VIEWERS,
+} from './model/roles.js';
 
 const CONTENT_READERS = [...CONSENT_OFFICERS, 'clinician'] as const;
 const BASE64_LENGTH_MAX = 4 * Math.ceil(VERIFIED_BYTES_MAX / 3);
@@ -35,14 +41,23 @@ const State = Type.Enum(CONSENT_STATES, { description: 'Choose a state of a cons
 const DocumentKind = Type.Enum(DOCUMENT_KINDS);
 const patientId = text(64, 'Enter the whole patient ID or ID number.');
 const Reason = Type.Object(
-  { reason: Type.String({ pattern: '\\S', maxLength: 500, description: 'Enter a reason of at most 500 characters.' }) },
+  {
+    reason: Type.String({
+      pattern: '\\S',
+      maxLength: 500,
+      description: 'Enter a reason of at most 500 characters.',
+    }),
+  },
   strict,
 );
 
 const TemplateChange = Type.Object(
   {
     id: id('the template'),
-    version: Type.Integer({ minimum: 0, description: 'Give the version that you have edited, or 0 for a new template.' }),
+    version: Type.Integer({
+      minimum: 0,
+      description: 'Give the version that you have edited, or 0 for a new template.',
+    }),
     isEnabled: Type.Boolean({ description: 'Choose whether the template can be sent.' }),
     ...ConsentTextSchema.properties,
   },
@@ -50,7 +65,11 @@ const TemplateChange = Type.Object(
 );
 export type TemplateChange = Static<typeof TemplateChange>;
 
-const Template = Type.Object({ ...TemplateChange.properties, changedBy: Type.String(), changedWallMs: Type.Number() });
+const Template = Type.Object({
+  ...TemplateChange.properties,
+  changedBy: Type.String(),
+  changedWallMs: Type.Number(),
+});
 export type ConsentTemplate = Frozen<Static<typeof Template>>;
 
 const Draft = Type.Object(
@@ -89,10 +108,15 @@ const Status = Type.Object({
   documents: Type.Array(
     Type.Object({
       kind: DocumentKind,
-      signedWallMs: nullable(Type.Number({ description: 'The time of the time stamp. Null while it is pending.' })),
+      signedWallMs: nullable(
+        Type.Number({ description: 'The time of the time stamp. Null while it is pending.' }),
+      ),
       sha256: nullable(Type.String()),
       problem: nullable(Type.String()),
-      emr: Type.String({ description: '`notQueued`, the state of the write in the HIS outbox, or `finished` once that has expired.' }),
+      emr: Type.String({
+        description:
+          '`notQueued`, the state of the write in the HIS outbox, or `finished` once that has expired.',
+      }),
     }),
   ),
 });
@@ -133,7 +157,10 @@ export const CONSENTS_API = {
     body: Type.Object(
       {
         ...ConsentSettingsSchema.properties,
-        version: Type.Integer({ minimum: 0, description: 'Give the version of the settings that you have edited.' }),
+        version: Type.Integer({
+          minimum: 0,
+          description: 'Give the version of the settings that you have edited.',
+        }),
       },
       strict,
     ),
@@ -181,7 +208,11 @@ export const CONSENTS_API = {
     summary: "Send a form to a patient's registered mobile number, outside a call",
     access: CONSENT_SENDERS,
     body: Type.Object(
-      { ...Draft.properties, patientId, patientName: text(100, "Enter the patient's name as the HIS has it.") },
+      {
+        ...Draft.properties,
+        patientId,
+        patientName: text(100, "Enter the patient's name as the HIS has it."),
+      },
       strict,
     ),
     response: frozen(Summary),
@@ -250,8 +281,12 @@ export const CONSENTS_API = {
     params: ById,
     body: Type.Object(
       {
-        code: Type.Optional(Type.String({ pattern: '^\\d{6}$', description: 'Enter the six digits from your authenticator.' })),
-        passkey: Type.Optional(Type.Unsafe<object>({ type: 'object', description: 'Give the response of your passkey.' })),
+        code: Type.Optional(
+          Type.String({ pattern: '^\\d{6}$', description: 'Enter the six digits from your authenticator.' }),
+        ),
+        passkey: Type.Optional(
+          Type.Unsafe<object>({ type: 'object', description: 'Give the response of your passkey.' }),
+        ),
       },
       strict,
     ),

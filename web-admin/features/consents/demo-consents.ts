@@ -14,14 +14,23 @@ async function addDemoData(parts: RouteParts): Promise<void> {
   const { commands } = parts;
   const known = await listTemplates(parts);
   for (const [id, sample] of Object.entries(SAMPLE_TEMPLATES))
-    if (known.every((one) => one.id !== id)) await saveTemplate(parts, { ...sample, id, version: 0, isEnabled: true }, 'demo');
+    if (known.every((one) => one.id !== id))
+      await saveTemplate(parts, { ...sample, id, version: 0, isEnabled: true }, 'demo');
   if ((await commands.ask('business', 'consents')).consents.length > 0) return;
   const [number = ''] = demoPatient(0).phones;
-  const { cards: [card] } = await commands.ask('business', 'patientCards', { number, refresh: true });
+  const {
+    cards: [card],
+  } = await commands.ask('business', 'patientCards', { number, refresh: true });
   const [clinician] = listClinicians(parts);
-  if (card === undefined || clinician === undefined) throw new Error('the demo HIS or the demo accounts are not ready');
+  if (card === undefined || clinician === undefined)
+    throw new Error('the demo HIS or the demo accounts are not ready');
   for (const [templateId, details] of Object.entries(DETAILS))
-    await sendConsent(parts, clinician, { templateId, clinicianId: clinician.accountId, details }, { patientRef: card.ref });
+    await sendConsent(
+      parts,
+      clinician,
+      { templateId, clinicianId: clinician.accountId, details },
+      { patientRef: card.ref },
+    );
 }
 
 const started = new WeakMap<RouteParts, Promise<void>>();

@@ -36,7 +36,8 @@ export async function buildEvidence(
   const reports = [];
   for (const document of documents) {
     const { kind, signedWallMs } = document;
-    const signed = signedWallMs === null ? undefined : await commands.ask('business', 'consentPdf', { id, kind });
+    const signed =
+      signedWallMs === null ? undefined : await commands.ask('business', 'consentPdf', { id, kind });
     reports.push({ ...document, verification: signed?.verification });
     if (signed === undefined) continue;
     files[`${kind}/document.pdf`] = Buffer.from(signed.pdf, 'base64');

@@ -23,10 +23,14 @@ const AUDIT_ACTIONS = {
   withdrawn: 'consentWithdrawn',
 } as const;
 
-export const isOfficer = ({ roles }: AccountRecord): boolean => CONSENT_OFFICERS.some((role) => roles.includes(role));
+export const isOfficer = ({ roles }: AccountRecord): boolean =>
+  CONSENT_OFFICERS.some((role) => roles.includes(role));
 
 /** The response schema leaves out the other fields. */
-export const rowOf = (consent: ConsentSummary): ConsentRow => ({ ...consent, patientName: maskName(consent.patientName) });
+export const rowOf = (consent: ConsentSummary): ConsentRow => ({
+  ...consent,
+  patientName: maskName(consent.patientName),
+});
 
 /** A passkey's challenge is valid only together with this ID, so its response cannot countersign another form. */
 function sessionFor({ account, claims }: Session, id: string): Session {
@@ -40,7 +44,12 @@ function sendFile(reply: FastifyReply, type: string, name: string, content: Buff
 export async function changeConsent(
   { commands, identity }: RouteParts,
   account: AccountRecord,
-  change: { readonly id: string; readonly kind: keyof typeof AUDIT_ACTIONS; readonly reason?: string; readonly factor?: string },
+  change: {
+    readonly id: string;
+    readonly kind: keyof typeof AUDIT_ACTIONS;
+    readonly reason?: string;
+    readonly factor?: string;
+  },
 ): Promise<ConsentRow> {
   const { id, kind, factor } = change;
   const changed = await commands.ask('business', 'changeConsent', { ...change, staff: staffOf(account) });
@@ -53,7 +62,11 @@ export function addFormRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { commands, identity } = parts;
 
   /** @throws CONSENT_NOT_YOURS, CONSENT_NOT_FOUND */
-  const open = async ({ account }: Session, id: string, right: Right): Promise<ResultOf<ConsentsContract['consent']>> => {
+  const open = async (
+    { account }: Session,
+    id: string,
+    right: Right,
+  ): Promise<ResultOf<ConsentsContract['consent']>> => {
     const found = await commands.ask('business', 'consent', { id });
     const { clinician, sender } = found.consent;
     const isAllowed =
@@ -67,12 +80,18 @@ export function addFormRoutes(routes: RouteRegistry, parts: RouteParts): void {
 
   routes.add('GET /api/consents/:id', async ({ params, session }) => {
     const { consent, documents } = await open(session, params.id, 'follow');
-    const events = consent.events.map(({ kind, wallMs, staff }) => ({ kind, wallMs, by: staff?.name ?? null }));
+    const events = consent.events.map(({ kind, wallMs, staff }) => ({
+      kind,
+      wallMs,
+      by: staff?.name ?? null,
+    }));
     return { ...rowOf(consent), events, documents };
   });
 
   routes.add('GET /api/consents/:id/content', async ({ params, session }) => {
-    const { id, patientRef, patientName, patient, texts, details, signature, events } = (await open(session, params.id, 'read')).consent;
+    const { id, patientRef, patientName, patient, texts, details, signature, events } = (
+      await open(session, params.id, 'read')
+    ).consent;
     identity.audit(session.account.accountId, 'consentViewed', id, 'done', { patient: patientRef });
     const reason = events.findLast((event) => event.reason !== undefined)?.reason ?? '';
     return { patientName, patientId: patient.id, texts, details, signature, reason };
@@ -93,22 +112,35 @@ export function addFormRoutes(routes: RouteRegistry, parts: RouteParts): void {
     });
 
   routes.add('POST /api/consents/:id/passkey-options', async ({ params, session, request, reply }) =>
-    respondWithStep(reply, await identity.passkeyLoginOptions(sessionFor(session, params.id), relyingPartyOf(request))),
+    respondWithStep(
+      reply,
+      await identity.passkeyLoginOptions(sessionFor(session, params.id), relyingPartyOf(request)),
+    ),
   );
 
-  routes.add('POST /api/consents/:id/countersign', async ({ params: { id }, body: { code = '', passkey }, session, request }) => {
-    const { account } = session;
-    const { consent } = await open(session, id, 'countersign');
-    const hasNoFactor = account.totpKey === undefined && account.passkeys.length === 0;
-    if (hasNoFactor && identity.options.hasDemoLogin === true && consent.isDemo)
-      return changeConsent(parts, account, { id, kind: 'countersigned', factor: 'demo' });
-    const proof = passkey === undefined ? code : { response: passkey, step: findCookie(request, 'step') };
-    const factor = passkey === undefined ? 'totp' : 'passkey';
-    if (await identity.confirmSecondFactor(sessionFor(session, id), proof, relyingPartyOf(request), clientOf(identity, request, account)))
-      return changeConsent(parts, account, { id, kind: 'countersigned', factor });
-    identity.audit(account.accountId, 'consentCountersigned', id, 'refused', { factor });
-    throw consentRouteErrors.CONSENT_WRONG_FACTOR();
-  });
+  routes.add(
+    'POST /api/consents/:id/countersign',
+    async ({ params: { id }, body: { code = '', passkey }, session, request }) => {
+      const { account } = session;
+      const { consent } = await open(session, id, 'countersign');
+      const hasNoFactor = account.totpKey === undefined && account.passkeys.length === 0;
+      if (hasNoFactor && identity.options.hasDemoLogin === true && consent.isDemo)
+        return changeConsent(parts, account, { id, kind: 'countersigned', factor: 'demo' });
+      const proof = passkey === undefined ? code : { response: passkey, step: findCookie(request, 'step') };
+      const factor = passkey === undefined ? 'totp' : 'passkey';
+      if (
+        await identity.confirmSecondFactor(
+          sessionFor(session, id),
+          proof,
+          relyingPartyOf(request),
+          clientOf(identity, request, account),
+        )
+      )
+        return changeConsent(parts, account, { id, kind: 'countersigned', factor });
+      identity.audit(account.accountId, 'consentCountersigned', id, 'refused', { factor });
+      throw consentRouteErrors.CONSENT_WRONG_FACTOR();
+    },
+  );
 
   routes.add('GET /api/consents/:id/documents/:kind', async ({ params, session, reply }) => {
     const { id, patientRef } = (await open(session, params.id, 'read')).consent;
@@ -120,7 +152,9 @@ export function addFormRoutes(routes: RouteRegistry, parts: RouteParts): void {
   routes.add('GET /api/consents/:id/evidence', async ({ params, session, reply }) => {
     const { consent, documents } = await open(session, params.id, 'read');
     const bundle = await buildEvidence(parts, consent, documents);
-    identity.audit(session.account.accountId, 'consentEvidenceExported', consent.id, 'done', { patient: consent.patientRef });
+    identity.audit(session.account.accountId, 'consentEvidenceExported', consent.id, 'done', {
+      patient: consent.patientRef,
+    });
     return sendFile(reply, 'application/zip', `evidence-${consent.id}.zip`, bundle);
   });
 }

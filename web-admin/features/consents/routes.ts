@@ -15,11 +15,20 @@ const comparable = (name: string): string => name.replaceAll(/\s/g, '').toLowerC
 function addSetUpRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { commands, identity } = parts;
   routes.add('GET /api/consents/settings', () => commands.ask('business', 'consentSettings'));
-  routes.add('POST /api/consents/settings', async ({ body: { version, ...settings }, session: { account } }) => {
-    const view = await commands.ask('business', 'putConsentSettings', { settings, version, by: account.name });
-    identity.audit(account.accountId, 'signingSettingsSaved', String(view.version), 'done', { signingProvider: settings.provider });
-    return view;
-  });
+  routes.add(
+    'POST /api/consents/settings',
+    async ({ body: { version, ...settings }, session: { account } }) => {
+      const view = await commands.ask('business', 'putConsentSettings', {
+        settings,
+        version,
+        by: account.name,
+      });
+      identity.audit(account.accountId, 'signingSettingsSaved', String(view.version), 'done', {
+        signingProvider: settings.provider,
+      });
+      return view;
+    },
+  );
   routes.add('POST /api/consents/test', async ({ session: { account } }) => {
     const result = await commands.ask('business', 'testConsentSigning');
     identity.audit(account.accountId, 'signingTested', '', result.problem === null ? 'done' : 'failed', {});
@@ -32,7 +41,13 @@ function addSetUpRoutes(routes: RouteRegistry, parts: RouteParts): void {
   routes.add('GET /api/consent-templates/:id', ({ params }) => listVersions(parts, params.id));
   routes.add('POST /api/consent-templates', async ({ body, session: { account } }) => {
     const saved = await saveTemplate(parts, body, account.displayName);
-    identity.audit(account.accountId, 'consentTemplateSaved', `${saved.id} ${String(saved.version)}`, 'done', {});
+    identity.audit(
+      account.accountId,
+      'consentTemplateSaved',
+      `${saved.id} ${String(saved.version)}`,
+      'done',
+      {},
+    );
     return saved;
   });
 }
@@ -41,7 +56,10 @@ function addSetUpRoutes(routes: RouteRegistry, parts: RouteParts): void {
 function addWorkspaceRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { commands, identity } = parts;
   const patients = new CallPatients(parts);
-  const serve = async ({ account }: Session, { callId, patientRef }: Readonly<Record<'callId' | 'patientRef', string>>) => {
+  const serve = async (
+    { account }: Session,
+    { callId, patientRef }: Readonly<Record<'callId' | 'patientRef', string>>,
+  ) => {
     const call = await getAnsweredCall(parts, account, callId);
     return { callId, callerNumber: call.number, patientRef: (await patients.get(call, patientRef)).ref };
   };
@@ -54,12 +72,19 @@ function addWorkspaceRoutes(routes: RouteRegistry, parts: RouteParts): void {
   routes.add('POST /api/calls/:callId/patients/:patientRef/consents', async ({ params, body, session }) =>
     rowOf(await sendConsent(parts, staffOf(session.account), body, await serve(session, params))),
   );
-  routes.add('POST /api/calls/:callId/patients/:patientRef/consents/:id/withdraw', async ({ params, body, session }) => {
-    const { callId, patientRef } = await serve(session, params);
-    const { consents } = await commands.ask('business', 'consents', { patientRef });
-    if (consents.every(({ id }) => id !== params.id)) throw notServed(parts, session.account, callId);
-    return changeConsent(parts, session.account, { id: params.id, kind: 'withdrawn', reason: `${body.reason} (${callId})` });
-  });
+  routes.add(
+    'POST /api/calls/:callId/patients/:patientRef/consents/:id/withdraw',
+    async ({ params, body, session }) => {
+      const { callId, patientRef } = await serve(session, params);
+      const { consents } = await commands.ask('business', 'consents', { patientRef });
+      if (consents.every(({ id }) => id !== params.id)) throw notServed(parts, session.account, callId);
+      return changeConsent(parts, session.account, {
+        id: params.id,
+        kind: 'withdrawn',
+        reason: `${body.reason} (${callId})`,
+      });
+    },
+  );
 }
 
 export function addConsentRoutes(routes: RouteRegistry, parts: RouteParts): void {
@@ -67,19 +92,22 @@ export function addConsentRoutes(routes: RouteRegistry, parts: RouteParts): void
   const findPatient = async (identifier: string): Promise<PatientCard | undefined> =>
     (await commands.ask('business', 'patientCards', { identifier, refresh: false })).cards[0];
 
-  routes.add('POST /api/consents/search', async ({ body: { patientId, ...filter }, session: { account } }) => {
-    await ensureDemoConsents(parts);
-    const card = patientId === undefined ? undefined : await findPatient(patientId);
-    if (patientId !== undefined && card === undefined) return [];
-    const { consents } = await commands.ask('business', 'consents', {
-      ...filter,
-      ...(card && { patientRef: card.ref }),
-      ...(!isOfficer(account) && { accountId: account.accountId }),
-    });
-    if (card !== undefined && consents.length > 0)
-      identity.audit(account.accountId, 'consentsListed', '', 'done', { patient: card.ref });
-    return consents.map(rowOf);
-  });
+  routes.add(
+    'POST /api/consents/search',
+    async ({ body: { patientId, ...filter }, session: { account } }) => {
+      await ensureDemoConsents(parts);
+      const card = patientId === undefined ? undefined : await findPatient(patientId);
+      if (patientId !== undefined && card === undefined) return [];
+      const { consents } = await commands.ask('business', 'consents', {
+        ...filter,
+        ...(card && { patientRef: card.ref }),
+        ...(!isOfficer(account) && { accountId: account.accountId }),
+      });
+      if (card !== undefined && consents.length > 0)
+        identity.audit(account.accountId, 'consentsListed', '', 'done', { patient: card.ref });
+      return consents.map(rowOf);
+    },
+  );
 
   // The name guards against a mistyped ID, and the answer tells nothing that the sender did not know.
   routes.add('POST /api/consents', async ({ body, session: { account } }) => {

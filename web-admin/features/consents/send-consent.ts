@@ -6,7 +6,10 @@ import type { ConsentDraft } from './api.js';
 import { consentRouteErrors } from './errors.js';
 import { listTemplates } from './templates.js';
 
-export const staffOf = ({ accountId, displayName }: AccountRecord): Staff => ({ accountId, name: displayName });
+export const staffOf = ({ accountId, displayName }: AccountRecord): Staff => ({
+  accountId,
+  name: displayName,
+});
 
 export function listClinicians({ identity }: RouteParts): readonly Staff[] {
   const { accounts } = identity.options.cache;
@@ -24,7 +27,13 @@ export async function sendConsent(
   const clinician = listClinicians(parts).find(({ accountId }) => accountId === clinicianId);
   if (template === undefined) throw consentRouteErrors.CONSENT_NO_TEMPLATE();
   if (clinician === undefined) throw consentRouteErrors.CONSENT_NO_CLINICIAN();
-  const sent = await parts.commands.ask('business', 'sendConsent', { ...to, template, details: details.trim(), sender, clinician });
+  const sent = await parts.commands.ask('business', 'sendConsent', {
+    ...to,
+    template,
+    details: details.trim(),
+    sender,
+    clinician,
+  });
   parts.identity.audit(sender.accountId, 'consentSent', sent.id, 'done', { patient: sent.patientRef });
   return sent;
 }

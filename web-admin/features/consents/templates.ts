@@ -24,24 +24,32 @@ function templateOf(row: Row): ConsentTemplate {
 }
 
 async function read({ store }: RouteParts, statement: Statement): Promise<readonly ConsentTemplate[]> {
-  const rows = await store.query(statement, 'weak', TIMEOUT_MS).catch(() => store.query(statement, 'none', TIMEOUT_MS));
+  const rows = await store
+    .query(statement, 'weak', TIMEOUT_MS)
+    .catch(() => store.query(statement, 'none', TIMEOUT_MS));
   return rows.map(templateOf);
 }
 
-export const listTemplates = (parts: RouteParts): Promise<readonly ConsentTemplate[]> => read(parts, [CURRENT]);
+export const listTemplates = (parts: RouteParts): Promise<readonly ConsentTemplate[]> =>
+  read(parts, [CURRENT]);
 
 export const listVersions = (parts: RouteParts, id: string): Promise<readonly ConsentTemplate[]> =>
   read(parts, ['SELECT * FROM consent_templates WHERE id = ? ORDER BY version DESC', id]);
 
 /** @throws CONSENT_TEMPLATE_CHANGED */
-export async function saveTemplate(parts: RouteParts, change: TemplateChange, by: string): Promise<ConsentTemplate> {
+export async function saveTemplate(
+  parts: RouteParts,
+  change: TemplateChange,
+  by: string,
+): Promise<ConsentTemplate> {
   const { store, clock } = parts;
   const { id, version, isEnabled, ...content } = change;
   const wallMs = Math.floor(clock.wallMs());
   const statement: Statement = [ADD, id, version, Number(isEnabled), JSON.stringify(content), by, wallMs];
   await retryDuringElection(clock, () => store.execute([statement], TIMEOUT_MS));
   const saved = (await listVersions(parts, id)).find((one) => one.version === version + 1);
-  const isOurs = saved?.changedWallMs === wallMs && saved.changedBy === by && saved.texts.zh === content.texts.zh;
+  const isOurs =
+    saved?.changedWallMs === wallMs && saved.changedBy === by && saved.texts.zh === content.texts.zh;
   if (!isOurs) throw consentRouteErrors.CONSENT_TEMPLATE_CHANGED();
   return saved;
 }

@@ -112,7 +112,9 @@ export async function listAgreements(parts: RouteParts): Promise<readonly Agreem
 }
 
 export async function readSharingFacts(parts: RouteParts): Promise<readonly SharingFact[]> {
-  const agreements = (await listAgreements(parts)).filter(({ state }) => state === 'active' || state === 'invalid');
+  const agreements = (await listAgreements(parts)).filter(
+    ({ state }) => state === 'active' || state === 'invalid',
+  );
   return Promise.all(
     agreements.map(async ({ partner, state }) => ({
       partnerName: partner.name,
@@ -166,7 +168,12 @@ function checkTerms(partner: Partner, terms: Terms, zone: string, nowWallMs: num
 /** @throws PANEL_BAD_REQUEST if the policies do not match the schema. */
 async function checkPolicies(policies: Policies): Promise<void> {
   const problem = (await loadSharingPolicy()).findProblem(policies);
-  if (problem !== undefined) throw badField('condition', problem, FIXES.policy.replace('*', () => problem));
+  if (problem !== undefined)
+    throw badField(
+      'condition',
+      problem,
+      FIXES.policy.replace('*', () => problem),
+    );
 }
 
 /**
@@ -174,7 +181,13 @@ async function checkPolicies(policies: Policies): Promise<void> {
  * @throws PANEL_BAD_REQUEST with the field that is wrong.
  */
 export async function draftDocument(
-  { settings, clock, credentials }: Pick<RouteParts, 'clock' | 'credentials'> & { readonly settings: Pick<RouteParts['settings'], 'siteId' | 'zone'> },
+  {
+    settings,
+    clock,
+    credentials,
+  }: Pick<RouteParts, 'clock' | 'credentials'> & {
+    readonly settings: Pick<RouteParts['settings'], 'siteId' | 'zone'>;
+  },
   { agreementId, title }: Pick<AgreementDocument, 'agreementId' | 'title'>,
   partner: Partner,
   terms: Terms,
@@ -205,7 +218,12 @@ export async function signForHospital(
   return { statement, signature: signValue(await credentials(), PURPOSE, statement) };
 }
 
-export function planAgreement({ clock }: RouteParts, agreementId: string, partnerId: string, text: string): Statement {
+export function planAgreement(
+  { clock }: RouteParts,
+  agreementId: string,
+  partnerId: string,
+  text: string,
+): Statement {
   const sql = `INSERT OR IGNORE INTO sharing_agreements (agreement_id, partner_id, document, created_wall_ms, changed_wall_ms)
     VALUES (?1, ?2, ?3, ?4, ?4)`;
   return [sql, agreementId, partnerId, text, Math.floor(clock.wallMs())];

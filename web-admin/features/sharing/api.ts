@@ -7,7 +7,8 @@ import { CONSENT_MANAGERS, SHARING_APPROVERS, SHARING_MANAGERS, SHARING_READERS 
 import { AGREEMENT_STATES, CONSENT_METHODS, DATA_KINDS, PURPOSES } from './model/terms.js';
 
 export const FIXES = {
-  certificate: 'Paste a current X.509 certificate in PEM format, with a P-256, P-384 or RSA key of at least 2048 bits.',
+  certificate:
+    'Paste a current X.509 certificate in PEM format, with a P-256, P-384 or RSA key of at least 2048 bits.',
   signingKey: 'Paste a P-256, P-384 or RSA public key of at least 2048 bits, in PEM format.',
   openPgpKey: 'Paste a current OpenPGP public key that can encrypt, or leave it empty.',
   privateKey: 'Ask the partner for the public key, and tell them that their private key has been disclosed.',
@@ -26,7 +27,11 @@ const KEY_LENGTH_MAX = 20_000;
 const CHOICE = { description: 'Choose one of the listed values.' };
 const SOME = { minItems: 1, uniqueItems: true, description: 'Choose at least one.' };
 const id = text(64, 'Use an ID from the list.');
-const name = Type.String({ pattern: '\\S', maxLength: 100, description: 'Enter a name of at most 100 characters.' });
+const name = Type.String({
+  pattern: '\\S',
+  maxLength: 100,
+  description: 'Enter a name of at most 100 characters.',
+});
 const day = Type.String({ pattern: '^2\\d{3}-\\d\\d-\\d\\d$', description: FIXES.day });
 const reason = text(500, 'Enter a reason of at most 500 characters.');
 
@@ -108,7 +113,8 @@ export const SHARING_API = {
     response: frozen(Type.Object({ partners: Type.Array(Partner), agreements: Type.Array(Agreement) })),
   },
   'GET /api/sharing/certificates': {
-    summary: "Get the certificates with which a partner verifies the partner API and the hospital's signatures",
+    summary:
+      "Get the certificates with which a partner verifies the partner API and the hospital's signatures",
     access: SHARING_READERS,
     response: Type.Object({ server: Type.String(), siteCa: Type.String() }),
   },
@@ -166,8 +172,15 @@ export const SHARING_API = {
     access: CONSENT_MANAGERS,
     params: agreementId,
     body: Type.Object({ identifier: Type.Optional(Identifier) }, strict),
-    response: frozen(Type.Object({ patient: nullable(Type.String()),
- forms: Type.Array(Type.Object({ formId: Type.String(), wallMs: Type.Number() }), { description: "The patient's electronically signed forms for data sharing." }), consents: Type.Array(Consent) })),
+    response: frozen(
+      Type.Object({
+        patient: nullable(Type.String()),
+        forms: Type.Array(Type.Object({ formId: Type.String(), wallMs: Type.Number() }), {
+          description: "The patient's electronically signed forms for data sharing.",
+        }),
+        consents: Type.Array(Consent),
+      }),
+    ),
   },
   'POST /api/sharing/agreements/:agreementId/consents': {
     summary: "Record a patient's consent",
@@ -191,7 +204,8 @@ export const SHARING_API = {
     response: Done,
   },
   'GET /api/sharing/consents/:consentId/recordings': {
-    summary: 'List the recordings of the patient; one is shared by an export grant with the case number "sharing <consent ID>"',
+    summary:
+      'List the recordings of the patient; one is shared by an export grant with the case number "sharing <consent ID>"',
     access: SHARING_MANAGERS,
     params: consentId,
     response: frozen(Type.Array(Recording)),

@@ -55,7 +55,10 @@ export function addConsentRoutes(routes: RouteRegistry, parts: RouteParts): void
       const consentId = identity.options.nextId();
       const consent = { consentId, agreementId, method, reference, formId, recordedBy: account.accountId };
       await write(parts, [planConsent(parts, card, consent)]);
-      identity.audit(account.accountId, 'sharingConsented', agreementId, 'done', { patient: card.ref, sharingConsent: consentId });
+      identity.audit(account.accountId, 'sharingConsented', agreementId, 'done', {
+        patient: card.ref,
+        sharingConsent: consentId,
+      });
       return { consentId };
     },
   );

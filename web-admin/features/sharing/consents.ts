@@ -92,7 +92,11 @@ export async function findSignedForms(
   return rows.map((row) => ({ formId: String(row['id']), wallMs: Number(row['changed_wall_ms']) }));
 }
 
-export function planConsent({ dataKey, clock }: RouteParts, card: PatientCard, consent: NewConsent): Statement {
+export function planConsent(
+  { dataKey, clock }: RouteParts,
+  card: PatientCard,
+  consent: NewConsent,
+): Statement {
   const { consentId, agreementId, method, reference, formId, recordedBy } = consent;
   const details: ConsentDetails = { patient: labelOf(card), reference };
   return [

@@ -43,7 +43,8 @@ const ADVICE: Readonly<Record<Denial, string>> = {
   purpose: 'Send one of the purposes of the agreement in the header X-Purpose-Of-Use.',
   condition: "The request does not meet the agreement's additional condition.",
   consent: 'There is no such patient, or the patient has not consented or has withdrawn consent.',
-  grant: "The recording has not been approved for you, or the approval has ended. Ask the hospital's compliance officer.",
+  grant:
+    "The recording has not been approved for you, or the approval has ended. Ask the hospital's compliance officer.",
 };
 
 /** Returns undefined if the request is allowed. */
@@ -128,7 +129,8 @@ export async function decideAccess(parts: RouteParts, request: DataRequest): Pro
     ...(callId === undefined || grantId === undefined ? {} : { grantId, sharedCall: callId }),
     ...(denial === undefined ? {} : { sharingDenial: denial }),
   };
-  const [name, outcome] = denial === undefined ? (['sharingAllowed', 'done'] as const) : (['sharingDenied', 'refused'] as const);
+  const [name, outcome] =
+    denial === undefined ? (['sharingAllowed', 'done'] as const) : (['sharingDenied', 'refused'] as const);
   const entry = identity.newAuditEntry(actorOf(partner), name, own?.agreementId ?? '', outcome, detail);
   const { index, signedHead } = await audit.appendProven(entry, 0);
   const receipt = `${signedHead.head.logId}/${String(index)}`;

@@ -55,7 +55,11 @@ type Sign = (text: string) => string;
 const adding = new WeakMap<RouteParts, Promise<void>>();
 
 /** The second agreement waits for the hospital's signature. */
-async function planAgreements(parts: RouteParts, partner: Partner, signAsPartner: Sign): Promise<Statement[]> {
+async function planAgreements(
+  parts: RouteParts,
+  partner: Partner,
+  signAsPartner: Sign,
+): Promise<Statement[]> {
   const { clock, settings, identity } = parts;
   const [firstDay, lastDay] = lastDays(366, clock.wallMs() + YEAR_MS, settings.zone);
   const period = { firstDay, lastDay, condition: '' };
@@ -80,7 +84,11 @@ async function planAgreements(parts: RouteParts, partner: Partner, signAsPartner
   const { cache } = identity.options;
   const people = { requestedBy: cache.nameOf(OFFICER), approvedBy: cache.nameOf('demo-dutyManager') };
   const ours = JSON.stringify(await signForHospital(parts, referral.text, people));
-  return [...research.statements, ...referral.statements, planChange(parts, REFERRAL, 'hospital_signature', ours)];
+  return [
+    ...research.statements,
+    ...referral.statements,
+    planChange(parts, REFERRAL, 'hospital_signature', ours),
+  ];
 }
 
 async function planConsents(parts: RouteParts): Promise<Statement[]> {
@@ -90,7 +98,9 @@ async function planConsents(parts: RouteParts): Promise<Statement[]> {
     if (card === undefined) continue;
     const consentId = `demo-${String(index + 1)}`;
     const evidence = { method: 'paper', reference: `ZZ-000${String(index + 1)}`, formId: null } as const;
-    statements.push(planConsent(parts, card, { consentId, agreementId: REFERRAL, ...evidence, recordedBy: OFFICER }));
+    statements.push(
+      planConsent(parts, card, { consentId, agreementId: REFERRAL, ...evidence, recordedBy: OFFICER }),
+    );
   }
   return [...statements, planWithdrawal(parts, `demo-${String(PATIENT_IDS.length)}`)];
 }
@@ -100,16 +110,24 @@ async function actAsPartner(parts: RouteParts, partner: Partner, signAsPartner: 
   const send = (method: string, path: string, purpose: string, body = ''): Promise<unknown> => {
     const url = new URL(`https://demo${path}`);
     // Two of the requests are meant to be denied.
-    return servePartner(parts, { partner, method, url, purpose, address: '192.0.2.10', body }).catch(() => undefined);
+    return servePartner(parts, { partner, method, url, purpose, address: '192.0.2.10', body }).catch(
+      () => undefined,
+    );
   };
   await Promise.all(REQUESTS.map(([path, purpose]) => send('GET', `/fhir/${REFERRAL}/${path}`, purpose)));
   const { logId, size, rootHash } = (await parts.audit.proveLog(0)).signedHead.head;
   const head = { logId, size, rootHash };
-  await send('POST', '/log/cosignatures', '', JSON.stringify({ ...head, signature: signAsPartner(witnessTextOf(head)) }));
+  await send(
+    'POST',
+    '/log/cosignatures',
+    '',
+    JSON.stringify({ ...head, signature: signAsPartner(witnessTextOf(head)) }),
+  );
 }
 
 async function addSamples(parts: RouteParts): Promise<void> {
-  if ((await read(parts, ["SELECT 1 AS found FROM sharing_partners WHERE partner_id = 'demo'"])).length > 0) return;
+  if ((await read(parts, ["SELECT 1 AS found FROM sharing_partners WHERE partner_id = 'demo'"])).length > 0)
+    return;
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const signAsPartner: Sign = (text) => sign('sha256', Buffer.from(text), privateKey).toString('base64');
   const input = {

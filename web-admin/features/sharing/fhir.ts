@@ -10,7 +10,12 @@ export interface Resource {
   readonly [element: string]: unknown;
 }
 
-export const SEARCHABLE = ['Appointment', 'DiagnosticReport', 'MedicationStatement', 'DocumentReference'] as const;
+export const SEARCHABLE = [
+  'Appointment',
+  'DiagnosticReport',
+  'MedicationStatement',
+  'DocumentReference',
+] as const;
 export const RECORDING_TYPE = 'application/pgp-encrypted';
 
 const UNKNOWN = {

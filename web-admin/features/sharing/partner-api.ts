@@ -76,7 +76,9 @@ async function search(
   const patientRef = indexed.ref;
   const card = await commands.ask('business', 'patientCard', { patientRef, refresh: true });
   const resources = [
-    ...(action === 'readAppointments' ? card.appointments.map((one) => fhir.buildAppointment(card, one)) : []),
+    ...(action === 'readAppointments'
+      ? card.appointments.map((one) => fhir.buildAppointment(card, one))
+      : []),
     ...(action === 'readMedication' ? card.medication.map((one) => fhir.buildMedication(card, one)) : []),
   ];
   for (const { ref } of action === 'readReports' ? card.reports : [])
@@ -87,10 +89,17 @@ async function search(
   ]);
 }
 
-function download(parts: RouteParts, { agreement, recordings: [found] }: AllowedRequest): AsyncGenerator<Uint8Array> {
+function download(
+  parts: RouteParts,
+  { agreement, recordings: [found] }: AllowedRequest,
+): AsyncGenerator<Uint8Array> {
   if (found?.grantId === undefined) throw sharingErrors.PARTNER_NOT_FOUND();
   const { partner, document } = agreement;
-  const recipient = { name: partner.name, key: partner.openPgpKey, fingerprint: document.partner.keys.openPgp };
+  const recipient = {
+    name: partner.name,
+    key: partner.openPgpKey,
+    fingerprint: document.partner.keys.openPgp,
+  };
   return streamSharedRecording(parts, { recording: found.recording, grantId: found.grantId, recipient });
 }
 
@@ -101,7 +110,11 @@ function findAction(type: string, id: string | undefined): SharingAction | undef
   return searched && SEARCH_ACTIONS[searched];
 }
 
-async function serveFhir(parts: RouteParts, request: PartnerRequest, path: readonly string[]): Promise<PartnerResponse> {
+async function serveFhir(
+  parts: RouteParts,
+  request: PartnerRequest,
+  path: readonly string[],
+): Promise<PartnerResponse> {
   const { partner, url, purpose, address } = request;
   const [agreementId = '', type = '', id] = path;
   const base = `${url.origin}/fhir/${agreementId}`;
@@ -114,7 +127,15 @@ async function serveFhir(parts: RouteParts, request: PartnerRequest, path: reado
   if (!servingNodesOf(nodes).some(({ nodeId, isFenced }) => nodeId === node && !isFenced))
     throw sharingErrors.PARTNER_UNAVAILABLE();
   const call = action === 'downloadRecording' && id !== undefined ? { callId: id } : {};
-  const allowed = await decideAccess(parts, { partner, agreementId, action, purpose, address, patient, ...call });
+  const allowed = await decideAccess(parts, {
+    partner,
+    agreementId,
+    action,
+    purpose,
+    address,
+    patient,
+    ...call,
+  });
   const { receipt } = allowed;
   if (action === 'downloadRecording') return { receipt, recording: download(parts, allowed) };
   if (id !== undefined) return { receipt, resource: fhir.buildPatient(allowed.card) };
@@ -125,7 +146,8 @@ async function serveFhir(parts: RouteParts, request: PartnerRequest, path: reado
 async function proveLog({ audit }: RouteParts, { partner, url }: PartnerRequest): Promise<object> {
   const [fromSize = 0, index] = ['from', 'entry'].map((name) => {
     const value = url.searchParams.get(name);
-    if (value !== null && !/^\d{1,15}$/.test(value)) throw badRequest(`the parameter "${name}"`, 'Use a whole number.');
+    if (value !== null && !/^\d{1,15}$/.test(value))
+      throw badRequest(`the parameter "${name}"`, 'Use a whole number.');
     return value === null ? undefined : Number(value);
   });
   const { signedHead, consistency, included } = await audit.proveLog(fromSize, index);
@@ -142,7 +164,10 @@ function findJson(body: string): unknown {
 }
 
 /** The co-signature becomes an entry of the log, so the partner cannot deny later what it has seen. */
-async function acceptCosignature({ audit, identity }: RouteParts, { partner, body }: PartnerRequest): Promise<object> {
+async function acceptCosignature(
+  { audit, identity }: RouteParts,
+  { partner, body }: PartnerRequest,
+): Promise<object> {
   const given = findJson(body);
   if (findInvalidParam(COSIGNATURE, given) !== undefined)
     throw badRequest('the body', 'Send a JSON object with logId, size, rootHash and signature.');
@@ -154,7 +179,10 @@ async function acceptCosignature({ audit, identity }: RouteParts, { partner, bod
     throw badRequest('the head', 'Send a head that this node has returned from GET /log.');
   const cosignature = Buffer.from(signature, 'base64').toString('base64');
   const detail = { name: partner.name, treeSize: String(size), rootHash, cosignature };
-  await audit.appendProven(identity.newAuditEntry(actorOf(partner), 'logWitnessed', logId, 'done', detail), 0);
+  await audit.appendProven(
+    identity.newAuditEntry(actorOf(partner), 'logWitnessed', logId, 'done', detail),
+    0,
+  );
   return { done: true };
 }
 

@@ -48,7 +48,9 @@ function refuse(socket: TLSSocket): void {
   const body = JSON.stringify(buildOutcome(sharingErrors.PARTNER_UNKNOWN(), 'login'));
   const head = `content-type: ${FHIR_JSON}\r\ncontent-length: ${String(body.length)}\r\nconnection: close`;
   // Closing before the request has arrived would reset the connection, and the client would not see the reason.
-  socket.once('data', () => socket.pause().end(`HTTP/1.1 401 Unauthorized\r\n${head}\r\n\r\n${body}`, () => socket.destroy()));
+  socket.once('data', () =>
+    socket.pause().end(`HTTP/1.1 401 Unauthorized\r\n${head}\r\n\r\n${body}`, () => socket.destroy()),
+  );
 }
 
 async function readRequest(request: IncomingMessage, partner: Partner): Promise<PartnerRequest> {
@@ -102,7 +104,9 @@ export class PartnerListener {
   }
 
   async apply(partners: readonly Partner[]): Promise<void> {
-    this.#partners = new Map(partners.filter(({ isRemoved }) => !isRemoved).map((one) => [one.certificate, one]));
+    this.#partners = new Map(
+      partners.filter(({ isRemoved }) => !isRemoved).map((one) => [one.certificate, one]),
+    );
     if (this.#partners.size === 0) this.close();
     else if (this.#server === undefined && this.#tls !== undefined) await this.#listen(this.#tls);
   }
@@ -148,7 +152,9 @@ export class PartnerListener {
   }
 
   #admit(socket: Socket): void {
-    const fromAddress = [...this.#sockets].filter(({ remoteAddress }) => remoteAddress === socket.remoteAddress);
+    const fromAddress = [...this.#sockets].filter(
+      ({ remoteAddress }) => remoteAddress === socket.remoteAddress,
+    );
     if (fromAddress.length >= CONNECTIONS_MAX.perAddress) return void socket.destroy();
     this.#sockets.add(socket);
     socket.once('close', () => this.#sockets.delete(socket));
@@ -158,7 +164,8 @@ export class PartnerListener {
     // `getPeerX509Certificate` would do, but it returns the certificate only once for a connection.
     const { raw } = (socket.getPeerCertificate() as { readonly raw?: Buffer } | null) ?? {};
     const certificate = raw && new X509Certificate(raw);
-    if (certificate === undefined || Date.parse(certificate.validTo) < this.#parts.clock.wallMs()) return undefined;
+    if (certificate === undefined || Date.parse(certificate.validTo) < this.#parts.clock.wallMs())
+      return undefined;
     return this.#partners.get(certificate.toString());
   }
 

@@ -129,7 +129,10 @@ export function planPartner({ clock }: RouteParts, partner: Partner, verb: 'REPL
 }
 
 /** Returns the partner's latest co-signature of each audit log, among its last 100. */
-export async function findWitnessed({ audit }: RouteParts, partner: Partner): Promise<PartnerView['witnessed']> {
+export async function findWitnessed(
+  { audit }: RouteParts,
+  partner: Partner,
+): Promise<PartnerView['witnessed']> {
   const found = await audit.search({ actor: actorOf(partner), action: 'logWitnessed', limit: 100 });
   const oldestFirst = found.filter(({ isSigned }) => isSigned).reverse();
   return [...new Map(oldestFirst.map((entry) => [entry.subject, entry])).values()].map((entry) => ({

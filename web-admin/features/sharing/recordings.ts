@@ -32,7 +32,9 @@ export async function findConsentRecordings(
   return Promise.all(
     recordings.map(async (recording) => {
       const requests = ofConsent.filter(({ grant }) => covers(grant, recording));
-      const isUsable = await Promise.all(requests.map(({ grant }) => mayExport(parts, grant.grantId, recording)));
+      const isUsable = await Promise.all(
+        requests.map(({ grant }) => mayExport(parts, grant.grantId, recording)),
+      );
       return { recording, requests, grantId: requests[isUsable.indexOf(true)]?.grant.grantId };
     }),
   );

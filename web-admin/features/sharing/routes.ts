@@ -23,7 +23,15 @@ import { ensureDemoSharing } from './demo-sharing.js';
 import { sharingErrors } from './errors.js';
 import { hasEnded, policyTextOf } from './model/terms.js';
 import { PartnerListener, type ServerTls } from './partner-listener.js';
-import { ALL_PARTNERS, findWitnessed, keysOf, parsePartner, partnerOf, planPartner, type Partner } from './partners.js';
+import {
+  ALL_PARTNERS,
+  findWitnessed,
+  keysOf,
+  parsePartner,
+  partnerOf,
+  planPartner,
+  type Partner,
+} from './partners.js';
 
 async function viewPartner(parts: RouteParts, partner: Partner): Promise<PartnerView> {
   const { partnerId, name, certificate, signingKey, openPgpKey } = partner;
@@ -119,7 +127,8 @@ function addAgreementRoutes(routes: RouteRegistry, parts: RouteParts): void {
   });
   routes.add('GET /api/sharing/agreements/:agreementId/file', async ({ params, query, reply }) => {
     const agreement = await getAgreement(parts, params.agreementId);
-    const text = query.content === 'document' ? agreement.text : JSON.stringify(signedCopyOf(agreement), undefined, 2);
+    const text =
+      query.content === 'document' ? agreement.text : JSON.stringify(signedCopyOf(agreement), undefined, 2);
     return reply.type('application/octet-stream').send(Buffer.from(text));
   });
   routes.add(
@@ -134,18 +143,32 @@ function addAgreementRoutes(routes: RouteRegistry, parts: RouteParts): void {
       return { done: true };
     },
   );
-  routes.add('POST /api/sharing/agreements/:agreementId/revoke', async ({ params: { agreementId }, body, session }) => {
-    await getAgreement(parts, agreementId);
-    await write(parts, [planChange(parts, agreementId, 'revoked_wall_ms', Math.floor(clock.wallMs()))]);
-    identity.audit(session.account.accountId, 'agreementRevoked', agreementId, 'done', { reason: body.reason });
-    return { done: true };
-  });
+  routes.add(
+    'POST /api/sharing/agreements/:agreementId/revoke',
+    async ({ params: { agreementId }, body, session }) => {
+      await getAgreement(parts, agreementId);
+      await write(parts, [planChange(parts, agreementId, 'revoked_wall_ms', Math.floor(clock.wallMs()))]);
+      identity.audit(session.account.accountId, 'agreementRevoked', agreementId, 'done', {
+        reason: body.reason,
+      });
+      return { done: true };
+    },
+  );
 }
 
 /** @returns The listener of the partner API, which the server must close. */
-export function addSharingRoutes(routes: RouteRegistry, parts: RouteParts, tls: ServerTls | undefined): PartnerListener {
+export function addSharingRoutes(
+  routes: RouteRegistry,
+  parts: RouteParts,
+  tls: ServerTls | undefined,
+): PartnerListener {
   const listener = new PartnerListener(parts, tls);
-  parts.schedule({ name: 'partners', expression: '*/10 * * * * *', isOurs: () => true, run: () => listener.refresh() });
+  parts.schedule({
+    name: 'partners',
+    expression: '*/10 * * * * *',
+    isOurs: () => true,
+    run: () => listener.refresh(),
+  });
   parts.live.addAlarms(() => listener.alarms);
   routes.add('GET /api/sharing', async () => {
     await ensureDemoSharing(parts);

@@ -9,7 +9,11 @@ const [INK, GREY, RULE, RED] = ['#1c2530', '#5b6773', '#c9d3de', '#b42318'];
 const LABEL_WIDTH = 150;
 const DRAWING_SCALE = 0.3;
 const DEMO_NOTICE = '演示文件，不具有法律效力  DEMO: THIS DOCUMENT HAS NO LEGAL FORCE';
-const RELATIONS = { self: '患者本人 The patient', guardian: '监护人 Guardian', relative: '近亲属 Close relative' };
+const RELATIONS = {
+  self: '患者本人 The patient',
+  guardian: '监护人 Guardian',
+  relative: '近亲属 Close relative',
+};
 const FACTORS: Readonly<Record<string, string>> = {
   totp: '动态口令 Authenticator code',
   passkey: '通行密钥 Passkey',
@@ -66,7 +70,10 @@ class Layout {
 
   drawing(path: string): void {
     const pdf = this.#pdf;
-    pdf.save().translate(MARGIN + LABEL_WIDTH, pdf.y).scale(DRAWING_SCALE);
+    pdf
+      .save()
+      .translate(MARGIN + LABEL_WIDTH, pdf.y)
+      .scale(DRAWING_SCALE);
     pdf.path(path).lineWidth(4).lineCap('round').lineJoin('round').stroke(INK).restore();
     pdf.y += SIGNATURE_PAD.height * DRAWING_SCALE;
   }
@@ -78,7 +85,10 @@ class Layout {
     for (let index = 0; index < count; index += 1) {
       pdf.switchToPage(index);
       const numbered = `${footer}    ${String(index + 1)} / ${String(count)}`;
-      pdf.fontSize(8).fillColor(GREY).text(numbered, MARGIN, pdf.page.height - 36, { lineBreak: false });
+      pdf
+        .fontSize(8)
+        .fillColor(GREY)
+        .text(numbered, MARGIN, pdf.page.height - 36, { lineBreak: false });
       if (!isDemo) continue;
       pdf.fontSize(12).fillColor(RED);
       pdf.text(DEMO_NOTICE, (pdf.page.width - pdf.widthOfString(DEMO_NOTICE)) / 2, 24, { lineBreak: false });
@@ -124,8 +134,14 @@ function addForm(page: Layout, consent: Consent, language: 'zh' | 'en'): void {
   addAct(page, findEvent(consent, 'countersigned'));
 }
 
-export async function layOutDocument({ document, config, timeZone, nowWallMs }: SignJob): Promise<PDFKit.PDFDocument> {
-  if (document === undefined) return (await createPdf('Test', 'en', nowWallMs)).text('Test of the signing settings');
+export async function layOutDocument({
+  document,
+  config,
+  timeZone,
+  nowWallMs,
+}: SignJob): Promise<PDFKit.PDFDocument> {
+  if (document === undefined)
+    return (await createPdf('Test', 'en', nowWallMs)).text('Test of the signing settings');
   const { kind, consent } = document;
   const { id, patient, templateId, templateVersion } = consent;
   const language = consent.signature?.language ?? 'zh';

@@ -13,7 +13,9 @@ const SIGNATURE_FLAGS = 3;
 interface Internals {
   readonly _root: {
     readonly data: {
-      readonly AcroForm: { readonly data: { Fields: unknown[]; SigFlags?: number; NeedAppearances?: boolean } };
+      readonly AcroForm: {
+        readonly data: { Fields: unknown[]; SigFlags?: number; NeedAppearances?: boolean };
+      };
     };
   };
   readonly page: { readonly annotations: unknown[]; readonly dictionary: unknown };
@@ -81,12 +83,17 @@ export async function endWithSignature(
 /** Returns the signature that covers the whole file, or else why there is none. */
 export function findSignature(file: Buffer): FoundSignature | 'unsigned' | 'altered' {
   const text = file.toString('latin1');
-  for (const match of text.matchAll(/\/ByteRange\s{0,9}\[\s{0,9}0\s{1,9}(\d{1,10})\s{1,9}(\d{1,10})\s{1,9}(\d{1,10})/g)) {
+  for (const match of text.matchAll(
+    /\/ByteRange\s{0,9}\[\s{0,9}0\s{1,9}(\d{1,10})\s{1,9}(\d{1,10})\s{1,9}(\d{1,10})/g,
+  )) {
     const [start = 0, end = 0, rest = 0] = match.slice(1).map(Number);
     if (end + rest !== file.length) continue;
     const hex = /^<([\da-f]+)>$/i.exec(text.slice(start, end))?.[1];
     if (hex === undefined) break;
-    return { content: Buffer.concat([file.subarray(0, start), file.subarray(end)]), contents: Buffer.from(hex, 'hex') };
+    return {
+      content: Buffer.concat([file.subarray(0, start), file.subarray(end)]),
+      contents: Buffer.from(hex, 'hex'),
+    };
   }
   return /\/ByteRange|\/SigFlags/.test(text) ? 'altered' : 'unsigned';
 }

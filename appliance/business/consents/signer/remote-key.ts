@@ -17,7 +17,12 @@ interface Answer {
   readonly signatures?: readonly string[];
 }
 
-async function post(settings: ConsentSettings, name: string, authorization: string | undefined, body: object): Promise<Answer> {
+async function post(
+  settings: ConsentSettings,
+  name: string,
+  authorization: string | undefined,
+  body: object,
+): Promise<Answer> {
   const { serviceUrl = '' } = settings;
   const response = await sendHttp(
     { ...settings, secrets: {} },
@@ -33,7 +38,9 @@ async function post(settings: ConsentSettings, name: string, authorization: stri
   if (response.status === 200) return answer;
   const code = typeof answer.error === 'string' ? answer.error.slice(0, 40) : '';
   const problem = `${name} answered HTTP ${String(response.status)} ${code}`.trim();
-  throw ['authentication_error', 'invalid_pin'].includes(code) ? new DeniedError(problem) : new Error(problem);
+  throw ['authentication_error', 'invalid_pin'].includes(code)
+    ? new DeniedError(problem)
+    : new Error(problem);
 }
 
 function required<T>(value: T | undefined, field: string): T {
@@ -43,19 +50,27 @@ function required<T>(value: T | undefined, field: string): T {
 
 export async function remoteKey(settings: ConsentSettings): Promise<SigningKey> {
   const { credentialId: credentialID, username, password, pin } = settings;
-  const login = username && (await post(settings, 'auth/login', basicAuthorization(username, password ?? ''), {}));
+  const login =
+    username && (await post(settings, 'auth/login', basicAuthorization(username, password ?? ''), {}));
   const token = login ? required(login.access_token, 'access token') : password;
   const call = (name: string, body: object): Promise<Answer> =>
     post(settings, name, token && `Bearer ${token}`, { credentialID, ...body });
   const { cert } = await call('credentials/info', { certificates: 'chain' });
-  const [first, ...others] = (cert?.certificates ?? []).map((one) => new X509Certificate(Buffer.from(one, 'base64')));
+  const [first, ...others] = (cert?.certificates ?? []).map(
+    (one) => new X509Certificate(Buffer.from(one, 'base64')),
+  );
   const own = required(first, 'certificate');
   return {
     certificates: [own, ...others],
     sign: async (data) => {
       const hash = [createHash('sha256').update(data).digest('base64')];
       const { SAD } = await call('credentials/authorize', { numSignatures: 1, hash, PIN: pin });
-      const request = { SAD: required(SAD, 'SAD'), hash, hashAlgo: OID.sha256, signAlgo: signatureAlgorithmOf(own) };
+      const request = {
+        SAD: required(SAD, 'SAD'),
+        hash,
+        hashAlgo: OID.sha256,
+        signAlgo: signatureAlgorithmOf(own),
+      };
       const { signatures } = await call('signatures/signHash', request);
       return Buffer.from(required(signatures?.[0], 'signature'), 'base64');
     },

@@ -36,14 +36,21 @@ export async function signDocument(job: SignJob): Promise<SignedPdf> {
     step('the time-stamp service', () => fetchTimeStamp(config, data, nowWallMs));
   if (isRetry) await stamp(Buffer.from('connection test'));
   const file = await endWithSignature(await layOutDocument(job), nowWallMs, async (content) => {
-    const { signed, signer } = await step('the signing provider', async () => signCms(await PROVIDERS[provider](config), content));
+    const { signed, signer } = await step('the signing provider', async () =>
+      signCms(await PROVIDERS[provider](config), content),
+    );
     const token = await stamp(signer.signature.valueBlock.valueHexView);
     const attributes = [new Attribute({ type: OID.timeStampToken, values: [token.toSchema()] })];
     signer.unsignedAttrs = new SignedAndUnsignedAttributes({ type: 1, attributes });
     return toDer(toContentInfo(signed));
   });
-  const verified = await verifyPdf(file, provider === 'demo' ? `${trustedRoots}\n${config.demoCa.root}` : trustedRoots);
+  const verified = await verifyPdf(
+    file,
+    provider === 'demo' ? `${trustedRoots}\n${config.demoCa.root}` : trustedRoots,
+  );
   if ('cause' in verified)
-    throw new Error(`the new signature does not verify (${verified.verification.result})`, { cause: verified.cause });
+    throw new Error(`the new signature does not verify (${verified.verification.result})`, {
+      cause: verified.cause,
+    });
   return { ...verified, pdf: file.toString('base64') };
 }

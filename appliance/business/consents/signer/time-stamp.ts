@@ -30,17 +30,34 @@ export function parseTimeStamp(token: ContentInfo): { readonly signed: SignedDat
 }
 
 function imprintOf(hashedMessage: OctetString): MessageImprint {
-  return new MessageImprint({ hashAlgorithm: new AlgorithmIdentifier({ algorithmId: OID.sha256 }), hashedMessage });
+  return new MessageImprint({
+    hashAlgorithm: new AlgorithmIdentifier({ algorithmId: OID.sha256 }),
+    hashedMessage,
+  });
 }
 
 /** Returns a time-stamp token for `data`. Without a service, the demo CA stamps it with this node's time. */
-export async function fetchTimeStamp({ settings, demoCa }: SigningConfig, data: Uint8Array, nowWallMs: number): Promise<ContentInfo> {
+export async function fetchTimeStamp(
+  { settings, demoCa }: SigningConfig,
+  data: Uint8Array,
+  nowWallMs: number,
+): Promise<ContentInfo> {
   const { timeStampUrl, timeStampUsername: username, timeStampPassword = '' } = settings;
   const messageImprint = imprintOf(sha256Of(data));
   if (timeStampUrl === undefined) {
     const genTime = new Date(nowWallMs - (nowWallMs % 1000));
-    const info = new TSTInfo({ version: 1, policy: DEMO_POLICY, messageImprint, serialNumber: randomInteger(), genTime });
-    const { signed } = await signCms(softwareKey(demoCa.timeStamper, demoCa.root), toDer(info), OID.timeStampInfo);
+    const info = new TSTInfo({
+      version: 1,
+      policy: DEMO_POLICY,
+      messageImprint,
+      serialNumber: randomInteger(),
+      genTime,
+    });
+    const { signed } = await signCms(
+      softwareKey(demoCa.timeStamper, demoCa.root),
+      toDer(info),
+      OID.timeStampInfo,
+    );
     return toContentInfo(signed);
   }
   const nonce = randomInteger();
@@ -60,6 +77,7 @@ export async function fetchTimeStamp({ settings, demoCa }: SigningConfig, data: 
   if (status !== 200) throw new Error(`it answered HTTP ${String(status)}`);
   const { status: outcome, timeStampToken: token } = TimeStampResp.fromBER(new Uint8Array(body));
   if (token === undefined) throw new Error(`it refused the request with status ${String(outcome.status)}`);
-  if (parseTimeStamp(token).info.nonce?.toBigInt() !== nonce.toBigInt()) throw new Error('it answered another request');
+  if (parseTimeStamp(token).info.nonce?.toBigInt() !== nonce.toBigInt())
+    throw new Error('it answered another request');
   return token;
 }

@@ -15,7 +15,9 @@ async function signInToken(settings: ConsentSettings, hasRsaKey: boolean, data: 
   library.load(module);
   library.C_Initialize({ flags: pkcs11.CKF_OS_LOCKING_OK });
   try {
-    const slot = library.C_GetSlotList(true).find((one) => library.C_GetTokenInfo(one).label.trim() === tokenLabel);
+    const slot = library
+      .C_GetSlotList(true)
+      .find((one) => library.C_GetTokenInfo(one).label.trim() === tokenLabel);
     if (slot === undefined) throw new Error(`no token has the label "${tokenLabel}"`);
     const session = library.C_OpenSession(slot, pkcs11.CKF_SERIAL_SESSION);
     library.C_Login(session, pkcs11.CKU_USER, pin);
@@ -26,7 +28,11 @@ async function signInToken(settings: ConsentSettings, hasRsaKey: boolean, data: 
     const key = library.C_FindObjects(session);
     library.C_FindObjectsFinal(session);
     if (key === null) throw new Error(`the token has no private key with the label "${keyLabel}"`);
-    library.C_SignInit(session, { mechanism: hasRsaKey ? pkcs11.CKM_SHA256_RSA_PKCS : pkcs11.CKM_ECDSA }, key);
+    library.C_SignInit(
+      session,
+      { mechanism: hasRsaKey ? pkcs11.CKM_SHA256_RSA_PKCS : pkcs11.CKM_ECDSA },
+      key,
+    );
     const input = hasRsaKey ? data : createHash('sha256').update(data).digest();
     return library.C_Sign(session, input, Buffer.alloc(SIGNATURE_BYTES_MAX));
   } catch (error) {

@@ -53,10 +53,14 @@ export async function verifyPdf(file: Buffer, roots: string): Promise<Verified> 
   };
   try {
     const signature = findSignature(file);
-    if (typeof signature === 'string') return { verification: { ...found, result: signature }, cause: undefined };
+    if (typeof signature === 'string')
+      return { verification: { ...found, result: signature }, cause: undefined };
     const { content, contents } = signature;
-    if (contents.subarray(fromBER(contents).offset).some((byte) => byte !== 0)) throw new Error('the padding was changed');
-    const signed = new SignedData({ schema: ContentInfo.fromBER(new Uint8Array(contents)).content as unknown });
+    if (contents.subarray(fromBER(contents).offset).some((byte) => byte !== 0))
+      throw new Error('the padding was changed');
+    const signed = new SignedData({
+      schema: ContentInfo.fromBER(new Uint8Array(contents)).content as unknown,
+    });
     // The library would verify included content instead of the file.
     if (signed.encapContentInfo.eContent !== undefined) throw new Error('the signature is not detached');
     const { own } = await check(signed, content);
@@ -70,12 +74,15 @@ export async function verifyPdf(file: Buffer, roots: string): Promise<Verified> 
     if (signer === undefined || attribute === undefined) throw new Error('there is no time stamp');
 
     found.result = 'badTimeStamp';
-    const token = Buffer.from((attribute.values[0] as { valueBeforeDecodeView: Uint8Array }).valueBeforeDecodeView);
+    const token = Buffer.from(
+      (attribute.values[0] as { valueBeforeDecodeView: Uint8Array }).valueBeforeDecodeView,
+    );
     const stamp = parseTimeStamp(ContentInfo.fromBER(new Uint8Array(token)));
     const signatureValue = signer.signature.valueBlock.valueHexView;
     const { own: authority } = await check(stamp.signed, signatureValue);
     const usages = authority.keyUsage as readonly string[] | undefined;
-    if (usages?.includes(OID.timeStamping) !== true) throw new Error('its certificate is not for time stamps');
+    if (usages?.includes(OID.timeStamping) !== true)
+      throw new Error('its certificate is not for time stamps');
     found.timeStampAuthority = commonNameOf(authority.subject);
     found.timeStampWallMs = stamp.info.genTime.getTime();
     found.isDemo ||= authority.issuer.includes(DEMO_MARK);

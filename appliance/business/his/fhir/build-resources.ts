@@ -85,7 +85,9 @@ export function buildConsentDocument(write: Write, record: ConsentRecord, pdf: s
     author: [{ display: author }],
     description: title,
     content: [{ attachment: { contentType: 'application/pdf', data: pdf, title } }],
-    context: { related: [{ system: CONSENT_ID_SYSTEM, value: id }, ...call].map((identifier) => ({ identifier })) },
+    context: {
+      related: [{ system: CONSENT_ID_SYSTEM, value: id }, ...call].map((identifier) => ({ identifier })),
+    },
   } as const;
 }
 

@@ -248,17 +248,30 @@ export class FhirAdapter implements HisAdapter {
   }
 
   /** The creates are conditional, so a form that arrives after its withdrawal leaves the Consent inactive. */
-  async sendConsent(patient: Patient, record: ConsentRecord, pdf: string, exchange: WriteExchange): Promise<void> {
+  async sendConsent(
+    patient: Patient,
+    record: ConsentRecord,
+    pdf: string,
+    exchange: WriteExchange,
+  ): Promise<void> {
     const write = {
       writeId: exchange.writeId,
       patientId: await prepare(() => this.#getLogicalId(patient, exchange)),
     };
-    const document = await this.#client.write(planCreate(buildConsentDocument(write, record, pdf)), [], exchange);
+    const document = await this.#client.write(
+      planCreate(buildConsentDocument(write, record, pdf)),
+      [],
+      exchange,
+    );
     const consent = buildConsent(write, record, document.id);
     const { id } = await this.#client.write(planCreate(consent), [], exchange);
     if (!record.isWithdrawn) return;
     const resource = { ...consent, id };
-    await this.#client.write({ resource, request: { method: 'PUT', url: `Consent/${encodeURIComponent(id)}` } }, [], exchange);
+    await this.#client.write(
+      { resource, request: { method: 'PUT', url: `Consent/${encodeURIComponent(id)}` } },
+      [],
+      exchange,
+    );
   }
 
   /** The logical ID is not cached, because it may denote another patient after the server has been replaced. */

@@ -125,7 +125,11 @@ function createOperations(
     sendCallNote: (patient, note, exchange) =>
       sender.send(buildCallNote(exchange.writeId, patient, note, dialect), exchange, () => undefined),
     sendConsent: (patient, record, pdf, exchange) =>
-      sender.send(buildConsent(exchange.writeId, patient, { ...record, pdf }, dialect), exchange, () => undefined),
+      sender.send(
+        buildConsent(exchange.writeId, patient, { ...record, pdf }, dialect),
+        exchange,
+        () => undefined,
+      ),
   };
 }
 

@@ -1,5 +1,11 @@
 /** Builds the outbound HL7 v2.5 messages, without their MSH segment (docs/integrator/hl7.md). Pure. */
-import type { Appointment, CallNote, ConsentRecord, Patient, Slot } from '../../../../cluster/contracts/patient.js';
+import type {
+  Appointment,
+  CallNote,
+  ConsentRecord,
+  Patient,
+  Slot,
+} from '../../../../cluster/contracts/patient.js';
 import { segment } from '../../../../cluster/hl7/message.js';
 import type { SlotQuery } from '../his-adapter.js';
 import type { Dialect } from './read-records.js';
@@ -145,7 +151,12 @@ export function buildCallNote(writeId: string, patient: Patient, note: CallNote,
 }
 
 /** TXA-12 identifies the form. A withdrawal is a document of its own, whose parent in TXA-13 is the form. */
-export function buildConsent(writeId: string, patient: Patient, record: ConsentRecord & { readonly pdf: string }, dialect: Dialect): Request {
+export function buildConsent(
+  writeId: string,
+  patient: Patient,
+  record: ConsentRecord & { readonly pdf: string },
+  dialect: Dialect,
+): Request {
   const { id, kind, title, callId, author, signedWallMs, isWithdrawn, pdf } = record;
   const signed = dialect.timestamps.format(signedWallMs);
   const observations = [
@@ -168,7 +179,9 @@ export function buildConsent(writeId: string, patient: Patient, record: ConsentR
         4: signed,
         5: author,
         9: author,
-        ...(kind === 'consent' ? { 12: [id, 'WARDLINE'] } : { 12: [`${id}-W`, 'WARDLINE'], 13: [id, 'WARDLINE'] }),
+        ...(kind === 'consent'
+          ? { 12: [id, 'WARDLINE'] }
+          : { 12: [`${id}-W`, 'WARDLINE'], 13: [id, 'WARDLINE'] }),
         17: record.isDemo ? 'DO' : 'LA',
         18: 'R',
         19: 'AV',

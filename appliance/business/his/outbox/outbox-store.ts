@@ -4,7 +4,13 @@
  */
 import { randomUUID } from 'node:crypto';
 import type { InterfaceStatus, OutboxEntry, WriteState } from '../../../../cluster/contracts/business.js';
-import type { Appointment, CallNote, ConsentRecord, Patient, Slot } from '../../../../cluster/contracts/patient.js';
+import type {
+  Appointment,
+  CallNote,
+  ConsentRecord,
+  Patient,
+  Slot,
+} from '../../../../cluster/contracts/patient.js';
 import type { Row, Statement } from '../../../../cluster/store/store-port.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { businessErrors } from '../../errors.js';
@@ -17,7 +23,12 @@ export type Write =
   | { readonly kind: 'book'; readonly patient: Patient; readonly slot: Slot }
   | { readonly kind: 'callNote'; readonly patient: Patient; readonly note: CallNote }
   /** `pdf` is added for each attempt, which keeps the rows small. */
-  | { readonly kind: 'consent'; readonly patient: Patient; readonly record: ConsentRecord; readonly pdf?: string }
+  | {
+      readonly kind: 'consent';
+      readonly patient: Patient;
+      readonly record: ConsentRecord;
+      readonly pdf?: string;
+    }
   | { readonly kind: 'http'; readonly requestId: string; readonly values: Values };
 
 export interface NewWrite {

@@ -48,7 +48,10 @@ const SEND_MS_MIN = 200;
 const RETRY_MS = { first: 5000, max: 300_000 };
 const RECORD_ATTEMPTS = 12;
 const RECONCILE_WINDOW_MS = 3_600_000;
-const USES: Readonly<Partial<Record<Write['kind'], InterfaceUse>>> = { callNote: 'callNotes', consent: 'consents' };
+const USES: Readonly<Partial<Record<Write['kind'], InterfaceUse>>> = {
+  callNote: 'callNotes',
+  consent: 'consents',
+};
 
 async function perform(adapter: HisAdapter, write: Write, exchange: WriteExchange): Promise<Confirmation> {
   const supported = <T>(started: Promise<T> | undefined): Promise<T> =>
@@ -188,13 +191,11 @@ export class WriteOutbox {
     for (const waiting of await table.listDue()) {
       const { kind, interfaceId } = waiting.entry;
       // A write follows its use to the interface that has replaced the original one.
-      const link =
-        kind === 'http'
-          ? links.find(interfaceId)
-          : links.findFor(USES[kind] ?? 'booking');
+      const link = kind === 'http' ? links.find(interfaceId) : links.findFor(USES[kind] ?? 'booking');
       if (this.#isStopping || link?.isReadyForWrites !== true) continue;
       const { write: stored } = waiting;
-      const write = stored.kind === 'consent' ? { ...stored, pdf: await readConsentPdf(stored.record) } : stored;
+      const write =
+        stored.kind === 'consent' ? { ...stored, pdf: await readConsentPdf(stored.record) } : stored;
       const claimed = await table.claim(waiting, link.config.id, link.config.deadlineMs + LEASE_MARGIN_MS);
       if (claimed !== undefined) await this.#attempt(link, { ...claimed, write }, undefined);
     }

@@ -12,6 +12,9 @@ spec('finding the signature of a PDF', (it) => {
 
   it('refuses appended bytes, and unsigned bytes other than the signature', () => {
     const files = [`${SIGNED}\n`, SIGNED.replace('<3000>', '<30> x'), '%PDF-1.3'];
-    assert.equal(files.map((file) => findSignature(Buffer.from(file))), ['altered', 'altered', 'unsigned']);
+    assert.equal(
+      files.map((file) => findSignature(Buffer.from(file))),
+      ['altered', 'altered', 'unsigned'],
+    );
   });
 });

@@ -26,12 +26,16 @@ export function readersOf(entries: readonly Entry[]): readonly Reader[] {
 export function describeAccess({ action, detail }: Entry, texts: Texts): string {
   const details = Object.entries(detail).map(
     ([name, value]) =>
-      texts[`${name}.${value}`] ?? (texts[`auditDetail.${name}`] ?? '{value}').replace('{value}', () => value),
+      texts[`${name}.${value}`] ??
+      (texts[`auditDetail.${name}`] ?? '{value}').replace('{value}', () => value),
   );
   return [texts[`audit.${action}`] ?? action, ...details].join(' · ');
 }
 
-export function warningsOf({ isTruncated, isLogDamaged, entries }: AccessReportView, texts: Texts): readonly string[] {
+export function warningsOf(
+  { isTruncated, isLogDamaged, entries }: AccessReportView,
+  texts: Texts,
+): readonly string[] {
   return [
     ...(isTruncated ? ['accessReport.truncated'] : []),
     ...(isLogDamaged || entries.some(({ isSigned }) => !isSigned) ? ['accessReport.damaged'] : []),

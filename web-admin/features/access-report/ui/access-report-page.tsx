@@ -68,7 +68,10 @@ function Report({ asked, report }: Result): ReactNode {
                 render: (_, { isPartner }) => t(isPartner ? 'accessReport.partner' : 'accessReport.staff'),
               },
               { title: t('accessReport.count'), dataIndex: 'count' },
-              { title: t('accessReport.last'), render: (_, { lastWallMs }) => timeText(lastWallMs, zone, true) },
+              {
+                title: t('accessReport.last'),
+                render: (_, { lastWallMs }) => timeText(lastWallMs, zone, true),
+              },
             ]}
           />
           <h2 className="form-heading">{t('accessReport.accesses')}</h2>
@@ -78,7 +81,11 @@ function Report({ asked, report }: Result): ReactNode {
             dataSource={report.entries}
             pagination={PAGINATION}
             columns={[
-              { title: t('auditPage.time'), width: 170, render: (_, { wallMs }) => timeText(wallMs, zone, true) },
+              {
+                title: t('auditPage.time'),
+                width: 170,
+                render: (_, { wallMs }) => timeText(wallMs, zone, true),
+              },
               { title: t('accessReport.who'), dataIndex: 'actorName' },
               { title: t('accessReport.what'), render: (_, entry) => describeAccess(entry, texts) },
               { title: t('auditPage.subject'), dataIndex: 'subject', className: 'wrap-anywhere' },
@@ -86,7 +93,8 @@ function Report({ asked, report }: Result): ReactNode {
                 title: t('auditPage.entry'),
                 render: (_, { place, isSigned }) => (
                   <>
-                    <span className="code">{place}</span> {!isSigned && <Tag color="red">{t('auditPage.unsigned')}</Tag>}
+                    <span className="code">{place}</span>{' '}
+                    {!isSigned && <Tag color="red">{t('auditPage.unsigned')}</Tag>}
                   </>
                 ),
               },
@@ -116,7 +124,13 @@ export default function AccessReportPage(): ReactNode {
     <>
       <h1>{t('accessReport.title')}</h1>
       <p className="hint">{t('accessReport.help')}</p>
-      <Form form={form} layout="inline" className="gap-below" initialValues={{ identifier: '' }} onFinish={search}>
+      <Form
+        form={form}
+        layout="inline"
+        className="gap-below"
+        initialValues={{ identifier: '' }}
+        onFinish={search}
+      >
         <Form.Item name="identifier" label={t('accessReport.identifier')}>
           <Input maxLength={64} autoComplete="off" />
         </Form.Item>

@@ -75,7 +75,13 @@ function CallDialog({ params, close }: CallProps & { readonly close: () => void 
         {(rows) =>
           rows.length > 0 && (
             <>
-              <Table size="small" rowKey="id" columns={columns} dataSource={rows} pagination={{ pageSize: 4, hideOnSinglePage: true, showSizeChanger: false }} />
+              <Table
+                size="small"
+                rowKey="id"
+                columns={columns}
+                dataSource={rows}
+                pagination={{ pageSize: 4, hideOnSinglePage: true, showSizeChanger: false }}
+              />
               <Divider size="small" />
             </>
           )

@@ -12,7 +12,11 @@ import './consents.css';
 
 export const TEMPLATES_KEY = ['consents', 'templates'];
 
-const MARKS: Readonly<Partial<Record<ConsentState, string>>> = { complete: '✓ ', withdrawn: '✕ ', declined: '✕ ' };
+const MARKS: Readonly<Partial<Record<ConsentState, string>>> = {
+  complete: '✓ ',
+  withdrawn: '✕ ',
+  declined: '✕ ',
+};
 
 export function StateTag({ state }: { readonly state: ConsentState }): ReactNode {
   const t = useTexts();
@@ -38,13 +42,21 @@ export function DraftFields(): ReactNode {
         return (
           <>
             {(enabled.length === 0 || clinicians.length === 0) && (
-              <Alert type="warning" showIcon className="gap-below" title={t(enabled.length === 0 ? 'consents.noTemplates' : 'consents.noClinicians')} />
+              <Alert
+                type="warning"
+                showIcon
+                className="gap-below"
+                title={t(enabled.length === 0 ? 'consents.noTemplates' : 'consents.noClinicians')}
+              />
             )}
             <Form.Item name="templateId" label={t('consents.form')}>
               <Select options={enabled.map(({ id, titles }) => ({ value: id, label: titles[language] }))} />
             </Form.Item>
             <Form.Item name="clinicianId" label={t('consents.clinician')}>
-              <Select showSearch={{ optionFilterProp: 'label' }} options={clinicians.map(({ accountId, name }) => ({ value: accountId, label: name }))} />
+              <Select
+                showSearch={{ optionFilterProp: 'label' }}
+                options={clinicians.map(({ accountId, name }) => ({ value: accountId, label: name }))}
+              />
             </Form.Item>
             <Form.Item name="details" label={t('consents.details')} extra={t('consents.detailsHelp')}>
               <Input.TextArea rows={2} maxLength={2000} />

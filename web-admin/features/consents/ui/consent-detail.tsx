@@ -41,7 +41,12 @@ function Content({ status: { id, state } }: StatusProps): ReactNode {
             <p>
               <b>{t(`signerRelation.${signature.relation}`)}</b> {signature.name}
               {signature.drawing !== '' && (
-                <svg className="consent-drawing" role="img" aria-label={t('consents.drawing')} viewBox={[0, 0, SIGNATURE_PAD.width, SIGNATURE_PAD.height].join(' ')}>
+                <svg
+                  className="consent-drawing"
+                  role="img"
+                  aria-label={t('consents.drawing')}
+                  viewBox={[0, 0, SIGNATURE_PAD.width, SIGNATURE_PAD.height].join(' ')}
+                >
                   <path d={signature.drawing} />
                 </svg>
               )}
@@ -65,18 +70,32 @@ function CountersignDialog({ id, close }: { readonly id: string; readonly close:
   const countersign = async ({ code = '' }: { code?: string }): Promise<unknown> => {
     if (code !== '' || passkeys.length === 0)
       return callApi('POST /api/consents/:id/countersign', { params, body: hasTotp ? { code } : {} });
-    const passkey = await authenticateWithPasskey(await callApi('POST /api/consents/:id/passkey-options', { params }));
+    const passkey = await authenticateWithPasskey(
+      await callApi('POST /api/consents/:id/passkey-options', { params }),
+    );
     return callApi('POST /api/consents/:id/countersign', { params, body: { passkey } });
   };
   return (
-    <FormFrame title={t('consents.countersign')} saveText={t('consents.countersign')} initial={{}} send={countersign} close={close}>
+    <FormFrame
+      title={t('consents.countersign')}
+      saveText={t('consents.countersign')}
+      initial={{}}
+      send={countersign}
+      close={close}
+    >
       <p>{t('consents.countersignHelp')}</p>
       {hasTotp && (
-        <Form.Item name="code" label={t('consents.code')} extra={passkeys.length > 0 && t('consents.orPasskey')}>
+        <Form.Item
+          name="code"
+          label={t('consents.code')}
+          extra={passkeys.length > 0 && t('consents.orPasskey')}
+        >
           <Input inputMode="numeric" autoComplete="one-time-code" maxLength={6} />
         </Form.Item>
       )}
-      {!hasTotp && <p className="hint">{t(passkeys.length > 0 ? 'consents.withPasskey' : 'consents.noFactor')}</p>}
+      {!hasTotp && (
+        <p className="hint">{t(passkeys.length > 0 ? 'consents.withPasskey' : 'consents.noFactor')}</p>
+      )}
     </FormFrame>
   );
 }
@@ -88,7 +107,10 @@ function History({ status, mayRead }: StatusProps & { readonly mayRead: boolean 
   const { id, state, callId, events, documents, clinician, expiresWallMs } = status;
   const time = (wallMs: number): string => timeText(wallMs, settings.zone, true);
   const save = (kind: 'consent' | 'withdrawal'): void =>
-    send(() => download('GET /api/consents/:id/documents/:kind', { params: { id, kind } }, `${kind}-${id}.pdf`), () => undefined);
+    send(
+      () => download('GET /api/consents/:id/documents/:kind', { params: { id, kind } }, `${kind}-${id}.pdf`),
+      () => undefined,
+    );
   return (
     <>
       <Card size="small" className="gap-below" title={t('consents.history')}>
@@ -97,18 +119,32 @@ function History({ status, mayRead }: StatusProps & { readonly mayRead: boolean 
             {time(wallMs)} <b>{t(`consentEvent.${kind}`)}</b> {by ?? t('consents.patient')}
           </div>
         ))}
-        {state === 'sent' && <div className="hint">{t('consents.validUntil', { time: time(expiresWallMs) })}</div>}
+        {state === 'sent' && (
+          <div className="hint">{t('consents.validUntil', { time: time(expiresWallMs) })}</div>
+        )}
         {state === 'signed' && <div className="hint">{t('consents.waitsFor', { name: clinician.name })}</div>}
         {callId !== null && (
           <div>
-            {t('consents.call')} {hasRole(account, ...REQUESTER_ROLES) ? <a className="consent-link" href={`#/recordings/${callId}`}>{callId}</a> : callId}
+            {t('consents.call')}{' '}
+            {hasRole(account, ...REQUESTER_ROLES) ? (
+              <a className="consent-link" href={`#/recordings/${callId}`}>
+                {callId}
+              </a>
+            ) : (
+              callId
+            )}
           </div>
         )}
       </Card>
       {documents.map(({ kind, signedWallMs, problem, emr }) => (
         <Card key={kind} size="small" className="gap-below" title={t(`consentDocument.${kind}`)}>
           {signedWallMs === null ? (
-            <Alert showIcon type={problem === null ? 'info' : 'warning'} title={t('consents.pendingHelp')} description={problem} />
+            <Alert
+              showIcon
+              type={problem === null ? 'info' : 'warning'}
+              title={t('consents.pendingHelp')}
+              description={problem}
+            />
           ) : (
             <>
               <div>{t('consents.stampedAt', { time: time(signedWallMs) })}</div>
@@ -146,7 +182,10 @@ function Detail({ status, refresh }: StatusProps & { readonly refresh: () => voi
       },
     );
   const exportEvidence = (): void =>
-    send(() => download('GET /api/consents/:id/evidence', { params }, `evidence-${id}.zip`), () => undefined);
+    send(
+      () => download('GET /api/consents/:id/evidence', { params }, `evidence-${id}.zip`),
+      () => undefined,
+    );
   return (
     <>
       <h1>
@@ -164,8 +203,12 @@ function Detail({ status, refresh }: StatusProps & { readonly refresh: () => voi
             {t(state === 'sent' || state === 'expired' ? 'consents.resend' : 'consents.resendReceipt')}
           </Button>
         )}
-        {STATES_BEFORE.cancelled.includes(state) && <Button onClick={() => setDialog('cancel')}>{t('consents.cancel')}</Button>}
-        {STATES_BEFORE.withdrawn.includes(state) && <Button onClick={() => setDialog('withdraw')}>{t('consents.withdraw')}</Button>}
+        {STATES_BEFORE.cancelled.includes(state) && (
+          <Button onClick={() => setDialog('cancel')}>{t('consents.cancel')}</Button>
+        )}
+        {STATES_BEFORE.withdrawn.includes(state) && (
+          <Button onClick={() => setDialog('withdraw')}>{t('consents.withdraw')}</Button>
+        )}
         {mayRead && (
           <Button disabled={isBusy} onClick={exportEvidence}>
             {t('consents.evidence')}
@@ -185,7 +228,11 @@ function Detail({ status, refresh }: StatusProps & { readonly refresh: () => voi
       </Row>
       {dialog === 'countersign' && <CountersignDialog id={id} close={close} />}
       {(dialog === 'cancel' || dialog === 'withdraw') && (
-        <ReasonDialog action={dialog} send={(body) => callApi(`POST /api/consents/:id/${dialog}`, { params, body })} close={close} />
+        <ReasonDialog
+          action={dialog}
+          send={(body) => callApi(`POST /api/consents/:id/${dialog}`, { params, body })}
+          close={close}
+        />
       )}
     </>
   );
@@ -204,7 +251,9 @@ export function ConsentDetail({ id }: { readonly id: string }): ReactNode {
       <p>
         <a href="#/consents">{t('consents.back')}</a>
       </p>
-      <QueryResult query={query}>{(status) => <Detail status={status} refresh={() => void query.refetch()} />}</QueryResult>
+      <QueryResult query={query}>
+        {(status) => <Detail status={status} refresh={() => void query.refetch()} />}
+      </QueryResult>
     </>
   );
 }

@@ -65,8 +65,14 @@ export function ConsentList(): ReactNode {
   });
   const oldest = query.data?.[LIST_MAX - 1];
   const columns = [
-    { title: t('consents.sent'), render: (one: ConsentRow) => timeText(one.createdWallMs, settings.zone, true) },
-    { title: t('consents.form'), render: (one: ConsentRow) => <a href={`#/consents/${one.id}`}>{one.titles[language]}</a> },
+    {
+      title: t('consents.sent'),
+      render: (one: ConsentRow) => timeText(one.createdWallMs, settings.zone, true),
+    },
+    {
+      title: t('consents.form'),
+      render: (one: ConsentRow) => <a href={`#/consents/${one.id}`}>{one.titles[language]}</a>,
+    },
     { title: t('consents.patient'), dataIndex: 'patientName' },
     { title: t('consents.sender'), render: (one: ConsentRow) => one.sender.name },
     { title: t('consents.clinician'), render: (one: ConsentRow) => one.clinician.name },
@@ -102,12 +108,22 @@ export function ConsentList(): ReactNode {
             setBefore(undefined);
           }}
         />
-        {beforeWallMs !== undefined && <Button onClick={() => setBefore(undefined)}>{t('consents.newest')}</Button>}
-        {oldest !== undefined && <Button onClick={() => setBefore(oldest.createdWallMs)}>{t('consents.older')}</Button>}
+        {beforeWallMs !== undefined && (
+          <Button onClick={() => setBefore(undefined)}>{t('consents.newest')}</Button>
+        )}
+        {oldest !== undefined && (
+          <Button onClick={() => setBefore(oldest.createdWallMs)}>{t('consents.older')}</Button>
+        )}
       </Space>
       <QueryResult query={query} isEmpty={({ length }) => length === 0} emptyText={t('consents.none')}>
         {(rows) => (
-          <Table size="small" rowKey="id" columns={columns} dataSource={rows} pagination={{ pageSize: 20, hideOnSinglePage: true, showSizeChanger: false }} />
+          <Table
+            size="small"
+            rowKey="id"
+            columns={columns}
+            dataSource={rows}
+            pagination={{ pageSize: 20, hideOnSinglePage: true, showSizeChanger: false }}
+          />
         )}
       </QueryResult>
       {isSending && (

@@ -17,13 +17,25 @@ type Field = Exclude<keyof ConsentSettings, 'hospital' | 'provider'>;
 type View = ApiResponse<'GET /api/consents/settings'>;
 
 const SETTINGS_KEY = ['consents', 'settings'];
-const LINK_FIELDS: readonly Field[] = ['publicUrl', 'validHours', 'signTemplateId', 'receiptTemplateId', 'codeTemplateId'];
+const LINK_FIELDS: readonly Field[] = [
+  'publicUrl',
+  'validHours',
+  'signTemplateId',
+  'receiptTemplateId',
+  'codeTemplateId',
+];
 const PROVIDER_FIELDS: Readonly<Record<Provider, readonly Field[]>> = {
   demo: [],
   pkcs11: ['module', 'tokenLabel', 'keyLabel', 'pin', 'certificates'],
   remote: ['serviceUrl', 'credentialId', 'username', 'password', 'pin'],
 };
-const TRUST_FIELDS: readonly Field[] = ['timeStampUrl', 'timeStampUsername', 'timeStampPassword', 'trustedRoots', 'caCertificate'];
+const TRUST_FIELDS: readonly Field[] = [
+  'timeStampUrl',
+  'timeStampUsername',
+  'timeStampPassword',
+  'trustedRoots',
+  'caCertificate',
+];
 const PEM_FIELDS: readonly Field[] = ['certificates', 'trustedRoots', 'caCertificate'];
 const SECRETS: readonly Field[] = SIGNING_SECRETS;
 
@@ -35,17 +47,31 @@ function SettingsForm({ view }: { readonly view: View }): ReactNode {
   const [form] = Form.useForm<ConsentSettings>();
   const { isBusy, notice, send } = useSubmission(form);
   const mayChange = hasRole(account, ...OPERATOR_ROLES);
-  const initial = view.settings ?? { hospital: directory.hospital, validHours: 24, provider: 'demo' as const };
+  const initial = view.settings ?? {
+    hospital: directory.hospital,
+    validHours: 24,
+    provider: 'demo' as const,
+  };
   const provider = (Form.useWatch('provider', form) as Provider | undefined) ?? initial.provider;
-  const sms = useQuery({ queryKey: ['sms', 'settings'], queryFn: () => callApi('GET /api/sms/settings'), enabled: mayChange });
+  const sms = useQuery({
+    queryKey: ['sms', 'settings'],
+    queryFn: () => callApi('GET /api/sms/settings'),
+    enabled: mayChange,
+  });
   const templates = sms.data?.settings.templates.map(({ id, name }) => ({ value: id, label: name }));
 
   const inputOf = (field: Field): ReactNode => {
     if (field === 'validHours') return <InputNumber precision={0} />;
-    if (field.endsWith('TemplateId')) return <Select allowClear placeholder={t('signing.builtInText')} options={templates ?? []} />;
+    if (field.endsWith('TemplateId'))
+      return <Select allowClear placeholder={t('signing.builtInText')} options={templates ?? []} />;
     if (PEM_FIELDS.includes(field)) return <Input.TextArea rows={1} />;
     if (!SECRETS.includes(field)) return <Input />;
-    return <Input.Password autoComplete="new-password" placeholder={view.secretNames.includes(field) ? t('signing.kept') : ''} />;
+    return (
+      <Input.Password
+        autoComplete="new-password"
+        placeholder={view.secretNames.includes(field) ? t('signing.kept') : ''}
+      />
+    );
   };
   const itemsOf = (fields: readonly Field[]): ReactNode =>
     fields.map((field) => (
@@ -71,11 +97,22 @@ function SettingsForm({ view }: { readonly view: View }): ReactNode {
     send(
       () => callApi('POST /api/consents/test'),
       ({ problem }) =>
-        void (problem === null ? modal.success({ title: t('signing.testPassed') }) : modal.error({ title: t('signing.testFailed'), content: problem })),
+        void (problem === null
+          ? modal.success({ title: t('signing.testPassed') })
+          : modal.error({ title: t('signing.testFailed'), content: problem })),
     );
   return (
-    <Form name="signing" form={form} layout="vertical" disabled={!mayChange} initialValues={initial} onFinish={save}>
-      {sms.data?.settings.isEnabled === false && <Alert type="warning" showIcon className="gap-below" title={t('error.SMS_DISABLED')} />}
+    <Form
+      name="signing"
+      form={form}
+      layout="vertical"
+      disabled={!mayChange}
+      initialValues={initial}
+      onFinish={save}
+    >
+      {sms.data?.settings.isEnabled === false && (
+        <Alert type="warning" showIcon className="gap-below" title={t('error.SMS_DISABLED')} />
+      )}
       <Row gutter={16}>
         {(['zh', 'en'] as const).map((language) => (
           <Col key={language} xs={12} xl={6}>
@@ -87,7 +124,11 @@ function SettingsForm({ view }: { readonly view: View }): ReactNode {
         {itemsOf(LINK_FIELDS)}
       </Row>
       <Form.Item name="provider" label={t('signing.provider')} extra={t(`signingProvider.${provider}.help`)}>
-        <Radio.Group optionType="button" buttonStyle="solid" options={SIGNING_PROVIDERS.map((value) => ({ value, label: t(`signingProvider.${value}`) }))} />
+        <Radio.Group
+          optionType="button"
+          buttonStyle="solid"
+          options={SIGNING_PROVIDERS.map((value) => ({ value, label: t(`signingProvider.${value}`) }))}
+        />
       </Form.Item>
       <Row gutter={16}>{itemsOf([...PROVIDER_FIELDS[provider], ...TRUST_FIELDS])}</Row>
       {notice}

@@ -15,7 +15,13 @@ import { CONSENT_OFFICERS } from '../model/roles.ts';
 import { SAMPLE_TEMPLATES } from '../model/sample-templates.ts';
 import { TEMPLATES_KEY, useTemplates } from './common.tsx';
 
-function Editor({ edited, close }: { readonly edited: ConsentTemplate | 'new'; readonly close: () => void }): ReactNode {
+function Editor({
+  edited,
+  close,
+}: {
+  readonly edited: ConsentTemplate | 'new';
+  readonly close: () => void;
+}): ReactNode {
   const { t, language } = useI18n();
   const { account, settings } = useSite();
   const [form] = Form.useForm<TemplateChange>();
@@ -32,14 +38,20 @@ function Editor({ edited, close }: { readonly edited: ConsentTemplate | 'new'; r
       ...one,
       label: `v${String(one.version)} ${timeText(one.changedWallMs, settings.zone, true)} ${one.changedBy}`,
     })),
-    ...Object.values(SAMPLE_TEMPLATES).map((one) => ({ ...one, label: t('consents.sample', { title: one.titles[language] }) })),
+    ...Object.values(SAMPLE_TEMPLATES).map((one) => ({
+      ...one,
+      label: t('consents.sample', { title: one.titles[language] }),
+    })),
   ];
   const load = (index: number): void => {
     const source = sources[index];
-    if (source !== undefined) form.setFieldsValue({ kind: source.kind, titles: source.titles, texts: source.texts });
+    if (source !== undefined)
+      form.setFieldsValue({ kind: source.kind, titles: source.titles, texts: source.texts });
   };
   const save = (values: TemplateChange): Promise<unknown> =>
-    mayChange ? callApi('POST /api/consent-templates', { body: { ...values, version: known?.version ?? 0 } }) : Promise.resolve();
+    mayChange
+      ? callApi('POST /api/consent-templates', { body: { ...values, version: known?.version ?? 0 } })
+      : Promise.resolve();
   return (
     <FormFrame<TemplateChange>
       title={known?.titles[language] ?? t('consents.newTemplate')}
@@ -58,12 +70,19 @@ function Editor({ edited, close }: { readonly edited: ConsentTemplate | 'new'; r
         </Col>
         <Col span={6}>
           <Form.Item name="kind" label={t('consents.kind')}>
-            <Select disabled={!mayChange} options={CONSENT_KINDS.map((value) => ({ value, label: t(`consentKind.${value}`) }))} />
+            <Select
+              disabled={!mayChange}
+              options={CONSENT_KINDS.map((value) => ({ value, label: t(`consentKind.${value}`) }))}
+            />
           </Form.Item>
         </Col>
         <Col span={9}>
           <Form.Item label={t('consents.load')} htmlFor="template-source">
-            <Select<number> id="template-source" options={sources.map(({ label }, value) => ({ value, label }))} onChange={load} />
+            <Select<number>
+              id="template-source"
+              options={sources.map(({ label }, value) => ({ value, label }))}
+              onChange={load}
+            />
           </Form.Item>
         </Col>
         <Col span={3}>
@@ -105,9 +124,13 @@ export function Templates(): ReactNode {
     { title: t('consents.version'), dataIndex: 'version' },
     {
       title: t('consents.changed'),
-      render: (one: ConsentTemplate) => `${timeText(one.changedWallMs, settings.zone, true)} ${one.changedBy}`,
+      render: (one: ConsentTemplate) =>
+        `${timeText(one.changedWallMs, settings.zone, true)} ${one.changedBy}`,
     },
-    { title: t('consents.state'), render: (one: ConsentTemplate) => t(one.isEnabled ? 'consents.enabled' : 'consents.disabled') },
+    {
+      title: t('consents.state'),
+      render: (one: ConsentTemplate) => t(one.isEnabled ? 'consents.enabled' : 'consents.disabled'),
+    },
   ];
   const close = (): void => {
     setEdited(undefined);
@@ -120,8 +143,14 @@ export function Templates(): ReactNode {
           {t('consents.newTemplate')}
         </Button>
       )}
-      <QueryResult query={useTemplates()} isEmpty={({ templates }) => templates.length === 0} emptyText={t('consents.noTemplates')}>
-        {({ templates }) => <Table size="small" rowKey="id" columns={columns} dataSource={templates} pagination={false} />}
+      <QueryResult
+        query={useTemplates()}
+        isEmpty={({ templates }) => templates.length === 0}
+        emptyText={t('consents.noTemplates')}
+      >
+        {({ templates }) => (
+          <Table size="small" rowKey="id" columns={columns} dataSource={templates} pagination={false} />
+        )}
       </QueryResult>
       {edited !== undefined && <Editor edited={edited} close={close} />}
     </>

@@ -25,16 +25,31 @@ function Report({ checked: { name, verification, issued } }: { readonly checked:
     { label: t('consents.file'), children: name },
     { label: t('consents.signer'), children: signer },
     { label: t('consents.issuer'), children: issuer },
-    { label: t('consents.timeStamp'), children: timeStampWallMs === null ? '' : timeText(timeStampWallMs, zone, true) },
+    {
+      label: t('consents.timeStamp'),
+      children: timeStampWallMs === null ? '' : timeText(timeStampWallMs, zone, true),
+    },
     { label: t('consents.timeStampAuthority'), children: timeStampAuthority },
     { label: t('consents.record'), children: record ?? t('consents.notIssued') },
   ];
   return (
     <>
-      <Alert showIcon className="gap-below" type={result === 'valid' ? 'success' : 'error'} title={t(`pdfResult.${result}`)} />
-      {issued?.state === 'withdrawn' && <Alert showIcon className="gap-below" type="warning" title={t('consents.wasWithdrawn')} />}
+      <Alert
+        showIcon
+        className="gap-below"
+        type={result === 'valid' ? 'success' : 'error'}
+        title={t(`pdfResult.${result}`)}
+      />
+      {issued?.state === 'withdrawn' && (
+        <Alert showIcon className="gap-below" type="warning" title={t('consents.wasWithdrawn')} />
+      )}
       {isDemo && <Alert showIcon className="gap-below" type="warning" title={t('consents.demo')} />}
-      <Descriptions bordered size="small" column={1} items={items.filter(({ children }) => children !== '')} />
+      <Descriptions
+        bordered
+        size="small"
+        column={1}
+        items={items.filter(({ children }) => children !== '')}
+      />
     </>
   );
 }
@@ -71,7 +86,11 @@ export function VerifyFile(): ReactNode {
         {t('consents.chooseFile')}
       </Button>
       {notice}
-      {checked === 'tooLarge' ? <Alert showIcon type="error" title={t('consents.tooLarge')} /> : checked && <Report checked={checked} />}
+      {checked === 'tooLarge' ? (
+        <Alert showIcon type="error" title={t('consents.tooLarge')} />
+      ) : (
+        checked && <Report checked={checked} />
+      )}
     </>
   );
 }

@@ -31,12 +31,17 @@ export async function checkOpenPgpKey(key: string, nowWallMs: number): Promise<s
 }
 
 /** Returns whether the grant's requester could export the recording at this moment. */
-export async function mayExport(parts: RouteParts, grantId: string, { departments }: Recording): Promise<boolean> {
+export async function mayExport(
+  parts: RouteParts,
+  grantId: string,
+  { departments }: Recording,
+): Promise<boolean> {
   const decide = await loadPolicy();
   const request = findRequest(parts, grantId);
   const account = request && parts.identity.options.cache.findAccount(request.grant.requesterId);
   if (request === undefined || account === undefined || account.isDisabled) return false;
-  return decide(account, { action: 'export', departments, request, nowWallMs: parts.clock.wallMs() }).isAllowed;
+  return decide(account, { action: 'export', departments, request, nowWallMs: parts.clock.wallMs() })
+    .isAllowed;
 }
 
 /**
@@ -54,7 +59,13 @@ export async function* streamSharedRecording(
   const isAgreedKey = (await checkOpenPgpKey(recipient.key, nowWallMs)) === recipient.fingerprint;
   if (request?.approval === undefined || !isAgreedKey) throw panelErrors.PANEL_NO_GRANT({ action: 'export' });
   const { grant, approval } = request;
-  const vault = new VaultAccess(parts, { grant, approval, callId, action: 'export', sharedWith: recipient.name });
+  const vault = new VaultAccess(parts, {
+    grant,
+    approval,
+    callId,
+    action: 'export',
+    sharedWith: recipient.name,
+  });
   const playback = new Playback({
     recording,
     parts: await readParts(archives, (await credentials()).ca, recording),

@@ -111,7 +111,12 @@ export class VaultAccess {
     const { state } = await vault.ask('status');
     if (state !== 'unsealed') throw new Error(`its state is "${state}"`);
     const { size } = await vault.ask('auditSize', { logId: audit.getLogId() });
-    const detail = { grantId: grant.grantId, action, vaultId: vault.id, ...(sharedWith === undefined ? {} : { sharedWith }) };
+    const detail = {
+      grantId: grant.grantId,
+      action,
+      vaultId: vault.id,
+      ...(sharedWith === undefined ? {} : { sharedWith }),
+    };
     const entry = identity.newAuditEntry(listenerId, 'recordingAccessed', callId, 'done', detail);
     const proof = await audit.appendProven(entry, size);
     try {

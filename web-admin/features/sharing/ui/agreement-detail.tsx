@@ -25,7 +25,14 @@ interface Props {
 const REQUEST_HOURS = 72;
 /** That of an RSA key with 8192 bits. */
 const SIGNATURE_BYTES_MAX = 1024;
-const COLOURS = { unsigned: 'gold', scheduled: 'blue', active: 'green', expired: 'default', revoked: 'default', invalid: 'red' };
+const COLOURS = {
+  unsigned: 'gold',
+  scheduled: 'blue',
+  active: 'green',
+  expired: 'default',
+  revoked: 'default',
+  invalid: 'red',
+};
 
 export function StateTag({ state }: Pick<AgreementView, 'state'>): ReactNode {
   const t = useTexts();
@@ -45,11 +52,22 @@ function HospitalApproval({ agreement: { agreementId, title, partnerName }, relo
   };
   const act = useAction(again);
   useReloadOnChange(again);
-  const request = query.data?.find(({ kind, subject }) => kind === 'sharingAgreement' && subject === agreementId);
-  const body = { kind: 'sharingAgreement', subject: agreementId, reason: `${title} · ${partnerName}`, hours: REQUEST_HOURS } as const;
+  const request = query.data?.find(
+    ({ kind, subject }) => kind === 'sharingAgreement' && subject === agreementId,
+  );
+  const body = {
+    kind: 'sharingAgreement',
+    subject: agreementId,
+    reason: `${title} · ${partnerName}`,
+    hours: REQUEST_HOURS,
+  } as const;
   return (
     <div>
-      {request ? <Approval key={request.approvalId} one={request} done={again} /> : <p>{t('sharing.hospitalHelp')}</p>}
+      {request ? (
+        <Approval key={request.approvalId} one={request} done={again} />
+      ) : (
+        <p>{t('sharing.hospitalHelp')}</p>
+      )}
       {hasRole(account, ...SHARING_MANAGERS) && request?.state !== 'pending' && (
         <Button type="primary" onClick={() => act(callApi('POST /api/approvals', { body }))}>
           {t('approval.ask')}
@@ -97,8 +115,14 @@ function Signatures({ agreement, reload }: Props): ReactNode {
   const hospital =
     ours === null
       ? ifOpen(<HospitalApproval agreement={agreement} reload={reload} />)
-      : t('sharing.signedBy', { requestedBy: ours.requestedBy, approvedBy: ours.approvedBy, time: timeText(ours.wallMs, zone, true) });
-  const partner = isSignedByPartner ? t('sharing.signed') : ifOpen(<PartnerSignature agreement={agreement} reload={reload} />);
+      : t('sharing.signedBy', {
+          requestedBy: ours.requestedBy,
+          approvedBy: ours.approvedBy,
+          time: timeText(ours.wallMs, zone, true),
+        });
+  const partner = isSignedByPartner
+    ? t('sharing.signed')
+    : ifOpen(<PartnerSignature agreement={agreement} reload={reload} />);
   const digest = <span className="code wrap-anywhere">{agreement.documentSha256}</span>;
   return (
     <Descriptions
@@ -132,7 +156,9 @@ export function AgreementDetail({ agreement, reload }: Props): ReactNode {
         </h1>
         <Flex wrap gap={8}>
           <Button onClick={() => save('document', 'agreement.json')}>{t('sharingFile.document')}</Button>
-          <Button onClick={() => save('signedCopy', 'agreement-signed.json')}>{t('sharingFile.signedCopy')}</Button>
+          <Button onClick={() => save('signedCopy', 'agreement-signed.json')}>
+            {t('sharingFile.signedCopy')}
+          </Button>
           {hasRole(account, ...SHARING_APPROVERS) && state !== 'revoked' && state !== 'expired' && (
             <Button onClick={() => setRevoking(true)}>{t('sharing.revoke')}</Button>
           )}
@@ -147,7 +173,9 @@ export function AgreementDetail({ agreement, reload }: Props): ReactNode {
           title={t('sharing.revoke')}
           initial={{ reason: '' }}
           saveText={t('sharing.revoke')}
-          send={(body) => callApi('POST /api/sharing/agreements/:agreementId/revoke', { params, body }).then(reload)}
+          send={(body) =>
+            callApi('POST /api/sharing/agreements/:agreementId/revoke', { params, body }).then(reload)
+          }
           close={() => setRevoking(false)}
         >
           <p>{t('sharing.revokeHelp')}</p>

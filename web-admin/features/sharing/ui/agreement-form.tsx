@@ -45,7 +45,9 @@ export function AgreementForm(props: {
       width={1040}
       form={form}
       initial={initial}
-      send={(body) => callApi('POST /api/sharing/agreements', { body }).then(({ agreementId }) => saved(agreementId))}
+      send={(body) =>
+        callApi('POST /api/sharing/agreements', { body }).then(({ agreementId }) => saved(agreementId))
+      }
       close={close}
     >
       <div className="form-grid">
@@ -59,13 +61,17 @@ export function AgreementForm(props: {
           <Input maxLength={200} placeholder="context.hour >= 8 && context.hour < 18" />
         </Form.Item>
         <Form.Item name="data" label={t('sharing.data')}>
-          <Checkbox.Group options={DATA_KINDS.map((value) => ({ value, label: t(`sharingData.${value}`) }))} />
+          <Checkbox.Group
+            options={DATA_KINDS.map((value) => ({ value, label: t(`sharingData.${value}`) }))}
+          />
         </Form.Item>
         <Form.Item name="purposes" label={t('sharing.purposes')}>
           <Checkbox.Group options={PURPOSES.map((value) => ({ value, label: t(`purposeOfUse.${value}`) }))} />
         </Form.Item>
         <Form.Item name="consentMethods" label={t('sharing.methods')}>
-          <Checkbox.Group options={CONSENT_METHODS.map((value) => ({ value, label: t(`sharingMethod.${value}`) }))} />
+          <Checkbox.Group
+            options={CONSENT_METHODS.map((value) => ({ value, label: t(`sharingMethod.${value}`) }))}
+          />
         </Form.Item>
         {(['firstDay', 'lastDay'] as const).map((name) => (
           <Form.Item

@@ -45,7 +45,9 @@ function ConsentForm(props: {
       close={close}
     >
       <Form.Item name="method" label={t('sharing.method')}>
-        <Radio.Group options={terms.consentMethods.map((value) => ({ value, label: t(`sharingMethod.${value}`) }))} />
+        <Radio.Group
+          options={terms.consentMethods.map((value) => ({ value, label: t(`sharingMethod.${value}`) }))}
+        />
       </Form.Item>
       {method === 'electronic' && found.forms.length > 0 && (
         <Form.Item name="formId" label={t('sharing.form')} extra={t('sharing.formHelp')}>
@@ -84,7 +86,8 @@ export function ConsentList({ agreement }: { readonly agreement: AgreementView }
   const act = useAction(reload);
   const found = query.data;
   const patient = found?.patient ?? null;
-  const mayShare = !hasEnded(state) && terms.data.includes('recordings') && hasRole(account, ...SHARING_MANAGERS);
+  const mayShare =
+    !hasEnded(state) && terms.data.includes('recordings') && hasRole(account, ...SHARING_MANAGERS);
   const at = (wallMs: number): string => timeText(wallMs, settings.zone, true);
   return (
     <>
@@ -106,7 +109,11 @@ export function ConsentList({ agreement }: { readonly agreement: AgreementView }
           </Button>
         )}
       </Flex>
-      <QueryResult query={query} isEmpty={({ consents }) => consents.length === 0} emptyText={t('sharing.noConsent')}>
+      <QueryResult
+        query={query}
+        isEmpty={({ consents }) => consents.length === 0}
+        emptyText={t('sharing.noConsent')}
+      >
         {({ consents }) => (
           <Table<ConsentView>
             size="small"
@@ -133,7 +140,10 @@ export function ConsentList({ agreement }: { readonly agreement: AgreementView }
                   </>
                 ),
               },
-              { title: t('sharing.recorded'), render: (_, one) => `${at(one.givenWallMs)} · ${one.recordedByName}` },
+              {
+                title: t('sharing.recorded'),
+                render: (_, one) => `${at(one.givenWallMs)} · ${one.recordedByName}`,
+              },
               {
                 title: t('sharing.actions'),
                 render: (_, consent) =>
@@ -164,9 +174,17 @@ export function ConsentList({ agreement }: { readonly agreement: AgreementView }
         )}
       </QueryResult>
       {isRecording && found && (
-        <ConsentForm agreement={agreement} identifier={identifier} found={found} done={reload} close={() => setRecording(false)} />
+        <ConsentForm
+          agreement={agreement}
+          identifier={identifier}
+          found={found}
+          done={reload}
+          close={() => setRecording(false)}
+        />
       )}
-      {shared && <ConsentRecordings agreement={agreement} consent={shared} close={() => setShared(undefined)} />}
+      {shared && (
+        <ConsentRecordings agreement={agreement} consent={shared} close={() => setShared(undefined)} />
+      )}
     </>
   );
 }

@@ -36,7 +36,13 @@ export function ConsentRecordings(props: {
     act(callApi('POST /api/recording-requests', { body }));
   };
   return (
-    <Modal open width={760} title={`${t('nav.recordings')} · ${consent.patient}`} footer={null} onCancel={close}>
+    <Modal
+      open
+      width={760}
+      title={`${t('nav.recordings')} · ${consent.patient}`}
+      footer={null}
+      onCancel={close}
+    >
       <p className="hint">{t('sharing.recordingsHelp')}</p>
       <QueryResult query={query} isEmpty={(all) => all.length === 0} emptyText={t('sharing.noRecording')}>
         {(recordings) => (

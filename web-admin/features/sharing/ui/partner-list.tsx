@@ -13,7 +13,11 @@ import { useAction } from './use-action.ts';
 
 const KEY_LENGTH_MAX = 20_000;
 const EXPIRY_WARNING_MS = 30 * 86_400_000;
-const KEY_FIELDS = { certificate: 'CERTIFICATE', signingKey: 'PUBLIC KEY', openPgpKey: 'PGP PUBLIC KEY BLOCK' };
+const KEY_FIELDS = {
+  certificate: 'CERTIFICATE',
+  signingKey: 'PUBLIC KEY',
+  openPgpKey: 'PGP PUBLIC KEY BLOCK',
+};
 const CERTIFICATE_FILES = { server: 'server.pem', siteCa: 'site-ca.pem' };
 const NEW_PARTNER: PartnerInput = { name: '', certificate: '', signingKey: '', openPgpKey: '' };
 
@@ -63,14 +67,21 @@ function PartnerForm(props: {
             </Upload>
           }
         >
-          <Input.TextArea rows={2} className="message-text" placeholder={`-----BEGIN ${KEY_FIELDS[name]}-----`} />
+          <Input.TextArea
+            rows={2}
+            className="message-text"
+            placeholder={`-----BEGIN ${KEY_FIELDS[name]}-----`}
+          />
         </Form.Item>
       ))}
     </FormFrame>
   );
 }
 
-export function PartnerList(props: { readonly partners: readonly PartnerView[]; readonly reload: () => void }): ReactNode {
+export function PartnerList(props: {
+  readonly partners: readonly PartnerView[];
+  readonly reload: () => void;
+}): ReactNode {
   const { partners, reload } = props;
   const t = useTexts();
   const { account, settings } = useSite();
@@ -145,7 +156,11 @@ export function PartnerList(props: { readonly partners: readonly PartnerView[]; 
                   <Popconfirm
                     title={t('sharing.removeQuestion')}
                     onConfirm={() =>
-                      act(callApi('DELETE /api/sharing/partners/:partnerId', { params: { partnerId: partner.partnerId } }))
+                      act(
+                        callApi('DELETE /api/sharing/partners/:partnerId', {
+                          params: { partnerId: partner.partnerId },
+                        }),
+                      )
                     }
                   >
                     <Button size="small">{t('sharing.remove')}</Button>
@@ -157,7 +172,11 @@ export function PartnerList(props: { readonly partners: readonly PartnerView[]; 
         />
       )}
       {edited !== undefined && (
-        <PartnerForm partner={edited === 'new' ? undefined : edited} done={reload} close={() => setEdited(undefined)} />
+        <PartnerForm
+          partner={edited === 'new' ? undefined : edited}
+          done={reload}
+          close={() => setEdited(undefined)}
+        />
       )}
     </>
   );

@@ -39,7 +39,10 @@ function AgreementList(props: {
           dataSource={agreements}
           pagination={{ pageSize: 20, hideOnSinglePage: true, showSizeChanger: false }}
           columns={[
-            { title: t('sharing.title'), render: (_, one) => <a href={`#/sharing/${one.agreementId}`}>{one.title}</a> },
+            {
+              title: t('sharing.title'),
+              render: (_, one) => <a href={`#/sharing/${one.agreementId}`}>{one.title}</a>,
+            },
             { title: t('sharing.partner'), dataIndex: 'partnerName' },
             { title: t('sharing.state'), render: (_, { state }) => <StateTag state={state} /> },
             {
@@ -72,7 +75,11 @@ export default function SharingPage(): ReactNode {
         <QueryResult query={query}>
           {({ agreements }) => {
             const agreement = agreements.find(({ agreementId }) => agreementId === id);
-            return agreement ? <AgreementDetail agreement={agreement} reload={reload} /> : <Empty description={t('common.nothing')} />;
+            return agreement ? (
+              <AgreementDetail agreement={agreement} reload={reload} />
+            ) : (
+              <Empty description={t('common.nothing')} />
+            );
           }}
         </QueryResult>
       </>
@@ -88,9 +95,19 @@ export default function SharingPage(): ReactNode {
               {
                 key: 'agreements',
                 label: t('sharing.agreements'),
-                children: <AgreementList agreements={agreements} partners={partners} saved={(saved) => navigate(`/sharing/${saved}`)} />,
+                children: (
+                  <AgreementList
+                    agreements={agreements}
+                    partners={partners}
+                    saved={(saved) => navigate(`/sharing/${saved}`)}
+                  />
+                ),
               },
-              { key: 'partners', label: t('sharing.partners'), children: <PartnerList partners={partners} reload={reload} /> },
+              {
+                key: 'partners',
+                label: t('sharing.partners'),
+                children: <PartnerList partners={partners} reload={reload} />,
+              },
             ]}
           />
         )}

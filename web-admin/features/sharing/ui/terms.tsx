@@ -18,10 +18,18 @@ export function TermsView(props: {
       <Col xs={24} lg={11}>
         <h2 className="form-heading">{t('sharing.inWords')}</h2>
         <ul>
-          <li>{t('sharingTerm.data', { partnerName, data: list(data.map((one) => t(`sharingData.${one}`))) })}</li>
-          <li>{t('sharingTerm.purpose', { purposes: list(purposes.map((one) => t(`purposeOfUse.${one}`))) })}</li>
+          <li>
+            {t('sharingTerm.data', { partnerName, data: list(data.map((one) => t(`sharingData.${one}`))) })}
+          </li>
+          <li>
+            {t('sharingTerm.purpose', { purposes: list(purposes.map((one) => t(`purposeOfUse.${one}`))) })}
+          </li>
           <li>{t('sharingTerm.period', { firstDay, lastDay })}</li>
-          <li>{t('sharingTerm.consent', { methods: list(consentMethods.map((one) => t(`sharingMethod.${one}`))) })}</li>
+          <li>
+            {t('sharingTerm.consent', {
+              methods: list(consentMethods.map((one) => t(`sharingMethod.${one}`))),
+            })}
+          </li>
           {data.includes('recordings') && <li>{t('sharingTerm.recordings')}</li>}
           {condition !== '' && <li>{t('sharingTerm.condition', { condition })}</li>}
           <li>{t('sharingTerm.audit')}</li>

@@ -9,8 +9,8 @@ export function useAction(done?: () => void): (request: Promise<unknown>) => voi
   const { message } = App.useApp();
   return (request) => {
     request.then(done, (error: unknown) => {
- const [field] = toApiError(error).body.fields ?? [];
- void message.error(field === undefined ? errorText(t, error) : fixText(language, field.fix));
-});
+      const [field] = toApiError(error).body.fields ?? [];
+      void message.error(field === undefined ? errorText(t, error) : fixText(language, field.fix));
+    });
   };
 }

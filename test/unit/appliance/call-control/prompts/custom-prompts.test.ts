@@ -13,7 +13,12 @@ import { notYet, waitFor } from '../../../../support/wait.js';
 spec('spoken values', (it) => {
   it('are split into files that fit into a datagram, without losing a sample', () => {
     const samples = Buffer.from(Array.from({ length: 130_001 }, (_, index) => index % 251));
-    const resolver = new PromptResolver('/prompts', () => ['zh'], undefined, () => aLawWav(samples));
+    const resolver = new PromptResolver(
+      '/prompts',
+      () => ['zh'],
+      undefined,
+      () => aLawWav(samples),
+    );
     const files = resolver.say([{ kind: 'text', text: '五' }], 'zh') as readonly Uint8Array[];
     assert.ok(files.every(({ length }) => length <= AUDIO_BYTES_MAX));
     assert.ok(Buffer.concat(files.map((file) => file.subarray(HEAD_BYTES))).equals(samples));

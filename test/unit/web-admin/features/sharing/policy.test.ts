@@ -49,7 +49,14 @@ spec("an agreement's policies", { deadlineMs: 30_000 }, (it) => {
 
   it('deny everything if the condition is invalid, adds a policy, is too deep or fails', async () => {
     const policy = await loadSharingPolicy();
-    const invalid = ['context.colour == 1', 'context.hour', '1 +', 'true }; permit (principal, action, resource) when { true', `${'('.repeat(90)}true${')'.repeat(90)}`, `${'1+'.repeat(97)}1>0`];
+    const invalid = [
+      'context.colour == 1',
+      'context.hour',
+      '1 +',
+      'true }; permit (principal, action, resource) when { true',
+      `${'('.repeat(90)}true${')'.repeat(90)}`,
+      `${'1+'.repeat(97)}1>0`,
+    ];
     for (const condition of invalid) assert.ok(policy.findProblem(policiesWith(condition)), condition);
     for (const condition of [...invalid, 'context.hour * 9223372036854775807 > 0'])
       assert.is(policy.findDenial(policiesWith(condition), ALLOWED), 'invalid', condition);
