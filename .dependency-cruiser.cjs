@@ -284,6 +284,7 @@ module.exports = {
         BASE,
         CONTRACTS,
         '^cluster/(openpgp|pki)/',
+        '^cluster/sm/(sm2|sm4|recording-envelope)[.]ts$',
         '^cluster/audit/(verify[^/]*|audit-types)[.]ts$',
         '^firmware-config/',
       ],

@@ -28,7 +28,7 @@ export interface ConsentEvent {
   /** The second factor of a countersignature. */
   readonly factor?: string;
   readonly reason?: string;
-  /** Of the patient's browser, which entered the one-time code for `phone` at `verifiedWallMs`. */
+  /** The patient's browser, which entered the one-time code for `phone` at `verifiedWallMs`. */
   readonly browser?: {
     readonly phone: string;
     readonly address: string;
