@@ -21,7 +21,9 @@ export async function measureSmsBroadcast(context: BenchContext, box: Box): Prom
     context.log('the broadcast is prepared');
     const startMs = clock.monotonicMs();
     await broadcast.start();
-    await broadcast.until('a part is sent', (one) => countIn(one, 'sent', 'delivered') > patients / 2);
+    const isHalfSent = (one: CampaignProgress): boolean => countIn(one, 'sent', 'delivered') > patients / 2;
+    // A stalled broadcast must fail before the run's time limit, so that its counts and logs are reported.
+    await broadcast.until('half is sent', isHalfSent, context.quick ? 80_000 : undefined);
     const { length: sent } = await broadcast.listReceived();
     context.add('smsPerSecond', (sent * 1000) / (clock.monotonicMs() - startMs));
     await box.kill('a');

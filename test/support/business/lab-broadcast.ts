@@ -61,14 +61,18 @@ export class LabBroadcast {
   }
 
   /** Polls node B, which the tests never kill. */
-  until(what: string, isMet: (campaign: CampaignProgress) => boolean): Promise<CampaignProgress> {
+  until(
+    what: string,
+    isMet: (campaign: CampaignProgress) => boolean,
+    deadlineMs = 200_000,
+  ): Promise<CampaignProgress> {
     const probe = async () => {
       const campaign = await this.#box
         .requestBusiness('b', 'campaign', { id: this.id })
         .catch(() => undefined);
       return campaign !== undefined && isMet(campaign) ? campaign : notYet(campaign && countStates(campaign));
     };
-    return waitFor(what, probe, { deadlineMs: 200_000, intervalMs: 500 });
+    return waitFor(what, probe, { deadlineMs, intervalMs: 500 });
   }
 
   /** Returns the number of each message that the SMS centre has received, in national format. */
