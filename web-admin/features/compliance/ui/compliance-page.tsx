@@ -85,6 +85,7 @@ export default function CompliancePage(): ReactNode {
   });
   return (
     <>
+      <h1>{t('compliance.title')}</h1>
       <Alert type="info" showIcon className="gap-below" title={t('compliance.help')} />
       <QueryResult query={query}>
         {({ checks, checkedWallMs }) => (
