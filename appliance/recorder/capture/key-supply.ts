@@ -163,7 +163,7 @@ export class KeySupply {
     return [...recipients.values()].filter(({ subkey }) => !(subkey.getFingerprint() in this.#sm.keys));
   }
 
-  /** Never rejects. Recording goes on without a missing key, which raises an alarm and is requested again. */
+  /** Never rejects. Recording continues without a missing key, which raises an alarm and is requested again. */
   async #fetchSm2Keys(recipients: ReadonlyMap<RetentionClass, Recipient>): Promise<void> {
     const fetches = this.#lackingSm2Key(recipients).map(async ({ vaultId, subkey }) => {
       const fingerprint = subkey.getFingerprint();
