@@ -52,7 +52,7 @@ function addSetUpRoutes(routes: RouteRegistry, parts: RouteParts): void {
   });
 }
 
-/** An agent has these rights for the patient of a call, whoever has sent the form. */
+/** An agent has these rights for the patient of a call, even if another user sent the form. */
 function addWorkspaceRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { commands, identity } = parts;
   const patients = new CallPatients(parts);
