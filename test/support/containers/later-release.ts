@@ -6,7 +6,7 @@ import { MIGRATIONS } from '../../../cluster/store/migrations.js';
 import { projectRoot } from '../project-files.js';
 
 export interface LaterRelease {
-  /** The version is 0.<minor>.0, and each minor version after 1 adds a migration and a node setting. */
+  /** The version is 1.<minor>.0, and each minor version after 1 adds a migration and a node setting. */
   readonly minor: number;
   /** The self-test call fails on this node. */
   readonly brokenNode?: string;
@@ -32,7 +32,7 @@ function planEdits({ minor, brokenNode }: LaterRelease): readonly Edit[] {
     // An older release rejects a node config with these fields, because the seal has changed too.
     [/sshPort: (port(?:\$\d+)?)\(/, `${settings} $&`],
     [/`\$\{kind\} \$\{String\(/, `$&${String(1000 * minor)} + `],
-    [/description: "call recorder"/, `description: "call recorder 0.${String(minor)}"`],
+    [/description: "call recorder"/, `description: "call recorder 1.${String(minor)}"`],
     ...(brokenNode === undefined ? [] : [[/async findFault\(\) \{/, `$& ${fault}`] as const]),
   ];
 }
@@ -47,7 +47,7 @@ export async function writeLaterRelease(folder: string, release: LaterRelease): 
     clock: new RealClock(),
     deadlineMs: 60_000,
   });
-  await writeFile(`${folder}/package.json`, JSON.stringify({ version: `0.${String(release.minor)}.0` }));
+  await writeFile(`${folder}/package.json`, JSON.stringify({ version: `1.${String(release.minor)}.0` }));
 
   const edits = planEdits(release);
   const unused = new Set(edits);
