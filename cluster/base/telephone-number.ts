@@ -41,9 +41,18 @@ export function normaliseNumber(written: string, plan: NumberPlan): string | und
   const isInternational = written.startsWith('+');
   const digits = digitsOf(isInternational ? written.slice(1) : written);
   if (digits === undefined) return undefined;
-  if (isInternational) return `+${withoutPrefix(digits, plan)}`;
-  if (/[*#]/.test(digits) || digits.length <= plan.shortDigitsMax) return digits;
-  return `+${withoutPrefix(withCountry(digits, plan), plan)}`;
+  if (!isInternational && (/[*#]/.test(digits) || digits.length <= plan.shortDigitsMax)) return digits;
+  const whole = withoutPrefix(isInternational ? digits : withCountry(digits, plan), plan);
+  return isDisguised(whole, plan) ? undefined : `+${whole}`;
+}
+
+/** `+86 0 044...` passes as a domestic number, but a trunk with the national format would dial `0044...`. */
+function isDisguised(
+  whole: string,
+  { countryCode, nationalPrefix, internationalPrefix }: NumberPlan,
+): boolean {
+  const national = `${nationalPrefix}${whole.slice(countryCode.length)}`;
+  return whole.startsWith(countryCode) && national.startsWith(internationalPrefix);
 }
 
 /**

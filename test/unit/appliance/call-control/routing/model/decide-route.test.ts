@@ -1,7 +1,4 @@
-import {
-  isOpen,
-  type LocalTime,
-} from '../../../../../../cluster/base/business-hours.js';
+import { isOpen, type LocalTime } from '../../../../../../cluster/base/business-hours.js';
 import {
   decideOutbound,
   decideRoute,
@@ -61,6 +58,13 @@ spec('telephone numbers', (it) => {
     const russia = { ...numberPlan, countryCode: '7', areaCode: '495', nationalPrefix: '8' };
     assert.is(normaliseNumber('+78121234567', russia), '+78121234567');
     assert.is(normaliseNumber('88121234567', russia), '+78121234567');
+  });
+
+  it('reject a domestic number that a trunk would dial as an international one', () => {
+    for (const written of ['+8600447700900123', '008600447700900123', '8600447700900123'])
+      assert.is(decideOutbound(CONFIG, written).kind, 'refused', written);
+    const russia = { ...numberPlan, countryCode: '7', nationalPrefix: '8', internationalPrefix: '810' };
+    assert.is(normaliseNumber('+710447700900123', russia), undefined);
   });
 
   it('round-trip through the national format', () => {
