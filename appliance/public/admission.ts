@@ -65,6 +65,7 @@ export class Admission {
   readonly #requests: RateLimit;
   readonly #reads: RateLimit;
   readonly #writes: RateLimit;
+  readonly #bytes: RateLimit;
   readonly #nodeWrites: RateLimit;
   readonly #nodeBytes: RateLimit;
 
@@ -74,6 +75,7 @@ export class Admission {
     this.#requests = new RateLimit(clock, 30, 120);
     this.#reads = new RateLimit(clock, 300, 600);
     this.#writes = new RateLimit(clock, 1, 40);
+    this.#bytes = new RateLimit(clock, 1000, 5_000_000);
     this.#nodeWrites = new RateLimit(clock, 20, 200);
     // About 170 MB a day, so that a lasting flood cannot fill the disk quickly.
     this.#nodeBytes = new RateLimit(clock, 2000, 20_000_000);
@@ -87,12 +89,14 @@ export class Admission {
     return this.responses.left(client) > 0 && this.#reads.take(NODE);
   }
 
-  /** The client's own limit comes first, so that one address cannot use up the node's. */
+  /** The client's own limits come first, so that one address cannot use up the node's. */
   admitWrite(client: string, bytes: number): boolean {
+    const cost = bytes + WRITE_OVERHEAD_BYTES;
     return (
       this.#writes.take(client) &&
+      this.#bytes.take(client, cost) &&
       this.#nodeWrites.take(NODE) &&
-      this.#nodeBytes.take(NODE, bytes + WRITE_OVERHEAD_BYTES)
+      this.#nodeBytes.take(NODE, cost)
     );
   }
 }

@@ -236,7 +236,8 @@ export class PublicListener {
     const result = await this.#pass(client, name === 'chatWait' ? undefined : body, () =>
       this.#options.business(name, params),
     );
-    if ('outcome' in result && result.outcome === 'opened') opens.take(client);
+    // Parallel requests have all seen the same allowance, so each is charged even if it has run out.
+    if ('outcome' in result && result.outcome === 'opened') opens.charge(client, 1);
     const answer = json(200, result);
     responses.charge(client, answer.body.length);
     return answer;

@@ -254,6 +254,16 @@ spec('web chat', { deadlineMs: 60_000 }, (it, before) => {
     assert.match(await later.text(), /"kept":399,"messages":\[\{[^{]*"id":"397"/);
   });
 
+  it('counts every chat that one address opens in parallel', async (t) => {
+    const clock = new FakeClock();
+    const { a } = await openChatScene(t, store, clock);
+    const open = (): Promise<string> => new ChatClient(a.url, '203.0.113.1').send('你好');
+    const outcomes = await Promise.all(Array.from({ length: 35 }, open));
+    const excess = outcomes.filter((outcome) => outcome === 'opened').length - 20;
+    await clock.advance(excess * 30_000);
+    assert.is(await open(), 'full');
+  });
+
   it('limits a flood from one address, and still serves another', async (t) => {
     const { a, configure } = await openChatScene(t, store, new FakeClock());
     const open = (address: string): Promise<string> =>

@@ -37,6 +37,16 @@ spec('admission to the public listener', (it) => {
     );
   });
 
+  it("does not let large bodies from one address use up the node's bytes", async () => {
+    const clock = new FakeClock();
+    const admission = new Admission(clock);
+    for (let second = 0; second < 700; second += 10) {
+      countAdmitted(10, () => admission.admitWrite('flooder', 32_000));
+      await clock.advance(10_000);
+      assert.ok(admission.admitWrite(String(second), 32_000), `after ${second} s`);
+    }
+  });
+
   it('stops the reads of an address that has fetched too much, until that has been made up for', async () => {
     const clock = new FakeClock();
     const admission = new Admission(clock);
