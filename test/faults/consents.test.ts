@@ -3,6 +3,7 @@ import { FakeClock } from '../../cluster/base/clock.js';
 import { salvageRecords } from '../../cluster/dr/salvage.js';
 import type { StorePort } from '../../cluster/store/store-port.js';
 import { Restorer } from '../../ops/backup/restorer.js';
+import { ChatClient } from '../../ops/lab/chat/chat-client.js';
 import { webAuthnPasskeys } from '../../web-admin/auth/passkeys.js';
 import type { ConsentRow, ConsentStatus } from '../../web-admin/features/consents/api.js';
 import { SAMPLE_TEMPLATES } from '../../web-admin/features/consents/model/sample-templates.js';
@@ -10,6 +11,7 @@ import type { ErrorBody } from '../../web-admin/http/endpoint.js';
 import { BusinessNode, resetStore } from '../support/business/business-node.js';
 import { catchSms, ConsentPatient, SIGNING_LINK } from '../support/business/consent-patient.js';
 import { nextTotp, openConsentScene, type ConsentScene } from '../support/business/consent-scene.js';
+import { NUMBER } from '../support/business/his-scene.js';
 import { serveHttp } from '../support/business/web-adapters.js';
 import { openPanel, type OpenedPanel } from '../support/panel/open-panel.js';
 import { SoftwareAuthenticator } from '../support/panel/software-authenticator.js';
@@ -139,6 +141,19 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
       (await store.query(['SELECT 1 FROM audit_inbox WHERE subject = ?', id], 'weak', 5000)).length,
       1,
     );
+  });
+
+  it('sends three signing codes after a stranger has used up the chat codes of the number', async (t) => {
+    await open(t);
+    for (let count = 1; count <= 3; count += 1) {
+      const stranger = new ChatClient(scene.a.url);
+      await stranger.send('查询我的预约');
+      await stranger.send(NUMBER);
+      await scene.readCode(count);
+    }
+    const { patient } = await send();
+    for (let count = 1; count <= 3; count += 1) await patient.requestCode();
+    assert.is((await patient.send({ do: 'code' })).status, 400);
   });
 
   it('lets only the named clinician countersign, with a second factor that has not been used', async (t) => {

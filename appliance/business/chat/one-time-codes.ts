@@ -22,8 +22,10 @@ type FindPatients = Handlers<BusinessContract>['patientCards'];
 export const CODE_VALID_MS = 300_000;
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
-/** The daily limit leaves room for reminders within the SMS settings' default limit per number. */
-const LIMITS = { numberPerHour: 3, numberPerDay: 5, sitePerHour: 300 };
+/** The daily limits leave room for reminders within the SMS settings' default limit per number. */
+const CHAT_LIMITS = { numberPerHour: 3, numberPerDay: 5, sitePerHour: 300 };
+/** Anyone can request chat codes for a number, which must not keep its owner from signing or withdrawing a consent. */
+const SIGNING_LIMITS = { numberPerHour: 6, numberPerDay: 8, sitePerHour: 600 };
 /** Further requests use only the patient index, so that a flood cannot load the HIS that callers also need. */
 const HIS_QUERIES_MAX = 2;
 
@@ -77,15 +79,15 @@ export class OneTimeCodes {
    * Sends a code to a number that is known to be a patient's.
    * @returns False if a limit has been reached.
    */
-  queue(request: CodeRequest): Promise<boolean> {
+  queue(request: CodeRequest, limits = SIGNING_LIMITS): Promise<boolean> {
     // One at a time, so that parallel requests cannot pass the limits together.
-    const queued = this.#last.then(() => this.#queue(request));
+    const queued = this.#last.then(() => this.#queue(request, limits));
     this.#last = queued.catch(() => undefined);
     return queued;
   }
 
   async #send(request: CodeRequest): Promise<void> {
-    if (await this.#isRegistered(request.phone)) await this.queue(request);
+    if (await this.#isRegistered(request.phone)) await this.queue(request, CHAT_LIMITS);
   }
 
   async #isRegistered(number: string): Promise<boolean> {
@@ -99,7 +101,10 @@ export class OneTimeCodes {
     }
   }
 
-  async #queue({ key, phone, code, text, templateId }: CodeRequest): Promise<boolean> {
+  async #queue(
+    { key, phone, code, text, templateId }: CodeRequest,
+    limits: typeof CHAT_LIMITS,
+  ): Promise<boolean> {
     const { store, dataKey, clock, log } = this.#context;
     const nowWallMs = Math.floor(clock.wallMs());
     const hourAgo = nowWallMs - HOUR_MS;
@@ -111,9 +116,9 @@ export class OneTimeCodes {
       nowWallMs - DAY_MS,
     ]);
     if (
-      Number(sent?.['hour']) >= LIMITS.numberPerHour ||
-      Number(sent?.['day']) >= LIMITS.numberPerDay ||
-      Number(sent?.['site_hour']) >= LIMITS.sitePerHour
+      Number(sent?.['hour']) >= limits.numberPerHour ||
+      Number(sent?.['day']) >= limits.numberPerDay ||
+      Number(sent?.['site_hour']) >= limits.sitePerHour
     ) {
       log.info('a one-time code was not sent, because a limit has been reached');
       return false;
