@@ -205,6 +205,17 @@ spec('data sharing', { deadlineMs: 120_000 }, (it, before) => {
     assert.is(await summaryOf(id, 'Patient/ref.3'), '200');
     await site.execute(["UPDATE consents SET state = 'withdrawn'"]);
     assert.is(await summaryOf(id, 'Patient/ref.3'), '403 consent');
+
+    // The form is withdrawn after the duplicate record has consented on paper.
+    const other = await site.agree();
+    await site.execute(["UPDATE consents SET state = 'complete', patient_ref = ?", refOf(8)]);
+    await site.consent(other, 8, form);
+    await site.panel.clock.advance(10);
+    await site.consent(other, 9);
+    assert.is(await summaryOf(other, 'Patient/ref.8'), '200');
+    const nowWallMs = Math.floor(site.panel.clock.wallMs());
+    await site.execute(["UPDATE consents SET state = 'withdrawn', changed_wall_ms = ?", nowWallMs]);
+    assert.is(await summaryOf(other, 'Patient/ref.8'), '403 consent');
   });
 
   it("encrypts a recording to the partner's key, only under a grant that the vault accepts", async () => {
@@ -358,6 +369,7 @@ spec('data sharing', { deadlineMs: 120_000 }, (it, before) => {
       assert.is(await summaryOf('x', path), '400', path);
     assert.is(await summaryOf('x', 'Observation'), '404');
     assert.is((await partner.curl(`${origin}/log?from=-1`)).status, 400);
+    assert.is((await partner.curl(`${origin}/`, '', `${client} -H 'Host: a/agreements#'`)).status, 400);
     await panel.clock.advance(60_000);
     const { output } = await partner.run(
       `curl -s --cacert server.pem ${client} -o 'out#1' -w '%{http_code}\n' '${origin}/fhir/[1-62]/metadata'`,

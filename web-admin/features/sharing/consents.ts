@@ -71,7 +71,10 @@ export async function findConsents(
   const sql = `${SELECT} WHERE agreement_id = ? ${ofPatient}
     ORDER BY COALESCE(withdrawn_wall_ms, given_wall_ms) DESC, given_wall_ms DESC LIMIT ${String(LISTED_MAX)}`;
   const rows = await readBack(parts, [sql, agreementId, ...(card === undefined ? [] : [refsOf(card)])]);
-  return Promise.all(rows.map((row) => followForm(parts, consentOf(row))));
+  const consents = await Promise.all(rows.map((row) => followForm(parts, consentOf(row))));
+  // The query does not know when a form was withdrawn.
+  const changeOf = ({ withdrawnWallMs, givenWallMs }: Consent): number => withdrawnWallMs ?? givenWallMs;
+  return consents.toSorted((a, b) => changeOf(b) - changeOf(a));
 }
 
 /** After a merge of two patient records, the patient's latest decision applies to both. */

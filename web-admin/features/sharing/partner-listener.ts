@@ -55,8 +55,10 @@ function refuse(socket: TLSSocket): void {
 
 async function readRequest(request: IncomingMessage, partner: Partner): Promise<PartnerRequest> {
   const { method = '', url = '', headers, socket } = request;
-  const address = `https://${headers.host ?? ''}${url}`;
-  if (!url.startsWith('/') || !URL.canParse(address))
+  const { host = '' } = headers;
+  const address = `https://${host}${url}`;
+  // A Host header with a path would replace the request's, and so evade the limit on downloads.
+  if (!/^[\w.:[\]-]+$/.test(host) || !url.startsWith('/') || !URL.canParse(address))
     throw sharingErrors.PARTNER_BAD_REQUEST({ field: 'the URL', fix: 'Send a path and a Host header.' });
   if (headers['transfer-encoding'] !== undefined || Number(headers['content-length'] ?? 0) > BODY_BYTES_MAX) {
     const fix = `Send a Content-Length of at most ${String(BODY_BYTES_MAX)} bytes.`;
