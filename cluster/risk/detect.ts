@@ -67,9 +67,13 @@ const OBSERVATIONS: Readonly<Record<Detector, string>> = {
   recordAccess: auditedAs(
     'done',
     'patientSearched patientLookedUp patientReportOpened patientRecordOpened recordingAccessed recordingExported ' +
-      'numberRevealed ticketNumberRevealed ticketFileDownloaded smsRead hisMessageRevealed',
+      'numberRevealed ticketNumberRevealed ticketFileDownloaded smsRead hisMessageRevealed ' +
+      'consentViewed consentDownloaded consentEvidenceExported',
   ),
-  refusedAccess: auditedAs('refused', 'patientDenied recordingDenied ticketDenied conversationDenied'),
+  refusedAccess: auditedAs(
+    'refused',
+    'patientDenied recordingDenied ticketDenied conversationDenied consentDenied',
+  ),
 };
 
 /** The observations of one subject within a rule's window. */

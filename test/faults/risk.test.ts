@@ -128,8 +128,17 @@ spec('fraud and risk rules', { deadlineMs: 180_000 }, (it, before) => {
         fill(10, () => inboundCall('13512340002', now + from, null)),
         fill(10, () => outboundCall('seat-8005', '0088213000000', now + from)),
         fill(20, (index) => [["INSERT INTO sip_login_failures VALUES (?, 'a', '10.0.0.9', 1)", now + index]]),
-        fill(60, (index) => audited('curious', 'patientRecordOpened', `p${String(index)}`, now + from)),
-        fill(15, (index) => audited('pushy', 'patientDenied', `p${String(index)}`, now + from)),
+        fill(60, (index) =>
+          audited(
+            'curious',
+            index % 2 ? 'patientRecordOpened' : 'consentDownloaded',
+            `p${String(index)}`,
+            now + from,
+          ),
+        ),
+        fill(15, (index) =>
+          audited('pushy', index % 2 ? 'patientDenied' : 'consentDenied', `p${String(index)}`, now + from),
+        ),
       ];
     };
     await record(
