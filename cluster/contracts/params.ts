@@ -96,6 +96,11 @@ function isWithin(value: number, min = -Infinity, max = Infinity): boolean {
   return value >= min && value <= max;
 }
 
+/** JSON Schema and the panel count code points. Counting them matters only for a text that seems too long. */
+function lengthOf(value: string, maxLength = Infinity): number {
+  return value.length > maxLength && value.length <= 2 * maxLength ? Array.from(value).length : value.length;
+}
+
 /** Checks a value, except for the fields of an object. */
 function matches(schema: Schema, value: unknown): boolean {
   const { type, items, minLength, maxLength, minimum, maximum } = schema;
@@ -104,7 +109,7 @@ function matches(schema: Schema, value: unknown): boolean {
     case 'boolean':
       return typeof value === 'boolean';
     case 'string':
-      return typeof value === 'string' && isWithin(value.length, minLength, maxLength);
+      return typeof value === 'string' && isWithin(lengthOf(value, maxLength), minLength, maxLength);
     case 'integer':
       return typeof value === 'number' && Number.isInteger(value) && isWithin(value, minimum, maximum);
     case 'number':

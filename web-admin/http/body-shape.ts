@@ -7,8 +7,11 @@
 const ENTRIES_MAX = 5000;
 const DEPTH_MAX = 32;
 
-/** Returns the problem of a body that is nested too deeply or has too long a list. Pure. */
+/** Returns the problem of a body that is nested too deeply, or has too long a list or too large a number. Pure. */
 export function findShapeProblem(value: unknown, path = 'body', depth = 0): string | undefined {
+  // A larger integer has lost digits in the parser, and the other processes refuse it.
+  if (typeof value === 'number' && Math.abs(value) > Number.MAX_SAFE_INTEGER)
+    return `${path.slice(0, 200)} is too large`;
   if (typeof value !== 'object' || value === null) return undefined;
   if (depth >= DEPTH_MAX) return `the body is nested more than ${String(DEPTH_MAX)} levels deep`;
   const names = Array.isArray(value) ? value : Object.keys(value);

@@ -148,7 +148,13 @@ function readNumbers(part: unknown, schema: Endpoint['query']): void {
   const texts = part as Record<string, unknown>;
   for (const [name, { type }] of Object.entries(properties)) {
     const value = texts[name];
-    if (type === 'integer' && typeof value === 'string' && /^\d+$/.test(value)) texts[name] = Number(value);
+    if (
+      type === 'integer' &&
+      typeof value === 'string' &&
+      /^\d+$/.test(value) &&
+      Number.isSafeInteger(Number(value))
+    )
+      texts[name] = Number(value);
   }
 }
 

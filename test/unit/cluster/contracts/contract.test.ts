@@ -78,7 +78,7 @@ spec('RPC contracts', (it) => {
   });
 
   it('accepts the same values as typebox for every parameter of every contract', () => {
-    const strings = ['', 'a', 'a'.repeat(2000), 'a'.repeat(2001)];
+    const strings = ['', 'a', 'a'.repeat(2000), 'a'.repeat(2001), '𠮷'.repeat(2000), '𠮷'.repeat(2001)];
     const numbers = [-1, 0, 0.5, 1, 2, 2 ** 53];
     const objects = [{}, { kind: 'putSeat' }, { kind: 'other' }, { kind: 'putAgent', pin: 1 }];
     const values = [...strings, ...numbers, ...objects, null, true, [], ['1'], [1]];

@@ -72,6 +72,7 @@ spec('abuse of the panel', (it) => {
       await send(JSON.stringify([...Array(5001).keys()])),
       'body.channels has more than 5000 entries',
     );
+    assert.match(await send('[1e19]'), 'body.channels.0 is too large');
     const overlong = await panel.server.inject({ url: `/api/campaigns/${'x'.repeat(300)}`, headers });
     assert.match(overlong.body, '"path":"id"');
     assert.match(await send(`${'['.repeat(20_000)}${']'.repeat(20_000)}`), 'nested more than 32 levels');
