@@ -361,7 +361,7 @@ spec('fuzzing of the listeners', { deadlineMs: 120_000 }, (it, before) => {
     const code = await catchSms(readTexts, CODE, () => send('do=code'));
     const session = /name="session" value="([\w-]+)"/.exec(await send(`do=verify&code=${code}`))?.[1] ?? '';
     const form = `do=sign&relation=self&name=%E7%8E%8B&drawing=M1.1${'L20.30'.repeat(9)}`;
-    for (let count = 0; count < 100; count += 1) {
+    for (let count = 0; count < 150; count += 1) {
       // Without the patient's tick, the link is not used up.
       const fields = mutated(Buffer.from(form), t.rng).toString();
       assert.not.match(await send(`session=${session}&${fields}`), '"text"><script>');

@@ -11,7 +11,7 @@ import { assert, spec } from '../support/spec.js';
 import { makeFolder } from '../support/store/make-folder.js';
 import { startRqlited } from '../support/store/rqlited-group.js';
 
-const EXAMPLES = process.env['WARDLINE_OPENAPI_EXAMPLES'] ?? '3';
+const EXAMPLES = process.env['WARDLINE_OPENAPI_EXAMPLES'] ?? '10';
 /** 503 is correct, because call control does not run. The other server errors are found by `isFault`. */
 const CHECKS = [
   'status_code_conformance',
@@ -44,6 +44,11 @@ spec('the OpenAPI document', { deadlineMs: 280_000 }, (it) => {
     t.defer(() => panel.server.close());
     const cwd = makeFolder(t);
     writeFileSync(`${cwd}/openapi.json`, JSON.stringify(panel.server.swagger()));
+    // The default list of rejections lacks 413, which the panel sends for a body that is too large.
+    writeFileSync(
+      `${cwd}/schemathesis.toml`,
+      'checks.negative_data_rejection.expected-statuses = ["4xx", "5xx"]',
+    );
     const options = {
       url,
       header: 'x-wardline:1',
@@ -51,8 +56,8 @@ spec('the OpenAPI document', { deadlineMs: 280_000 }, (it) => {
       phases: 'fuzzing',
       'max-examples': EXAMPLES,
       seed: t.rng.integer(0, 1e9),
-      // The directory comes from a fake, and Schemathesis cannot generate audio.
-      'exclude-name-regex': `${LEFT_OUT}|^GET /api/directory$|^POST /api/prompts/`,
+      // Schemathesis cannot generate audio.
+      'exclude-name-regex': `${LEFT_OUT}|^POST /api/prompts/`,
       'suppress-health-check': 'all',
       'generation-with-security-parameters': false,
       'generation-database': 'none',
@@ -68,7 +73,7 @@ spec('the OpenAPI document', { deadlineMs: 280_000 }, (it) => {
     const counts = tally(statuses);
     process.stdout.write(`  ${JSON.stringify(counts)}\n`);
     assert.is([...faults.values()].join('\n\n'), '');
-    assert.ok((counts[401] ?? 0) < 150, 'the session has lasted');
+    assert.ok((counts[401] ?? 0) < statuses.length / 10, 'the session has lasted');
     assert.is(code, 0, 'Schemathesis has reported failures');
     assert.ok((counts[200] ?? 0) > 100 && (counts[400] ?? 0) > 100);
   });

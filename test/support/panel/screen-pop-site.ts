@@ -74,6 +74,9 @@ export async function prepareScreenPop(panel: OpenedPanel) {
     id: String(1001 + index),
     name: '王芳',
     departments: ['reception'],
+    skills: [],
+    language: 'zh',
+    revision: '1',
     account: `someone-${String(index)}`,
   }));
   answers.set('directory', { ...(EMPTY_CONTROL['directory'] as object), agents });
