@@ -1,6 +1,6 @@
 /** Creates a self-signed certificate for test servers on 127.0.0.1. */
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 
 export function makeLoopbackCertificate(folder: string): {
   readonly key: string;
@@ -23,6 +23,11 @@ export function makeLoopbackCertificate(folder: string): {
   return { key, certificate };
 }
 
+/** Formats a time some days from now as YYYYMMDDHHMMSSZ. */
+function timeAfter(days: number): string {
+  return new Date(Date.now() + days * 86_400_000).toISOString().replace(/[-:T]|\.\d+/g, '');
+}
+
 /**
  * Creates a certificate signed by a CA whose own certificate is not included, as a hospital typically supplies it.
  * @param days Validity in days; a negative value gives an expired certificate.
@@ -39,7 +44,15 @@ export function makeHospitalCertificate(
   run(
     `req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=panel -keyout ${key} -out ${request}`,
   );
-  const issuer = `-CA ${authority.certificate} -CAkey ${authority.key} -CAcreateserial`;
-  run(`x509 -req -days ${String(days)} -in ${request} ${issuer} -out ${cert}`);
+  // `openssl x509` cannot backdate a certificate in both OpenSSL 3.0 and 3.5.
+  writeFileSync(`${folder}/index.txt`, '');
+  writeFileSync(
+    `${folder}/ca.cnf`,
+    `[test]\ndatabase=${folder}/index.txt\nserial=${folder}/serial\n[names]\ncommonName=supplied\n`,
+  );
+  const ca = `ca -batch -notext -config ${folder}/ca.cnf -name test -policy names -md sha256 -rand_serial`;
+  const issuer = `-cert ${authority.certificate} -keyfile ${authority.key} -outdir ${folder}`;
+  const validity = `-startdate ${timeAfter(-7)} -enddate ${timeAfter(days)}`;
+  run(`${ca} ${issuer} ${validity} -in ${request} -out ${cert}`);
   return { key: readFileSync(key, 'utf8'), cert: readFileSync(cert, 'utf8') };
 }
