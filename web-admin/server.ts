@@ -2,10 +2,10 @@
  * The panel's HTTP server. It reads state from the nodes' processes and sends changes to them as commands. Nothing on
  * the call path depends on it.
  */
+import { randomBytes } from 'node:crypto';
 import { createServer, maxHeaderSize, type RequestListener, type Server } from 'node:http';
 import { createServer as createTlsServer } from 'node:https';
 import cookie from '@fastify/cookie';
-import helmet from '@fastify/helmet';
 import rateLimit from '@fastify/rate-limit';
 import staticFiles from '@fastify/static';
 import swagger from '@fastify/swagger';
@@ -17,6 +17,7 @@ import {
   type FastifyReply,
   type FastifyRequest,
 } from 'fastify';
+import helmet from 'helmet';
 import { findBrowserId } from './auth/known-browser.js';
 import { findCookie, guardRoutes, SECURITY_SCHEMES } from './http/access.js';
 import { VIEWERS_AND_API_CLIENTS } from './http/endpoint.js';
@@ -137,12 +138,17 @@ function makeHttpServer(tls: PanelOptions['tls'], listener: RequestListener): Se
 }
 
 async function addSecurity(server: FastifyInstance, { dataKey }: PanelDependencies): Promise<void> {
-  await server.register(helmet, {
+  // Fastify's helmet plugin would rebuild the headers, and draw nonces, for every request.
+  const setHeaders = helmet({
     contentSecurityPolicy: { useDefaults: false, directives: POLICY },
-    enableCSPNonces: true,
     xFrameOptions: { action: 'deny' },
     referrerPolicy: { policy: 'no-referrer' },
     strictTransportSecurity: { maxAge: 31_536_000, includeSubDomains: false },
+  });
+  server.addHook('onRequest', (request, reply, done) => {
+    setHeaders(request.raw, reply.raw, () => {
+      done();
+    });
   });
   await server.register(cookie);
   await server.register(rateLimit, {
@@ -208,21 +214,21 @@ async function addPages(server: FastifyInstance, options: PanelOptions, show: Pa
   server.get('/', { config: { access }, schema: { hide: true } }, (_request, reply) =>
     reply
       .type('text/html; charset=utf-8')
-      .send(pages.template.replaceAll(NONCE_PLACEHOLDER, oneNonce(reply))),
+      .send(pages.template.replaceAll(NONCE_PLACEHOLDER, addNonce(reply))),
   );
 }
 
 type PageMaker = (request: FastifyRequest, reply: FastifyReply) => Promise<string>;
 
-/**
- * Helmet generates separate script and style nonces, but the pages use one for both. Rewrites the policy to use that
- * one and returns it.
- */
-function oneNonce(reply: FastifyReply): string {
-  const { script, style } = reply.cspNonce;
-  const policy = String(reply.getHeader('content-security-policy') ?? '');
-  void reply.header('content-security-policy', policy.replaceAll(style, script));
-  return script;
+/** Adds a new nonce for a page's inline scripts and styles to the response's policy, and returns it. */
+function addNonce(reply: FastifyReply): string {
+  const nonce = randomBytes(16).toString('hex');
+  const policy = String(reply.getHeader('content-security-policy'));
+  void reply.header(
+    'content-security-policy',
+    policy.replace(/(?:script|style)-src 'self'/g, `$& 'nonce-${nonce}'`),
+  );
+  return nonce;
 }
 
 /** Builds the panel's Fastify server, which is not listening yet. */
@@ -253,7 +259,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     });
   const showStatus: PageMaker = async (request, reply) => {
     void reply.type('text/html; charset=utf-8');
-    return renderPage(await readStatus(request), oneNonce(reply));
+    return renderPage(await readStatus(request), addNonce(reply));
   };
   server.setValidatorCompiler(lazyValidator);
   server.setSerializerCompiler(lazySerializer);
