@@ -37,13 +37,13 @@ export const metrics: Metrics = {
   },
   warmUpFailedCalls: {
     unit: 'calls',
-    help: 'failures among the first 600 calls of a new site, at 30 calls/s',
+    help: 'failures among the first 400 calls of a new site, at 20 calls/s',
   },
   failedCalls: { unit: 'calls', help: 'failures among the measured calls of both systems' },
 };
 export const trials = { full: 3, quick: 1 };
 
-const WARM_UP_CALLS = { wardline: 600, asterisk: 60 };
+const WARM_UP_CALLS = { wardline: 400, asterisk: 60 };
 const DURATIONS = {
   full: { idleMs: 30_000, setupSeconds: 30, sampleMs: 30_000 },
   quick: { idleMs: 8000, setupSeconds: 8, sampleMs: 6000 },

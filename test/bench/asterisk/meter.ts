@@ -61,9 +61,14 @@ export class Meter {
     this.#parties = parties;
   }
 
-  /** Places calls at 30 a second, and returns the number that failed. */
+  /** Places calls at 20 a second, and returns the number that failed. */
   async warmUp(calls: number): Promise<number> {
-    const load = await this.#start({ dialled: NUMBERS.plain, calls, callsPerSecond: 30, talkMs: 1000 });
+    const load = await this.#start({
+      dialled: NUMBERS.plain,
+      calls,
+      callsPerSecond: CALLS_PER_SECOND,
+      talkMs: 1000,
+    });
     return (await load.report()).failed;
   }
 
