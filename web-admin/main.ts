@@ -237,9 +237,12 @@ function openMachine({ site, node, own, clock }: Parts): MachineMonitor {
   const { panel, sipTls } = site.ports;
   return new MachineMonitor({
     dataFolder: node.paths.data,
-    address: own.address,
+    listeners: {
+      panel: { host: own.address, port: panel },
+      // The SIP engine listens only on the service addresses.
+      phones: { host: own.serviceAddress ?? own.address, port: sipTls },
+    },
     clock,
-    ports: { panel, phones: sipTls },
   });
 }
 

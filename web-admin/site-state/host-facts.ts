@@ -14,17 +14,22 @@ export interface MachineStatus {
   readonly callsMax?: number | undefined;
 }
 
+interface Listener {
+  readonly host: string;
+  readonly port: number;
+}
+
 export interface MachineMonitorOptions {
   readonly dataFolder: string;
-  /** The node's address, because not every service listens on loopback. */
-  readonly address: string;
-  readonly ports: { readonly panel: number; readonly phones: number };
+  readonly listeners: Readonly<Record<'panel' | 'phones', Listener>>;
   readonly clock: Clock;
 }
 
 const POLL_INTERVAL_MS = 60_000;
 /** Poll interval after start-up, until both TLS ports respond. */
 const STARTUP_POLL_INTERVAL_MS = 5000;
+/** A port may stay closed, for example on a DR node. */
+const STARTUP_POLLS_MAX = 12;
 const CONNECT_TIMEOUT_MS = 2000;
 const NOTHING: MachineStatus = { disk: null, certificates: [] };
 
@@ -36,7 +41,7 @@ async function readDisk(folder: string): Promise<MachineStatus['disk']> {
 }
 
 /** Returns the expiry of the certificate served on a port, or undefined if the TLS connection fails. */
-function readExpiry(host: string, port: number): Promise<number | undefined> {
+function readExpiry({ host, port }: Listener): Promise<number | undefined> {
   return new Promise((resolve) => {
     // Only the expiry date matters here, so the certificate is not validated.
     const socket = connect({ host, port, rejectUnauthorized: false, timeout: CONNECT_TIMEOUT_MS });
@@ -77,11 +82,11 @@ export class MachineMonitor {
   }
 
   async poll(): Promise<void> {
-    const { dataFolder, address, ports } = this.#options;
+    const { dataFolder, listeners } = this.#options;
     const [disk, ...expiries] = await Promise.all([
       readDisk(dataFolder).catch(() => null),
-      readExpiry(address, ports.panel),
-      readExpiry(address, ports.phones),
+      readExpiry(listeners.panel),
+      readExpiry(listeners.phones),
     ]);
     const certificates = (['panel', 'phones'] as const).flatMap((of, index) => {
       const expiresWallMs = expiries[index];
@@ -91,10 +96,10 @@ export class MachineMonitor {
   }
 
   async #pollLoop(): Promise<void> {
-    while (!this.#isStopped) {
+    for (let polls = 1; !this.#isStopped; polls += 1) {
       await this.poll();
-      const isWhole = this.#facts.certificates.length === 2;
-      await this.#options.clock.sleep(isWhole ? POLL_INTERVAL_MS : STARTUP_POLL_INTERVAL_MS);
+      const isStarting = this.#facts.certificates.length < 2 && polls < STARTUP_POLLS_MAX;
+      await this.#options.clock.sleep(isStarting ? STARTUP_POLL_INTERVAL_MS : POLL_INTERVAL_MS);
     }
   }
 }

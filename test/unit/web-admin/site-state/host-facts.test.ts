@@ -27,9 +27,8 @@ spec('host monitor', (it) => {
     const { port } = server.address() as AddressInfo;
     const watch = new MachineMonitor({
       dataFolder: folder,
-      address: '127.0.0.1',
       clock: new FakeClock(),
-      ports: { panel: port, phones: 1 },
+      listeners: { panel: { host: '127.0.0.1', port }, phones: { host: '127.0.0.1', port: 1 } },
     });
     await watch.poll();
     const { disk, certificates } = watch.facts;
