@@ -1,4 +1,4 @@
-/** A clean root file system of this machine's Debian release with the package's dependencies, built once and cached outside the repository. */
+/** A clean root file system of Debian with the package's dependencies, built once and cached outside the repository. */
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, rename, rm } from 'node:fs/promises';
@@ -10,20 +10,31 @@ const CACHE = '/var/cache/wardline-test';
 const SOURCES = ['/etc/apt/sources.list.d/debian.sources', '/etc/apt/sources.list'];
 const BUILD_DEADLINE_MS = 15 * 60_000;
 
+async function readMirror(clock: Clock): Promise<string> {
+  const words = ['apt-get', 'indextargets', '--format', '$(REPO_URI)', 'Label: Debian'] as const;
+  const [mirror = ''] = (await run(words, { clock, deadlineMs: BUILD_DEADLINE_MS })).split('\n');
+  if (mirror === '') throw new Error('apt knows no Debian mirror: run apt-get update');
+  return mirror;
+}
+
 /**
  * Returns the image's folder. The first call takes a few minutes and downloads from this machine's apt sources. Debian's
  * own Redis, rtpengine and keepalived are enabled in it, as they are after apt has installed them.
+ * The release is this machine's, unless WARDLINE_DEBIAN_RELEASE names another, such as `trixie`.
  */
 export async function ensureDebianImage(clock: Clock): Promise<string> {
   const packages = DEBIAN_DEPENDENCIES.join(',');
-  const release =
-    /^VERSION_CODENAME=(\w+)/m.exec(await readFile('/etc/os-release', 'utf8'))?.[1] ?? 'bookworm';
+  const own = /^VERSION_CODENAME=(\w+)/m.exec(await readFile('/etc/os-release', 'utf8'))?.[1] ?? 'bookworm';
+  const release = process.env['WARDLINE_DEBIAN_RELEASE'] ?? own;
   const image = `${CACHE}/${release}-${createHash('sha256').update(packages).digest('hex').slice(0, 12)}`;
   if (existsSync(image)) return image;
   const partial = `${image}.${String(process.pid)}`;
   await mkdir(CACHE, { recursive: true });
   const options = ['--mode=root', '--variant=apt', '--dpkgopt=force-unsafe-io', `--include=${packages}`];
-  const sources = SOURCES.filter((path) => existsSync(path));
+  const sources =
+    release === own
+      ? SOURCES.filter((path) => existsSync(path))
+      : [`deb ${await readMirror(clock)} ${release} main`];
   try {
     await run(['unshare', '--mount', 'mmdebstrap', ...options, release, partial, ...sources], {
       clock,
