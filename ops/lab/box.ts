@@ -61,6 +61,8 @@ export interface BoxOptions {
   readonly nodeProgram: string;
   /** Project root that contains the compiled Wardline programs. */
   readonly projectRoot: string;
+  /** Returns the folder from which a machine runs its programs. Defaults to the project root. */
+  readonly releaseOf?: ((hostId: string) => string) | undefined;
   /** Major version of that rqlited. Defaults to the version in the npm package. */
   readonly rqlitedMajor?: number;
   /** Host interface that the lab site will be attached to (attach.ts). Two lab sites cannot share one. */
@@ -450,6 +452,14 @@ export class Box {
     return this.#getOn(hostId).enter(command);
   }
 
+  /**
+   * Returns the path under which the host sees a machine's files, until the machine is powered off.
+   * @throws LAB_NODE_OFF
+   */
+  rootOf(hostId: string): Promise<string> {
+    return this.#getOn(hostId).getRoot();
+  }
+
   /** Returns the command, without arguments, that runs `wardline` on a node or vault host. */
   wardlineCommand(hostId: string): Promise<readonly string[]> {
     const { nodeProgram, projectRoot } = this.#options;
@@ -509,7 +519,7 @@ export class Box {
   #makeMachine(nodeId: string, spaceId: string): Machine {
     const { clock, rqlited, rqlitedMajor, nodeProgram, projectRoot, site, report: print } = this.#options;
     const major = rqlitedMajor === undefined ? {} : { rqlitedMajor };
-    const paths = { rqlited, node: nodeProgram, wardline: projectRoot };
+    const paths = { rqlited, node: nodeProgram, wardline: this.#options.releaseOf?.(nodeId) ?? projectRoot };
     const node = parseNode({ version: 1, nodeId, paths, ...major, ...this.#options.node });
     return new Machine({
       id: spaceId,

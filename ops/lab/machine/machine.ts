@@ -181,9 +181,18 @@ export class Machine {
 
   /** Returns the command that runs `command` in the machine's mount and network namespaces. */
   async enter(command: readonly string[]): Promise<readonly string[]> {
+    return ['nsenter', '--target', String(await this.#getInit()), '--mount', '--net', '--', ...command];
+  }
+
+  /** Returns the host's path to the machine's root folder. */
+  async getRoot(): Promise<string> {
+    return `/proc/${String(await this.#getInit())}/root`;
+  }
+
+  async #getInit(): Promise<number> {
     const init = this.#process === undefined ? undefined : await this.#findInit(this.#process);
     if (init === undefined) throw opsErrors.LAB_NODE_OFF({ node: this.#options.id });
-    return ['nsenter', '--target', String(init), '--mount', '--net', '--', ...command];
+    return init;
   }
 
   /** Returns the host PID of the machine's init process, which is the child of unshare. */

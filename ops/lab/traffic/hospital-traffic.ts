@@ -41,6 +41,8 @@ export interface TrafficOptions {
   readonly clock: Clock;
   readonly rng: Rng;
   readonly report: (message: string) => void;
+  /** Receives the carrier's final report of each call, in either direction. */
+  readonly onCallEnded?: (call: CallReport) => void;
 }
 
 const POLL_INTERVAL_MS = 500;
@@ -80,6 +82,7 @@ export class HospitalTraffic {
   readonly #emergencyWaitsMs: number[] = [];
   #made = 0;
   #isStopped = false;
+  #isDialling = true;
   #isFailing = false;
 
   constructor(options: TrafficOptions) {
@@ -128,6 +131,11 @@ export class HospitalTraffic {
   #isStaffed(extension: string): boolean {
     if (!this.#hasCallers) return Number(extension) <= LAST_SIMULATED_EXTENSION;
     return !this.#options.hasGuests || !GUESTS.includes(extension);
+  }
+
+  /** Places no more calls. Those in progress continue. */
+  stopDialling(): void {
+    this.#isDialling = false;
   }
 
   async stop(): Promise<void> {
@@ -186,12 +194,13 @@ export class HospitalTraffic {
     ) as [number, number];
     while (!this.#isStopped) {
       const nowMs = clock.monotonicMs();
-      if (this.#hasCallers && nowMs >= ordinaryMs) {
+      const isDialling = this.#hasCallers && this.#isDialling;
+      if (isDialling && nowMs >= ordinaryMs) {
         await this.#tolerateErrors(() => this.#placeCall(plans.ordinary));
         plans.ordinary = planOrdinaryCall(settings, rng, (this.#made += 1));
         ordinaryMs = nowMs + plans.ordinary.afterMs;
       }
-      if (this.#hasCallers && nowMs >= emergencyMs) {
+      if (isDialling && nowMs >= emergencyMs) {
         await this.#tolerateErrors(() => this.#placeCall(plans.emergency));
         plans.emergency = planEmergency(settings, rng, (this.#made += 1));
         emergencyMs = nowMs + plans.emergency.afterMs;
@@ -217,11 +226,12 @@ export class HospitalTraffic {
   }
 
   async #poll(): Promise<void> {
-    for (const report of (await this.#trunk?.allCalls()) ?? []) {
+    const ended = (await this.#trunk?.takeEnded()) ?? [];
+    for (const report of ended) this.#options.onCallEnded?.(report);
+    for (const report of [...ended, ...((await this.#trunk?.allCalls()) ?? [])]) {
       const caller = this.#callers.get(report.id);
       if (caller !== undefined) await this.#advanceCaller(caller, report);
     }
-    await this.#trunk?.command({ do: 'forgetEnded' });
     await this.#phones?.command({ do: 'forgetEnded' });
     await this.#endSilentCalls();
     await this.#completeWrapUps();

@@ -52,6 +52,8 @@ export interface TestBoxOptions {
   readonly site?: object;
   /** Enables speech recognition on every node. */
   readonly speech?: RecogniserSetting;
+  /** Returns the folder from which a machine runs its programs, instead of this checkout. */
+  readonly releaseOf?: (hostId: string) => string;
 }
 
 /** With the production timers, a stall of a busy machine causes a real failover or election in an unrelated test. */
@@ -75,6 +77,7 @@ export function makeTestBox(options: TestBoxOptions = {}): TestBox {
     hasDemoLogin: options.hasDemoLogin ?? false,
     hasPublicListener: options.hasPublicListener ?? false,
     speech: options.speech,
+    releaseOf: options.releaseOf,
     clock,
     rqlited: rqlited ?? findRqlited(undefined, projectRoot),
     nodeProgram: process.execPath,

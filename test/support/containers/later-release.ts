@@ -10,13 +10,15 @@ export interface LaterRelease {
   readonly minor: number;
   /** The self-test call fails on this node. */
   readonly brokenNode?: string;
+  /** Leaves the node setting out, for a site on which nothing runs `wardline apply`. */
+  readonly hasSameSettings?: boolean;
 }
 
 export const LATEST_SCHEMA = MIGRATIONS.at(-1)?.version ?? 0;
 
 type Edit = readonly [pattern: RegExp, replacement: string];
 
-function planEdits({ minor, brokenNode }: LaterRelease): readonly Edit[] {
+function planEdits({ minor, brokenNode, hasSameSettings = false }: LaterRelease): readonly Edit[] {
   const minors = Array.from({ length: minor - 1 }, (_, index) => index + 2);
   const migrations = minors.map((one) => ({
     version: LATEST_SCHEMA + one - 1,
@@ -27,11 +29,14 @@ function planEdits({ minor, brokenNode }: LaterRelease): readonly Edit[] {
   }));
   const settings = minors.map((one) => `addedIn${String(one)}: $1(1),`).join(' ');
   const fault = `if (this.#options.node === ${JSON.stringify(brokenNode)}) return "this build is broken";`;
-  return [
-    [/^const SCHEMA_VERSION\b/m, `MIGRATIONS.push(...${JSON.stringify(migrations)});\n$&`],
-    // An older release rejects a node config with these fields, because the seal has changed too.
+  // An older release rejects a node config with these fields, because the seal has changed too.
+  const settingEdits: readonly Edit[] = [
     [/sshPort: (port(?:\$\d+)?)\(/, `${settings} $&`],
     [/`\$\{kind\} \$\{String\(/, `$&${String(1000 * minor)} + `],
+  ];
+  return [
+    [/^const SCHEMA_VERSION\b/m, `MIGRATIONS.push(...${JSON.stringify(migrations)});\n$&`],
+    ...(hasSameSettings ? [] : settingEdits),
     [/description: "call recorder"/, `description: "call recorder 1.${String(minor)}"`],
     ...(brokenNode === undefined ? [] : [[/async findFault\(\) \{/, `$& ${fault}`] as const]),
   ];
@@ -47,7 +52,10 @@ export async function writeLaterRelease(folder: string, release: LaterRelease): 
     clock: new RealClock(),
     deadlineMs: 60_000,
   });
-  await writeFile(`${folder}/package.json`, JSON.stringify({ version: `1.${String(release.minor)}.0` }));
+  await writeFile(
+    `${folder}/package.json`,
+    JSON.stringify({ version: `1.${String(release.minor)}.0`, type: 'module' }),
+  );
 
   const edits = planEdits(release);
   const unused = new Set(edits);

@@ -1,0 +1,71 @@
+/** The node failure, the WAN outage and the drill. Each fails unless the site shows that it has happened. */
+import type { Operation } from '../../../ops/runner/plan.js';
+import { failuresOf } from '../../support/box/dr-site.js';
+import { clock, findHolders, isEverythingInSync } from '../../support/box/test-box.js';
+import type { RecordingClient } from '../../support/panel/recording-client.js';
+import { notYet, waitFor } from '../../support/wait.js';
+import { SLOW, type Day } from './day.js';
+
+const OUTAGE_MS = 20_000;
+const OPERATION = { deadlineMs: 420_000, intervalMs: 2000 };
+
+export async function untilInSync({ box }: Day): Promise<void> {
+  await waitFor('everything is in sync', () => isEverythingInSync(box), { ...SLOW, intervalMs: 2000 });
+}
+
+/** Prints the steps as they start, and expects the operation to pass. */
+export async function followOperation(day: Day, panel: RecordingClient, operationId: string): Promise<void> {
+  let shown: string | undefined;
+  const probe = async () => {
+    const found = await panel.call<Operation>('operations', `operations/${operationId}`);
+    const running = found.steps.find(({ state }) => state === 'running')?.id;
+    if (running !== undefined && running !== shown) day.log(`  ${(shown = running)}`);
+    return found.endedWallMs === undefined ? notYet(running) : found;
+  };
+  const operation = await waitFor('the operation has ended', probe, OPERATION);
+  await day.keep(operation.kind, operation);
+  if (operation.state !== 'passed')
+    throw new Error(`${operation.state}: ${failuresOf(operation).join('; ')}`);
+}
+
+/** Cuts the power of node a while agents talk on it, and boots it again. */
+export async function failNode(day: Day): Promise<void> {
+  const { box } = day;
+  const isBusy = async () => {
+    const calls = await box.requestCallControl('a', 'calls');
+    return calls.filter(({ caller, other }) => caller.kind === 'trunk' && other?.kind === 'seat').length >= 2;
+  };
+  await waitFor('node a has two connected calls', isBusy, { deadlineMs: 180_000, intervalMs: 1000 });
+  // A call may have been answered just now, and its recording should have begun.
+  await clock.sleep(2000);
+  day.log(`  killing node a; the store's leader is ${(await box.inspect('a')).raft?.leaderId ?? 'unknown'}`);
+  await box.kill('a');
+  await waitFor('node b has both addresses', async () => (await findHolders(box)).join() === 'b,b', SLOW);
+  await clock.sleep(OUTAGE_MS);
+  day.log('  booting node a');
+  // The lab fails back for only ten seconds, and a busy node may need longer to become ready.
+  await box.powerOn('a').catch(() => waitFor('the address fails back', () => box.failBackAll(), SLOW));
+  await untilInSync(day);
+}
+
+export async function cutWan(day: Day): Promise<void> {
+  const { box } = day;
+  const isCutOff = async () =>
+    (await box.requestNode('d', 'drStatus')).peers.every(({ report }) => report === null);
+  await waitFor('the DR node hears the primary site', async () => !(await isCutOff()), SLOW);
+  await box.wan('dr', { cut: true });
+  try {
+    await waitFor('the DR node has lost the primary site', isCutOff, SLOW);
+    await clock.sleep(OUTAGE_MS);
+  } finally {
+    await box.heal();
+  }
+  day.log('  the WAN is back');
+  await untilInSync(day);
+}
+
+/** The shadow drill starts an isolated site from the DR node's copy, and places calls in it. */
+export async function runDrill(day: Day, panel: RecordingClient): Promise<void> {
+  const { operationId } = await panel.call<Operation>('dutyManager', 'drills/shadow', {});
+  await followOperation(day, panel, operationId);
+}

@@ -1,0 +1,115 @@
+/** The HIS registers patients, and the site writes call notes to it. The IVR's queries come from the calls. */
+import { demoPatient } from '../../../ops/lab/his/demo-patients.js';
+import type { LabHis } from '../../../ops/lab/his/lab-his.js';
+import { clock } from '../../support/box/test-box.js';
+import { notYet, waitFor } from '../../support/wait.js';
+import { countBy, SLOW, type Day, type Traffic } from './day.js';
+
+const REGISTRATION_INTERVAL_MS = 1000;
+const NOTE_INTERVAL_MS = 5000;
+/** The demo HIS lists only its last 1,000 requests. */
+const READ_INTERVAL_MS = 30_000;
+/** One for each time that a site node stops. */
+const DEAD_LETTERS_MAX = 3;
+/** No caller is one of these patients. */
+const FIRST_PATIENT = 100_000;
+
+export class HisTraffic implements Traffic {
+  readonly name = 'HIS messages';
+  /** The ID of each note in the site's outbox, keyed by its text. */
+  readonly #notes = new Map<string, string>();
+  /** How often the HIS has received each note. */
+  readonly #received = new Map<string, number>();
+  readonly #day: Day;
+  readonly #his: LabHis;
+  #running: Promise<unknown> = Promise.resolve();
+  #registered = 0;
+  #queries = 0;
+
+  constructor(day: Day, his: LabHis) {
+    this.#day = day;
+    this.#his = his;
+  }
+
+  start(): void {
+    const day = this.#day;
+    this.#running = Promise.all([
+      day.repeat('registration', REGISTRATION_INTERVAL_MS, async (index) => {
+        await this.#his.ask('register', { from: FIRST_PATIENT + index, count: 1, connections: 1 });
+        this.#registered += 1;
+      }),
+      day.repeat('call note', NOTE_INTERVAL_MS, (index) => this.#writeNote(index)),
+      day.repeat('reading the HIS', READ_INTERVAL_MS, () => this.#readReceived()),
+    ]);
+  }
+
+  count(): number {
+    return this.#registered;
+  }
+
+  async finish(): Promise<void> {
+    await this.#running;
+    const isEmpty = async () => {
+      const open = await this.#day.query(
+        "SELECT id, state FROM his_outbox WHERE state IN ('waiting', 'sending')",
+      );
+      return open.length === 0 || notYet(open);
+    };
+    await waitFor('the outbox is empty', isEmpty, SLOW);
+  }
+
+  async check(): Promise<void> {
+    const day = this.#day;
+    await this.#readReceived();
+    day.expectRate('hisMessages', this.#registered, 50);
+    day.expectRate('callNotes', this.#received.size, 10);
+    day.expectAtLeast('patient queries', this.#queries, 1);
+    const [[stored] = []] = await day.query(
+      "SELECT COUNT(*) FROM his_messages WHERE direction = 'in' AND outcome = 'ok'",
+    );
+    day.expectNone(
+      'difference between acknowledged and stored registrations',
+      stored === this.#registered ? [] : [{ acknowledged: this.#registered, stored }],
+    );
+    // A note that was being sent when its node failed becomes a dead letter, whether it has arrived or not.
+    const states = new Map(
+      (await day.query('SELECT id, state FROM his_outbox')).map(([id, state]) => [id, state]),
+    );
+    const notes = [...this.#notes].map(([text, id]) => ({
+      text,
+      state: states.get(id),
+      received: this.#received.get(text) ?? 0,
+    }));
+    const done = notes.filter(({ state }) => state === 'done');
+    day.expectAtLeast('call notes that are done', done.length, notes.length - DEAD_LETTERS_MAX);
+    day.expectNone(
+      'call notes that were lost or doubled',
+      notes.filter(({ state, received }) => received > 1 || (received === 0 && state !== 'unknown')),
+    );
+  }
+
+  async #writeNote(index: number): Promise<void> {
+    const { box } = this.#day;
+    const [number = ''] = demoPatient(1 + (index % 5)).phones;
+    const text = `note-${String(index)}-end`;
+    const nowWallMs = Math.floor(clock.wallMs());
+    const note = { callId: text, callWallMs: nowWallMs, writtenWallMs: nowWallMs, author: '王芳', text };
+    const { id } = await this.#day.askAnyNode('the note is accepted', async (node) => {
+      const { cards } = await box.requestBusiness(node, 'patientCards', { number, refresh: false });
+      return box.requestBusiness(node, 'writeCallNote', {
+        requestKey: text,
+        patientRef: cards[0]?.ref ?? '',
+        note,
+      });
+    });
+    this.#notes.set(text, id);
+  }
+
+  async #readReceived(): Promise<void> {
+    const requests = await this.#his.ask('received');
+    const notes = requests.filter(({ type }) => type === 'MDM^T02');
+    this.#queries = Math.max(this.#queries, requests.length - notes.length);
+    for (const [text, count] of countBy(notes, (note) => /note-\d+-end/.exec(note.text)?.[0] ?? ''))
+      this.#received.set(text, Math.max(count, this.#received.get(text) ?? 0));
+  }
+}
