@@ -204,6 +204,22 @@ spec('campaigns', { deadlineMs: 90_000 }, (it, before) => {
     });
   });
 
+  it("select the patients of a broadcast although the node's replica is behind", async (t) => {
+    const scene = await CampaignScene.open(t, {
+      execute: (...request) => store.execute(...request),
+      query: async (statement, level, deadlineMs) =>
+        level === 'none' && statement[0].includes('is_match')
+          ? []
+          : store.query(statement, level, deadlineMs),
+    });
+    await scene.feed({
+      kind: 'patient',
+      patient: { id: 'P1', regionCode: '110105', phones: ['13911110001'] },
+    });
+    const id = await scene.create({ ...NOTICE, kind: 'broadcast', regions: ['11'] });
+    assert.is((await scene.read(id)).selection?.matched, 1);
+  });
+
   it('select a broadcast by region and filters, and start it only with an approval', async (t) => {
     const scene = await CampaignScene.open(t, store);
     const old = { birthDate: '1950-01-01', regionCode: '110105' };

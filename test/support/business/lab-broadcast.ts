@@ -42,7 +42,12 @@ export class LabBroadcast {
       by: 'test',
     });
     const broadcast = new LabBroadcast(box, his, id);
-    await broadcast.until('the recipients are selected', ({ state }) => state === 'draft');
+    const { selection } = await broadcast.until(
+      'the recipients are selected',
+      ({ state }) => state === 'draft',
+    );
+    if ((selection?.matched ?? 0) < patients)
+      throw new Error(`patients are missing: ${JSON.stringify(selection)}`);
     return broadcast;
   }
 

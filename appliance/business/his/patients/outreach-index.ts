@@ -80,10 +80,10 @@ export class OutreachIndex {
     return rows.map((row) => String(row['patient_ref']));
   }
 
-  /** See `IndexReader.scan`. */
+  /** See `IndexReader.scan`. It asks the leader, because a broadcast would never reach a patient that a replica lacks. */
   scan(afterRef: string, count: number, seenSinceWallMs?: number): Promise<PatientPage> {
     const sinceDay = seenSinceWallMs === undefined ? null : dayOf(seenSinceWallMs);
-    return this.#parts.directory.replica.scan(afterRef, count, sinceDay);
+    return this.#parts.directory.latest.scan(afterRef, count, sinceDay);
   }
 
   /**
