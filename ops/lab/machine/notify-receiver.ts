@@ -51,7 +51,7 @@ const OPEN_TIMEOUT_MS = 5000;
 
 export interface NotifyReceiver {
   readonly socketPath: string;
-  /** False once the receiver process has exited; no more messages arrive then. */
+  /** False once the receiver is closed or its process has exited; no more messages arrive then. */
   readonly isOpen: boolean;
   close(): void;
 }
@@ -96,6 +96,10 @@ export async function openNotifyReceiver(
     get isOpen() {
       return ending.how === undefined;
     },
-    close: () => child.kill('SIGKILL'),
+    close: () => {
+      // A restart asks at once whether the receiver is open, before its exit has been reported.
+      ending.how = 'closed';
+      child.kill('SIGKILL');
+    },
   };
 }

@@ -53,5 +53,7 @@ spec('notify receiver', (it) => {
     assert.equal(await once(sender, 'exit'), [0, null]);
     await waitFor('READY=1 has arrived', () => seen.some((message) => message['READY'] === '1'));
     assert.is(seen[0]?.['STATUS'], '就绪');
+    receiver.close();
+    assert.is(receiver.isOpen, false);
   });
 });
