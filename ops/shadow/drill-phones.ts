@@ -36,11 +36,13 @@ const CARRIER = 'carrier';
 /** The hospital's own greeting and recording notice are played first. */
 const ANSWER_TIMEOUT_MS = 90_000;
 const TIMEOUT_MS = 20_000;
-/** One second of audio. */
-const TONE_SAMPLES_MIN = 5;
+/** Five samples are a second. The recorded call is longer, because a busy node's new recorder can miss its first seconds. */
+const TONE_SAMPLES_MIN = { ordinary: 5, emergency: 30 };
 
-function hears({ audio }: CallReport, hz: number): boolean {
-  return audio.heard.filter((tone) => tone.hz === hz).length >= TONE_SAMPLES_MIN;
+type CallKind = keyof typeof TONE_SAMPLES_MIN;
+
+function hears({ audio }: CallReport, hz: number, kind: CallKind): boolean {
+  return audio.heard.filter((tone) => tone.hz === hz).length >= TONE_SAMPLES_MIN[kind];
 }
 
 export class DrillPhones {
@@ -96,11 +98,11 @@ export class DrillPhones {
 
   /**
    * Calls the hospital from the carrier, and hangs up once the caller and an agent have heard each other. An emergency
-   * call continues until it has been recorded for a second.
+   * call continues until it has been recorded for six seconds.
    * @returns The call as call control saw it, and when the agent answered, on the monotonic clock.
    * @throws SHADOW_CALL_FAILED
    */
-  async call(kind: 'ordinary' | 'emergency'): Promise<ControlCall & { readonly answeredMs: number }> {
+  async call(kind: CallKind): Promise<ControlCall & { readonly answeredMs: number }> {
     const { configs, calls, waitFor } = this.#options;
     const { [kind]: number, caller: from } = configs.numbers;
     const fail = (problem: string): Error => shadowErrors.SHADOW_CALL_FAILED({ number, problem });
@@ -124,7 +126,7 @@ export class DrillPhones {
       return recording === 'recording' ? undefined : `it is not being recorded (${recording})`;
     };
     if (kind === 'emergency') await waitFor(TIMEOUT_MS, findRecording, fail);
-    await waitFor(TIMEOUT_MS, await this.#listen(id), fail);
+    await waitFor(TIMEOUT_MS, await this.#listen(id, kind), fail);
     const [call, { agent }] = [await findCall(), await this.#parties(id)];
     await this.#agents.execute({ do: 'hangUp', call: id });
     if (call?.departmentId === undefined) throw fail('it did not pass through a queue');
@@ -136,13 +138,14 @@ export class DrillPhones {
   }
 
   /** Forgets what has been heard so far, and returns the check for audio in both directions. */
-  async #listen(id: string): Promise<() => Promise<string | undefined>> {
+  async #listen(id: string, kind: CallKind): Promise<() => Promise<string | undefined>> {
     for (const party of Object.values(await this.#parties(id)))
       if (party !== undefined) await this.#agents.execute({ do: 'reset', call: party.id });
     return async () => {
       const { caller, agent } = await this.#parties(id);
-      if (agent === undefined || !hears(agent, TONES_HZ.caller)) return 'the agent did not hear the caller';
-      return caller !== undefined && hears(caller, TONES_HZ.agent)
+      if (agent === undefined || !hears(agent, TONES_HZ.caller, kind))
+        return 'the agent did not hear the caller';
+      return caller !== undefined && hears(caller, TONES_HZ.agent, kind)
         ? undefined
         : 'the caller did not hear the agent';
     };
