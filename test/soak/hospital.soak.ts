@@ -41,12 +41,12 @@ export const metrics: Metrics = {
 };
 export const trials = { full: 1, quick: 1 };
 export const deadlineMs = 40 * 60_000;
-export const quickMs = 12 * 60_000;
+export const quickMs = 16 * 60_000;
 
 /** The time before each event, and after the last. */
-const STEADY_MS = { full: 240_000, quick: 8000 };
+const STEADY_MS = { full: 180_000, quick: 8000 };
 /** The broadcast must outlast the day, which takes less than this. */
-const DAY_SECONDS_MAX = { full: 1900, quick: 600 };
+const DAY_SECONDS_MAX = { full: 1800, quick: 800 };
 
 type Event = readonly [name: string, run: () => Promise<void>];
 

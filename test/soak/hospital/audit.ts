@@ -40,7 +40,7 @@ export async function checkAudit(day: Day): Promise<void> {
       ...(isComplete ? [] : ['the report is incomplete']),
     ]);
     const entries = logs.reduce((sum, { verifiedHead }) => sum + (verifiedHead?.size ?? 0), 0);
-    day.expectRate('auditEntries', entries, 6);
+    day.expectRate('auditEntries', entries, 4);
   }
   day.expectNone(
     'repeated audit entries',

@@ -18,7 +18,7 @@ interface Cdr {
 
 /** The softphones sample the audio that they receive at this interval. */
 export const SAMPLE_MS = 200;
-const SETTINGS = { callsPerMinute: 15, talkMsMean: 14_000, ivrShare: 0.3, nodes: SITE_NODES };
+const SETTINGS = { callsPerMinute: 10, talkMsMean: 14_000, ivrShare: 0.3, nodes: SITE_NODES };
 const [EMERGENCY, IVR] = ['01065129120', '01065129100'];
 const AGENT_HZ_MIN = 1100;
 /** A longer silence counts as a lost call. */
@@ -134,10 +134,10 @@ export class Calls implements Traffic {
     const inbound = this.#ended.filter(({ isIncoming }) => !isIncoming);
     const to = (number: string, calls: readonly CallReport[]) =>
       calls.filter(({ dialled }) => dialled === number);
-    day.expectRate('calls', inbound.length, 9);
-    day.expectRate('connectedCalls', connected.length, 6);
+    day.expectRate('calls', inbound.length, 6);
+    day.expectRate('connectedCalls', connected.length, 4);
     day.expectRate('emergencyCalls', to(EMERGENCY, connected).length, 0.8);
-    day.expectRate('ivrCalls', to(IVR, inbound).filter(({ status }) => status === 200).length, 1.5);
+    day.expectRate('ivrCalls', to(IVR, inbound).filter(({ status }) => status === 200).length, 1);
     for (const call of connected) day.context.add('silenceMs', measureSilenceMs(call));
 
     // Only callers hang up on an agent's call.

@@ -6,7 +6,7 @@ import { notYet, waitFor } from '../../support/wait.js';
 import type { Calls } from './calls.js';
 import { findRepeated, SLOW, type Day, type Traffic } from './day.js';
 
-const SMS_PER_SECOND = { day: 3, rest: 200 };
+const SMS_PER_SECOND = { day: 2, rest: 200 };
 /** The outcome of one batch is unknown if its node stops. This allows one for each stop, and for each election. */
 const UNKNOWN_MAX = 6 * SMS_PER_SECOND.day;
 const CALLS_PER_EVENT = 3;

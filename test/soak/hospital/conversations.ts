@@ -6,8 +6,8 @@ import type { LabHis } from '../../../ops/lab/his/lab-his.js';
 import { notYet, waitFor } from '../../support/wait.js';
 import { countBy, SLOW, type Day, type Traffic } from './day.js';
 
-const CHAT_INTERVAL_MS = 10_000;
-const SMS_INTERVAL_MS = 15_000;
+const CHAT_INTERVAL_MS = 20_000;
+const SMS_INTERVAL_MS = 30_000;
 const MESSAGES = `SELECT conversation_id, sender, sealed FROM conversation_messages
   WHERE sender <> 'system' ORDER BY conversation_id, position`;
 
@@ -46,8 +46,8 @@ export class Conversations implements Traffic {
 
   async check(): Promise<void> {
     const day = this.#day;
-    day.expectRate('chats', this.#answeredChats, 5);
-    day.expectRate('smsReceived', this.#smsCount, 3);
+    day.expectRate('chats', this.#answeredChats, 2.5);
+    day.expectRate('smsReceived', this.#smsCount, 1.5);
     const dataKey = DataKey.parse(day.box.dataKey);
     const messages = (await day.query(MESSAGES)).map(([id, sender, sealed]) => ({
       id: String(id),

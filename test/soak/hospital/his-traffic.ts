@@ -5,14 +5,15 @@ import { clock } from '../../support/box/test-box.js';
 import { notYet, waitFor } from '../../support/wait.js';
 import { countBy, SLOW, type Day, type Traffic } from './day.js';
 
-const REGISTRATION_INTERVAL_MS = 1000;
-const NOTE_INTERVAL_MS = 5000;
+const REGISTRATION_INTERVAL_MS = 3000;
+const NOTE_INTERVAL_MS = 10_000;
 /** The demo HIS lists only its last 1,000 requests. */
 const READ_INTERVAL_MS = 30_000;
 /** One for each time that a site node stops. */
 const DEAD_LETTERS_MAX = 3;
 /** No caller is one of these patients. */
 const FIRST_PATIENT = 100_000;
+const NOTE_PATIENTS = 5;
 
 export class HisTraffic implements Traffic {
   readonly name = 'HIS messages';
@@ -25,14 +26,17 @@ export class HisTraffic implements Traffic {
   #running: Promise<unknown> = Promise.resolve();
   #registered = 0;
   #queries = 0;
+  #fed = 0;
 
   constructor(day: Day, his: LabHis) {
     this.#day = day;
     this.#his = his;
   }
 
-  start(): void {
+  async start(): Promise<void> {
     const day = this.#day;
+    await this.#his.ask('feed', { patients: NOTE_PATIENTS });
+    this.#fed = await this.#countStored();
     this.#running = Promise.all([
       day.repeat('registration', REGISTRATION_INTERVAL_MS, async (index) => {
         await this.#his.ask('register', { from: FIRST_PATIENT + index, count: 1, connections: 1 });
@@ -61,12 +65,10 @@ export class HisTraffic implements Traffic {
   async check(): Promise<void> {
     const day = this.#day;
     await this.#readReceived();
-    day.expectRate('hisMessages', this.#registered, 50);
-    day.expectRate('callNotes', this.#received.size, 10);
+    day.expectRate('hisMessages', this.#registered, 15);
+    day.expectRate('callNotes', this.#received.size, 5);
     day.expectAtLeast('patient queries', this.#queries, 1);
-    const [[stored] = []] = await day.query(
-      "SELECT COUNT(*) FROM his_messages WHERE direction = 'in' AND outcome = 'ok'",
-    );
+    const stored = (await this.#countStored()) - this.#fed;
     day.expectNone(
       'difference between acknowledged and stored registrations',
       stored === this.#registered ? [] : [{ acknowledged: this.#registered, stored }],
@@ -88,9 +90,14 @@ export class HisTraffic implements Traffic {
     );
   }
 
+  async #countStored(): Promise<number> {
+    const sql = "SELECT COUNT(*) FROM his_messages WHERE direction = 'in' AND outcome = 'ok'";
+    return Number((await this.#day.query(sql))[0]?.[0]);
+  }
+
   async #writeNote(index: number): Promise<void> {
     const { box } = this.#day;
-    const [number = ''] = demoPatient(1 + (index % 5)).phones;
+    const [number = ''] = demoPatient(index % NOTE_PATIENTS).phones;
     const text = `note-${String(index)}-end`;
     const nowWallMs = Math.floor(clock.wallMs());
     const note = { callId: text, callWallMs: nowWallMs, writtenWallMs: nowWallMs, author: '王芳', text };

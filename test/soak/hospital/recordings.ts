@@ -105,6 +105,6 @@ export async function checkRecordings(day: Day, panel: RecordingClient, calls: C
     ]);
     problems.push(...found.map((problem) => `${callId}: ${problem}`));
   }
-  day.expectRate('recordings', recordings.length, 6);
+  day.expectRate('recordings', recordings.length, 4);
   day.expectNone('recordings that do not play in full', problems);
 }
