@@ -12,11 +12,12 @@ import type { Metrics } from '../bench/figures.js';
 import type { BenchContext } from '../bench/frame.js';
 import { clock, makeTestBox, RELAXED_TIMERS } from '../support/box/test-box.js';
 import { parseExampleCalls } from '../support/example-calls.js';
+import { waitFor } from '../support/wait.js';
 import { checkAudit, checkLogs } from './hospital/audit.js';
 import { Calls } from './hospital/calls.js';
 import { Campaigns } from './hospital/campaigns.js';
 import { Conversations } from './hospital/conversations.js';
-import { Day, type Traffic } from './hospital/day.js';
+import { Day, SLOW, type Traffic } from './hospital/day.js';
 import { cutWan, failNode, runDrill, untilInSync } from './hospital/events.js';
 import { HisTraffic } from './hospital/his-traffic.js';
 import { LabUpgrade } from './hospital/lab-upgrade.js';
@@ -41,12 +42,12 @@ export const metrics: Metrics = {
 };
 export const trials = { full: 1, quick: 1 };
 export const deadlineMs = 40 * 60_000;
-export const quickMs = 16 * 60_000;
+export const quickMs = 20 * 60_000;
 
 /** The time before each event, and after the last. */
-const STEADY_MS = { full: 180_000, quick: 8000 };
+const STEADY_MS = { full: 150_000, quick: 8000 };
 /** The broadcast must outlast the day, which takes less than this. */
-const DAY_SECONDS_MAX = { full: 1800, quick: 800 };
+const DAY_SECONDS_MAX = { full: 1800, quick: 1000 };
 
 type Event = readonly [name: string, run: () => Promise<void>];
 
@@ -65,6 +66,9 @@ async function liveThrough(
     await day.step(event, run);
     await steady();
     for (const [index, one] of traffic.entries()) {
+      // Calls arrive at random, and a quick run's pause can pass without one.
+      const hasGrown = async () => (await one.count()) > (before[index] ?? 0);
+      await waitFor(`${one.name} continue`, hasGrown, SLOW).catch(() => undefined);
       const count = (await one.count()) - (before[index] ?? 0);
       day.expectAtLeast(`${one.name} during and after the ${event}`, count, 1);
     }

@@ -1,4 +1,6 @@
 /** The node failure, the WAN outage and the drill. Each fails unless the site shows that it has happened. */
+import { NICENESS } from '../../../firmware-config/services/service-defaults.js';
+import { diesWithParent, run } from '../../../ops/lab/shell.js';
 import type { Operation } from '../../../ops/runner/plan.js';
 import { failuresOf } from '../../support/box/dr-site.js';
 import { clock, findHolders, isEverythingInSync } from '../../support/box/test-box.js';
@@ -64,8 +66,19 @@ export async function cutWan(day: Day): Promise<void> {
   await untilInSync(day);
 }
 
+/** The drill yields to every other service. A real DR node has CPU time left for it, but here the whole site shares the cores. */
+async function raiseDrillPriority({ box }: Day): Promise<void> {
+  const { pid } = (await box.status('d')).services.find(({ name }) => name === 'shadow') ?? {};
+  // The kernel may schedule by session, and the service's children inherit both values.
+  const script = 'echo "$0" >/proc/$1/autogroup; renice --priority "$(($(nice) + $0))" -p "$1"';
+  const command = ['sh', '-c', script, String(NICENESS.store), String(pid)];
+  const entered = await box.commandOn('d', ['nsenter', '--target', '1', '--pid', ...command]);
+  await run(diesWithParent(entered), { clock });
+}
+
 /** The shadow drill starts an isolated site from the DR node's copy, and places calls in it. */
 export async function runDrill(day: Day, panel: RecordingClient): Promise<void> {
+  await raiseDrillPriority(day);
   const { operationId } = await panel.call<Operation>('dutyManager', 'drills/shadow', {});
   await followOperation(day, panel, operationId);
 }

@@ -1,4 +1,5 @@
 /** The HIS registers patients, and the site writes call notes to it. The IVR's queries come from the calls. */
+import { DataKey } from '../../../cluster/store/data-key.js';
 import { demoPatient } from '../../../ops/lab/his/demo-patients.js';
 import type { LabHis } from '../../../ops/lab/his/lab-his.js';
 import { clock } from '../../support/box/test-box.js';
@@ -21,12 +22,12 @@ export class HisTraffic implements Traffic {
   readonly #notes = new Map<string, string>();
   /** How often the HIS has received each note. */
   readonly #received = new Map<string, number>();
+  /** The IDs of the patients whose registration the site has acknowledged. */
+  readonly #registered: string[] = [];
   readonly #day: Day;
   readonly #his: LabHis;
   #running: Promise<unknown> = Promise.resolve();
-  #registered = 0;
   #queries = 0;
-  #fed = 0;
 
   constructor(day: Day, his: LabHis) {
     this.#day = day;
@@ -36,11 +37,10 @@ export class HisTraffic implements Traffic {
   async start(): Promise<void> {
     const day = this.#day;
     await this.#his.ask('feed', { patients: NOTE_PATIENTS });
-    this.#fed = await this.#countStored();
     this.#running = Promise.all([
       day.repeat('registration', REGISTRATION_INTERVAL_MS, async (index) => {
         await this.#his.ask('register', { from: FIRST_PATIENT + index, count: 1, connections: 1 });
-        this.#registered += 1;
+        this.#registered.push(demoPatient(FIRST_PATIENT + index).id);
       }),
       day.repeat('call note', NOTE_INTERVAL_MS, (index) => this.#writeNote(index)),
       day.repeat('reading the HIS', READ_INTERVAL_MS, () => this.#readReceived()),
@@ -48,7 +48,7 @@ export class HisTraffic implements Traffic {
   }
 
   count(): number {
-    return this.#registered;
+    return this.#registered.length;
   }
 
   async finish(): Promise<void> {
@@ -65,13 +65,13 @@ export class HisTraffic implements Traffic {
   async check(): Promise<void> {
     const day = this.#day;
     await this.#readReceived();
-    day.expectRate('hisMessages', this.#registered, 15);
+    day.expectRate('hisMessages', this.#registered.length, 15);
     day.expectRate('callNotes', this.#received.size, 5);
     day.expectAtLeast('patient queries', this.#queries, 1);
-    const stored = (await this.#countStored()) - this.#fed;
+    const stored = await this.#countRegistrations();
     day.expectNone(
-      'difference between acknowledged and stored registrations',
-      stored === this.#registered ? [] : [{ acknowledged: this.#registered, stored }],
+      'registrations that were not stored exactly once',
+      this.#registered.filter((patientId) => stored.get(patientId) !== 1),
     );
     // A note that was being sent when its node failed becomes a dead letter, whether it has arrived or not.
     const states = new Map(
@@ -90,9 +90,14 @@ export class HisTraffic implements Traffic {
     );
   }
 
-  async #countStored(): Promise<number> {
-    const sql = "SELECT COUNT(*) FROM his_messages WHERE direction = 'in' AND outcome = 'ok'";
-    return Number((await this.#day.query(sql))[0]?.[0]);
+  /** Counts the applied messages of each patient, by the ID in PID-3. */
+  async #countRegistrations(): Promise<ReadonlyMap<string, number>> {
+    const dataKey = DataKey.parse(this.#day.box.dataKey);
+    const rows = await this.#day.query(
+      "SELECT sealed FROM his_messages WHERE direction = 'in' AND outcome = 'ok'",
+    );
+    const texts = rows.map(([sealed]) => dataKey.decrypt('his_messages.sealed', String(sealed)));
+    return countBy(texts, (text) => /PID\|1\|\|(\w+)/.exec(text)?.[1] ?? '');
   }
 
   async #writeNote(index: number): Promise<void> {

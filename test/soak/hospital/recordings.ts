@@ -12,7 +12,8 @@ import { SLOW, type Day } from './day.js';
 const SAMPLES_PER_MS = 8;
 /** A recording that stayed on one node may lack its edges. A power cut also costs the audio that is not yet replicated. */
 const MISSING_MS_MAX = { oneNode: 1000, moved: 5000 };
-const GRANTED_AT_ONCE = 100;
+const PLAYED_AT_ONCE = 4;
+const GRANTED_AT_ONCE = 25 * PLAYED_AT_ONCE;
 
 const hasMoved = ({ parts }: RecordingView): boolean => new Set(parts.map(({ node }) => node)).size > 1;
 
@@ -94,16 +95,19 @@ export async function checkRecordings(day: Day, panel: RecordingClient, calls: C
   }
 
   const problems: string[] = [];
-  for (const [index, recording] of recordings.entries()) {
+  const check = async (recording: RecordingView): Promise<void> => {
     const { callId } = recording;
-    if (index % GRANTED_AT_ONCE === 0)
-      await panel.grant({
-        callIds: recordings.slice(index, index + GRANTED_AT_ONCE).map((one) => one.callId),
-      });
     const found = await play(day, panel, recording, heard.get(callId)).catch((error: unknown) => [
       String(error),
     ]);
     problems.push(...found.map((problem) => `${callId}: ${problem}`));
+  };
+  for (let index = 0; index < recordings.length; index += PLAYED_AT_ONCE) {
+    if (index % GRANTED_AT_ONCE === 0)
+      await panel.grant({
+        callIds: recordings.slice(index, index + GRANTED_AT_ONCE).map((one) => one.callId),
+      });
+    await Promise.all(recordings.slice(index, index + PLAYED_AT_ONCE).map(check));
   }
   day.expectRate('recordings', recordings.length, 4);
   day.expectNone('recordings that do not play in full', problems);
