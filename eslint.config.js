@@ -72,6 +72,8 @@ export default tseslint.config(
       '@typescript-eslint/switch-exhaustiveness-check': 'error',
       '@typescript-eslint/only-throw-error': 'error',
       '@typescript-eslint/return-await': ['error', 'error-handling-correctness-only'],
+      // Destructuring is the way to omit a property.
+      '@typescript-eslint/no-unused-vars': ['error', { ignoreRestSiblings: true }],
       complexity: ['warn', 12],
       'no-restricted-globals': ['error', ...TIMER_NAMES.map((name) => ({ name, message: TIMER }))],
       'no-restricted-properties': ['error', ...BANNED_PROPERTIES],

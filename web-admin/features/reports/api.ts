@@ -1,5 +1,5 @@
 /** API contract for reports, their exports and their schedules. */
-import Type, { type Static, type TNumber } from 'typebox';
+import Type, { type Static, type TNumber, type TObject } from 'typebox';
 import { Done, frozen, nullable, strict, text, type Endpoint, type Frozen } from '../../http/endpoint.js';
 import { COUNT_NAMES, MEASURES, WAIT_CLASSES } from './model/measures.js';
 import { AGENT_TIMES, type Figures } from './model/metrics.js';
@@ -53,8 +53,7 @@ const DRILL = {
   ),
   hour: Type.Optional(hour),
 };
-const Drill = Type.Object(DRILL, strict);
-export type Drill = Static<typeof Drill>;
+export type Drill = Static<TObject<typeof DRILL>>;
 
 const figureFields = Object.fromEntries([...MEASURES, ...AGENT_TIMES].map((name) => [name, Type.Number()]));
 const FiguresView = Type.Object(figureFields as Record<keyof Figures, TNumber>, {

@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import { createServer as createHttpServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { pipeline } from 'node:stream/promises';
-import { createServer, type Server, type TLSSocket } from 'node:tls';
+import { createServer, TLSSocket, type Server } from 'node:tls';
 import { describeErrorChain, isOperatingError } from '../../../cluster/base/errors.js';
 import { RateLimit } from '../../../cluster/base/rate-limit.js';
 import type { RouteParts } from '../../http/route-registry.js';
@@ -172,7 +172,8 @@ export class PartnerListener {
   }
 
   async #respond(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const partner = this.#findPartner(request.socket as TLSSocket);
+    const { socket } = request;
+    const partner = socket instanceof TLSSocket ? this.#findPartner(socket) : undefined;
     if (partner === undefined) throw sharingErrors.PARTNER_UNKNOWN();
     const { partnerId } = partner;
     const isDownload = request.url?.includes('Binary') === true;
