@@ -40,7 +40,6 @@ export const DEFAULTS = {
     sip: 5060,
     sipTls: 5061,
     control: 9022,
-    rtpengineCli: 2224,
     rtpengineHttp: 2225,
     /** Where call control receives DTMF events. */
     dtmfLog: 2226,

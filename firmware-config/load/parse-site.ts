@@ -210,7 +210,7 @@ function checkPorts(site: Site): Problem[] {
   const lastStorePort = salvagePorts(rqliteRaft).raft;
   const taken = new Map<number, string>();
   // Iterate in the order of the defaults, so that the reported duplicate does not depend on the input order.
-  for (const name of Object.keys(DEFAULTS.ports) as (keyof Site['ports'])[]) {
+  for (const name of Object.keys(DEFAULTS.ports) as (keyof typeof DEFAULTS.ports)[]) {
     const port = site.ports[name];
     const first = taken.get(port);
     if (first !== undefined) {

@@ -1,5 +1,6 @@
 /** Checks for configured ports that another process holds, and checks the SSH port. Pure. */
 import { salvagePorts } from '../../cluster/base/epoch-ports.js';
+import type { DEFAULTS } from '../defaults/defaults.js';
 import type { Problem } from '../validate/problems.js';
 import type { NodeConfig } from '../schema/node.js';
 import { findPartner, getHost, type Site } from '../derive/site-nodes.js';
@@ -24,7 +25,7 @@ function wantedPorts(site: Site, node: NodeConfig): readonly WantedPort[] {
   const partner = findPartner(site, node.nodeId);
   const { ports, rtp } = site;
   const wanted = (
-    name: keyof Site['ports'],
+    name: keyof typeof DEFAULTS.ports,
     addresses: readonly string[],
     protocol: 'tcp' | 'udp' = 'tcp',
   ) => ({
@@ -50,7 +51,6 @@ function wantedPorts(site: Site, node: NodeConfig): readonly WantedPort[] {
     wanted('sip', [...service, ...lan], 'udp'),
     wanted('sipTls', [...service, ...lan]),
     wanted('control', [LOOPBACK]),
-    wanted('rtpengineCli', [LOOPBACK]),
     wanted('rtpengineHttp', [LOOPBACK]),
     wanted('rtpengineHttp', [LOOPBACK], 'udp'),
     wanted('dtmfLog', [LOOPBACK], 'udp'),

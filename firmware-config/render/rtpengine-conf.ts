@@ -77,7 +77,6 @@ export function renderRtpengineConf(site: Site, node: NodeConfig, password: stri
     'table = -1',
     `interface = ${interfaces(site, partner === undefined ? [own] : [own, partner])}`,
     '# The control interfaces have no authentication, so they listen on loopback only.',
-    `listen-cli = 127.0.0.1:${String(site.ports.rtpengineCli)}`,
     `listen-http = 127.0.0.1:${String(site.ports.rtpengineHttp)}`,
     `listen-ng = 127.0.0.1:${String(site.ports.rtpengineHttp)}`,
     '# DTMF events, one datagram per digit.',

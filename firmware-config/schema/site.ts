@@ -124,7 +124,8 @@ export const SiteConfigSchema = Type.Object(
         sip: port(DEFAULTS.ports.sip),
         sipTls: port(DEFAULTS.ports.sipTls),
         control: port(DEFAULTS.ports.control),
-        rtpengineCli: port(DEFAULTS.ports.rtpengineCli),
+        // Nothing listens on this port any more, but stored configurations still name it.
+        rtpengineCli: Type.Optional(Type.Integer({ description: 'Remove this setting; it has no effect.' })),
         rtpengineHttp: port(DEFAULTS.ports.rtpengineHttp),
         dtmfLog: port(DEFAULTS.ports.dtmfLog),
         rqliteHttp: port(DEFAULTS.ports.rqliteHttp),
