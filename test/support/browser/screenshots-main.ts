@@ -40,13 +40,14 @@ const PAGES = [
 const WITH_CHART = ['overview', 'wall', 'emergency'];
 /** Display variants: language, theme and viewport (a laptop or a wall screen). */
 const VARIANTS = [
-  { name: 'zh-dark', language: 'zh', theme: 'dark', width: 1280, height: 720 },
+  { name: 'zh-dark', language: 'zh', theme: 'dark', width: 1366, height: 768 },
+  { name: 'en-dark', language: 'en', theme: 'dark', width: 1366, height: 768 },
   { name: 'en-light', language: 'en', theme: 'light', width: 1280, height: 720 },
   { name: 'zh-dark-4k', language: 'zh', theme: 'dark', width: 3840, height: 2160 },
   { name: 'en-light-4k', language: 'en', theme: 'light', width: 3840, height: 2160 },
 ] as const;
 /** The screenshots used in the README and docs/administrator/panel.md. */
-const DOCS_PAGES = ['wall', 'overview', 'nodes', 'emergency'];
+const DOCS_PAGES = ['wall', 'overview', 'nodes'];
 /** Screenshot timeout. A 4K screenshot is slow on a machine that is also handling calls. */
 const SCREENSHOT_TIMEOUT_MS = 120_000;
 /** How long traffic runs first, so that there are waiting, ringing and connected calls and the chart has data. */
@@ -116,8 +117,11 @@ async function main(args: readonly string[]): Promise<void> {
       for (const page of pages) await shoot(browser, page, display.name);
     }
     if (args.includes('--docs'))
-      for (const page of DOCS_PAGES.filter((one) => pages.includes(one)))
-        await copyFile(join(FOLDER, `${page}-zh-dark.png`), join(projectRoot, `docs/panel/${page}.png`));
+      for (const page of DOCS_PAGES.filter((one) => pages.includes(one))) {
+        const target = join(projectRoot, 'docs/panel', page);
+        await copyFile(join(FOLDER, `${page}-en-dark.png`), `${target}.png`);
+        await copyFile(join(FOLDER, `${page}-zh-dark.png`), `${target}.zh-CN.png`);
+      }
   } finally {
     await browser?.close();
     await traffic.stop();

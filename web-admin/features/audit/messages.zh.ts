@@ -34,7 +34,7 @@ export const zh = {
   'auditPage.verify': '立即校验',
   'auditPage.verifyHelp': '将每条记录与各节点和密钥库保存的已签名树头进行比对。各节点每晚也会自动校验。',
   'auditPage.progress': '已校验 {done} / {total} 条记录',
-  'auditPage.notVerified': '管理后台启动以来尚未执行校验。',
+  'auditPage.notVerified': '管理面板启动以来尚未执行校验。',
   'auditPage.failed': '校验未能完成',
   'auditPage.allIntact': '全部日志完好（检查时间 {time}）',
   'auditPage.damaged': '有日志已损坏。请导出留证，并通知安全管理员。（检查时间 {time}）',
@@ -72,7 +72,7 @@ export const zh = {
   'audit.auditEntriesLost': '磁盘不可写期间丢失审计记录',
   'audit.unreadableEntry': '无法解析的记录',
 
-  'auditDetail.importedFrom': '导入的记录：由管理后台以外的程序写入，导入时才签名',
+  'auditDetail.importedFrom': '导入的记录：由管理面板以外的程序写入，导入时才签名',
   'auditDetail.credentialId': '审批密钥：{value}',
   'auditDetail.parts': '录音片段数：{value}',
   'auditDetail.retentionClass': '保存类别：{value}',
@@ -82,7 +82,7 @@ export const zh = {
 
   'alarm.auditUnwritable': '节点 {node} 无法写入审计日志',
   'alarm.auditUnwritable.next':
-    '请清理或修复其数据盘，不要重启管理后台：新记录暂存在内存中。请通过其他节点播放录音。',
+    '请清理或修复其数据盘，不要重启管理面板：新记录暂存在内存中。请通过其他节点播放录音。',
   'alarm.auditNotReplicated': '节点 {node} 的审计日志未能同步',
   'alarm.auditNotReplicated.next': '请检查数据库和该节点的集群证书。记录已保存在节点磁盘上，但暂时无法查询。',
   'alarm.auditForked': '节点 {node} 的审计日志 {logId} 被回滚或出现分叉',
@@ -92,7 +92,7 @@ export const zh = {
   'alarm.auditNotVerified': '节点 {node} 未能完成审计日志校验',
   'alarm.auditNotVerified.next': '请检查数据库和该节点的集群证书。节点每五分钟自动重试。',
 
-  'error.AUDIT_UNWRITABLE': '本节点无法写入审计日志，请改用其他节点的管理后台。',
-  'error.AUDIT_ROLLED_BACK': '本节点的审计日志已被回滚。请通知安全管理员，并改用其他节点的管理后台。',
+  'error.AUDIT_UNWRITABLE': '本节点无法写入审计日志，请改用其他节点的管理面板。',
+  'error.AUDIT_ROLLED_BACK': '本节点的审计日志已被回滚。请通知安全管理员，并改用其他节点的管理面板。',
   'error.AUDIT_NOT_REPAIRABLE': '无法恢复该日志：所属节点的磁盘上必须仍有该日志，且须由另一节点确认该副本。',
 };

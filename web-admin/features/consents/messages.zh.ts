@@ -154,7 +154,7 @@ export const zh = {
   'error.CONSENT_CHECK_FAILED': '未能完成检查。请重试，或使用 PDF 阅读器验证。',
   'error.CONSENT_NO_MOBILE': 'HIS 中没有该患者的手机号。请先登记，或改用纸质签署。',
   'error.CONSENT_NOT_FOUND': '文书或其 PDF 不存在。加盖时间戳后才有 PDF。',
-  'error.CONSENT_NOT_SERVING': '本节点处于备用或隔离状态，不能修改文书。请使用在用站点的管理后台。',
+  'error.CONSENT_NOT_SERVING': '本节点处于备用或隔离状态，不能修改文书。请使用在用站点的管理面板。',
   'error.CONSENT_NOT_SET_UP': '尚未设置电子签署。请运维人员在“电子签署”页面保存签章设置。',
   'error.CONSENT_SETTINGS_CHANGED': '其他用户已修改签章设置。请刷新页面后重新修改。',
   'error.CONSENT_WRONG_STATE': '文书状态已改变，不能执行此操作。请刷新页面。',

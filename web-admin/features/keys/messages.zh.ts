@@ -47,7 +47,7 @@ export const zh = {
   'approvalKey.owner': '持有人',
   'approvalKey.key': '密钥',
   'approvalKey.thisBrowser': '当前浏览器',
-  'approvalKey.onlyInVault': '管理后台中无登记记录',
+  'approvalKey.onlyInVault': '管理面板中无登记记录',
   'approvalKey.endorsedBy': '背书人：{names}',
   'approvalKey.enrolBrowser': '在当前浏览器中登记密钥',
   'approvalKey.enrolPasskey': '使用通行密钥“{name}”',

@@ -9,7 +9,7 @@ export const zh = {
   'node.noBacklog': '记录已全部入库',
   'node.backlog': '{count} 条记录待入库（最长积压 {age}）',
   'node.disk': '磁盘已用 {percent}%，剩余 {free} GB',
-  'node.certificate.panel': '管理后台证书有效期至 {date}',
+  'node.certificate.panel': '管理面板证书有效期至 {date}',
   'node.certificate.phones': 'SIP TLS 证书有效期至 {date}',
 
   'nodeState.fresh': '在线',
@@ -47,7 +47,7 @@ export const zh = {
   'daemonRole.business': 'HIS 接口与自助服务',
   'daemonRole.recorder': '通话录音',
   'daemonRole.vault': '密钥库',
-  'daemonRole.admin': '管理后台',
+  'daemonRole.admin': '管理面板',
   'daemonRole.node': '节点监控',
   'daemonRole.keepalived': '虚拟IP切换',
 
@@ -98,7 +98,7 @@ export const zh = {
   'restart.effect.redis-own': '现有通话不受影响。同步恢复前（数秒），对端节点无法接管本节点的通话。',
   'restart.effect.redis-partner': '现有通话不受影响。副本同步完成前（数秒），本节点无法接管对端节点的通话。',
   'restart.effect.rqlited': '现有通话不受影响。数秒内无法修改配置；记录暂存本地，不会丢失。',
-  'restart.effect.admin': '现有通话不受影响。本节点的管理后台将中断数秒，页面会自动重连。',
+  'restart.effect.admin': '现有通话不受影响。本节点的管理面板将中断数秒，页面会自动重连。',
   'restart.done': '{service} 正在重启',
 
   'isolated.title': '孤岛运行',

@@ -80,7 +80,7 @@ export const zh = {
   'alarm.noRedundancy': '节点 {node} 单机运行，故障时通话将中断',
   'alarm.noRedundancy.next': '请恢复对端节点或节点间网络，详见“节点”页。',
   'alarm.fenced': '节点 {node} 已隔离：灾备站点已接管',
-  'alarm.fenced.next': '该节点为只读，外线仅受理急救来电。请改用灾备站点的管理后台。',
+  'alarm.fenced.next': '该节点为只读，外线仅受理急救来电。请改用灾备站点的管理面板。',
   'alarm.isolated': '节点 {node} 孤岛运行：未获得仲裁确认',
   'alarm.isolated.next': '通话正常，但无法保存数据。请恢复灾备站点或其线路，或在“节点”页发起双人审批。',
   'alarm.noQuorum': '多数节点离线，无法保存更改',
@@ -122,9 +122,9 @@ export const zh = {
   'alarm.recorder.unreachable.next': '通话不受影响。请检查该节点的 wardline-recorder 服务、日志和集群证书。',
   'alarm.vault.unreachable': '密钥库 {node} 无响应，无法通过它回放录音',
   'alarm.vault.unreachable.next': '录音不受影响。请检查密钥库主机、wardline-vault 服务和集群证书。',
-  'alarm.clusterCertificateMissing': '节点 {node} 的管理后台缺少集群证书，无法连接数据库、录音服务和密钥库',
+  'alarm.clusterCertificateMissing': '节点 {node} 的管理面板缺少集群证书，无法连接数据库、录音服务和密钥库',
   'alarm.clusterCertificateMissing.next': '请用“wardline ca issue”签发该节点的证书，并复制到其 pki 目录。',
-  'alarm.clusterCertificateExpiring': '节点 {node} 管理后台的集群证书将在 {days} 天后过期',
+  'alarm.clusterCertificateExpiring': '节点 {node} 管理面板的集群证书将在 {days} 天后过期',
   'alarm.clusterCertificateExpiring.next':
     '请用“wardline ca issue”签发新证书，复制到该节点的 pki 目录后重启其服务。',
   'alarm.dataKeyMissing': '节点 {node} 缺少站点数据密钥，无法显示来电号码或校验动态验证码',
@@ -175,10 +175,10 @@ export const zh = {
   'alarm.diskFull.next': '通话不受影响，但保存记录需要空间。请清理磁盘或扩容。',
   'alarm.certificateExpiring': '节点 {node} 的证书（{of}）将在 {days} 天后到期',
   'alarm.certificateExpiring.next':
-    '请更换证书，然后在“节点”页重启 admin（管理后台）或 sip-engine（SIP TLS）。到期后浏览器将提示不安全，加密话机将无法注册。',
+    '请更换证书，然后在“节点”页重启 admin（管理面板）或 sip-engine（SIP TLS）。到期后浏览器将提示不安全，加密话机将无法注册。',
   'alarm.unknown': '来自新版本节点的未知告警：{code}',
   'alarm.unknown.next': '请刷新页面查看详情。',
 
-  'certificateOf.panel': '管理后台',
+  'certificateOf.panel': '管理面板',
   'certificateOf.phones': 'SIP TLS',
 };

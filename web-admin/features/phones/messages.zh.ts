@@ -58,8 +58,8 @@ export const zh = {
   'provisioning.approved': '已批准。请在 30 分钟内重启话机。',
   'provisioning.howTo': '配置亿联、方位、潮流和 Poly 话机',
   'provisioning.step1':
-    '在语音 VLAN 的 DHCP 服务器上，将选项 42 设为时间服务器，将选项 66 设为以下地址（主机须为管理后台的域名或虚拟IP）：',
-  'provisioning.step2': '确认话机信任管理后台的证书。多数话机不接受自签名证书。',
+    '在语音 VLAN 的 DHCP 服务器上，将选项 42 设为时间服务器，将选项 66 设为以下地址（主机须为管理面板的域名或虚拟IP）：',
+  'provisioning.step2': '确认话机信任管理面板的证书。多数话机不接受自签名证书。',
   'provisioning.step3': '接通话机。它出现在上表后，请与话机状态页核对 IP 地址，然后批准。',
   'provisioning.step4': '重启话机。话机获取配置后，将改用其专用的保密地址。',
   'provisioning.untested': '这些配置尚未在实体话机上测试。请先对每种型号试用一部。',

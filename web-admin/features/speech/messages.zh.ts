@@ -84,7 +84,7 @@ export const zh = {
   'speech.skippedChart': '跳过的句数',
   'speech.nothingSkipped': '没有跳过任何语句。',
   'speech.historyHelp':
-    '过载时先跳过坐席的话，再跳过通话中来电人的话，IVR 和排队中的来电人最优先。跳过的语句不做关键词检测。管理后台重启后图表重新开始记录。',
+    '过载时先跳过坐席的话，再跳过通话中来电人的话，IVR 和排队中的来电人最优先。跳过的语句不做关键词检测。管理面板重启后图表重新开始记录。',
   'alarm.speechUnavailable': '节点 {node} 的语音识别不可用',
   'alarm.speechUnavailable.next': '通话和按键不受影响，但无法识别急症关键词。请在“语音识别”页面查看原因。',
   'alarm.speechMissing': '节点 {node} 未启用语音识别，而其伙伴节点已启用',

@@ -425,7 +425,7 @@ const FIXES: Readonly<Record<string, string>> = {
   'Enter scrypt$N$r$p$salt$hash with the salt and the 32-byte hash in base64, never the PIN itself.':
     '请填写 scrypt$N$r$p$salt$hash（盐和 32 字节哈希用 base64），切勿填写 PIN 本身。',
   'Regenerate the hash with N=16384, r=8, p=1.': '请使用参数 N=16384、r=8、p=1 重新生成哈希值。',
-  'Enter the username of a panel account, or leave it empty.': '请填写管理后台的用户名，或留空。',
+  'Enter the username of a panel account, or leave it empty.': '请填写管理面板的用户名，或留空。',
   'Enter a PIN of 4 to 16 digits.': 'PIN 码须为 4 至 16 位数字。',
   'Enter a command such as {"kind": "ready"}.': '请填写命令，如 {"kind": "ready"}。',
   'Enter a command such as {"action": "dial", "to": {"number": "8002"}}.':
