@@ -211,11 +211,6 @@ export class UserAgent {
     this.#subscriptions.add(callId);
   }
 
-  /** Final status of the latest registration; 0 if there is none. */
-  get registrationStatus(): number {
-    return this.#registration.status;
-  }
-
   /**
    * Registers, keeps the registration refreshed and returns the final status.
    * @param expires In seconds; 0 unregisters.

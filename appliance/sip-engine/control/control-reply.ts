@@ -144,10 +144,6 @@ export function writeOk(ids: AnswerIds, ...fields: readonly string[]): ControlRe
   return { line: answer(ids, 'OK', fields) };
 }
 
-export function writePong(ids: AnswerIds): ControlReply {
-  return writeOk(ids, 'pong');
-}
-
 /** Rejects the connection, which is then closed. */
 export function writeNo(ids: AnswerIds, text: string): ControlReply {
   return { line: answer(ids, 'NO', [text]) };

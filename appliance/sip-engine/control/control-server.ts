@@ -131,16 +131,6 @@ export class ControlServer {
   }
 
   /**
-   * Uses a new certificate for new connections. Existing connections are unaffected.
-   * @throws The OpenSSL error, in which case the old certificate stays in use.
-   */
-  replaceCertificate(tls: ControlTls): void {
-    for (const { server } of this.#listeners) {
-      if ('setSecureContext' in server) server.setSecureContext({ ...tls });
-    }
-  }
-
-  /**
    * Connects to a listening application, which authenticates and then receives the request.
    * @returns The connection, once it is authenticated and known to the handlers.
    * @throws ControlDialError

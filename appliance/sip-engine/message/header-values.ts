@@ -2,7 +2,6 @@
 import { CALL_ID, DIGIT, findNumber, isAllOf, TOKEN, trimBlanks } from './sip-characters.js';
 import { quoteForError, SipSyntaxError } from './sip-syntax-error.js';
 import { plainParam, splitList, ValueScanner, type SipParams } from './value-scanner.js';
-import { fromWireText } from './wire-text.js';
 
 /** RFC 3261 8.1.1.5: less than 2^31. */
 export const CSEQ_MAX = 2 ** 31 - 1;
@@ -36,15 +35,6 @@ export interface Replaces {
   readonly toTag: string;
   readonly fromTag: string;
   readonly earlyOnly: boolean;
-}
-
-/** One value of a Reason header (RFC 3326 2). */
-export interface ReasonValue {
-  /** `SIP`, `Q.850`, ... as written. */
-  readonly protocol: string;
-  readonly cause?: number;
-  /** Decoded, human-readable text. */
-  readonly text?: string;
 }
 
 /** The event package and the parameters that identify a subscription (RFC 6665 8.2.1). */
@@ -137,21 +127,6 @@ export function parseReplaces(value: string): Replaces {
   if (toTag === undefined || fromTag === undefined)
     throw new SipSyntaxError('Replaces: to-tag or from-tag is missing');
   return Object.freeze({ callId, toTag, fromTag, earlyOnly: params['early-only'] !== undefined });
-}
-
-export function parseReasonValue(value: string): ReasonValue {
-  const scanner = new ValueScanner(value, 'Reason');
-  scanner.skipBlanks();
-  const protocol = scanner.token('a protocol');
-  const params = scanner.params();
-  scanner.end();
-  const cause = plainParam(params['cause']);
-  const text = plainParam(params['text']);
-  return Object.freeze({
-    protocol,
-    ...(cause === undefined ? undefined : { cause: parseNumber(cause, 'Reason', CSEQ_MAX) }),
-    ...(text === undefined ? undefined : { text: fromWireText(text) }),
-  });
 }
 
 export function parseEvent(value: string): EventValue {

@@ -97,11 +97,6 @@ export class MessageBuilder {
     return this;
   }
 
-  setStatusLine(status: number, reason: string): this {
-    this.#startLine = statusLine(status, reason);
-    return this;
-  }
-
   /** Appends a header. All methods accept long or compact names in any case and write the canonical long name. */
   add(name: string, value: string): this {
     const line = lineOf(name, value);

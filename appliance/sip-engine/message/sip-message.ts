@@ -18,7 +18,6 @@ import {
   parseOptionTags,
   readOptionTags,
   parseRAck,
-  parseReasonValue,
   parseReplaces,
   parseRSeq,
   parseSeconds,
@@ -27,7 +26,6 @@ import {
   type CSeq,
   type EventValue,
   type RAck,
-  type ReasonValue,
   type Replaces,
   type SessionExpires,
 } from './header-values.js';
@@ -318,12 +316,6 @@ export class SipMessage {
 
   get event(): EventValue | undefined {
     return this.#parsed(HEADER.event, parseEvent);
-  }
-
-  /** The parsable values of the Reason header (RFC 3326). Not to be confused with `reason`, the reason phrase. */
-  get reasonValues(): readonly ReasonValue[] {
-    const values = this.#all(HEADER.reason).flatMap(splitTrimmed);
-    return Object.freeze(values.flatMap((value) => ignoringSyntax(() => parseReasonValue(value)) ?? []));
   }
 
   #offset(at: number): number {

@@ -3,7 +3,6 @@
  * and, with `%40`, the address.
  */
 import { codeAt } from './code-at.js';
-import { isSameHost } from './ip-address.js';
 import {
   hasWholeEscapes,
   isAllOf,
@@ -45,9 +44,6 @@ const QUESTION = 0x3f;
 const AMPERSAND = 0x26;
 
 const NO_HEADERS = Object.freeze(Object.create(null) as Record<string, string>);
-
-/** RFC 3261 25.1 `reserved`: these characters are not equivalent to their escaped form. */
-const RESERVED = ';/?:@&=+$,';
 
 /** @returns The scheme in lower case, or undefined if the text is not a URI. */
 export function findUriScheme(text: string): string | undefined {
@@ -180,58 +176,6 @@ export function assertUri(text: string): void {
   }
   if (scheme === undefined || text.length === scheme.length + 1 || !isAllOf(text, URI))
     throw new SipSyntaxError(`URI: invalid syntax: ${quoteForError(text)}`);
-}
-
-/** Normalises a user part for case-sensitive comparison by decoding escapes, except those of reserved characters. */
-function comparableUser(text: string | undefined): string | undefined {
-  if (text?.includes('%') !== true) return text;
-  let plain = '';
-  for (let index = 0; index < text.length; index += 1) {
-    const character = text.charAt(index);
-    if (character !== '%') plain += character;
-    else {
-      const escaped = text.slice(index, index + 3);
-      const meant = unescapeAll(escaped);
-      plain += meant === '%' || RESERVED.includes(meant) ? escaped.toUpperCase() : meant;
-      index += 2;
-    }
-  }
-  return plain;
-}
-
-/** RFC 3261 19.1.4: if only one URI has one of these parameters, the URIs differ, even if it has the default value. */
-const DECIDING_PARAMS = ['user', 'ttl', 'method', 'maddr', 'transport'];
-
-function isSameParam(a: string | true | undefined, b: string | true | undefined): boolean {
-  if (typeof a !== 'string' || typeof b !== 'string') return a === b;
-  return a.toLowerCase() === b.toLowerCase();
-}
-
-function areSameParams(a: SipParams, b: SipParams): boolean {
-  for (const name of DECIDING_PARAMS) if (!isSameParam(a[name], b[name])) return false;
-  for (const name in a) if (b[name] !== undefined && !isSameParam(a[name], b[name])) return false;
-  return true;
-}
-
-function areSameHeaders(a: SipUri['headers'], b: SipUri['headers']): boolean {
-  const names = Object.keys(a);
-  return names.length === Object.keys(b).length && names.every((name) => a[name] === b[name]);
-}
-
-/**
- * Compares URIs according to RFC 3261 19.1.4. The relation is not transitive, so it cannot be used to derive a map key.
- */
-export function isSameUri(a: SipUri, b: SipUri): boolean {
-  return (
-    a.scheme === b.scheme &&
-    comparableUser(a.user) === comparableUser(b.user) &&
-    comparableUser(a.password) === comparableUser(b.password) &&
-    isSameHost(a.host, b.host) &&
-    // An explicit 5060 does not match an absent port: they can resolve differently (RFC 3263).
-    a.port === b.port &&
-    areSameParams(a.params, b.params) &&
-    areSameHeaders(a.headers, b.headers)
-  );
 }
 
 /**

@@ -6,7 +6,6 @@
  * cardinality is bounded, and no label takes arbitrary values from the network.
  */
 import { Counter, Gauge, Histogram, Registry } from 'prom-client';
-import type { HeldOutcome } from '../continuity/continuity-port.js';
 import type { LagReading } from './loop-lag.js';
 import { RequestTally, ResponseTally } from './message-tally.js';
 
@@ -33,16 +32,9 @@ export interface EngineMetricsOptions {
   readonly readings: EngineReadings;
 }
 
-/** In seconds. A phone can ring for minutes, while a machine answers immediately. */
-const ANSWER_BUCKETS = [0.1, 0.25, 0.5, 1, 2, 3, 5, 7.5, 10, 15, 20, 30, 45, 60, 120];
 const LAG_BUCKETS = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1, 2, 5];
 /** Reasons are fixed names in the engine. The limit is a safeguard in case one is not. */
 const REASONS_MAX = 64;
-
-interface Answered {
-  readonly answer: Histogram;
-  readonly postDial: Histogram;
-}
 
 export class EngineMetrics {
   readonly #registry = new Registry();
@@ -51,9 +43,6 @@ export class EngineMetrics {
   readonly #responsesIn = new ResponseTally();
   readonly #responsesOut = new ResponseTally();
   readonly #refused = new Map<string, number>();
-  readonly #continuity = { ack: 0, alone: 0 };
-  readonly #incoming: Answered;
-  readonly #outgoing: Answered;
   readonly #lag: Histogram;
 
   constructor({ version, startedWallMs, readings }: EngineMetricsOptions) {
@@ -62,13 +51,12 @@ export class EngineMetrics {
     this.#addDrachtioGauges(readings);
     this.#addOwnGauges(readings);
     this.#addConstants(version, startedWallMs);
-    this.#incoming = this.#addAnswered('in', 'incoming');
-    this.#outgoing = this.#addAnswered('out', 'outgoing');
-    this.#lag = this.#addHistogram(
-      'wardline_sip_loop_lag_seconds',
-      'Event loop lag in seconds, sampled every 100 ms',
-      LAG_BUCKETS,
-    );
+    this.#lag = new Histogram({
+      name: 'wardline_sip_loop_lag_seconds',
+      help: 'Event loop lag in seconds, sampled every 100 ms',
+      buckets: LAG_BUCKETS,
+      registers: [this.#registry],
+    });
   }
 
   /** Content type of the scrape response. */
@@ -104,27 +92,8 @@ export class EngineMetrics {
     this.#refused.set(name, (this.#refused.get(name) ?? 0) + 1);
   }
 
-  /** Counts the outcome of a wait for the partner. */
-  countContinuity(outcome: HeldOutcome): void {
-    this.#continuity[outcome] += 1;
-  }
-
-  /** Records the time from an INVITE to its 200. */
-  observeAnswer(direction: 'in' | 'out', seconds: number): void {
-    this.#answered(direction).answer.observe(seconds);
-  }
-
-  /** Records the time from an INVITE to its first response of 180 or above. */
-  observePostDialDelay(direction: 'in' | 'out', seconds: number): void {
-    this.#answered(direction).postDial.observe(seconds);
-  }
-
   observeLoopLag(lagMs: number): void {
     this.#lag.observe(lagMs / 1000);
-  }
-
-  #answered(direction: 'in' | 'out'): Answered {
-    return direction === 'in' ? this.#incoming : this.#outgoing;
   }
 
   #addMessageCounters(): void {
@@ -157,10 +126,6 @@ export class EngineMetrics {
         for (const [reason, count] of this.#refused) add({ reason }, count);
       },
     );
-    const help = 'Number of waits for the partner to acknowledge call state, by outcome';
-    this.#addCounter('wardline_sip_continuity_waits_total', help, ['outcome'], (add) => {
-      for (const [outcome, count] of Object.entries(this.#continuity)) add({ outcome }, count);
-    });
     const relayed = 'Number of calls sent to a fallback route because no application handled them';
     this.#addCounter('wardline_sip_relayed_calls_total', relayed, [], (add) => {
       add({}, relayedCalls());
@@ -217,19 +182,6 @@ export class EngineMetrics {
         set({}, startedWallMs / 1000);
       },
     );
-  }
-
-  #addAnswered(direction: 'in' | 'out', word: string): Answered {
-    const answer = `Time to answer ${word} calls in seconds`;
-    const postDial = `Post-dial delay of ${word} calls in seconds`;
-    return {
-      answer: this.#addHistogram(`drachtio_call_answer_seconds_${direction}`, answer, ANSWER_BUCKETS),
-      postDial: this.#addHistogram(`drachtio_call_pdd_seconds_${direction}`, postDial, ANSWER_BUCKETS),
-    };
-  }
-
-  #addHistogram(name: string, help: string, buckets: number[]): Histogram {
-    return new Histogram({ name, help, buckets, registers: [this.#registry] });
   }
 
   #addCounter(name: string, help: string, labelNames: string[], copy: (add: Note) => void): void {

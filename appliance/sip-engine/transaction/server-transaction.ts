@@ -83,11 +83,6 @@ export class ServerTransaction<M, F extends Flow> extends BaseTransaction<M, F> 
     return this.#request === undefined ? undefined : loadMessage(this.#request);
   }
 
-  /** Returns the last response. */
-  responseBytes(): Buffer | undefined {
-    return this.#response === undefined ? undefined : loadMessage(this.#response);
-  }
-
   /**
    * Sends a response and keeps it for as long as the request may be retransmitted.
    * @param status The response's status code.

@@ -110,7 +110,7 @@ const RANDOM_BYTES = 10;
 
 /**
  * Creates a branch generator for one service address. A branch consists of the cookie, the address ID and 80 random
- * bits. The ID lets an unmatched message be attributed after the address has moved. The random part must be
+ * bits. The ID shows in a trace which address sent a request. The random part must be
  * unguessable, because nothing else keeps third parties out of the transaction.
  * @param options.rng The system generator. Use a seeded one only in tests.
  * @throws RangeError unless the ID is 1 to 16 letters and digits.
@@ -121,12 +121,4 @@ export function createBranchSource(options: { readonly addressId: string; readon
     throw new RangeError(`invalid service address ID "${addressId}": expected 1 to 16 letters and digits`);
   }
   return () => `${COOKIE}${addressId}-${Buffer.from(rng.bytes(RANDOM_BYTES)).toString('hex')}`;
-}
-
-/** Returns the ID of the service address that generated a branch, or undefined if the branch is not in our format. */
-export function findBranchAddress(branch: string): string | undefined {
-  const dash = branch.length - 2 * RANDOM_BYTES - 1;
-  if (!branch.startsWith(COOKIE) || branch[dash] !== '-') return undefined;
-  const addressId = branch.slice(COOKIE.length, dash);
-  return ADDRESS_ID_PATTERN.test(addressId) ? addressId : undefined;
 }

@@ -240,14 +240,6 @@ export class TransactionLayer<M, F extends Flow> {
     return transaction.isEnded ? undefined : transaction.toRecord();
   }
 
-  /** Returns all records with their flows, which only the caller can serialise. */
-  exportRecords(): { readonly record: TransactionRecord; readonly flow: F }[] {
-    return [...this.#all()].flatMap((transaction) => {
-      const record = this.exportRecord(transaction);
-      return record === undefined ? [] : [{ record, flow: transaction.flow }];
-    });
-  }
-
   /**
    * Resumes another node's transaction. Over UDP nothing is sent before its next timer, except the CANCEL of a
    * cancelled INVITE.

@@ -15,7 +15,6 @@ import {
   writeNo,
   writeNok,
   writeOk,
-  writePong,
   writeProxyDone,
   writeProxyResponse,
   writeRequestEcho,
@@ -121,7 +120,7 @@ spec('messages to applications', (it) => {
       'm|response|r|OK|tcp/1.2.3.4:5060,udp/[2001:db8::1]:5060|v0.9.10|udp/10.0.0.1:5060',
     );
     assert.is(writeNo(IDS, CONTROL_TEXTS.wrongSecret).line, 'm|response|r|NO|incorrect secret');
-    assert.is(writePong(IDS).line, 'm|response|r|OK|pong');
+    assert.is(writeOk(IDS, 'pong').line, 'm|response|r|OK|pong');
     assert.is(writeOk(IDS).line, 'm|response|r|OK');
     assert.is(writeOk(IDS).sip, undefined);
   });

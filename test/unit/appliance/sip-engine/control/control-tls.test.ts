@@ -1,5 +1,5 @@
 import { connect, type AddressInfo } from 'node:net';
-import { connect as connectTls, createServer, type PeerCertificate } from 'node:tls';
+import { connect as connectTls, createServer } from 'node:tls';
 import { ControlDialError } from '../../../../../appliance/sip-engine/control/control-dialer.js';
 import type { ControlServerOptions } from '../../../../../appliance/sip-engine/control/control-server.js';
 import { assert, assertRejects, spec, type TestContext } from '../../../../support/spec.js';
@@ -7,7 +7,7 @@ import { waitFor } from '../../../../support/wait.js';
 import { bench, Client, closeNow, type Bench } from './control-bench.js';
 import { selfSigned } from './self-signed.js';
 
-async function tlsClient(t: TestContext, port: number, ca: string): Promise<[Client, PeerCertificate]> {
+async function tlsClient(t: TestContext, port: number, ca: string): Promise<Client> {
   const socket = connectTls({ port, host: '127.0.0.1', ca });
   t.defer(() => socket.destroy());
   const client = new Client(socket);
@@ -15,7 +15,7 @@ async function tlsClient(t: TestContext, port: number, ca: string): Promise<[Cli
     socket.once('secureConnect', resolve);
     socket.once('error', reject);
   });
-  return [client, socket.getPeerCertificate()];
+  return client;
 }
 
 async function tlsBench(
@@ -31,7 +31,7 @@ async function tlsBench(
 spec('control port over TLS', (it) => {
   it('serves TLS and plain applications alike', async (t) => {
     const { tlsPort, cert, application, server } = await tlsBench(t);
-    const [client] = await tlsClient(t, tlsPort, cert);
+    const client = await tlsClient(t, tlsPort, cert);
     client.send('i|authenticate|cymru|secure', 'i|route|invite');
     assert.is((await client.waitForAnswers(2))[1], 'response|i|OK');
     await application('plain');
@@ -48,20 +48,6 @@ spec('control port over TLS', (it) => {
     // OpenSSL may send an alert before closing, but that is not a frame.
     assert.equal(await client.waitForClose(), []);
     assert.is(server.status().applications, 0);
-  });
-
-  it('uses a replaced certificate for new connections only', async (t) => {
-    const { tlsPort, cert, server } = await tlsBench(t);
-    const [early, before] = await tlsClient(t, tlsPort, cert);
-    early.send('i|authenticate|cymru|');
-    await early.waitForAnswers(1);
-    const next = selfSigned();
-    server.replaceCertificate(next);
-    const [, after] = await tlsClient(t, tlsPort, next.cert);
-    assert.is.not(after.fingerprint256, before.fingerprint256);
-    early.send('i|ping');
-    assert.is((await early.waitForAnswers(2))[1], 'response|i|OK|pong');
-    assert.throws(() => server.replaceCertificate({ key: 'none', cert: 'none' }), Error);
   });
 
   it('closes without waiting for a stalled handshake', async (t) => {

@@ -114,7 +114,6 @@ spec('message-builder', (it) => {
       first(MessageBuilder.from(message).setRequestLine('INVITE', 'sip:b@c')),
       'INVITE sip:b@c SIP/2.0',
     );
-    assert.is(first(MessageBuilder.from(message).setStatusLine(486, 'Busy Here')), 'SIP/2.0 486 Busy Here');
     assert.is(first(MessageBuilder.response(200, '')), 'SIP/2.0 200 ');
   });
 
@@ -129,8 +128,8 @@ spec('message-builder', (it) => {
       () => builder.add('', 'a'),
       () => builder.setRequestLine('INV ITE', 'sip:a@b'),
       () => builder.setRequestLine('INVITE', 'sip:a@b SIP/2.0\r\nVia: x'),
-      () => builder.setStatusLine(200, 'OK\r\nVia: x'),
-      () => builder.setStatusLine(99, 'Low'),
+      () => MessageBuilder.response(200, 'OK\r\nVia: x'),
+      () => MessageBuilder.response(99, 'Low'),
     ];
     for (const attempt of attempts) assert.throws(attempt, (error: unknown) => error instanceof TypeError);
     assert.equal(linesOf(builder.build()), ['INVITE sip:a@b SIP/2.0', 'Content-Length: 0', '', '']);

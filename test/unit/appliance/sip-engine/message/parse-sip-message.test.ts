@@ -1,7 +1,7 @@
 import { parseSipMessage } from '../../../../../appliance/sip-engine/message/parse-sip-message.js';
 import type { SipMessage } from '../../../../../appliance/sip-engine/message/sip-message.js';
 import { SipSyntaxError } from '../../../../../appliance/sip-engine/message/sip-syntax-error.js';
-import { isSameUri, parseSipUri } from '../../../../../appliance/sip-engine/message/sip-uri.js';
+import { parseSipUri } from '../../../../../appliance/sip-engine/message/sip-uri.js';
 import { findStampedVia, parseTopVia } from '../../../../../appliance/sip-engine/message/via-header.js';
 import { assert, spec } from '../../../../support/spec.js';
 
@@ -220,15 +220,6 @@ spec('parse-sip-message', (it) => {
 });
 
 spec('sip-uri', (it) => {
-  it('compares URIs according to RFC 3261 19.1.4', () => {
-    const same = (a: string, b: string): boolean => isSameUri(parseSipUri(a), parseSipUri(b));
-    assert.ok(same('sip:alice@AtLanTa.CoM;Transport=tcp', 'SIP:alice@AtLanTa.CoM;Transport=tcp'));
-    assert.ok(same('sip:carol@chicago.com', 'sip:carol@chicago.com;newparam=5'));
-    assert.not.ok(same('SIP:ALICE@AtLanTa.CoM', 'sip:alice@AtLanTa.CoM'));
-    assert.not.ok(same('sip:bob@biloxi.com', 'sip:bob@biloxi.com:5060'));
-    assert.not.ok(same('sip:bob@biloxi.com', 'sip:bob@biloxi.com;transport=udp'));
-  });
-
   it('throws SipSyntaxError on an invalid URI', () => {
     for (const text of ['', 'sip:', 'sip:a@', 'sip:a@b:99999', 'sip:a@[::1', 'sip:a b@c']) {
       assert.throws(

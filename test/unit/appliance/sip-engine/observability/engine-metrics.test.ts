@@ -89,19 +89,11 @@ spec('engine-metrics', (it) => {
     assert.equal(await valuesOf(metrics, 'wardline_sip_transactions'), []);
   });
 
-  it('records answer time and event loop lag in histograms', async () => {
+  it('records event loop lag in a histogram', async () => {
     const metrics = metricsOf();
-    metrics.observeAnswer('in', 4);
-    metrics.observeAnswer('out', 0.2);
-    metrics.observePostDialDelay('out', 1.5);
     metrics.observeLoopLag(30);
     const samples = await samplesOf(metrics);
     for (const line of [
-      'drachtio_call_answer_seconds_in_bucket{le="3"} 0',
-      'drachtio_call_answer_seconds_in_bucket{le="5"} 1',
-      'drachtio_call_answer_seconds_out_sum 0.2',
-      'drachtio_call_pdd_seconds_out_count 1',
-      'drachtio_call_pdd_seconds_in_count 0',
       'wardline_sip_loop_lag_seconds_bucket{le="0.02"} 0',
       'wardline_sip_loop_lag_seconds_bucket{le="0.05"} 1',
     ]) {
@@ -109,17 +101,12 @@ spec('engine-metrics', (it) => {
     }
   });
 
-  it('counts rejections by reason and replication waits by outcome', async () => {
+  it('counts rejections by reason', async () => {
     const metrics = metricsOf();
     metrics.countRefused('rate');
     metrics.countRefused('rate');
-    metrics.countContinuity('ack');
     assert.equal(await valuesOf(metrics, 'wardline_sip_refused'), [
       'wardline_sip_refused_total{reason="rate"} 2',
-    ]);
-    assert.equal(await valuesOf(metrics, 'wardline_sip_continuity'), [
-      'wardline_sip_continuity_waits_total{outcome="ack"} 1',
-      'wardline_sip_continuity_waits_total{outcome="alone"} 0',
     ]);
   });
 

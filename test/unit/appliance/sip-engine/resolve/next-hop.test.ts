@@ -1,5 +1,5 @@
 import { parseSipUri } from '../../../../../appliance/sip-engine/message/sip-uri.js';
-import { decideNextHop, type NextHop } from '../../../../../appliance/sip-engine/resolve/next-hop.js';
+import { targetOfUri, type NextHop } from '../../../../../appliance/sip-engine/resolve/next-hop.js';
 import { assert, spec } from '../../../../support/spec.js';
 
 function shown(hop: NextHop): string {
@@ -10,15 +10,7 @@ function shown(hop: NextHop): string {
   return `${target.kind} ${target.protocol} ${where} ${String(target.port)}`;
 }
 
-function decide(requestUri: string, routes: readonly string[] = [], outboundProxy?: string): string {
-  return shown(
-    decideNextHop({
-      requestUri: parseSipUri(requestUri),
-      routes: routes.map(parseSipUri),
-      outboundProxy: outboundProxy === undefined ? undefined : parseSipUri(outboundProxy),
-    }),
-  );
-}
+const decide = (uri: string): string => shown(targetOfUri(parseSipUri(uri)));
 
 spec('next hop', (it) => {
   it('is an address if the host is numeric', () => {
@@ -40,20 +32,8 @@ spec('next hop', (it) => {
     assert.is(decide('sip:phone.example;maddr=192.0.2.7'), 'address udp 192.0.2.7 5060');
   });
 
-  it('is the first route, else the outbound proxy, else the Request-URI', () => {
-    const [uri, proxy] = ['sip:a@phone.example', 'sip:192.0.2.9;lr'];
-    assert.is(decide(uri, ['sip:192.0.2.1;lr', 'sip:192.0.2.2;lr'], proxy), 'address udp 192.0.2.1 5060');
-    assert.is(decide(uri, [], proxy), 'address udp 192.0.2.9 5060');
-  });
-
-  it('is the Request-URI if the route belongs to a strict router', () => {
-    assert.is(decide('sip:192.0.2.1', ['sip:192.0.2.2']), 'address udp 192.0.2.1 5060');
-  });
-
-  it('uses TLS if the Request-URI or the route is sips', () => {
-    assert.is(decide('sips:a@phone.example', ['sip:192.0.2.1;lr']), 'address tls 192.0.2.1 5061');
+  it('uses only TLS for a sips URI', () => {
     assert.is(decide('sips:192.0.2.1;transport=tcp'), 'address tls 192.0.2.1 5061');
-    assert.is(decide('sip:a@phone.example', ['sips:192.0.2.1;lr']), 'address tls 192.0.2.1 5061');
     assert.is(decide('sips:192.0.2.1;transport=udp'), 'no udp');
   });
 

@@ -5,7 +5,6 @@ import {
   clientCancelKey,
   clientKey,
   createBranchSource,
-  findBranchAddress,
   mergeKey,
   serverKey,
   type KeyFields,
@@ -136,20 +135,6 @@ spec('branch IDs', (it) => {
     assert.match(nextBranch(), /^z9hG4bKvipA-[0-9a-f]{20}$/);
     const branches = new Set(Array.from({ length: 10_000 }, nextBranch));
     assert.is(branches.size, 10_000);
-  });
-
-  it('reveal the address ID for which they were generated', (t) => {
-    const nextBranch = createBranchSource({ addressId: 'B7', rng: t.rng });
-    assert.is(findBranchAddress(nextBranch()), 'B7');
-    for (const foreign of [
-      '',
-      'z9hG4bK',
-      'z9hG4bK776a',
-      `z9hG4bK-${'0'.repeat(20)}`,
-      `x-${'0'.repeat(20)}`,
-    ]) {
-      assert.is(findBranchAddress(foreign), undefined, foreign);
-    }
   });
 
   it('cannot be generated for an address ID that is invalid in a Via', () => {
