@@ -119,6 +119,9 @@ const EXTERNAL_NUMBER = /^\+\d+$/;
 const OUT_HZ = 750;
 const BACK_HZ = 1150;
 const ANSWER_TIMEOUT_MS = 5000;
+/** The notice's head start. A call that reaches a busy partner before its notice rings the emergency seats. */
+const NOTICE_LEAD_MS = 250;
+const NOTICE_MS = NOTICE_LEAD_MS + ANSWER_TIMEOUT_MS;
 const TONE_TIMEOUT_MS = 2500;
 /** How long to wait for the call to end before concluding that it is a real caller. */
 const HANGUP_TIMEOUT_MS = 1500;
@@ -299,9 +302,8 @@ export class TestCalls {
     const legId = `${testId}-0`;
     const mediaCallId = newMediaCallId(testId);
     const [own, far]: MediaLeg[] = ['tone', legId].map((legTag) => ({ mediaCallId, legTag }));
-    const startMs = clock.monotonicMs();
     let returnedMs: number | undefined;
-    const notice = { testId, number, callerId: trunk.callerId, forMs: ANSWER_TIMEOUT_MS };
+    const notice = { testId, number, callerId: trunk.callerId, forMs: NOTICE_MS };
     const party = await openParty(OUT_HZ).catch(() => undefined);
     if (party === undefined || own === undefined || far === undefined)
       return { outcome: 'notSent', status: undefined, returnedMs };
@@ -311,6 +313,8 @@ export class TestCalls {
       this.#returns.set(testId, 'silent');
       this.#keepNotice(notice, false);
       sendToPartner({ kind: 'testNotice', ...notice });
+      await clock.sleep(NOTICE_LEAD_MS);
+      const startMs = clock.monotonicMs();
       signalling.call({ ...this.#routeTo(number, trunk), legId, sdp: offer });
       const answer = await answered.answer(ANSWER_TIMEOUT_MS);
       if (typeof answer === 'number') return { outcome: 'notAnswered', status: answer, returnedMs };
@@ -395,7 +399,7 @@ export class TestCalls {
     for (const known of this.#notices.values())
       if (known.isOfPartner === isOfPartner) this.#notices.delete(known.testId);
     if (notice.forMs <= 0) return;
-    const untilMs = this.#options.clock.monotonicMs() + Math.min(notice.forMs, ANSWER_TIMEOUT_MS);
+    const untilMs = this.#options.clock.monotonicMs() + Math.min(notice.forMs, NOTICE_MS);
     this.#notices.set(notice.testId, { ...notice, untilMs, isOfPartner });
   }
 

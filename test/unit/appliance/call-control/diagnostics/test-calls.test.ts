@@ -57,7 +57,9 @@ class Bench {
           format('200');
           return Promise.resolve(true);
         },
-        call: () => undefined,
+        call: () => {
+          format('INVITE');
+        },
         end: () => {
           format('end');
         },
@@ -137,6 +139,16 @@ spec('a returning test call', (it) => {
     assert.not.ok(bench.comesBack('anonymous'));
     bench.tests.onNotice({ testId: 't', number: NUMBER, callerId: trunk?.callerId ?? '', forMs: 0 });
     assert.not.ok(bench.comesBack());
+  });
+});
+
+spec('an outgoing test call', (it) => {
+  it('is announced to the partner ahead of its INVITE', async () => {
+    const bench = new Bench();
+    const running = bench.tests.run(NUMBER, trunk!.id);
+    assert.equal([await bench.take(200), await bench.take(100)], ['testNotice', 'INVITE']);
+    await bench.take(6000);
+    assert.is((await running).outcome, 'notAnswered');
   });
 });
 
