@@ -40,7 +40,10 @@ function NodeBox({
       </div>
       <ul className="node-addresses" aria-label={t('node.holds')}>
         {held.map(({ address, homeNodeId }) => (
-          <li key={address} className={homeNodeId === node.nodeId ? 'address' : 'address address-away'}>
+          <li
+            key={address}
+            className={homeNodeId === node.nodeId ? 'address' : 'address address-failed-over'}
+          >
             {address}
           </li>
         ))}
