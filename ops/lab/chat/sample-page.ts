@@ -34,7 +34,7 @@ const TEXTS = {
       ],
       [
         'Talk to an agent',
-        'Choose “Talk to an agent”, then log in to the panel as Agent and reply. Type “胸口疼” (chest pain) for an emergency.',
+        'Choose “Talk to an agent”, then log in to the panel as Agent and reply. Type “chest pain” for an emergency.',
       ],
       [
         'Sign a consent form',
