@@ -25,7 +25,11 @@ interface QueuedJob extends Job {
 }
 
 /** These limits also bound the audio that is held in memory. */
-const WAIT_MS_MAX: Readonly<Record<SpeechPriority, number>> = { waiting: 20_000, caller: 10_000, agent: 10_000 };
+const WAIT_MS_MAX: Readonly<Record<SpeechPriority, number>> = {
+  waiting: 20_000,
+  caller: 10_000,
+  agent: 10_000,
+};
 const LOAD_WINDOW_MS = 60_000;
 
 export class Scheduler {

@@ -26,9 +26,13 @@ const OPTIONS = {
 } as const;
 const UPKEEP_INTERVAL_MS = 3_600_000;
 
-async function serve(dataFolder: string, values: Partial<Record<keyof typeof OPTIONS, string>>): Promise<void> {
+async function serve(
+  dataFolder: string,
+  values: Partial<Record<keyof typeof OPTIONS, string>>,
+): Promise<void> {
   const { host = '127.0.0.1', port = '8443', cert, key } = values;
-  if ((cert === undefined) !== (key === undefined)) throw new Error('Give both --cert and --key, or neither.');
+  if ((cert === undefined) !== (key === undefined))
+    throw new Error('Give both --cert and --key, or neither.');
   const tls =
     cert === undefined || key === undefined
       ? undefined

@@ -163,7 +163,10 @@ export class Auditor {
     for await (const page of store.readEntries(logId, verifier.frontier.size, end)) {
       for (const entry of page) verifier.add(entry);
       kept.push(
-        ...page.filter(({ text }) => ACCESS_ACTIONS.some((action) => hasAction(text, action)) || hasAction(text, ACKNOWLEDGE_ACTION)),
+        ...page.filter(
+          ({ text }) =>
+            ACCESS_ACTIONS.some((action) => hasAction(text, action)) || hasAction(text, ACKNOWLEDGE_ACTION),
+        ),
       );
       this.#progress.done += page.length;
       if (verifier.isDone) break;

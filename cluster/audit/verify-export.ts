@@ -96,8 +96,11 @@ async function verifyEntries(
   for await (const stored of readExportEntries(path)) {
     verifierOf(stored.logId).add(stored);
     const entry =
-      subject !== undefined && ACCESS_ACTIONS.some((action) => stored.text.includes(action)) ? toFoundEntry(stored, false) : undefined;
-    if (entry !== undefined && ACCESS_ACTIONS.includes(entry.action) && entry.subject === subject) accesses.push(entry);
+      subject !== undefined && ACCESS_ACTIONS.some((action) => stored.text.includes(action))
+        ? toFoundEntry(stored, false)
+        : undefined;
+    if (entry !== undefined && ACCESS_ACTIONS.includes(entry.action) && entry.subject === subject)
+      accesses.push(entry);
   }
   return { logs: [...verifiers.values()].map((verifier) => verifier.finish()), accesses };
 }

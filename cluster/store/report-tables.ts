@@ -34,8 +34,7 @@ const MARK_CALL_AND_REPEATS = `${markChanged('new.opened_wall_ms')}
       ORDER BY opened_wall_ms LIMIT 1) WHERE true`,
   )}`;
 
-const DAY_KEY =
-  'day TEXT NOT NULL, department TEXT NOT NULL, agent TEXT NOT NULL, channel TEXT NOT NULL';
+const DAY_KEY = 'day TEXT NOT NULL, department TEXT NOT NULL, agent TEXT NOT NULL, channel TEXT NOT NULL';
 const numbered = (name: string, count: number): string[] =>
   Array.from({ length: count }, (_, at) => `${name}${String(at)}`);
 const DAY_MEASURES = [
@@ -173,6 +172,10 @@ export const REPORT_TABLES: readonly string[] = [
   ${markChanged('new.from_wall_ms')} ${MARK_ENDED_CALL} END`,
   ...watch('tickets', 'created_wall_ms', 'true'),
   ...watch('conversations', 'created_wall_ms', 'new.ended_wall_ms IS NOT NULL'),
-  ...watch('survey_responses', 'offered_wall_ms', "new.score IS NOT NULL AND new.contact_id NOT GLOB 'demo-*'"),
+  ...watch(
+    'survey_responses',
+    'offered_wall_ms',
+    "new.score IS NOT NULL AND new.contact_id NOT GLOB 'demo-*'",
+  ),
   markChanged('opened_wall_ms', 'FROM calls WHERE opened_wall_ms > 0'),
 ];

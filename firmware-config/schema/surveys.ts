@@ -68,7 +68,10 @@ const LinksSchema = Type.Object(
       }),
     ),
     caCertificate: Type.Optional(
-      Type.String({ maxLength: 16_384, description: 'Paste a certificate in PEM format, or leave it empty.' }),
+      Type.String({
+        maxLength: 16_384,
+        description: 'Paste a certificate in PEM format, or leave it empty.',
+      }),
     ),
     templateId: Type.Optional(choice('Choose an existing template.')),
     validDays: count(1, 30),

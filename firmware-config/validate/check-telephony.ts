@@ -187,7 +187,10 @@ function checkExtensions({ seats }: Telephony, { numbers, numberPlan }: Routing)
 }
 
 /** Reports on-call numbers that cannot be dialled, which an agent would otherwise discover during an emergency. */
-function checkOnCallNumbers({ seats }: Telephony, { departments, numbers, outbound, numberPlan }: Routing): Problem[] {
+function checkOnCallNumbers(
+  { seats }: Telephony,
+  { departments, numbers, outbound, numberPlan }: Routing,
+): Problem[] {
   return departments.flatMap(({ onCallNumber }, index) => {
     if (onCallNumber === undefined || seats.some(({ extension }) => extension === onCallNumber)) return [];
     const number = normaliseNumber(onCallNumber, numberPlan) ?? '';

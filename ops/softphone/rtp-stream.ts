@@ -7,7 +7,15 @@ import { RtcpStream, type RemoteReception } from './rtcp-stream.js';
 import { SequenceLedger } from './sequence-ledger.js';
 import { isSameKey, SrtpReceiver, SrtpSender } from './srtp.js';
 import { DtmfDetector, dtmfEventPackets, dtmfTonePackets } from './telephone-event.js';
-import { decodeMuLaw, encodeALaw, findTone, findTones, SAMPLES, toneFrame, type Codec } from '../../cluster/base/tone.js';
+import {
+  decodeMuLaw,
+  encodeALaw,
+  findTone,
+  findTones,
+  SAMPLES,
+  toneFrame,
+  type Codec,
+} from '../../cluster/base/tone.js';
 
 export interface HeardTone {
   readonly atMs: number;

@@ -54,7 +54,9 @@ async function download(url: string, file: string, onProgress: (text: string) =>
   const { ok, status, headers, body } = await fetch(url);
   if (!ok || body === null) throw new Error(`HTTP status ${String(status)}`);
   const megabytes = (bytes: number): string => (bytes / 1e6).toFixed(0);
-  const total = headers.has('content-length') ? ` of ${megabytes(Number(headers.get('content-length')))}` : '';
+  const total = headers.has('content-length')
+    ? ` of ${megabytes(Number(headers.get('content-length')))}`
+    : '';
   async function* count(chunks: AsyncIterable<Uint8Array>): AsyncIterable<Uint8Array> {
     let bytes = 0;
     for await (const chunk of chunks) {

@@ -22,7 +22,8 @@ export const speechSetupErrors = defineErrors({
   },
   SPEECH_SERVER_REFUSED: {
     message: 'the FunASR server {url} was refused: {problem}',
-    action: 'Nothing was changed. Check the URL, the server and, for wss://, the certificate given with --ca.',
+    action:
+      'Nothing was changed. Check the URL, the server and, for wss://, the certificate given with --ca.',
     retryable: true,
   },
   SPEECH_NOT_WORKING: {

@@ -41,12 +41,20 @@ async function prove(setting: RecogniserSetting, options: InstallOptions): Promi
   const candidate = `${settingFile}.candidate`;
   await writeSetting(candidate, setting);
   print('recognising the test clip');
-  const args = [`${wardline}/artefacts/programs/speech.js`, '--check', candidate, `${wardline}/artefacts/prompts`];
+  const args = [
+    `${wardline}/artefacts/programs/speech.js`,
+    '--check',
+    candidate,
+    `${wardline}/artefacts/prompts`,
+  ];
   const heard = await new Promise<string>((resolve, reject) => {
     execFile(process.execPath, args, { timeout: CHECK_DEADLINE_MS }, (error, stdout, stderr) => {
       const reason = stderr.trim().split('\n').at(-1)?.trim().slice(0, REASON_LENGTH_MAX) ?? '';
       if (error === null) resolve(stdout);
-      else reject(new Error(reason === '' ? `the test ended with ${String(error.signal ?? error.code)}` : reason));
+      else
+        reject(
+          new Error(reason === '' ? `the test ended with ${String(error.signal ?? error.code)}` : reason),
+        );
     });
   }).finally(() => rm(candidate));
   print(`  heard: ${heard}`);
@@ -62,12 +70,15 @@ export async function removeOtherModels(settingFile: string, setting?: Recognise
 
 async function readChecksums(folder: string): Promise<Checksums> {
   if (!existsSync(join(folder, CHECKSUM_FILE))) return {};
-  const lines = (await readFile(join(folder, CHECKSUM_FILE), 'utf8')).matchAll(/^([\da-f]{64}) [ *](.+?)\r?$/gm);
+  const lines = (await readFile(join(folder, CHECKSUM_FILE), 'utf8')).matchAll(
+    /^([\da-f]{64}) [ *](.+?)\r?$/gm,
+  );
   return Object.fromEntries(Array.from(lines, ([, checksum = '', name = '']) => [name, checksum]));
 }
 
 async function verify(folder: string, checksums: Checksums, print: InstallOptions['print']): Promise<void> {
-  if (Object.keys(checksums).length === 0) print(`no checksums to verify: the folder has no ${CHECKSUM_FILE}`);
+  if (Object.keys(checksums).length === 0)
+    print(`no checksums to verify: the folder has no ${CHECKSUM_FILE}`);
   for (const [name, expected] of Object.entries(checksums)) {
     const actual = await hashFile(join(folder, name));
     if (actual !== expected) throw new Error(`the SHA-256 of ${name} is ${actual} instead of ${expected}`);

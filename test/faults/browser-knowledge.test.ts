@@ -124,15 +124,13 @@ spec('knowledge base and notes in a browser', { deadlineMs: DEADLINE_MS }, (it, 
     const { page } = pages;
     await button('导入').click();
     const files = { 'a.md': '# 探视时间\n\n下午三点', 'b.csv': 'title,text\n陪护,\n' };
-    await page
-      .locator('input[type=file]')
-      .setInputFiles(
-        Object.entries(files).map(([name, text]) => ({
-          name,
-          mimeType: 'text/plain',
-          buffer: Buffer.from(text),
-        })),
-      );
+    await page.locator('input[type=file]').setInputFiles(
+      Object.entries(files).map(([name, text]) => ({
+        name,
+        mimeType: 'text/plain',
+        buffer: Buffer.from(text),
+      })),
+    );
     await page.getByText('已导入 1 篇。').waitFor();
     assert.match(await page.locator('.ant-modal .ant-alert-error').innerText(), /b\.csv:2 text.*请填写正文/);
     violations.push(...(await findViolations(page)));

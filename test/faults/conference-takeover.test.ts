@@ -15,7 +15,11 @@ import { notYet, waitFor } from '../support/wait.js';
 const SLOW = { deadlineMs: 30_000, intervalMs: 300 };
 
 function hears([farm, , call]: Party, ...others: readonly Party[]): Promise<void> {
-  return untilHeardTogether(farm, call, others.map(([, , , hz]) => hz));
+  return untilHeardTogether(
+    farm,
+    call,
+    others.map(([, , , hz]) => hz),
+  );
 }
 
 spec('a conference in the lab', { deadlineMs: 270_000 }, (it) => {
@@ -50,7 +54,11 @@ spec('a conference in the lab', { deadlineMs: 270_000 }, (it) => {
 
     await send('agent', 'POST', 'guests', { number: '8012' });
     const clinician = await pickUp(clinicianPhone);
-    await Promise.all([hears(caller, agent, clinician), hears(agent, caller, clinician), hears(clinician, caller, agent)]);
+    await Promise.all([
+      hears(caller, agent, clinician),
+      hears(agent, caller, clinician),
+      hears(clinician, caller, agent),
+    ]);
     await monitor('whisper');
     const supervisor = await pickUp(supervisorPhone);
     const untilWhispering = (): Promise<unknown> =>

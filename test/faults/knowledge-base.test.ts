@@ -119,7 +119,10 @@ spec('knowledge base', { deadlineMs: DEADLINE_MS }, (it, before) => {
 
   it('counts the articles that need an editor, for editors only', async () => {
     const { review, expiring, categories } = await users.author.ask<Overview>('articles');
-    assert.equal([review, expiring, categories.find(({ name }) => name === '用药咨询')?.published], [2, 1, 1]);
+    assert.equal(
+      [review, expiring, categories.find(({ name }) => name === '用药咨询')?.published],
+      [2, 1, 1],
+    );
     assert.is((await users.agent.ask<Overview>('articles')).review, 0);
   });
 

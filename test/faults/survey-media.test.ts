@@ -33,7 +33,11 @@ spec('survey media', { deadlineMs: 120_000 }, (it) => {
     );
     const lab = await SipLab.open(t, {
       recordings: new Map(files),
-      business: createClient((name) => name === 'planCallSurvey' ? Promise.resolve({ survey: { questionnaireId: 'q', questions } }) : Promise.reject(new Error('not supported'))),
+      business: createClient((name) =>
+        name === 'planCallSurvey'
+          ? Promise.resolve({ survey: { questionnaireId: 'q', questions } })
+          : Promise.reject(new Error('not supported')),
+      ),
     });
     const callers = new Map<string, SipParty>();
     for (const [name, kind] of Object.entries(CALLERS)) {

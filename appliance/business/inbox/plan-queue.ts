@@ -38,8 +38,11 @@ export function planQueue(
   const matched = new Set(
     texts.flatMap((text) => classify(routing.keywords, text, NO_READINGS).intents.map(({ rule }) => rule)),
   );
-  const [target = { departmentId: mainDepartmentOf(routing), priority: 0, skills: [], ...routing.otherwise }] =
-    routing.keywords.flatMap((rule) => (matched.has(rule) && rule.action.kind === 'department' ? rule.action : []));
+  const [
+    target = { departmentId: mainDepartmentOf(routing), priority: 0, skills: [], ...routing.otherwise },
+  ] = routing.keywords.flatMap((rule) =>
+    matched.has(rule) && rule.action.kind === 'department' ? rule.action : [],
+  );
   return [
     planAddMessage(dataKey, id, noticeOf('queued', 'queued', nowWallMs), inState('bot')),
     [QUEUE, target.departmentId, target.priority, JSON.stringify(target.skills), nowWallMs, id],

@@ -100,7 +100,9 @@ export class CallSurveys {
     const plan = this.#numberPlan.current;
     if (plan === undefined) return false;
     const number = normaliseNumber(written, plan) ?? '';
-    return plan.countryCode === '86' ? /^\+861[3-9]\d{9}$/.test(number) : number.startsWith(`+${plan.countryCode}`);
+    return plan.countryCode === '86'
+      ? /^\+861[3-9]\d{9}$/.test(number)
+      : number.startsWith(`+${plan.countryCode}`);
   }
 
   #contactOf(row: Row, channel: SurveyChannel): Contact {

@@ -48,7 +48,8 @@ export async function exchange(
     },
   );
   const json = findJson(body.toString());
-  if (status === 200 && findInvalidParam(RESPONSE, json) === undefined) return (json as FetchedAnswers).answers;
+  if (status === 200 && findInvalidParam(RESPONSE, json) === undefined)
+    return (json as FetchedAnswers).answers;
   const reason =
     findInvalidParam(REFUSAL, json) === undefined ? (json as { error: string }).error : 'unexpected response';
   throw businessErrors.SURVEY_SERVICE_FAILED({ problem: `HTTP ${String(status)}, ${reason}` });

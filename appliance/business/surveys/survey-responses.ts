@@ -53,7 +53,9 @@ export function findSampled(
     ofChannel.find(({ departmentId }) => departmentId === department) ??
     ofChannel.find(({ departmentId }) => departmentId === undefined);
   const draw = createHash('sha256').update(`${channel} ${contactId}`).digest().readUInt32BE() % 100;
-  return draw < (rule?.percent ?? 0) ? questionnaires.find(({ id }) => id === rule?.questionnaireId) : undefined;
+  return draw < (rule?.percent ?? 0)
+    ? questionnaires.find(({ id }) => id === rule?.questionnaireId)
+    : undefined;
 }
 
 function describeAnswers(questions: readonly Question[], json: string): readonly string[] {
@@ -76,12 +78,15 @@ export class SurveyResponses {
   }
 
   /** Like `findSampled`, but leaves out a number that was asked recently. */
-  async findQuestionnaire(contact: Omit<Contact, 'agent' | 'patientRef'>): Promise<Questionnaire | undefined> {
+  async findQuestionnaire(
+    contact: Omit<Contact, 'agent' | 'patientRef'>,
+  ): Promise<Questionnaire | undefined> {
     const { store, dataKey, clock } = this.#context;
     const settings = this.#settings();
     const questionnaire = findSampled(settings, contact);
     const hashes = partyHashes(dataKey, contact.phone);
-    if (questionnaire === undefined || hashes.length === 0 || settings.repeatAfterDays === 0) return questionnaire;
+    if (questionnaire === undefined || hashes.length === 0 || settings.repeatAfterDays === 0)
+      return questionnaire;
     const recent = await store.readReplica([
       `SELECT 1 FROM survey_responses WHERE phone_hash IN (${hashes.map(() => '?').join(', ')})
         AND offered_wall_ms > ? AND contact_id <> ? LIMIT 1`,
@@ -137,7 +142,10 @@ export class SurveyResponses {
   /** Opens a ticket for each low score. */
   async openTickets(): Promise<void> {
     const { store, dataKey, timeZone } = this.#context;
-    const rows = await store.readReplica([`SELECT * FROM survey_responses WHERE ticket = 'due' LIMIT ?`, BATCH]);
+    const rows = await store.readReplica([
+      `SELECT * FROM survey_responses WHERE ticket = 'due' LIMIT ?`,
+      BATCH,
+    ]);
     if (rows.length === 0) return;
     const findDueTimes = await loadSla((statement) => store.readReplica(statement), timeZone);
     await store.write(
@@ -151,7 +159,8 @@ export class SurveyResponses {
   /** Erases the numbers, patient references and comments of old surveys. */
   async erasePersonalData(): Promise<void> {
     const { store, clock } = this.#context;
-    const old = 'SELECT contact_id FROM survey_responses WHERE sealed IS NOT NULL AND offered_wall_ms < ? LIMIT 2000';
+    const old =
+      'SELECT contact_id FROM survey_responses WHERE sealed IS NOT NULL AND offered_wall_ms < ? LIMIT 2000';
     const beforeWallMs = Math.floor(clock.wallMs()) - PERSONAL_DATA_MS;
     if ((await store.readReplica([old, beforeWallMs])).length === 0) return;
     const erase = 'UPDATE survey_responses SET sealed = NULL, phone_hash = NULL, patient_ref = NULL';

@@ -36,8 +36,15 @@ function* findQuestionnaireProblems({ questionnaires, rules }: SurveySettings): 
   const idOf = ({ id }: { readonly id: string }): string => id;
   for (const [at, { id, questions }] of questionnaires.entries()) {
     const path = `questionnaires[${String(at)}]`;
-    if (isRepeated(questionnaires, at, idOf) || questions.some((_, index) => isRepeated(questions, index, idOf)))
-      yield { path: `${path}.id`, problem: 'or one of its question IDs is used twice', fix: 'Choose another ID.' };
+    if (
+      isRepeated(questionnaires, at, idOf) ||
+      questions.some((_, index) => isRepeated(questions, index, idOf))
+    )
+      yield {
+        path: `${path}.id`,
+        problem: 'or one of its question IDs is used twice',
+        fix: 'Choose another ID.',
+      };
     if (questions[0]?.kind !== 'rating')
       yield {
         path: `${path}.questions[0].kind`,
@@ -58,7 +65,11 @@ function* findRuleProblems({ questionnaires, rules }: SurveySettings): Generator
   for (const [at, { questionnaireId }] of rules.entries()) {
     const path = `rules[${String(at)}]`;
     if (questionnaires.every(({ id }) => id !== questionnaireId))
-      yield { path: `${path}.questionnaireId`, problem: 'does not exist', fix: 'Choose an existing questionnaire.' };
+      yield {
+        path: `${path}.questionnaireId`,
+        problem: 'does not exist',
+        fix: 'Choose an existing questionnaire.',
+      };
     if (isRepeated(rules, at, ({ channel, departmentId = '' }) => `${channel} ${departmentId}`))
       yield {
         path: `${path}.departmentId`,
@@ -78,7 +89,11 @@ function* findLinkProblems({ links, rules }: SurveySettings): Generator<Problem>
       fix: 'Enter the address that patients open, such as https://survey.example.org/hospital.',
     };
   else if (isOutside && url?.startsWith('https:') !== true)
-    yield { path: 'links.url', problem: 'is not encrypted', fix: 'Use an https address for an outside service.' };
+    yield {
+      path: 'links.url',
+      problem: 'is not encrypted',
+      fix: 'Use an https address for an outside service.',
+    };
   if (isOutside && key === undefined)
     yield {
       path: 'links.key',

@@ -10,7 +10,10 @@ import type { AdminControl } from './admin-control.js';
 const UNVERIFIED_MAX = 3;
 const UNVERIFIED_WINDOW_MS = 600_000;
 
-export function conversationMethods(control: AdminControl, wallMs: () => number): Handlers<ConversationMethods> {
+export function conversationMethods(
+  control: AdminControl,
+  wallMs: () => number,
+): Handlers<ConversationMethods> {
   /** When each recent callback to an unverified number was queued, by conversation ID. */
   const unverified = new Map<string, number>();
   return {
@@ -26,12 +29,15 @@ export function conversationMethods(control: AdminControl, wallMs: () => number)
       if (unverified.has(conversationId)) return { isQueued: true };
       if (!isVerified && unverified.size >= UNVERIFIED_MAX) return { isQueued: false };
       const emergencyRule = dialPlan.routing.numbers.find(({ isEmergency }) => isEmergency);
-      const isQueued = callbacks.requestForConversation(emergencyRule?.departmentId ?? acd.state.settings.strandedTo, {
-        number,
-        ofCallId: conversationId,
-        trunkId: (trunks.list().find(({ isUp }) => isUp === true) ?? trunks.list()[0])?.trunkId ?? '',
-        homeNodeId: seats.nodes.find((id) => seats.isHolder(id)) ?? acd.state.node,
-      });
+      const isQueued = callbacks.requestForConversation(
+        emergencyRule?.departmentId ?? acd.state.settings.strandedTo,
+        {
+          number,
+          ofCallId: conversationId,
+          trunkId: (trunks.list().find(({ isUp }) => isUp === true) ?? trunks.list()[0])?.trunkId ?? '',
+          homeNodeId: seats.nodes.find((id) => seats.isHolder(id)) ?? acd.state.node,
+        },
+      );
       if (isQueued && !isVerified) unverified.set(conversationId, wallMs());
       return { isQueued };
     },

@@ -254,8 +254,19 @@ export class CallbackService implements LegOwner {
     if (!this.#isCallable(via.number, false)) return false;
     const { nextCallId, clock } = this.#options;
     const nowWallMs = clock.wallMs();
-    const queuePosition = { departmentId, priority: 0, skills: [], arrivedWallMs: nowWallMs, trigger: 'text' };
-    this.#add(nextCallId(), queuePosition, { ...via, reason: 'requested', attempts: 0, dueWallMs: nowWallMs });
+    const queuePosition = {
+      departmentId,
+      priority: 0,
+      skills: [],
+      arrivedWallMs: nowWallMs,
+      trigger: 'text',
+    };
+    this.#add(nextCallId(), queuePosition, {
+      ...via,
+      reason: 'requested',
+      attempts: 0,
+      dueWallMs: nowWallMs,
+    });
     return true;
   }
 

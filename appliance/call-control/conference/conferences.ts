@@ -199,7 +199,9 @@ export class Conferences {
   }
 
   #plan({ session: { state, mixing }, guestLegs }: Conference): MixerConference {
-    const guests = [...guestLegs].flatMap(([legId, { source }]) => (source ? [[legId, source] as const] : []));
+    const guests = [...guestLegs].flatMap(([legId, { source }]) =>
+      source ? [[legId, source] as const] : [],
+    );
     const recorder = this.#options.recorderOf(state.homeNodeId);
     return planMix(state, { parties: mixing.sources, guests: new Map(guests), recorder });
   }

@@ -105,7 +105,9 @@ export class GuestLeg implements LegOwner {
   /** The guest's current state; undefined if the guest or the call has gone. */
   get #current(): Guest | undefined {
     const { state } = this.#call;
-    return state.name === 'ended' ? undefined : guestsOf(state).find(({ leg }) => leg.legId === this.#media.legTag);
+    return state.name === 'ended'
+      ? undefined
+      : guestsOf(state).find(({ leg }) => leg.legId === this.#media.legTag);
   }
 
   async #connect(): Promise<void> {

@@ -78,7 +78,10 @@ export class MixerLink {
     this.#isUp = this.#failure === undefined;
     if (this.#isStopped) return;
     if (conferences.length > 0 || !this.#isUp)
-      this.#timer = clock.schedule(conferences.length > 0 ? HEARTBEAT_MS : IDLE_RETRY_MS, () => void this.sync());
+      this.#timer = clock.schedule(
+        conferences.length > 0 ? HEARTBEAT_MS : IDLE_RETRY_MS,
+        () => void this.sync(),
+      );
     onSynced(recordingPorts);
   }
 }

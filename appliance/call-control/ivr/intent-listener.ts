@@ -55,10 +55,21 @@ export class IntentListener {
    * Plays the question and listens. An intent interrupts the question; other words during it are ignored.
    * @returns `spoken`, or `finished` if the caller says nothing or the recogniser skips the answer.
    */
-  listen(call: CallSession, question: readonly Audio[], waitMs: number, stopped: AbortSignal): Promise<FlowEvent> {
+  listen(
+    call: CallSession,
+    question: readonly Audio[],
+    waitMs: number,
+    stopped: AbortSignal,
+  ): Promise<FlowEvent> {
     const { callId } = call.state;
     return new Promise((resolve, reject) => {
-      const listening: Listening = { resolve, timeoutAtMs: undefined, isSpeaking: false, text: '', timer: undefined };
+      const listening: Listening = {
+        resolve,
+        timeoutAtMs: undefined,
+        isSpeaking: false,
+        text: '',
+        timer: undefined,
+      };
       this.#listening.set(callId, listening);
       // Every action is stopped in the end, either by the next one or with the application.
       stopped.addEventListener('abort', () => {
@@ -100,8 +111,11 @@ export class IntentListener {
     const leftMs = timeoutAtMs - clock.monotonicMs();
     const wantedMs = text === '' ? leftMs : PAUSE_MS;
     listening.timer?.cancel();
-    listening.timer = clock.schedule(Math.min(isSpeaking ? Infinity : wantedMs, leftMs + EXTENSION_MS_MAX), () => {
-      resolve(text === '' ? { kind: 'finished' } : { kind: 'spoken', intent: undefined });
-    });
+    listening.timer = clock.schedule(
+      Math.min(isSpeaking ? Infinity : wantedMs, leftMs + EXTENSION_MS_MAX),
+      () => {
+        resolve(text === '' ? { kind: 'finished' } : { kind: 'spoken', intent: undefined });
+      },
+    );
   }
 }

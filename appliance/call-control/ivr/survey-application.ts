@@ -147,11 +147,9 @@ export class SurveyApplication implements CallApplication<SurveyProgress, Survey
     else if (taken !== undefined)
       log.warn({ call: callId, digit: taken }, 'no survey: one of its keys is an emergency key');
     else
-      calls.sessions
-        .get(callId)
-        ?.apply({
-          kind: 'surveyPlanned',
-          survey: { ...survey, departmentId, agentLegId: other.legId, seatId: other.party.seatId },
-        });
+      calls.sessions.get(callId)?.apply({
+        kind: 'surveyPlanned',
+        survey: { ...survey, departmentId, agentLegId: other.legId, seatId: other.party.seatId },
+      });
   }
 }

@@ -67,7 +67,12 @@ export class Consultations {
     const { legId } = leg;
     const callId = nextCallId();
     const ids = { callId, homeNodeId: held.state.homeNodeId, mediaCallId: calls.newMediaCallId(callId) };
-    const consultation = { ofCallId: held.state.callId, seatId, legId, needsWrapUp: needsWrapUp(held.state, leg) };
+    const consultation = {
+      ofCallId: held.state.callId,
+      seatId,
+      legId,
+      needsWrapUp: needsWrapUp(held.state, leg),
+    };
     seats.callBegan(seatId, callId);
     held.apply({ kind: 'consultationStarted', legId, consultationCallId: callId });
     const call = calls.open({

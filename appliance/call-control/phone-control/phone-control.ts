@@ -75,7 +75,9 @@ export class PhoneControl {
     if (call === undefined || call.state.name === 'ended') return 'noCall';
     const leg = findSeatLeg(call.state, seatId);
     if (leg !== undefined) return this.#executeInCall(seatId, call, leg, command);
-    const guest = guestLegsOf(call.state).find(({ party }) => party.kind === 'seat' && party.seatId === seatId);
+    const guest = guestLegsOf(call.state).find(
+      ({ party }) => party.kind === 'seat' && party.seatId === seatId,
+    );
     if (guest === undefined || action !== 'hangUp') return 'noCall';
     call.apply({ kind: 'guestLeft', legId: guest.legId });
     return 'done';

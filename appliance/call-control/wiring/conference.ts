@@ -5,7 +5,10 @@ import type { CallControlOptions, Parts } from './parts.js';
 
 export function wireConferences(
   options: CallControlOptions,
-  parts: Pick<Parts, 'admission' | 'calls' | 'destinations' | 'dialPlan' | 'events' | 'legs' | 'seats' | 'trunkSelector'>,
+  parts: Pick<
+    Parts,
+    'admission' | 'calls' | 'destinations' | 'dialPlan' | 'events' | 'legs' | 'seats' | 'trunkSelector'
+  >,
 ): Pick<Parts, 'conferences' | 'conferenceCommands'> {
   const { admission, calls, destinations, dialPlan, events, legs, seats, trunkSelector } = parts;
   const { media, signalling, mixer, recorder, clock, log } = options;

@@ -83,7 +83,8 @@ export class OutboxCdrs implements CdrPort {
     };
     const detail = trunkId === undefined ? {} : { trunk: trunkId };
     if (known !== undefined) this.#write(row);
-    else this.#write(row, { ...this.#newStep(callId, { kind: 'opened', detail }), wall_ms: row.opened_wall_ms });
+    else
+      this.#write(row, { ...this.#newStep(callId, { kind: 'opened', detail }), wall_ms: row.opened_wall_ms });
   }
 
   change(callId: string, fields: Partial<CallAttributes>): void {

@@ -76,7 +76,10 @@ export class RqliteRecordUpkeep {
     if (old.length === 0) return false;
     const forget = (table: string): Statement => [`DELETE FROM ${table} WHERE call_id IN (${OLD})`, ...which];
     const newest = `(SELECT MAX(opened_wall_ms) FROM calls WHERE call_id IN (${OLD}))`;
-    const reportRows = OLD_REPORT_ROWS.map((rows): Statement => [`DELETE FROM ${rows} < ${newest}`, ...which]);
+    const reportRows = OLD_REPORT_ROWS.map((rows): Statement => [
+      `DELETE FROM ${rows} < ${newest}`,
+      ...which,
+    ]);
     await store.execute([...reportRows, ...TABLES.map(forget)], deadlineMs);
     return old.length === BATCH;
   }

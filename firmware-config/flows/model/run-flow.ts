@@ -215,9 +215,12 @@ class Run {
     }
     const { id, action } = intent;
     if (step.intents.includes(id)) return this.#take(step, INTENT_EXIT + id);
-    if (action.kind === 'callback') return leave({ kind: this.#context.canCallBack() ? 'callback' : 'agent' });
+    if (action.kind === 'callback')
+      return leave({ kind: this.#context.canCallBack() ? 'callback' : 'agent' });
     // The caller may have been misunderstood, so a closed department does not end the call.
-    return leave(this.#context.isOpen(action.departmentId) ? { ...action, kind: 'queue' } : { kind: 'agent' });
+    return leave(
+      this.#context.isOpen(action.departmentId) ? { ...action, kind: 'queue' } : { kind: 'agent' },
+    );
   }
 
   /** Counts a failed attempt and asks again, or gives up. */

@@ -80,7 +80,9 @@ interface SpokenIntent {
   readonly id: string;
   readonly action:
     | { readonly kind: 'callback' }
-    | ({ readonly kind: 'department' } & Required<Pick<StepOf<'queue'>, 'departmentId' | 'priority' | 'skills'>>);
+    | ({ readonly kind: 'department' } & Required<
+        Pick<StepOf<'queue'>, 'departmentId' | 'priority' | 'skills'>
+      >);
 }
 
 export type FlowEvent =

@@ -40,7 +40,11 @@ export async function untilHeard(farm: UaFarm, call: string, sound: Sound, who =
 }
 
 /** Waits until a party of a conference receives exactly these tones at once. */
-export async function untilHeardTogether(farm: UaFarm, call: string, tones: readonly number[]): Promise<void> {
+export async function untilHeardTogether(
+  farm: UaFarm,
+  call: string,
+  tones: readonly number[],
+): Promise<void> {
   const wanted = tones.toSorted((one, other) => one - other).join('+');
   await farm.command({ do: 'reset', call });
   await waitFor(

@@ -25,5 +25,8 @@ export function describeTones(packets: readonly Buffer[]): string {
   if (new Set(packets.map((packet) => packet.readUInt32BE(8))).size > 1) return 'several streams';
   const heard = packets.flatMap((packet) => findTones(packet.subarray(12), codecOf(packet)));
   const isInMost = (hz: number): boolean => heard.filter((one) => one === hz).length > packets.length / 2;
-  return [...new Set(heard)].filter(isInMost).sort((one, other) => one - other).join('+');
+  return [...new Set(heard)]
+    .filter(isInMost)
+    .sort((one, other) => one - other)
+    .join('+');
 }

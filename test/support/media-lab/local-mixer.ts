@@ -34,9 +34,13 @@ export class LocalMixer {
       await rm(directory, { recursive: true, force: true });
     });
     mixer.run();
-    await waitFor('the mixer responds', () => mixer.access.client('sync', { conferences: [] }).catch(notYet), {
-      deadlineMs: 30_000,
-    });
+    await waitFor(
+      'the mixer responds',
+      () => mixer.access.client('sync', { conferences: [] }).catch(notYet),
+      {
+        deadlineMs: 30_000,
+      },
+    );
     return mixer;
   }
 

@@ -42,7 +42,11 @@ async function openPeer(t: Pick<TestContext, 'defer'>, mixer: LocalMixer, ticker
  * @returns The CPU cores that the mixer process used.
  * @throws If a party or the recorder did not get its mix, because a mixer that skips work would look cheap.
  */
-export async function measureMixerCores(t: Pick<TestContext, 'defer'>, count = 10, durationMs = 10_000): Promise<number> {
+export async function measureMixerCores(
+  t: Pick<TestContext, 'defer'>,
+  count = 10,
+  durationMs = 10_000,
+): Promise<number> {
   const mixer = await LocalMixer.start(t);
   const ticker = new MediaTicker(new RealClock());
   const open = async (hz: number) => ({

@@ -68,7 +68,7 @@ function mediaOf({ clock, relay, onJoined }: CallProcessOptions, open: Set<strin
   };
   return {
     taps: noopTaps,
-...noopMixing,
+    ...noopMixing,
     isHung: false,
     readSlownessMs: () => 0,
     adopt: (mediaCallId) => {

@@ -23,7 +23,8 @@ export const en = {
   'auditPage.accessHelp':
     'Enter a call ID to see who has accessed its recording or monitored it live. The key vault releases a key only after the access has been logged.',
   'auditPage.never': 'Never accessed',
-  'auditPage.neverHelp': 'As of {time}, the verified logs below contain no access to this recording and no live monitoring.',
+  'auditPage.neverHelp':
+    'As of {time}, the verified logs below contain no access to this recording and no live monitoring.',
   'auditPage.accessed': 'Accesses: {count}',
   'auditPage.accessedHelp': 'As of {time}, this list is complete according to the verified logs below.',
   'auditPage.unproven': 'No access was found, but this cannot be proven',

@@ -8,14 +8,23 @@ import type { SnapshotCall, SnapshotSeat } from '../../site-state/site-snapshot.
 import { maskNumber } from '../calls/model/mask-numbers.js';
 import { sendCallCommand } from '../calls/routes.js';
 import { monitorErrors } from './errors.js';
-import { findMonitor, findOnCallDepartment, isConnectedAt, isOwnDepartment } from './model/conference-rules.js';
+import {
+  findMonitor,
+  findOnCallDepartment,
+  isConnectedAt,
+  isOwnDepartment,
+} from './model/conference-rules.js';
 
 function findCall({ live }: RouteParts, callId: string): SnapshotCall | undefined {
   return live.siteSnapshot().calls.find((one) => one.callId === callId);
 }
 
 /** @throws PANEL_NOT_FOUND unless the call is connected at the seat of the account's agent. */
-function getOwnCall(parts: RouteParts, account: AccountRecord, callId: string): readonly [SnapshotCall, SnapshotSeat] {
+function getOwnCall(
+  parts: RouteParts,
+  account: AccountRecord,
+  callId: string,
+): readonly [SnapshotCall, SnapshotSeat] {
   const { live } = parts;
   const call = findCall(parts, callId);
   const seat = findOwnSeat(live.directory, live.siteSnapshot(), account.name);
@@ -36,18 +45,22 @@ function getPhone({ live }: RouteParts, account: AccountRecord, seatId: string |
       ? findOwnSeat(live.directory, snapshot, account.name)
       : snapshot.seats.find((one) => one.seatId === seatId);
   const agentId = findAgent(live.directory, account.name)?.id ?? '';
-  if (seat === undefined || isOccupiedByOther(snapshot, seat.seatId, agentId)) throw monitorErrors.MONITOR_NO_PHONE();
+  if (seat === undefined || isOccupiedByOther(snapshot, seat.seatId, agentId))
+    throw monitorErrors.MONITOR_NO_PHONE();
   return seat;
 }
 
 function addGuestRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { identity, live } = parts;
-  routes.add('POST /api/calls/:callId/guests', async ({ params: { callId }, body: { number }, session: { account } }) => {
-    const [{ node }, { seatId }] = getOwnCall(parts, account, callId);
-    const added = await sendCallCommand(parts, node, 'addGuest', { call: callId, seat: seatId, number });
-    identity.audit(account.accountId, 'guestAdded', callId, 'done', { guest: maskNumber(number) });
-    return added;
-  });
+  routes.add(
+    'POST /api/calls/:callId/guests',
+    async ({ params: { callId }, body: { number }, session: { account } }) => {
+      const [{ node }, { seatId }] = getOwnCall(parts, account, callId);
+      const added = await sendCallCommand(parts, node, 'addGuest', { call: callId, seat: seatId, number });
+      identity.audit(account.accountId, 'guestAdded', callId, 'done', { guest: maskNumber(number) });
+      return added;
+    },
+  );
   routes.add('POST /api/calls/:callId/on-call', async ({ params: { callId }, session: { account } }) => {
     const [call, seat] = getOwnCall(parts, account, callId);
     // Call control rejects a department without an on-call number.
@@ -81,8 +94,13 @@ function addMonitorRoutes(routes: RouteRegistry, parts: RouteParts): void {
     }
     const session = findMonitor(call, accountId);
     const seat = session?.party.seatId ?? getPhone(parts, account, body.seatId).seatId;
-    const extensionOf = (id: string): string => live.directory.seats.find((one) => one.id === id)?.extension ?? id;
-    const detail = { monitorMode: mode, monitoredSeat: extensionOf(agentSeatId), monitorPhone: extensionOf(seat) };
+    const extensionOf = (id: string): string =>
+      live.directory.seats.find((one) => one.id === id)?.extension ?? id;
+    const detail = {
+      monitorMode: mode,
+      monitoredSeat: extensionOf(agentSeatId),
+      monitorPhone: extensionOf(seat),
+    };
     // The entry is on disk before the phone rings or the mode changes. If it cannot be written, nothing happens.
     await audit.appendProven(identity.newAuditEntry(accountId, 'callMonitored', callId, 'done', detail), 0);
     try {

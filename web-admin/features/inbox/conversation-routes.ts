@@ -38,9 +38,14 @@ const DELIVERIES = `SELECT id, state FROM sms_messages WHERE +state <> 'received
   AND id IN (SELECT id FROM conversation_messages WHERE conversation_id = ?)`;
 
 /** Every supervisor sees emergencies. A chat that never left the bot is not supervised. */
-export function isSupervisedBy(account: AccountRecord, { department, emergencyWallMs }: Conversation): boolean {
+export function isSupervisedBy(
+  account: AccountRecord,
+  { department, emergencyWallMs }: Conversation,
+): boolean {
   if (department === null) return false;
-  return supervises(account, [department]) || (emergencyWallMs !== null && account.roles.includes('supervisor'));
+  return (
+    supervises(account, [department]) || (emergencyWallMs !== null && account.roles.includes('supervisor'))
+  );
 }
 
 /** @throws CONVERSATION_NOT_FOUND unless the account handles or supervises the conversation. */
@@ -49,7 +54,8 @@ async function getConversation(parts: RouteParts, account: AccountRecord, id: st
   const conversation = await findConversation(parts, id);
   if (conversation === undefined) throw inboxErrors.CONVERSATION_NOT_FOUND();
   const agentId = findAgent(live.directory, account.name)?.id;
-  if (isHandledBy(conversation, agentId, clock.wallMs()) || isSupervisedBy(account, conversation)) return conversation;
+  if (isHandledBy(conversation, agentId, clock.wallMs()) || isSupervisedBy(account, conversation))
+    return conversation;
   identity.audit(account.accountId, 'conversationDenied', id, 'refused', {});
   throw inboxErrors.CONVERSATION_NOT_FOUND();
 }
@@ -85,8 +91,14 @@ async function reply(
   let storedId = `agent-${messageId}`;
   if (channel === 'sms') {
     if (state !== 'active' || agent !== author) throw inboxErrors.CONVERSATION_CHANGED();
-    const messages = [{ key: `reply ${id} ${messageId}`, number: phone ?? '', values: [{ name: 'text', value: text }] }];
-    const { ids } = await commands.ask('business', 'queueSms', { purpose: 'reply', validMs: SMS_VALID_MS, messages });
+    const messages = [
+      { key: `reply ${id} ${messageId}`, number: phone ?? '', values: [{ name: 'text', value: text }] },
+    ];
+    const { ids } = await commands.ask('business', 'queueSms', {
+      purpose: 'reply',
+      validMs: SMS_VALID_MS,
+      messages,
+    });
     storedId = ids[0] ?? storedId;
   }
   const message = { id: storedId, sender: 'agent', author, text, wallMs: clock.wallMs() } as const;
@@ -94,7 +106,8 @@ async function reply(
   const condition: Statement = channel === 'sms' ? ['true'] : ["state = 'active' AND agent = ?", author];
   await monitor.write([planAddMessage(dataKey, id, message, condition)]);
   const sql = 'SELECT 1 FROM conversation_messages WHERE conversation_id = ? AND id = ?';
-  if ((await store.query([sql, id, storedId], 'weak', 5000)).length === 0) throw inboxErrors.CONVERSATION_CHANGED();
+  if ((await store.query([sql, id, storedId], 'weak', 5000)).length === 0)
+    throw inboxErrors.CONVERSATION_CHANGED();
 }
 
 function planTransfer(
@@ -106,7 +119,9 @@ function planTransfer(
     throw badField('departmentId', 'exactly one of departmentId and agentId is required', TARGET_FIX);
   const { state, agent, department, emergencyWallMs } = conversation;
   if (state === 'ended') throw inboxErrors.CONVERSATION_CHANGED();
-  const others = parts.listAgents().filter((one) => one.isOnline && (one.agentId !== agent || state === 'queued'));
+  const others = parts
+    .listAgents()
+    .filter((one) => one.isOnline && (one.agentId !== agent || state === 'queued'));
   if (departmentId !== undefined) {
     const isServed = others.some((one) => one.agentId !== agent && one.departmentIds.includes(departmentId));
     if (!isServed) throw inboxErrors.CONVERSATION_NO_AGENT();
@@ -116,7 +131,10 @@ function planTransfer(
   if (target === undefined || target.active >= target.limit + Number(emergencyWallMs !== null))
     throw inboxErrors.CONVERSATION_NO_AGENT();
   const shared = target.departmentIds.find((id) => id === department);
-  return planAssign(parts, conversation, { ...target, departmentId: shared ?? target.departmentIds[0] ?? department });
+  return planAssign(parts, conversation, {
+    ...target,
+    departmentId: shared ?? target.departmentIds[0] ?? department,
+  });
 }
 
 function addReadRoutes(routes: RouteRegistry, parts: InboxParts): void {
@@ -125,7 +143,8 @@ function addReadRoutes(routes: RouteRegistry, parts: InboxParts): void {
   routes.add('GET /api/conversations/:conversationId', async ({ params, session: { account, claims } }) => {
     const conversation = await getConversation(parts, account, params.conversationId);
     const view = `${claims.sessionId} ${conversation.id}`;
-    if (!viewed.has(view)) parts.identity.audit(account.accountId, 'conversationViewed', conversation.id, 'done', {});
+    if (!viewed.has(view))
+      parts.identity.audit(account.accountId, 'conversationViewed', conversation.id, 'done', {});
     if (viewed.size >= VIEWS_REMEMBERED_MAX) viewed.clear();
     viewed.add(view);
     return { messages: await readMessages(parts, conversation) };
@@ -144,39 +163,52 @@ function addReadRoutes(routes: RouteRegistry, parts: InboxParts): void {
 export function addConversationRoutes(routes: RouteRegistry, parts: InboxParts): void {
   const { monitor, identity, dataKey, live, clock } = parts;
   addReadRoutes(routes, parts);
-  routes.add('POST /api/conversations/:conversationId/messages', async ({ params, body, session: { account } }) => {
-    await reply(parts, account, await getConversation(parts, account, params.conversationId), body);
-    return { done: true };
-  });
-  routes.add('POST /api/conversations/:conversationId/transfer', async ({ params, body, session: { account } }) => {
-    const conversation = await getConversation(parts, account, params.conversationId);
-    await monitor.ensureLoaded();
-    await monitor.write(planTransfer(parts, conversation, body));
-    const moved = await findConversation(parts, conversation.id);
-    const isMoved = body.agentId === undefined ? moved?.state !== 'ended' : moved?.agent === body.agentId;
-    if (!isMoved) throw inboxErrors.CONVERSATION_CHANGED();
-    const detail = { transferTarget: body.agentId ?? body.departmentId ?? '' };
-    identity.audit(account.accountId, 'conversationTransferred', conversation.id, 'done', detail);
-    return { done: true };
-  });
-  routes.add('POST /api/conversations/:conversationId/end', async ({ params, body, session: { account } }) => {
-    const { disposition } = body;
-    const conversation = await getConversation(parts, account, params.conversationId);
-    const { dispositions } = live.directory;
-    if (dispositions.length > 0 && dispositions.every(({ code }) => code !== disposition))
-      throw badField('disposition', 'it is not a disposition code', DISPOSITION_FIX);
-    const { id } = conversation;
-    const note = "UPDATE conversations SET disposition = ? WHERE id = ? AND state = 'ended' AND disposition IS NULL";
-    await monitor.write([
-      ...planEndConversation(dataKey, id, 'agent', clock.wallMs(), isUnmoved(conversation)),
-      [note, disposition, id],
-    ]);
-    if ((await findConversation(parts, id))?.state !== 'ended') throw inboxErrors.CONVERSATION_CHANGED();
-    identity.audit(account.accountId, 'conversationEnded', id, 'done', {});
-    return { done: true };
-  });
+  routes.add(
+    'POST /api/conversations/:conversationId/messages',
+    async ({ params, body, session: { account } }) => {
+      await reply(parts, account, await getConversation(parts, account, params.conversationId), body);
+      return { done: true };
+    },
+  );
+  routes.add(
+    'POST /api/conversations/:conversationId/transfer',
+    async ({ params, body, session: { account } }) => {
+      const conversation = await getConversation(parts, account, params.conversationId);
+      await monitor.ensureLoaded();
+      await monitor.write(planTransfer(parts, conversation, body));
+      const moved = await findConversation(parts, conversation.id);
+      const isMoved = body.agentId === undefined ? moved?.state !== 'ended' : moved?.agent === body.agentId;
+      if (!isMoved) throw inboxErrors.CONVERSATION_CHANGED();
+      const detail = { transferTarget: body.agentId ?? body.departmentId ?? '' };
+      identity.audit(account.accountId, 'conversationTransferred', conversation.id, 'done', detail);
+      return { done: true };
+    },
+  );
+  routes.add(
+    'POST /api/conversations/:conversationId/end',
+    async ({ params, body, session: { account } }) => {
+      const { disposition } = body;
+      const conversation = await getConversation(parts, account, params.conversationId);
+      const { dispositions } = live.directory;
+      if (dispositions.length > 0 && dispositions.every(({ code }) => code !== disposition))
+        throw badField('disposition', 'it is not a disposition code', DISPOSITION_FIX);
+      const { id } = conversation;
+      const note =
+        "UPDATE conversations SET disposition = ? WHERE id = ? AND state = 'ended' AND disposition IS NULL";
+      await monitor.write([
+        ...planEndConversation(dataKey, id, 'agent', clock.wallMs(), isUnmoved(conversation)),
+        [note, disposition, id],
+      ]);
+      if ((await findConversation(parts, id))?.state !== 'ended') throw inboxErrors.CONVERSATION_CHANGED();
+      identity.audit(account.accountId, 'conversationEnded', id, 'done', {});
+      return { done: true };
+    },
+  );
   routes.add('POST /api/conversations/:conversationId/call', async ({ params, session }) => {
-    const number = await findPatientNumber(parts, await getConversation(parts, session.account, params.conversationId));
+    const number = await findPatientNumber(
+      parts,
+      await getConversation(parts, session.account, params.conversationId),
+    );
     if (number === null) throw inboxErrors.CONVERSATION_NO_NUMBER();
     return controlOwnPhone(parts, session, { action: 'dial', to: { number } });
   });

@@ -1,6 +1,10 @@
 /** The panel's reads of conversations, and the statements that move one between the queue and the agents. */
 import type { Conversation, ConversationNotice } from '../../../cluster/contracts/conversations.js';
-import { planAddMessage, readConversation, type Condition } from '../../../cluster/conversations/conversation-rows.js';
+import {
+  planAddMessage,
+  readConversation,
+  type Condition,
+} from '../../../cluster/conversations/conversation-rows.js';
 import { noticeOf, UNANSWERED_WALL_MS } from '../../../cluster/conversations/queue-rows.js';
 import type { Row, Statement } from '../../../cluster/store/store-port.js';
 import type { RouteParts } from '../../http/route-registry.js';
@@ -19,13 +23,20 @@ export function readTracked({ dataKey }: RouteParts, row: Row): TrackedConversat
   return { ...readConversation(dataKey, row), unansweredWallMs: row['unanswered'] as number | null };
 }
 
-export async function findConversation(parts: RouteParts, id: string): Promise<TrackedConversation | undefined> {
+export async function findConversation(
+  parts: RouteParts,
+  id: string,
+): Promise<TrackedConversation | undefined> {
   const [row] = await queryLatest(parts.store, [`${SELECT} WHERE id = ?`, id]);
   return row && readTracked(parts, row);
 }
 
 /** Whether the conversation is in the agent's workspace. */
-export function isHandledBy(conversation: Conversation, agentId: string | undefined, nowWallMs: number): boolean {
+export function isHandledBy(
+  conversation: Conversation,
+  agentId: string | undefined,
+  nowWallMs: number,
+): boolean {
   const { agent, state, disposition, endedWallMs } = conversation;
   const isInWrapUp = disposition === null && endedWallMs !== null && nowWallMs - endedWallMs < WRAP_UP_MS;
   return agent === agentId && (state === 'active' || isInWrapUp);
@@ -73,11 +84,20 @@ export function planRequeue(
 ): readonly Statement[] {
   const { id } = conversation;
   const [condition, ...values] = isUnmoved(conversation);
-  const notice = moveNotice(conversation, departmentId === undefined ? 'requeued' : 'transferred', clock.wallMs());
+  const notice = moveNotice(
+    conversation,
+    departmentId === undefined ? 'requeued' : 'transferred',
+    clock.wallMs(),
+  );
   const [change, ...changed] =
     departmentId === undefined ? ['agent = NULL'] : ["department = ?, skills = '[]'", departmentId];
   return [
     planAddMessage(dataKey, id, notice, [condition, ...values]),
-    [`UPDATE conversations SET state = 'queued', ${change} WHERE id = ? AND ${condition}`, ...changed, id, ...values],
+    [
+      `UPDATE conversations SET state = 'queued', ${change} WHERE id = ? AND ${condition}`,
+      ...changed,
+      id,
+      ...values,
+    ],
   ];
 }

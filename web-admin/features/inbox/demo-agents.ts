@@ -36,7 +36,13 @@ export class DemoAgents {
       const { id, state, agent, revision, unansweredWallMs, changedWallMs } = conversation;
       if (state !== 'active' || !this.agentIds.includes(agent ?? '')) return [];
       if (wallMs - (unansweredWallMs ?? wallMs) > TYPING_MS) {
-        const reply = { id: `demo-${String(revision)}`, sender: 'agent', author: agent, text: REPLY, wallMs } as const;
+        const reply = {
+          id: `demo-${String(revision)}`,
+          sender: 'agent',
+          author: agent,
+          text: REPLY,
+          wallMs,
+        } as const;
         return [planAddMessage(dataKey, id, reply, isUnmoved(conversation))];
       }
       if (wallMs - changedWallMs < SILENCE_MS) return [];

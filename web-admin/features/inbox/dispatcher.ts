@@ -75,7 +75,9 @@ export class Dispatcher {
     });
     if (times.length === 0) return [];
     const params = { detail: String(times.length) };
-    return [{ code: 'emergencyTextUnanswered', severity: 'critical', params, sinceWallMs: Math.min(...times) }];
+    return [
+      { code: 'emergencyTextUnanswered', severity: 'critical', params, sinceWallMs: Math.min(...times) },
+    ];
   }
 
   /** The agents who can be given conversations, provided that the ACD finds them ready. */
@@ -106,15 +108,25 @@ export class Dispatcher {
 
   async #requestCallbacks(): Promise<void> {
     const { dataKey, clock } = this.#parts;
-    for (const conversation of this.#monitor.conversations.filter(({ callback }) => callback === 'requested')) {
+    for (const conversation of this.#monitor.conversations.filter(
+      ({ callback }) => callback === 'requested',
+    )) {
       const { id, phone } = conversation;
       const number = await findPatientNumber(this.#parts, conversation);
       const request = { conversationId: id, number: number ?? '', isVerified: number === phone };
       const isQueued =
-        number !== null && (await commandPrimarySite(this.#parts, 'requestEmergencyCallback', request)).isQueued;
-      const notice = noticeOf('callbackAnswer', isQueued ? 'callbackQueued' : 'callbackRefused', clock.wallMs());
+        number !== null &&
+        (await commandPrimarySite(this.#parts, 'requestEmergencyCallback', request)).isQueued;
+      const notice = noticeOf(
+        'callbackAnswer',
+        isQueued ? 'callbackQueued' : 'callbackRefused',
+        clock.wallMs(),
+      );
       const sql = "UPDATE conversations SET callback = ? WHERE id = ? AND callback = 'requested'";
-      await this.#monitor.write([planAddMessage(dataKey, id, notice), [sql, isQueued ? 'queued' : 'refused', id]]);
+      await this.#monitor.write([
+        planAddMessage(dataKey, id, notice),
+        [sql, isQueued ? 'queued' : 'refused', id],
+      ]);
     }
   }
 
@@ -127,12 +139,15 @@ export class Dispatcher {
     const loggedOut = active
       .map(({ agent }) => agent ?? '')
       .filter((agentId) => seats.length > 0 && seats.every((seat) => seat.agentId !== agentId));
-    this.#loggedOutMs = new Map(loggedOut.map((agentId) => [agentId, this.#loggedOutMs.get(agentId) ?? nowMs]));
+    this.#loggedOutMs = new Map(
+      loggedOut.map((agentId) => [agentId, this.#loggedOutMs.get(agentId) ?? nowMs]),
+    );
     const isGone = (agentId: string): boolean =>
       nowMs - (this.#loggedOutMs.get(agentId) ?? nowMs) >= LOGGED_OUT_MS ||
       (live.workspaces.absentMsOf(agentId) >= ABSENT_MS && this.#demo?.agentIds.includes(agentId) !== true);
     const stranded = active.filter(({ agent }) => isGone(agent ?? ''));
-    if (stranded.length > 0) await this.#monitor.write(stranded.flatMap((one) => planRequeue(this.#parts, one)));
+    if (stranded.length > 0)
+      await this.#monitor.write(stranded.flatMap((one) => planRequeue(this.#parts, one)));
   }
 
   #needsAgent(conversation: TrackedConversation): boolean {
@@ -150,7 +165,11 @@ export class Dispatcher {
       .sort((a, b) => Number(a.emergencyWallMs === null) - Number(b.emergencyWallMs === null))
       .slice(0, OFFERED_MAX);
     const agents = this.presentAgentIds
-      .map((agentId) => ({ agentId, active: monitor.countActive(agentId), limit: monitor.limitOf(agentId).value }))
+      .map((agentId) => ({
+        agentId,
+        active: monitor.countActive(agentId),
+        limit: monitor.limitOf(agentId).value,
+      }))
       .filter(({ limit }) => limit > 0);
     if (waiting.length === 0 || agents.length === 0) return;
     const request = { conversations: waiting.map(offerOf), agents };

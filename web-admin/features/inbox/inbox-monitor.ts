@@ -57,8 +57,9 @@ export class InboxMonitor {
   }
 
   countActive(agentId: string): number {
-    return [...this.#conversations.values()].filter(({ state, agent }) => state === 'active' && agent === agentId)
-      .length;
+    return [...this.#conversations.values()].filter(
+      ({ state, agent }) => state === 'active' && agent === agentId,
+    ).length;
   }
 
   /** Reads everything again, which also corrects what a restore or a DR promotion has changed. */
@@ -114,7 +115,7 @@ export class InboxMonitor {
   async follow(onRead: () => void): Promise<void> {
     if (this.#isFollowing) return;
     this.#isFollowing = true;
-    for (let revision = 0; this.isInUse; ) {
+    for (let revision = 0; this.isInUse;) {
       revision = await this.#waitForBusiness(revision);
       await this.#readChanges();
       onRead();
@@ -152,7 +153,8 @@ export class InboxMonitor {
     for (const conversation of changed) {
       const { id, revision, queuedWallMs, endedWallMs } = conversation;
       this.#revision = Math.max(this.#revision, revision);
-      if (queuedWallMs !== null && (endedWallMs ?? Infinity) > sinceWallMs) this.#conversations.set(id, conversation);
+      if (queuedWallMs !== null && (endedWallMs ?? Infinity) > sinceWallMs)
+        this.#conversations.set(id, conversation);
     }
     for (const finish of [...this.#waiters]) finish();
   }

@@ -2,7 +2,22 @@
 import sanitizeHtml from 'sanitize-html';
 
 const INLINE = ['strong', 'em', 'u', 's', 'code', 'a', 'br'];
-const BLOCKS = ['p', 'h2', 'h3', 'ul', 'ol', 'li', 'blockquote', 'pre', 'hr', 'table', 'tbody', 'tr', 'th', 'td'];
+const BLOCKS = [
+  'p',
+  'h2',
+  'h3',
+  'ul',
+  'ol',
+  'li',
+  'blockquote',
+  'pre',
+  'hr',
+  'table',
+  'tbody',
+  'tr',
+  'th',
+  'td',
+];
 /** Without their tags, m², 10⁹ and the like would become wrong numbers. */
 const SCRIPTS = ['sup', 'sub'];
 const SPANS = ['colspan', 'rowspan'];

@@ -27,7 +27,9 @@ export function wordsOf({ live }: Pick<RouteParts, 'live'>, language: 'zh' | 'en
   const texts = { zh, en }[language];
   return new Words(
     (key, params) =>
-      params === undefined ? texts[key] : texts[key].replaceAll(/\{(\w+)\}/g, (_, name: string) => String(params[name] ?? '')),
+      params === undefined
+        ? texts[key]
+        : texts[key].replaceAll(/\{(\w+)\}/g, (_, name: string) => String(params[name] ?? '')),
     language,
     live.directory,
   );
@@ -38,7 +40,12 @@ export function fileNameOf(content: 'report' | 'contacts', { first, last }: Filt
 }
 
 /** @throws REPORT_FONT_MISSING */
-export function exportReport({ settings, clock }: Parts, report: Report, format: Format, words: Words): Promise<Buffer> {
+export function exportReport(
+  { settings, clock }: Parts,
+  report: Report,
+  format: Format,
+  words: Words,
+): Promise<Buffer> {
   if (format === 'pdf') return writePdf(report, words, settings.zone, clock.wallMs());
   return buffer(WRITERS[format](reportSheets(report, words, settings.zone)));
 }
@@ -54,8 +61,10 @@ export async function exportContacts(
   format: keyof typeof WRITERS,
   words: Words,
 ): Promise<AsyncIterable<Uint8Array>> {
-  const read = (cursor?: string): Promise<ContactPage> => readContacts(parts, drill, account, { cursor, limit: PAGE_ROWS });
-  const rowsOf = ({ contacts }: ContactPage): Rows => contacts.map((one) => contactRow(one, words, parts.settings.zone));
+  const read = (cursor?: string): Promise<ContactPage> =>
+    readContacts(parts, drill, account, { cursor, limit: PAGE_ROWS });
+  const rowsOf = ({ contacts }: ContactPage): Rows =>
+    contacts.map((one) => contactRow(one, words, parts.settings.zone));
   let page = await read();
   async function* readMore(): AsyncGenerator<Rows> {
     for (let count = PAGE_ROWS; page.cursor !== null && count < ROWS_MAX; count += PAGE_ROWS) {

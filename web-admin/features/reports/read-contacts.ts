@@ -23,7 +23,10 @@ const SELECT = `SELECT wall_ms, contact_id, kind, part, period_wall_ms, channel,
 const ORDER = 'ORDER BY wall_ms DESC, contact_id DESC, kind DESC, part DESC LIMIT ?';
 
 /** Returns the time ranges of a drill-down, latest first. */
-function rangesOf({ first, last, weekday, hour }: Drill, zone: string): readonly ReturnType<typeof periodOf>[] {
+function rangesOf(
+  { first, last, weekday, hour }: Drill,
+  zone: string,
+): readonly ReturnType<typeof periodOf>[] {
   if (weekday === undefined && hour === undefined) return [periodOf([first, last], zone)];
   const days = listDays([first, last]).filter((day) => weekday === undefined || weekdayOf(day) === weekday);
   return days.toReversed().map((day) => {
@@ -94,7 +97,9 @@ export async function readContacts(
     ...conditionsOf(drill, callerScopeOf(account)),
     ...fixed.flatMap((sql): Statement[] => (sql === undefined ? [] : [[sql]])),
     ...(['enquiry', 'disposition', 'trunk'] as const).flatMap((column) => equals(column, drill[column])),
-    ...(before === undefined ? [] : [['(wall_ms, contact_id, kind, part) < (?, ?, ?, ?)', ...before] as const]),
+    ...(before === undefined
+      ? []
+      : [['(wall_ms, contact_id, kind, part) < (?, ?, ?, ?)', ...before] as const]),
   ]);
   const sql = `${SELECT} WHERE wall_ms BETWEEN ? AND ? AND ${condition} ${ORDER}`;
   const rows: Row[] = [];
@@ -105,5 +110,8 @@ export async function readContacts(
   }
   const contacts = rows.slice(0, limit).map((row) => contactOf(parts, row, !seesFullNumbers(account.roles)));
   const last = rows.length > limit ? contacts.at(-1) : undefined;
-  return { contacts, cursor: last === undefined ? null : [last.wallMs, last.part, last.kind, last.contactId].join(' ') };
+  return {
+    contacts,
+    cursor: last === undefined ? null : [last.wallMs, last.part, last.kind, last.contactId].join(' '),
+  };
 }

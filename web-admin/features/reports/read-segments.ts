@@ -9,7 +9,8 @@ const TIMEOUT_MS = 10_000;
 const STEPS = `SELECT kind, wall_ms, detail FROM call_steps
   WHERE call_id = calls.call_id AND kind IN (${SEGMENT_STEPS.map((kind) => `'${kind}'`).join(', ')})
   ORDER BY wall_ms, node, step_no`;
-const STEP = "kind, wall_ms, detail ->> iif(kind = 'answered', '$.agent', '$.department'), detail ->> '$.trunk'";
+const STEP =
+  "kind, wall_ms, detail ->> iif(kind = 'answered', '$.agent', '$.department'), detail ->> '$.trunk'";
 /** A rule ID has no dot; the reason of a trigger that matched no rule has one. */
 const CALLS = `SELECT call_id, direction, department, agent, is_emergency, opened_wall_ms, ended_wall_ms, end_reason,
     mos, disposition,

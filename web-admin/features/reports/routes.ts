@@ -25,7 +25,10 @@ async function getReport(parts: RouteParts, filter: Filter, { account }: Session
   checkFilter(filter, scope);
   const isComplete =
     parts.identity.options.hasDemoLogin !== true ||
-    (await Promise.race([ensureDemoHistory(parts).then(() => true), parts.clock.sleep(DEMO_WAIT_MS).then(() => false)]));
+    (await Promise.race([
+      ensureDemoHistory(parts).then(() => true),
+      parts.clock.sleep(DEMO_WAIT_MS).then(() => false),
+    ]));
   const report = await readReport(parts, filter, scope);
   return isComplete ? report : { ...report, isCatchingUp: true };
 }
@@ -41,19 +44,32 @@ function addReadRoutes(routes: RouteRegistry, parts: RouteParts): void {
     checkFilter(drill, callerScopeOf(account));
     return readContacts(parts, drill, account, { cursor, limit: PAGE_CONTACTS });
   });
-  routes.add('POST /api/reports/export', async ({ body: { format, language, ...filter }, session, reply }) => {
-    const file = await exportReport(parts, await getReport(parts, filter, session), format, wordsOf(parts, language));
-    const name = fileNameOf('report', filter, format);
-    identity.audit(session.account.accountId, 'reportExported', name, 'done', { reportFilter: JSON.stringify(filter) });
-    return asFile(reply, name, format).send(file);
-  });
+  routes.add(
+    'POST /api/reports/export',
+    async ({ body: { format, language, ...filter }, session, reply }) => {
+      const file = await exportReport(
+        parts,
+        await getReport(parts, filter, session),
+        format,
+        wordsOf(parts, language),
+      );
+      const name = fileNameOf('report', filter, format);
+      identity.audit(session.account.accountId, 'reportExported', name, 'done', {
+        reportFilter: JSON.stringify(filter),
+      });
+      return asFile(reply, name, format).send(file);
+    },
+  );
   routes.add('POST /api/reports/contacts/export', async ({ body, session: { account }, reply }) => {
     const { format, language, ...drill } = body;
     checkFilter(drill, callerScopeOf(account));
     const chunks = await exportContacts(parts, drill, account, format, wordsOf(parts, language));
     const name = fileNameOf('contacts', drill, format);
     const numbers = seesFullNumbers(account.roles) ? { fullNumbers: 'true' } : {};
-    identity.audit(account.accountId, 'reportExported', name, 'done', { reportFilter: JSON.stringify(drill), ...numbers });
+    identity.audit(account.accountId, 'reportExported', name, 'done', {
+      reportFilter: JSON.stringify(drill),
+      ...numbers,
+    });
     return asFile(reply, name, format).send(Readable.from(chunks, { objectMode: false }));
   });
 }
@@ -70,7 +86,9 @@ function addScheduleRoutes(routes: RouteRegistry, parts: RouteParts, schedules: 
   };
   const listMailServers = async (): Promise<readonly { id: string; name: string }[]> => {
     await alerts.channels.refresh();
-    return alerts.channels.all.flatMap(({ channelId: id, name, kind }) => (kind === 'email' ? { id, name } : []));
+    return alerts.channels.all.flatMap(({ channelId: id, name, kind }) =>
+      kind === 'email' ? { id, name } : [],
+    );
   };
   routes.add('GET /api/report-schedules', async ({ session }) => ({
     schedules: (await schedules.list()).filter((one) => mayManage(session, one)),
@@ -84,7 +102,8 @@ function addScheduleRoutes(routes: RouteRegistry, parts: RouteParts, schedules: 
     if (before === undefined && all.length >= SCHEDULES_MAX)
       throw badField('name', 'Delete a schedule first: a site can have at most 100.');
     checkDepartment(body.department, callerScopeOf(account));
-    if (!(await listMailServers()).some(({ id }) => id === body.mailServerId)) throw badField('mailServerId', MAIL_SERVER_FIX);
+    if (!(await listMailServers()).some(({ id }) => id === body.mailServerId))
+      throw badField('mailServerId', MAIL_SERVER_FIX);
     await schedules.save(scheduleId, account.accountId, body);
     identity.audit(account.accountId, 'reportScheduled', body.name, 'done', { mailTo: body.to.join(', ') });
     return { done: true };

@@ -52,10 +52,17 @@ export class Schedules {
       const nextWallMs = this.#nextDue(settings);
       // A schedule that was restored from a backup has no due time, and must not send its last report again.
       const isRestored = dueWallMs === 0;
-      const retryWallMs = isRestored ? nextWallMs : Math.min(nextWallMs, Math.floor(clock.wallMs()) + RETRY_MS);
-      const sql = 'UPDATE report_schedules SET due_wall_ms = ?, claim = ? WHERE schedule_id = ? AND due_wall_ms = ?';
+      const retryWallMs = isRestored
+        ? nextWallMs
+        : Math.min(nextWallMs, Math.floor(clock.wallMs()) + RETRY_MS);
+      const sql =
+        'UPDATE report_schedules SET due_wall_ms = ?, claim = ? WHERE schedule_id = ? AND due_wall_ms = ?';
       await this.#write([sql, retryWallMs, claim, scheduleId, dueWallMs]);
-      const claimed = await store.query(['SELECT 1 AS one FROM report_schedules WHERE claim = ?', claim], 'weak', STORE_TIMEOUT_MS);
+      const claimed = await store.query(
+        ['SELECT 1 AS one FROM report_schedules WHERE claim = ?', claim],
+        'weak',
+        STORE_TIMEOUT_MS,
+      );
       if (isRestored || claimed.length === 0) continue;
       const problem = await this.send(schedule, '');
       // Another attempt would only repeat the message for the recipients whom the server has accepted.
@@ -77,7 +84,8 @@ export class Schedules {
       detail: describeErrorChain(error).slice(0, 200),
     }));
     const isSent = problem === null || problem.kind === 'partial';
-    if (isSent) identity.audit(actor, 'reportMailed', settings.name, 'done', { mailTo: settings.to.join(', ') });
+    if (isSent)
+      identity.audit(actor, 'reportMailed', settings.name, 'done', { mailTo: settings.to.join(', ') });
     if (problem !== null) log.warn({ scheduleId, problem }, 'cannot send a scheduled report');
     await this.#write([
       'UPDATE report_schedules SET sent_wall_ms = COALESCE(?, sent_wall_ms), problem = ? WHERE schedule_id = ?',
@@ -88,7 +96,10 @@ export class Schedules {
     return problem;
   }
 
-  async #deliver({ scheduleId, accountId, settings }: Schedule, isByHand: boolean): Promise<SendProblem | null> {
+  async #deliver(
+    { scheduleId, accountId, settings }: Schedule,
+    isByHand: boolean,
+  ): Promise<SendProblem | null> {
     const parts = this.#parts;
     const { identity, alerts, clock } = parts;
     const { name, department, format, language, to, mailServerId } = settings;
@@ -98,14 +109,18 @@ export class Schedules {
     const scope = callerScopeOf(owner);
     if (department !== undefined && !isInScope(scope, department)) return { kind: 'owner', detail: '' };
     await alerts.channels.refresh();
-    const channel = alerts.channels.all.find(({ channelId, kind }) => channelId === mailServerId && kind === 'email');
+    const channel = alerts.channels.all.find(
+      ({ channelId, kind }) => channelId === mailServerId && kind === 'email',
+    );
     const server = channel && alerts.channels.findSettings(channel);
     if (server === undefined) return { kind: 'mailServer', detail: '' };
     const [first, last] = coveredDays(settings, clock.wallMs(), parts.settings.zone);
     const report = await readReport(parts, { ...settings, first, last }, scope);
     const words = wordsOf(parts, language);
     const period = first === last ? first : `${first} – ${last}`;
-    const figures = BREAKDOWNS.trend.map((metric) => `${words.t(`kpi.${metric}`)}: ${words.metric(metric, report.totals)}`);
+    const figures = BREAKDOWNS.trend.map(
+      (metric) => `${words.t(`kpi.${metric}`)}: ${words.metric(metric, report.totals)}`,
+    );
     const attachment = {
       filename: fileNameOf('report', report.filter, format),
       contentType: MEDIA_TYPES[format],
@@ -115,7 +130,13 @@ export class Schedules {
       // A mail system may drop a message whose ID it has seen.
       id: `report-${isByHand ? randomUUID() : `${encodeURIComponent(scheduleId)}-${first}-${last}`}`,
       subject: `${name} ${period}`,
-      text: [words.title, `${period} · ${words.selection(settings)}`, ...words.notices(report), '', ...figures].join('\n'),
+      text: [
+        words.title,
+        `${period} · ${words.selection(settings)}`,
+        ...words.notices(report),
+        '',
+        ...figures,
+      ].join('\n'),
       json: {},
       attachments: [attachment],
     };

@@ -8,7 +8,10 @@ function valueOf(cell: Cell): string | number | null {
   const [value, unit] = cell;
   if (value === undefined) return null;
   if (unit === 'day' || unit === 'time')
-    return new Date(value).toISOString().slice(0, unit === 'day' ? 10 : 19).replace('T', ' ');
+    return new Date(value)
+      .toISOString()
+      .slice(0, unit === 'day' ? 10 : 19)
+      .replace('T', ' ');
   return unit === 'percent' ? `${value.toFixed(2)}%` : Number(value.toFixed(2));
 }
 

@@ -39,10 +39,17 @@ function escape(text: string): string {
 
 function cellXml(cell: Cell, textStyle: number): string {
   if (typeof cell === 'string')
-    return cell === '' ? '<c/>' : `<c s="${String(textStyle)}" t="inlineStr"><is><t>${escape(cell)}</t></is></c>`;
+    return cell === ''
+      ? '<c/>'
+      : `<c s="${String(textStyle)}" t="inlineStr"><is><t>${escape(cell)}</t></is></c>`;
   const [value, unit] = cell;
   if (value === undefined) return '<c/>';
-  const number = unit === 'day' || unit === 'time' ? UNIX_EPOCH_DAY + value / DAY_MS : unit === 'percent' ? value / 100 : value;
+  const number =
+    unit === 'day' || unit === 'time'
+      ? UNIX_EPOCH_DAY + value / DAY_MS
+      : unit === 'percent'
+        ? value / 100
+        : value;
   return `<c s="${String(HEADER_STYLE + 1 + UNITS.indexOf(unit))}"><v>${String(number)}</v></c>`;
 }
 
@@ -74,9 +81,15 @@ function stylesXml(): string {
   const idOf = (at: number): string => `numFmtId="${String(FIRST_CUSTOM_FORMAT + at)}"`;
   const font = '<sz val="11"/><name val="Calibri"/></font>';
   const parts = [
-    list('numFmts', Object.values(FORMATS).map((code, at) => `<numFmt ${idOf(at)} formatCode="${code}"/>`)),
+    list(
+      'numFmts',
+      Object.values(FORMATS).map((code, at) => `<numFmt ${idOf(at)} formatCode="${code}"/>`),
+    ),
     list('fonts', [`<font>${font}`, `<font><b/>${font}`]),
-    list('fills', ['none', 'gray125'].map((pattern) => `<fill><patternFill patternType="${pattern}"/></fill>`)),
+    list(
+      'fills',
+      ['none', 'gray125'].map((pattern) => `<fill><patternFill patternType="${pattern}"/></fill>`),
+    ),
     list('borders', ['<border/>']),
     list('cellStyleXfs', ['<xf/>']),
     list('cellXfs', [
@@ -90,25 +103,39 @@ function stylesXml(): string {
 
 function relationshipsXml(targets: readonly (readonly [type: string, path: string])[]): string {
   const items = targets.map(
-    ([type, path], at) => `<Relationship Id="r${String(at + 1)}" Type="${RELATIONSHIPS}/${type}" Target="${path}"/>`,
+    ([type, path], at) =>
+      `<Relationship Id="r${String(at + 1)}" Type="${RELATIONSHIPS}/${type}" Target="${path}"/>`,
   );
   return `${XML}<Relationships xmlns="${SCHEMAS}/package/2006/relationships">${items.join('')}</Relationships>`;
 }
 
-function listFiles(sheets: readonly Sheet[]): readonly (readonly [string, Iterable<string> | AsyncIterable<string>])[] {
+function listFiles(
+  sheets: readonly Sheet[],
+): readonly (readonly [string, Iterable<string> | AsyncIterable<string>])[] {
   const pathOf = (at: number): string => `worksheets/sheet${String(at + 1)}.xml`;
-  const parts = [...sheets.map((_, at) => ['worksheet', pathOf(at)] as const), ['styles', 'styles.xml'] as const];
+  const parts = [
+    ...sheets.map((_, at) => ['worksheet', pathOf(at)] as const),
+    ['styles', 'styles.xml'] as const,
+  ];
   const types = [['sheet.main', 'workbook.xml'] as const, ...parts].map(
     ([type, path]) => `<Override PartName="/xl/${path}" ContentType="${TYPES}.${type}+xml"/>`,
   );
   const names = sheets.map(
-    ({ title }, at) => `<sheet name="${escape(title)}" sheetId="${String(at + 1)}" r:id="r${String(at + 1)}"/>`,
+    ({ title }, at) =>
+      `<sheet name="${escape(title)}" sheetId="${String(at + 1)}" r:id="r${String(at + 1)}"/>`,
   );
-  const defaults = '<Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>';
+  const defaults =
+    '<Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>';
   return [
-    ['[Content_Types].xml', [`${XML}<Types xmlns="${SCHEMAS}/package/2006/content-types">${defaults}${types.join('')}</Types>`]],
+    [
+      '[Content_Types].xml',
+      [`${XML}<Types xmlns="${SCHEMAS}/package/2006/content-types">${defaults}${types.join('')}</Types>`],
+    ],
     ['_rels/.rels', [relationshipsXml([['officeDocument', 'xl/workbook.xml']])]],
-    ['xl/workbook.xml', [`${XML}<workbook ${MAIN} xmlns:r="${RELATIONSHIPS}"><sheets>${names.join('')}</sheets></workbook>`]],
+    [
+      'xl/workbook.xml',
+      [`${XML}<workbook ${MAIN} xmlns:r="${RELATIONSHIPS}"><sheets>${names.join('')}</sheets></workbook>`],
+    ],
     ['xl/_rels/workbook.xml.rels', [relationshipsXml(parts)]],
     ['xl/styles.xml', [stylesXml()]],
     ...sheets.map((sheet, at) => [`xl/${pathOf(at)}`, sheetXml(sheet)] as const),

@@ -35,7 +35,11 @@ export function checkDepartment({ live }: RouteParts, department: string): void 
 export function checkAssignee({ identity }: RouteParts, assignee: string, department: string): void {
   const account = identity.options.cache.findAccount(assignee);
   if (assignee !== '' && (account === undefined || !mayBeAssigned(account, department)))
-    throw badField('assignee', 'the assignee cannot see the ticket', "Choose a member of the ticket's department.");
+    throw badField(
+      'assignee',
+      'the assignee cannot see the ticket',
+      "Choose a member of the ticket's department.",
+    );
 }
 
 /** A reopened ticket keeps the time of its first response, and loses its rating. */
@@ -82,7 +86,9 @@ export async function changeTicket(
   const { dataKey, identity, settings, clock } = parts;
   const nowWallMs = Math.floor(clock.wallMs());
   const columns = codedChanges(parts, ticket, change);
-  const detail = Object.fromEntries(Object.entries(columns).map(([name, value]) => [name, String(value ?? '')]));
+  const detail = Object.fromEntries(
+    Object.entries(columns).map(([name, value]) => [name, String(value ?? '')]),
+  );
   const replaced: string[] = [];
   for (const name of TEXT_FIELDS) {
     const before = showNumber(dataKey, `tickets.${name}`, ticket[name]);

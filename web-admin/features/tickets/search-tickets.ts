@@ -12,7 +12,8 @@ import { read, readTickets, type TicketRow } from './ticket-store.js';
 const PAGE_SIZE = 20;
 const LISTED = '(SELECT value FROM json_each(?))';
 /** Null for a resolved ticket. */
-const DUE = "CASE status WHEN 'open' THEN response_due_wall_ms WHEN 'inProgress' THEN resolution_due_wall_ms END";
+const DUE =
+  "CASE status WHEN 'open' THEN response_due_wall_ms WHEN 'inProgress' THEN resolution_due_wall_ms END";
 const ORDERS = { newest: 'created_wall_ms DESC', due: `${DUE} NULLS LAST, created_wall_ms DESC` } as const;
 
 /** Converts a typed number to the form in which callers' numbers are stored. */
@@ -44,7 +45,8 @@ async function matching(parts: RouteParts, search: string): Promise<Statement> {
 function conditionsOf(filter: TicketFilter, scope: CallerScope, nowWallMs: number): readonly Statement[] {
   const conditions: Statement[] = [['true']];
   if (scope.kind !== 'all') conditions.push([`department IN ${LISTED}`, JSON.stringify([...scope.ids])]);
-  if (filter.statuses !== undefined) conditions.push([`status IN ${LISTED}`, JSON.stringify(filter.statuses)]);
+  if (filter.statuses !== undefined)
+    conditions.push([`status IN ${LISTED}`, JSON.stringify(filter.statuses)]);
   for (const column of ['type', 'priority', 'department'] as const)
     if (filter[column] !== undefined) conditions.push([`${column} = ?`, filter[column]]);
   if (filter.assignee !== undefined) conditions.push(["COALESCE(assignee, '') = ?", filter.assignee]);

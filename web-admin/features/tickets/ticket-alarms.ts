@@ -20,7 +20,8 @@ function complaintAlarms(rows: readonly Row[], nowWallMs: number): readonly Feat
   const times = rows.map((row) => Number(row['wall_ms']));
   const repeats = times.filter(
     (wallMs, index) =>
-      nowWallMs - wallMs < COMPLAINT_WINDOW_MS && wallMs - (times[index + 1] ?? -Infinity) <= COMPLAINT_WINDOW_MS,
+      nowWallMs - wallMs < COMPLAINT_WINDOW_MS &&
+      wallMs - (times[index + 1] ?? -Infinity) <= COMPLAINT_WINDOW_MS,
   );
   return repeats.length === 0
     ? []
@@ -39,7 +40,8 @@ export class TicketAlarms {
   async refresh(): Promise<void> {
     const { store, clock, log } = this.#parts;
     const nowWallMs = Math.floor(clock.wallMs());
-    const query = (statement: Statement): Promise<readonly Row[]> => store.query(statement, 'none', TIMEOUT_MS);
+    const query = (statement: Statement): Promise<readonly Row[]> =>
+      store.query(statement, 'none', TIMEOUT_MS);
     try {
       const complaints = await query([COMPLAINTS, nowWallMs - 2 * COMPLAINT_WINDOW_MS]);
       const escalated = (await query([ESCALATED, nowWallMs - ESCALATION_ALARM_MS])).map(

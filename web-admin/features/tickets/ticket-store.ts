@@ -51,7 +51,9 @@ const LEADER_TIMEOUT_MS = 1500;
 
 /** Reads from the leader, so that users see their own changes, or from the local replica if there is no leader. */
 export function read({ store }: RouteParts, statement: Statement): Promise<readonly Row[]> {
-  return store.query(statement, 'weak', LEADER_TIMEOUT_MS).catch(() => store.query(statement, 'none', TIMEOUT_MS));
+  return store
+    .query(statement, 'weak', LEADER_TIMEOUT_MS)
+    .catch(() => store.query(statement, 'none', TIMEOUT_MS));
 }
 
 /** Executes one transaction, which must be safe to repeat. */
@@ -73,7 +75,11 @@ export async function findTicket(parts: RouteParts, ticketId: string): Promise<T
 }
 
 /** @throws TICKET_NOT_FOUND, also for a ticket of another department. That attempt is audited. */
-export async function getTicket(parts: RouteParts, account: AccountRecord, ticketId: string): Promise<TicketRow> {
+export async function getTicket(
+  parts: RouteParts,
+  account: AccountRecord,
+  ticketId: string,
+): Promise<TicketRow> {
   const ticket = await findTicket(parts, ticketId);
   if (ticket === undefined) throw ticketErrors.TICKET_NOT_FOUND();
   if (isInScope(callerScopeOf(account), ticket.department)) return ticket;
@@ -82,7 +88,11 @@ export async function getTicket(parts: RouteParts, account: AccountRecord, ticke
 }
 
 /** Text that cannot be decrypted is shown as the error code, so that it hides no other ticket. */
-export function summaryOf({ dataKey, identity }: RouteParts, { roles }: AccountRecord, row: TicketRow): TicketSummary {
+export function summaryOf(
+  { dataKey, identity }: RouteParts,
+  { roles }: AccountRecord,
+  row: TicketRow,
+): TicketSummary {
   const phone = showNumber(dataKey, 'tickets.phone', row.phone);
   return {
     ticketId: row.ticket_id,
@@ -117,23 +127,36 @@ export function planEvent(
   const sql = `INSERT INTO ticket_events (ticket_id, event_id, wall_ms, actor, kind, detail, text)
     SELECT ticket_id, ?, ?, ?, ?, ?, ? FROM tickets WHERE ticket_id = ? AND ${condition} ON CONFLICT DO NOTHING`;
   const sealed: SqlValue = text === undefined ? null : dataKey.encrypt('ticket_events.text', text);
-  return [sql, eventId, Math.floor(clock.wallMs()), actor, kind, JSON.stringify(detail), sealed, ticketId, ...values];
+  return [
+    sql,
+    eventId,
+    Math.floor(clock.wallMs()),
+    actor,
+    kind,
+    JSON.stringify(detail),
+    sealed,
+    ticketId,
+    ...values,
+  ];
 }
 
 /** Returns the history, oldest first. */
 export async function readEvents(parts: RouteParts, ticket: TicketRow): Promise<readonly TicketEvent[]> {
   const { dataKey, identity } = parts;
-  const nameOf = (accountId: string): string => (accountId === '' ? '' : identity.options.cache.nameOf(accountId));
+  const nameOf = (accountId: string): string =>
+    accountId === '' ? '' : identity.options.cache.nameOf(accountId);
   const sql = 'SELECT * FROM ticket_events WHERE ticket_id = ? ORDER BY wall_ms, rowid';
   const events = (await read(parts, [sql, ticket.ticket_id])).map((row) => ({
     eventId: String(row['event_id']),
     wallMs: Number(row['wall_ms']),
     actorName: nameOf(String(row['actor'])),
     kind: String(row['kind']),
-    detail: Object.entries(JSON.parse(String(row['detail'])) as Record<string, string>).map(([name, value]) => ({
-      name,
-      value: name === 'assignee' ? nameOf(value) : value,
-    })),
+    detail: Object.entries(JSON.parse(String(row['detail'])) as Record<string, string>).map(
+      ([name, value]) => ({
+        name,
+        value: name === 'assignee' ? nameOf(value) : value,
+      }),
+    ),
     text: typeof row['text'] === 'string' ? showNumber(dataKey, 'ticket_events.text', row['text']) : '',
   }));
   const created = {

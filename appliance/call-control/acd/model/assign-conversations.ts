@@ -16,7 +16,14 @@ import { isAtWork, isFree, type Seat } from './seat.js';
 type TextSeat = Seat & { readonly agentId: string; readonly limit: number };
 
 function entryOf(conversation: AssignmentRequest['conversations'][number]): QueueEntry {
-  const { conversationId: callId, departmentId, priority, skills, queuedWallMs, emergencyWallMs } = conversation;
+  const {
+    conversationId: callId,
+    departmentId,
+    priority,
+    skills,
+    queuedWallMs,
+    emergencyWallMs,
+  } = conversation;
   const entry = { callId, departmentId, priority, skills, arrivedWallMs: queuedWallMs, mediaNode: '' };
   const emergency =
     emergencyWallMs === undefined
@@ -26,7 +33,11 @@ function entryOf(conversation: AssignmentRequest['conversations'][number]): Queu
 }
 
 /** An emergency goes to any department, and may exceed an agent's limit by one. */
-function chooseForEmergency(entry: QueueEntry, seats: readonly TextSeat[], nowWallMs: number): Seat | undefined {
+function chooseForEmergency(
+  entry: QueueEntry,
+  seats: readonly TextSeat[],
+  nowWallMs: number,
+): Seat | undefined {
   const withRoom = seats.filter(({ callsTaken, limit }) => callsTaken <= limit);
   return chooseAllSeats(entry, withRoom, nowWallMs).toSorted(
     (a, b) =>
@@ -81,7 +92,9 @@ export function assignConversations(
         : chooseForEmergency(entry, candidates, nowWallMs)
     )?.agentId;
     if (agentId === undefined) return [];
-    seats = seats.map((seat) => (seat.agentId === agentId ? { ...seat, callsTaken: seat.callsTaken + 1 } : seat));
+    seats = seats.map((seat) =>
+      seat.agentId === agentId ? { ...seat, callsTaken: seat.callsTaken + 1 } : seat,
+    );
     return [{ conversationId, agentId, departmentId }];
   });
 }

@@ -37,11 +37,16 @@ export function planMix(call: CallState, sources: MixSources): MixerConference {
   const isMixed = sources.parties.size > 0;
   const taps = isMixed ? [] : (call.tapStreams ?? []).filter(({ name }) => name === MONITOR_TAP);
   const openGuests = guests.flatMap(({ id, role }) => (role === 'participant' || role === 'barge' ? id : []));
-  const othersOf = (own: string): string[] => [...sources.parties.keys(), ...openGuests].filter((id) => id !== own);
+  const othersOf = (own: string): string[] =>
+    [...sources.parties.keys(), ...openGuests].filter((id) => id !== own);
   const whispersTo = (legId: string): string[] =>
     guests.flatMap(({ id, role, agentLegId }) => (role === 'whisper' && agentLegId === legId ? id : []));
   const members = [
-    ...[...sources.parties].map(([id, source]) => ({ id, ...source, hears: [...othersOf(id), ...whispersTo(id)] })),
+    ...[...sources.parties].map(([id, source]) => ({
+      id,
+      ...source,
+      hears: [...othersOf(id), ...whispersTo(id)],
+    })),
     ...taps.map(({ legId, source }) => ({ id: legId, ...source, hears: [] })),
     ...guests.map(({ id, role, source }) => ({
       id,

@@ -43,8 +43,12 @@ function findExternal(seatId: string, calls: readonly CallState[]): string | und
     return isFromSeat && (direction === 'outbound' || others.some((one) => one?.kind === 'trunk'));
   };
   const guests = calls.flatMap((call) => {
-    const own = [call.caller, call.other].find((leg) => leg?.party.kind === 'seat' && leg.party.seatId === seatId);
-    return guestsOf(call).filter(({ leg, agentLegId }) => leg.party.kind === 'trunk' && agentLegId === own?.legId);
+    const own = [call.caller, call.other].find(
+      (leg) => leg?.party.kind === 'seat' && leg.party.seatId === seatId,
+    );
+    return guestsOf(call).filter(
+      ({ leg, agentLegId }) => leg.party.kind === 'trunk' && agentLegId === own?.legId,
+    );
   });
   return calls.filter(isExternal).length + guests.length < EXTERNAL_CALLS_MAX
     ? undefined

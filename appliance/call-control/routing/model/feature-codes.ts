@@ -6,7 +6,12 @@ import type { PhoneCommand } from '../../../../cluster/contracts/phone-control.j
 
 export type FeatureCommand =
   /** `isAuthenticated`: the panel has authenticated the agent, so the PIN is not checked. It cannot be dialled. */
-  | { readonly kind: 'login'; readonly agentId: string; readonly pin: string; readonly isAuthenticated?: true }
+  | {
+      readonly kind: 'login';
+      readonly agentId: string;
+      readonly pin: string;
+      readonly isAuthenticated?: true;
+    }
   | { readonly kind: 'logout' }
   | { readonly kind: 'ready' }
   /** `reason` is a number from the hospital's list of reasons; empty if none was dialled. */

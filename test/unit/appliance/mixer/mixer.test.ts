@@ -35,7 +35,14 @@ spec('the mixer', (it) => {
   it('clips a loud sum, and starts a new stream before the sequence number wraps', () => {
     const encoder = new MixEncoder(seededRng('mixer'));
     const sumOf = (...values: number[]): number =>
-      decodeALaw(encoder.encode(values.map((value) => new Int16Array(SAMPLES).fill(value)), 0).readUInt8(12));
+      decodeALaw(
+        encoder
+          .encode(
+            values.map((value) => new Int16Array(SAMPLES).fill(value)),
+            0,
+          )
+          .readUInt8(12),
+      );
     assert.equal([sumOf(100, -300), sumOf(30_000, 30_000), sumOf(-30_000, -30_000)], [-200, 32_256, -32_256]);
     const first = encoder.encode([], 0).readUInt32BE(8);
     let packet = encoder.encode([], 0);

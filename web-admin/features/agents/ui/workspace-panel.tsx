@@ -15,7 +15,14 @@ interface WorkspacePanelProps {
   readonly children: ReactNode;
 }
 
-export function WorkspacePanel({ title, keys, extra, isCompact, grow, children }: WorkspacePanelProps): ReactNode {
+export function WorkspacePanel({
+  title,
+  keys,
+  extra,
+  isCompact,
+  grow,
+  children,
+}: WorkspacePanelProps): ReactNode {
   const body = useRef<HTMLDivElement>(null);
   useShortcut(keys, title, () => {
     const field = body.current?.querySelector<HTMLElement>(':is(textarea, input):enabled');

@@ -106,7 +106,11 @@ export function sayInCall(
   const { id = '', action } = rule ?? {};
   const { state, scenario } = call;
   if (action?.kind === 'emergency')
-    return apply(flow, said, { state, entered: [], action: { kind: 'leave', to: { kind: 'emergency', key: '' } } });
+    return apply(flow, said, {
+      state,
+      entered: [],
+      action: { kind: 'leave', to: { kind: 'emergency', key: '' } },
+    });
   const event = { kind: 'spoken', intent: action && { id, action } } as const;
   return apply(flow, said, nextFlowState(flow, state, event, contextOf(scenario)));
 }

@@ -211,7 +211,12 @@ export function Simulator(props: {
   const { call, setCall, dialled } = props;
   const t = useTexts();
   const { flow, reveal } = useEditor();
-  const [scenario, setScenario] = useState<Scenario>({ caller: '+8613900000001', dialled, isOpen: true, canListen: false });
+  const [scenario, setScenario] = useState<Scenario>({
+    caller: '+8613900000001',
+    dialled,
+    isOpen: true,
+    canListen: false,
+  });
   const [hasSound, setSound] = useState(true);
   const speak = useSpeaker();
   const frame = useRef<HTMLDivElement>(null);

@@ -18,11 +18,16 @@ export function AgentLimits(): ReactNode {
   const [edited, setEdited] = useState<InboxAgent>();
   const agents = query.data?.agents.filter(({ departmentIds }) => supervises(account, departmentIds)) ?? [];
   const columns: TableColumnsType<InboxAgent> = [
-    { title: t('inbox.agent'), key: 'agent', render: (_, { agentId }) => `${agentName(directory, agentId)} (${agentId})` },
+    {
+      title: t('inbox.agent'),
+      key: 'agent',
+      render: (_, { agentId }) => `${agentName(directory, agentId)} (${agentId})`,
+    },
     {
       title: t('inbox.department'),
       key: 'departments',
-      render: (_, { departmentIds }) => departmentIds.map((id) => departmentName(directory, id, language)).join(', '),
+      render: (_, { departmentIds }) =>
+        departmentIds.map((id) => departmentName(directory, id, language)).join(', '),
     },
     {
       title: t('inbox.state'),
@@ -61,7 +66,11 @@ export function AgentLimits(): ReactNode {
               send={({ limit }) => save(edited, limit)}
               close={() => setEdited(undefined)}
             >
-              <Form.Item name="limit" label={t('inbox.limit')} rules={[{ required: true, message: t('login.needed') }]}>
+              <Form.Item
+                name="limit"
+                label={t('inbox.limit')}
+                rules={[{ required: true, message: t('login.needed') }]}
+              >
                 <InputNumber min={0} max={LIMIT_MAX} precision={0} />
               </Form.Item>
             </FormFrame>

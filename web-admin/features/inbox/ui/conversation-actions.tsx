@@ -33,7 +33,13 @@ export function useInboxAgents(): UseQueryResult<{ readonly agents: readonly Inb
 }
 
 /** The arrow keys move between the choices, and a digit takes one of the first nine. */
-function Choices({ choices, close }: { readonly choices: readonly Choice[]; readonly close: () => void }): ReactNode {
+function Choices({
+  choices,
+  close,
+}: {
+  readonly choices: readonly Choice[];
+  readonly close: () => void;
+}): ReactNode {
   const client = useQueryClient();
   const list = useRef<HTMLDivElement>(null);
   const { isBusy, notice, send } = useSubmission();
@@ -104,7 +110,10 @@ function EndDialog({ conversation: { conversationId }, close }: DialogProps): Re
   const { t, language } = useI18n();
   const { dispositions } = useSite().directory;
   const end = (disposition: string) => (): Promise<unknown> =>
-    callApi('POST /api/conversations/:conversationId/end', { params: { conversationId }, body: { disposition } });
+    callApi('POST /api/conversations/:conversationId/end', {
+      params: { conversationId },
+      body: { disposition },
+    });
   const choices =
     dispositions.length === 0
       ? [{ label: t('inbox.end'), submit: end('') }]
@@ -150,8 +159,17 @@ export function ConversationActions({ conversation }: Pick<DialogProps, 'convers
   );
 }
 
-export function EmergencyNotice({ conversation: { callback } }: Pick<DialogProps, 'conversation'>): ReactNode {
+export function EmergencyNotice({
+  conversation: { callback },
+}: Pick<DialogProps, 'conversation'>): ReactNode {
   const t = useTexts();
   if (callback === null) return null;
-  return <Alert type="error" showIcon className="conversation-alert" title={codeText(t, 'emergencyCallback', callback)} />;
+  return (
+    <Alert
+      type="error"
+      showIcon
+      className="conversation-alert"
+      title={codeText(t, 'emergencyCallback', callback)}
+    />
+  );
 }

@@ -26,7 +26,10 @@ export function ConversationPanel({ conversation, replies }: ConversationPanelPr
     >
       <div className="conversation">
         <EmergencyNotice conversation={conversation} />
-        <Transcript query={query} pending={replies.pending.filter((one) => one.conversationId === conversationId)} />
+        <Transcript
+          query={query}
+          pending={replies.pending.filter((one) => one.conversationId === conversationId)}
+        />
         {endedBy === null ? (
           <Composer conversation={conversation} replies={replies} />
         ) : (

@@ -24,7 +24,11 @@ export interface Selection {
  * Follows the work without interrupting it: a new call takes the workspace unless a reply is being typed, and a
  * conversation takes it when there is no call and no field has the focus.
  */
-export function useSelection(inbox: InboxView | undefined, callId: string | undefined, { drafts }: Replies): Selection {
+export function useSelection(
+  inbox: InboxView | undefined,
+  callId: string | undefined,
+  { drafts }: Replies,
+): Selection {
   const [selectedId, select] = useState<string>();
   const conversations = inbox?.conversations ?? [];
   const shown = conversations.find(({ conversationId }) => conversationId === selectedId);
@@ -36,7 +40,10 @@ export function useSelection(inbox: InboxView | undefined, callId: string | unde
     const isTyping = document.activeElement?.matches('input, textarea') === true;
     if (isNewCall && (drafts.get(selectedId ?? '') ?? '') === '') select(undefined);
     else if (callId === undefined && shown === undefined && !isTyping)
-      select((conversations.find(({ unansweredWallMs }) => unansweredWallMs !== null) ?? conversations[0])?.conversationId);
+      select(
+        (conversations.find(({ unansweredWallMs }) => unansweredWallMs !== null) ?? conversations[0])
+          ?.conversationId,
+      );
   }
   return { shown, select };
 }
@@ -91,7 +98,11 @@ export function ConversationTabs({ inbox, isOnCall, shown, select }: TabsProps):
   const active = conversations.filter(({ state }) => state === 'active').length;
   return (
     <div className="conversation-tabs" role="group" aria-label={t('nav.conversations')}>
-      <Button icon={<PhoneOutlined aria-hidden />} aria-pressed={shown === undefined} onClick={() => open(undefined)}>
+      <Button
+        icon={<PhoneOutlined aria-hidden />}
+        aria-pressed={shown === undefined}
+        onClick={() => open(undefined)}
+      >
         {t('inbox.phone')}
       </Button>
       {conversations.map((conversation) => {
@@ -116,7 +127,9 @@ export function ConversationTabs({ inbox, isOnCall, shown, select }: TabsProps):
         );
       })}
       <kbd>{NEXT_KEY}</kbd>
-      {isOnCall && shown !== undefined ? <b className="conversation-owed">{t('inbox.notTheCaller')}</b> : null}
+      {isOnCall && shown !== undefined ? (
+        <b className="conversation-owed">{t('inbox.notTheCaller')}</b>
+      ) : null}
       <span className="conversation-load hint" role="status">
         {t('inbox.load', { active, limit })} · {t('inbox.waiting', { count: waiting })}
       </span>

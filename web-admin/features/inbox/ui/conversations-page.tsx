@@ -54,7 +54,9 @@ function useColumns(open: (conversationId: string) => void): TableColumnsType<Co
         {conversation.isEmergency ? <Tag color="red">{t('inbox.emergency')}</Tag> : null}
       </>
     )),
-    column(t('inbox.state'), ({ state }) => <Tag color={STATE_COLOURS[state]}>{t(`conversationState.${state}`)}</Tag>),
+    column(t('inbox.state'), ({ state }) => (
+      <Tag color={STATE_COLOURS[state]}>{t(`conversationState.${state}`)}</Tag>
+    )),
     column(t('inbox.department'), ({ departmentId }) => departmentName(directory, departmentId, language)),
     column(t('inbox.agent'), ({ agentId }) => (agentId === null ? '–' : agentName(directory, agentId))),
     column(t('inbox.queuedAt'), ({ queuedWallMs }) => at(queuedWallMs)),

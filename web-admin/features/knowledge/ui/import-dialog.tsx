@@ -8,7 +8,13 @@ import { ErrorNotice } from '../../../ui/notice.tsx';
 import { toBase64 } from '../../../ui/upload.ts';
 import { ARTICLE_LIMITS } from '../model/articles.ts';
 
-export function ImportDialog({ categories, close }: { readonly categories: readonly string[]; readonly close: () => void }): ReactNode {
+export function ImportDialog({
+  categories,
+  close,
+}: {
+  readonly categories: readonly string[];
+  readonly close: () => void;
+}): ReactNode {
   const t = useTexts();
   const [category, setCategory] = useState(categories[0] ?? '');
   const [submit, setSubmit] = useState(false);
@@ -25,7 +31,13 @@ export function ImportDialog({ categories, close }: { readonly categories: reado
         existing > 0 && t('articleImport.existing', { count: existing }),
         imagesRemoved > 0 && t('articleImport.images', { count: imagesRemoved }),
       ];
-      return <Alert type={existing + imagesRemoved > 0 ? 'warning' : 'success'} showIcon title={lines.filter(Boolean).join(' ')} />;
+      return (
+        <Alert
+          type={existing + imagesRemoved > 0 ? 'warning' : 'success'}
+          showIcon
+          title={lines.filter(Boolean).join(' ')}
+        />
+      );
     } catch (error) {
       return <ErrorNotice error={toApiError(error)} />;
     }
@@ -40,7 +52,14 @@ export function ImportDialog({ categories, close }: { readonly categories: reado
     setBusy(false);
   };
   return (
-    <Modal open title={t('articleImport.title')} footer={null} width={620} mask={{ closable: false }} onCancel={close}>
+    <Modal
+      open
+      title={t('articleImport.title')}
+      footer={null}
+      width={620}
+      mask={{ closable: false }}
+      onCancel={close}
+    >
       <Form layout="vertical">
         <Form.Item label={t('article.category')} htmlFor="import-category">
           <AutoComplete

@@ -16,7 +16,15 @@ import {
   UnorderedListOutlined,
 } from '@ant-design/icons';
 import type { Command } from '@tiptap/pm/state';
-import { addColumnAfter, addRowAfter, deleteColumn, deleteRow, deleteTable, isInTable, tableEditing } from '@tiptap/pm/tables';
+import {
+  addColumnAfter,
+  addRowAfter,
+  deleteColumn,
+  deleteRow,
+  deleteTable,
+  isInTable,
+  tableEditing,
+} from '@tiptap/pm/tables';
 import { EditorContent, Extension, Mark, Node, useEditor, type ChainedCommands } from '@tiptap/react';
 import StarterKit from '@tiptap/starter-kit';
 import { Button, Tooltip } from 'antd';
@@ -26,7 +34,8 @@ import type { TextKey } from '../../../ui/messages.ts';
 
 const span = (name: string) => ({
   default: 1,
-  parseHTML: (cell: HTMLElement) => Math.min(Math.max(Math.floor(Number(cell.getAttribute(name))) || 1, 1), 50),
+  parseHTML: (cell: HTMLElement) =>
+    Math.min(Math.max(Math.floor(Number(cell.getAttribute(name))) || 1, 1), 50),
 });
 
 const cell = (name: string, tag: string): Node =>
@@ -61,11 +70,14 @@ const TABLE_NODES = [
 
 const EXTENSIONS = [
   StarterKit.configure({ heading: { levels: [2, 3] }, link: { openOnClick: false } }),
-  ...['sup', 'sub'].map((tag) => Mark.create({ name: tag, parseHTML: () => [{ tag }], renderHTML: () => [tag, 0] })),
+  ...['sup', 'sub'].map((tag) =>
+    Mark.create({ name: tag, parseHTML: () => [{ tag }], renderHTML: () => [tag, 0] }),
+  ),
   Extension.create({
     name: 'tables',
     addExtensions: () => TABLE_NODES,
-    extendNodeSchema: ({ name }) => (TABLE_NODES.some((node) => node.name === name) ? { tableRole: name } : {}),
+    extendNodeSchema: ({ name }) =>
+      TABLE_NODES.some((node) => node.name === name) ? { tableRole: name } : {},
     addProseMirrorPlugins: () => [tableEditing()],
   }),
 ];
@@ -85,18 +97,49 @@ interface Tool {
 const tableTool = (label: TextKey, icon: ReactNode, ...commands: readonly Command[]): Tool => ({
   label,
   icon,
-  run: (chain) => chain.command(({ state, dispatch }) => commands.some((command) => command(state, dispatch))),
+  run: (chain) =>
+    chain.command(({ state, dispatch }) => commands.some((command) => command(state, dispatch))),
   needsTable: true,
 });
 
 const TOOLS: readonly Tool[] = [
-  { label: 'richText.heading', icon: <FontSizeOutlined />, run: (chain) => chain.toggleHeading({ level: 2 }), toggles: ['heading', { level: 2 }] },
-  { label: 'richText.subheading', icon: <LineHeightOutlined />, run: (chain) => chain.toggleHeading({ level: 3 }), toggles: ['heading', { level: 3 }] },
+  {
+    label: 'richText.heading',
+    icon: <FontSizeOutlined />,
+    run: (chain) => chain.toggleHeading({ level: 2 }),
+    toggles: ['heading', { level: 2 }],
+  },
+  {
+    label: 'richText.subheading',
+    icon: <LineHeightOutlined />,
+    run: (chain) => chain.toggleHeading({ level: 3 }),
+    toggles: ['heading', { level: 3 }],
+  },
   { label: 'richText.bold', icon: <BoldOutlined />, run: (chain) => chain.toggleBold(), toggles: ['bold'] },
-  { label: 'richText.italic', icon: <ItalicOutlined />, run: (chain) => chain.toggleItalic(), toggles: ['italic'] },
-  { label: 'richText.underline', icon: <UnderlineOutlined />, run: (chain) => chain.toggleUnderline(), toggles: ['underline'] },
-  { label: 'richText.bullets', icon: <UnorderedListOutlined />, run: (chain) => chain.toggleBulletList(), toggles: ['bulletList'] },
-  { label: 'richText.numbers', icon: <OrderedListOutlined />, run: (chain) => chain.toggleOrderedList(), toggles: ['orderedList'] },
+  {
+    label: 'richText.italic',
+    icon: <ItalicOutlined />,
+    run: (chain) => chain.toggleItalic(),
+    toggles: ['italic'],
+  },
+  {
+    label: 'richText.underline',
+    icon: <UnderlineOutlined />,
+    run: (chain) => chain.toggleUnderline(),
+    toggles: ['underline'],
+  },
+  {
+    label: 'richText.bullets',
+    icon: <UnorderedListOutlined />,
+    run: (chain) => chain.toggleBulletList(),
+    toggles: ['bulletList'],
+  },
+  {
+    label: 'richText.numbers',
+    icon: <OrderedListOutlined />,
+    run: (chain) => chain.toggleOrderedList(),
+    toggles: ['orderedList'],
+  },
   { label: 'richText.table', icon: <TableOutlined />, run: (chain) => chain.insertContent(NEW_TABLE) },
   tableTool('richText.addRow', <InsertRowBelowOutlined />, addRowAfter),
   tableTool('richText.addColumn', <InsertRowRightOutlined />, addColumnAfter),
@@ -107,14 +150,25 @@ const TOOLS: readonly Tool[] = [
 ];
 
 /** `Form.Item` supplies the properties. Only the first value is used. */
-export function RichText({ value = '', onChange }: { readonly value?: string; readonly onChange?: (html: string) => void }): ReactNode {
+export function RichText({
+  value = '',
+  onChange,
+}: {
+  readonly value?: string;
+  readonly onChange?: (html: string) => void;
+}): ReactNode {
   const t = useTexts();
   const editor = useEditor({
     extensions: EXTENSIONS,
     content: value,
     shouldRerenderOnTransaction: true,
     editorProps: {
-      attributes: { class: 'article-text', role: 'textbox', 'aria-multiline': 'true', 'aria-label': t('article.text') },
+      attributes: {
+        class: 'article-text',
+        role: 'textbox',
+        'aria-multiline': 'true',
+        'aria-label': t('article.text'),
+      },
     },
     onUpdate: (change) => onChange?.(change.editor.isEmpty ? '' : change.editor.getHTML()),
   });

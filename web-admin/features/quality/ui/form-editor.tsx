@@ -98,12 +98,7 @@ export function FormEditor(): ReactNode {
       </div>
       <QueryResult query={query}>
         {(stored) => (
-          <Editor
-            key={department}
-            department={department}
-            stored={stored}
-            reload={() => query.refetch()}
-          />
+          <Editor key={department} department={department} stored={stored} reload={() => query.refetch()} />
         )}
       </QueryResult>
     </>

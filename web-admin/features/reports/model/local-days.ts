@@ -52,7 +52,9 @@ export function slotsOf(day: string, zone: string): readonly number[] {
   const length = Math.round((to - from) / QUARTER_HOUR_MS);
   const isRegular = length === DAY_MS / QUARTER_HOUR_MS;
   return Array.from({ length }, (_, at) => {
-    const sinceMidnightMs = isRegular ? at * QUARTER_HOUR_MS : localMsOf(from + at * QUARTER_HOUR_MS, zone) % DAY_MS;
+    const sinceMidnightMs = isRegular
+      ? at * QUARTER_HOUR_MS
+      : localMsOf(from + at * QUARTER_HOUR_MS, zone) % DAY_MS;
     return Math.floor(sinceMidnightMs / (2 * QUARTER_HOUR_MS));
   });
 }

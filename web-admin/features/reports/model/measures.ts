@@ -78,6 +78,9 @@ export const WAIT_CLASSES: readonly string[] = [...WAIT_LIMITS_SECONDS, undefine
 
 export function sumMeasures(all: readonly Measures[]): Measures {
   const combine = (name: Measure): number =>
-    all.reduce((total, one) => (name === 'longestWaitMs' ? Math.max(total, one[name]) : total + one[name]), 0);
+    all.reduce(
+      (total, one) => (name === 'longestWaitMs' ? Math.max(total, one[name]) : total + one[name]),
+      0,
+    );
   return Object.fromEntries(MEASURES.map((name) => [name, combine(name)])) as Measures;
 }

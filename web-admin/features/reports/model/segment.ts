@@ -12,7 +12,15 @@ export type Channel = (typeof CHANNELS)[number];
  * - `rating`: a survey response, at the time when the survey was offered.
  * - `ticket`: a ticket, at the time of its creation.
  */
-export const SEGMENT_KINDS = ['queue', 'direct', 'unqueued', 'callback', 'outbound', 'rating', 'ticket'] as const;
+export const SEGMENT_KINDS = [
+  'queue',
+  'direct',
+  'unqueued',
+  'callback',
+  'outbound',
+  'rating',
+  'ticket',
+] as const;
 
 /** One part of a contact. It holds no patient data. The columns of `report_segments` have these names in snake case. */
 export interface Segment {

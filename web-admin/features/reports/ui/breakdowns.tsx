@@ -22,7 +22,11 @@ function conditionsOf(report: Report, breakdown: Breakdown, id: string): Partial
   return channel === undefined ? {} : { channel };
 }
 
-function BreakdownTable({ report, drill, breakdown }: SectionProps & { readonly breakdown: Breakdown }): ReactNode {
+function BreakdownTable({
+  report,
+  drill,
+  breakdown,
+}: SectionProps & { readonly breakdown: Breakdown }): ReactNode {
   const words = useWords();
   const { t } = words;
   const metricColumns = BREAKDOWNS[breakdown].map((metric): TableColumnType<Row> => ({
@@ -36,14 +40,18 @@ function BreakdownTable({ report, drill, breakdown }: SectionProps & { readonly 
     )),
     align: 'right',
     showSorterTooltip: { title: words.definition(metric) },
-    sorter: (one, other) => (METRICS[metric].of(one.figures) ?? -1) - (METRICS[metric].of(other.figures) ?? -1),
+    sorter: (one, other) =>
+      (METRICS[metric].of(one.figures) ?? -1) - (METRICS[metric].of(other.figures) ?? -1),
   }));
   return (
     <Table<Row>
       size="small"
       rowKey="id"
       dataSource={report[breakdown].filter(({ id }) => id !== '')}
-      columns={[column<Row>(t(`reportColumn.${breakdown}`), ({ id }) => words.row(breakdown, id)), ...metricColumns]}
+      columns={[
+        column<Row>(t(`reportColumn.${breakdown}`), ({ id }) => words.row(breakdown, id)),
+        ...metricColumns,
+      ]}
       pagination={{ pageSize: 31, hideOnSinglePage: true, showSizeChanger: false }}
     />
   );
@@ -69,7 +77,11 @@ export function Trunks({ report, drill }: SectionProps): ReactNode {
   const columns = [
     column<Trunk>(t('reports.trunk'), ({ id }) => id),
     column<Trunk>(t('reports.trunkCalls'), ({ id, calls }) => (
-      <button type="button" className="report-value" onClick={() => drill({ title: `${t('reports.trunk')} · ${id}`, conditions: { trunk: id } })}>
+      <button
+        type="button"
+        className="report-value"
+        onClick={() => drill({ title: `${t('reports.trunk')} · ${id}`, conditions: { trunk: id } })}
+      >
         {words.value(calls, 'count')}
       </button>
     )),
@@ -78,13 +90,27 @@ export function Trunks({ report, drill }: SectionProps): ReactNode {
     column<Trunk>(t('reports.trunkChannels'), ({ channels }) => words.value(channels ?? undefined, 'count')),
     column<Trunk>(t('reports.trunkUse'), ({ peak, channels }) =>
       channels === null ? null : (
-        <Progress size="small" status="normal" aria-label={t('reports.trunkUse')} percent={Math.round((100 * peak) / channels)} />
+        <Progress
+          size="small"
+          status="normal"
+          aria-label={t('reports.trunkUse')}
+          percent={Math.round((100 * peak) / channels)}
+        />
       ),
     ),
   ];
   return (
-    <Card size="small" title={<Explained name={t('reportChart.trunks')} definition={t('reportChartHelp.trunks')} />}>
-      <Table<Trunk> size="small" rowKey="id" dataSource={report.trunks} columns={columns} pagination={false} />
+    <Card
+      size="small"
+      title={<Explained name={t('reportChart.trunks')} definition={t('reportChartHelp.trunks')} />}
+    >
+      <Table<Trunk>
+        size="small"
+        rowKey="id"
+        dataSource={report.trunks}
+        columns={columns}
+        pagination={false}
+      />
     </Card>
   );
 }

@@ -7,7 +7,13 @@ import { METRIC_NAMES, METRICS, type Figures, type Metric } from '../model/metri
 import type { SectionProps } from './contact-list.tsx';
 import { useWords } from './selection.tsx';
 
-export function Explained({ name, definition }: { readonly name: string; readonly definition: string }): ReactNode {
+export function Explained({
+  name,
+  definition,
+}: {
+  readonly name: string;
+  readonly definition: string;
+}): ReactNode {
   return (
     <span>
       {name}{' '}
@@ -35,7 +41,11 @@ export function MetricValue({ metric, figures, row, drill }: ValueProps): ReactN
   if (count === undefined || figures[count] === 0) return text;
   const title = [words.t(`kpi.${metric}`), ...(row === undefined ? [] : [row.name])].join(' · ');
   return (
-    <button type="button" className="report-value" onClick={() => drill({ title, conditions: { count, ...row?.conditions } })}>
+    <button
+      type="button"
+      className="report-value"
+      onClick={() => drill({ title, conditions: { count, ...row?.conditions } })}
+    >
       {text}
     </button>
   );

@@ -26,7 +26,15 @@ const REFRESH_MS = 30_000;
 
 function ScheduleForm({ editing: { scheduleId, settings }, mailServers, close }: FormProps): ReactNode {
   const { t, language } = useI18n();
-  const defaults = { name: '', frequency: 'weekly', hour: 8, format: 'pdf', language, to: [], mailServerId: mailServers[0]?.id ?? '' } as const;
+  const defaults = {
+    name: '',
+    frequency: 'weekly',
+    hour: 8,
+    format: 'pdf',
+    language,
+    to: [],
+    mailServerId: mailServers[0]?.id ?? '',
+  } as const;
   const choices = {
     frequency: FREQUENCIES.map((value) => ({ value, label: t(`reportMail.${value}`) })),
     hour: Array.from({ length: 24 }, (_, value) => ({ value, label: hourText(value) })),
@@ -47,7 +55,12 @@ function ScheduleForm({ editing: { scheduleId, settings }, mailServers, close }:
       title={t(settings === undefined ? 'reportMail.add' : 'reportMail.edit')}
       width={680}
       initial={settings ?? defaults}
-      send={(body) => callApi('POST /api/report-schedules/:scheduleId', { params: { scheduleId }, body: { ...body, to: [...body.to] } })}
+      send={(body) =>
+        callApi('POST /api/report-schedules/:scheduleId', {
+          params: { scheduleId },
+          body: { ...body, to: [...body.to] },
+        })
+      }
       close={close}
     >
       <Form.Item name="name" label={t('reportMail.name')}>
@@ -69,19 +82,31 @@ function ScheduleForm({ editing: { scheduleId, settings }, mailServers, close }:
   );
 }
 
-function DeliveryState({ schedule: { sentWallMs, dueWallMs, problem } }: { readonly schedule: Schedule }): ReactNode {
+function DeliveryState({
+  schedule: { sentWallMs, dueWallMs, problem },
+}: {
+  readonly schedule: Schedule;
+}): ReactNode {
   const t = useTexts();
   const { zone } = useSite().settings;
   return (
     <>
       {problem === null ? null : (
         <div className="bad-text wrap-anywhere" role="alert">
-          {codeText(t, hasCodeText('reportProblem', problem.kind) ? 'reportProblem' : 'alertProblem', problem.kind)}{' '}
+          {codeText(
+            t,
+            hasCodeText('reportProblem', problem.kind) ? 'reportProblem' : 'alertProblem',
+            problem.kind,
+          )}{' '}
           <span className="hint">{problem.detail}</span>
         </div>
       )}
-      {sentWallMs === null ? null : <div>{t('reportMail.sent', { time: timeText(sentWallMs, zone, true) })}</div>}
-      {dueWallMs === 0 ? null : <div className="hint">{t('reportMail.due', { time: timeText(dueWallMs, zone, true) })}</div>}
+      {sentWallMs === null ? null : (
+        <div>{t('reportMail.sent', { time: timeText(sentWallMs, zone, true) })}</div>
+      )}
+      {dueWallMs === 0 ? null : (
+        <div className="hint">{t('reportMail.due', { time: timeText(dueWallMs, zone, true) })}</div>
+      )}
     </>
   );
 }
@@ -108,7 +133,8 @@ export function ScheduleList(): ReactNode {
       setSendingId(schedule.scheduleId);
       send(() => callApi('POST /api/report-schedules/:scheduleId/send', { params }), reload);
     };
-    const remove = (): void => send(() => callApi('DELETE /api/report-schedules/:scheduleId', { params }), reload);
+    const remove = (): void =>
+      send(() => callApi('DELETE /api/report-schedules/:scheduleId', { params }), reload);
     return (
       <Space>
         <Button size="small" loading={isBusy && sendingId === schedule.scheduleId} onClick={sendNow}>
@@ -127,10 +153,15 @@ export function ScheduleList(): ReactNode {
     column<Schedule>(t('reportMail.name'), ({ settings, owner }) => (
       <>
         {settings.name}
-        <div className="hint">{[words.selection(settings), settings.format.toUpperCase(), owner].join(' · ')}</div>
+        <div className="hint">
+          {[words.selection(settings), settings.format.toUpperCase(), owner].join(' · ')}
+        </div>
       </>
     )),
-    column<Schedule>(t('reportMail.frequency'), ({ settings }) => `${t(`reportMail.${settings.frequency}`)} · ${hourText(settings.hour)}`),
+    column<Schedule>(
+      t('reportMail.frequency'),
+      ({ settings }) => `${t(`reportMail.${settings.frequency}`)} · ${hourText(settings.hour)}`,
+    ),
     column<Schedule>(t('reportMail.to'), ({ settings }) => settings.to.join(', ')),
     column<Schedule>(t('channels.state'), (schedule) => <DeliveryState schedule={schedule} />),
     column<Schedule>(t('channels.actions'), actionsOf),
@@ -140,19 +171,37 @@ export function ScheduleList(): ReactNode {
       {({ schedules, mailServers }) => (
         <>
           {mailServers.length === 0 ? (
-            <Alert type="info" showIcon role="status" className="gap-below" title={t('reportMail.noServer')} />
+            <Alert
+              type="info"
+              showIcon
+              role="status"
+              className="gap-below"
+              title={t('reportMail.noServer')}
+            />
           ) : (
-            <Button type="primary" className="gap-below" onClick={() => setEditing({ scheduleId: crypto.randomUUID() })}>
+            <Button
+              type="primary"
+              className="gap-below"
+              onClick={() => setEditing({ scheduleId: crypto.randomUUID() })}
+            >
               {t('reportMail.add')}
             </Button>
           )}
           {schedules.length === 0 ? (
             <Empty description={t('reportMail.none')} />
           ) : (
-            <Table<Schedule> size="small" rowKey="scheduleId" dataSource={schedules} columns={columns} pagination={false} />
+            <Table<Schedule>
+              size="small"
+              rowKey="scheduleId"
+              dataSource={schedules}
+              columns={columns}
+              pagination={false}
+            />
           )}
           {notice}
-          {editing === undefined ? null : <ScheduleForm editing={editing} mailServers={mailServers} close={reload} />}
+          {editing === undefined ? null : (
+            <ScheduleForm editing={editing} mailServers={mailServers} close={reload} />
+          )}
         </>
       )}
     </QueryResult>

@@ -35,7 +35,11 @@ export function SelectionInput(props: {
     ),
     channel: CHANNELS,
   };
-  const all = { department: 'reports.allDepartments', agent: 'reports.allAgents', channel: 'reports.allChannels' } as const;
+  const all = {
+    department: 'reports.allDepartments',
+    agent: 'reports.allAgents',
+    channel: 'reports.allChannels',
+  } as const;
   return (
     <Select<string | undefined>
       {...input}

@@ -1,5 +1,9 @@
 /** Edits and trials of the keyword rules in a routing draft. Pure. */
-import { classify, type Classification, type PhraseHit } from '../../../../firmware-config/intent/model/classify.js';
+import {
+  classify,
+  type Classification,
+  type PhraseHit,
+} from '../../../../firmware-config/intent/model/classify.js';
 import { DEFAULT_PHRASES } from '../../../../firmware-config/intent/model/default-phrases.js';
 import type { Readings } from '../../../../firmware-config/intent/model/read-tokens.js';
 import type { Routing } from '../../../../firmware-config/schema/routing.js';
@@ -39,7 +43,9 @@ export function readPhraseValues(values: Values): Values {
 export function withRecommended(rules: readonly KeywordRule[], id: RecommendedId): Values {
   const recommended = DEFAULT_PHRASES[id];
   const rule = rules.find((one) => one.id === id);
-  const lists = LISTS.map((name) => [name, [...new Set([...(rule?.[name] ?? []), ...recommended[name]])]] as const);
+  const lists = LISTS.map(
+    (name) => [name, [...new Set([...(rule?.[name] ?? []), ...recommended[name]])]] as const,
+  );
   const isEmergency = id === 'life-threatening';
   return {
     id,
@@ -86,7 +92,10 @@ export function checkExamples(
   const trials = draft.flatMap((expected) =>
     (expected.examples ?? []).map((text) => ({ ...trySentence(active, draft, text, readings), expected })),
   );
-  return { count: trials.length, wrong: trials.filter(({ result, expected }) => result.intent !== expected.id) };
+  return {
+    count: trials.length,
+    wrong: trials.filter(({ result, expected }) => result.intent !== expected.id),
+  };
 }
 
 /** Cuts a text into consecutive parts, each of which is plain or one hit. */
@@ -98,7 +107,10 @@ export function splitAtHits(
   let at = 0;
   for (const hit of hits) {
     if (hit.end <= at) continue;
-    parts.push({ text: text.slice(at, hit.start) }, { text: text.slice(Math.max(at, hit.start), hit.end), hit });
+    parts.push(
+      { text: text.slice(at, hit.start) },
+      { text: text.slice(Math.max(at, hit.start), hit.end), hit },
+    );
     at = hit.end;
   }
   return [...parts, { text: text.slice(at) }];

@@ -30,12 +30,16 @@ export function ActionTag(props: { readonly rule: KeywordRule; readonly routing:
   return <Tag color="blue">{department?.names[language] ?? action.departmentId}</Tag>;
 }
 
-function Outcome(props: { readonly result: Classification<KeywordRule>; readonly routing: Routing }): ReactNode {
+function Outcome(props: {
+  readonly result: Classification<KeywordRule>;
+  readonly routing: Routing;
+}): ReactNode {
   const { result, routing } = props;
   const { t } = useI18n();
   const nameOf = useRuleName();
   const [intent] = result.intents;
-  if (intent === undefined) return <Tag>{t(result.hits.length === 0 ? 'phrases.noIntent' : 'phrases.negated')}</Tag>;
+  if (intent === undefined)
+    return <Tag>{t(result.hits.length === 0 ? 'phrases.noIntent' : 'phrases.negated')}</Tag>;
   const values = { rule: nameOf(intent.rule), phrase: intent.phrase };
   return (
     <>

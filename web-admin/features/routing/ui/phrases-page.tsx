@@ -75,7 +75,8 @@ function PhraseTable(props: {
           key: 'intent',
           render: (_, rule) => (
             <>
-              <b>{nameOf(rule)}</b> <span className="hint">{t('phrases.count', { count: rule.keywords.length })}</span>
+              <b>{nameOf(rule)}</b>{' '}
+              <span className="hint">{t('phrases.count', { count: rule.keywords.length })}</span>
               <div className="hint phrase-list">{listOf(rule.keywords.slice(0, PHRASES_SHOWN))}</div>
             </>
           ),
@@ -97,7 +98,14 @@ function PhraseTable(props: {
           ),
         },
         ...(mayChange
-          ? [{ title: <span className="only-heard">{t('staff.edit')}</span>, key: 'edit', width: 72, render: buttons }]
+          ? [
+              {
+                title: <span className="only-heard">{t('staff.edit')}</span>,
+                key: 'edit',
+                width: 72,
+                render: buttons,
+              },
+            ]
           : []),
       ]}
     />
@@ -112,7 +120,11 @@ function Phrases({ active, mayChange, again }: RulesProps): ReactNode {
   const readings = useReadings();
   const recommend = (id: RecommendedId): void => {
     const at = routing.keywords.findIndex((rule) => rule.id === id);
-    setEdited({ section: 'keywords', at: at < 0 ? undefined : at, preset: withRecommended(routing.keywords, id) });
+    setEdited({
+      section: 'keywords',
+      at: at < 0 ? undefined : at,
+      preset: withRecommended(routing.keywords, id),
+    });
   };
   const recommended = RECOMMENDED.map((id) => ({
     key: id,

@@ -153,7 +153,9 @@ function PhraseFields({ routing }: { readonly routing: Routing }): ReactNode {
             name={name}
             label={t(`rule.${name}`)}
             extra={t(`rule.${name}Help`)}
-            rules={[{ required: name === 'keywords', whitespace: name === 'keywords', message: t('login.needed') }]}
+            rules={[
+              { required: name === 'keywords', whitespace: name === 'keywords', message: t('login.needed') },
+            ]}
           >
             <Input.TextArea rows={name === 'keywords' ? 6 : 3} spellCheck={false} />
           </Form.Item>

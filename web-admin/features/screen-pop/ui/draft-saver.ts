@@ -49,7 +49,8 @@ export class DraftSaver {
 
   #put(draft: Draft): void {
     const known = this.#find(draft.draftId);
-    this.drafts = known === undefined ? [...this.drafts, draft] : this.drafts.map((one) => (one === known ? draft : one));
+    this.drafts =
+      known === undefined ? [...this.drafts, draft] : this.drafts.map((one) => (one === known ? draft : one));
     // The browser asks before it unloads a note that no node has yet.
     const isAtRisk = this.drafts.some(({ isSaved, isOpen, text }) => !isSaved && (isOpen || text !== ''));
     keepUnsavedInput('callNotes', this.accountId, isAtRisk ? true : undefined);
@@ -60,7 +61,7 @@ export class DraftSaver {
   async #save(draftId: string): Promise<void> {
     this.#saving.add(draftId);
     let delayMs = SAVE_DELAY_MS;
-    for (let refusals = 0; refusals < REFUSALS_MAX && this.#find(draftId)?.isSaved === false; ) {
+    for (let refusals = 0; refusals < REFUSALS_MAX && this.#find(draftId)?.isSaved === false;) {
       await new Promise((resolve) => window.setTimeout(resolve, delayMs));
       const error = await this.#send(draftId);
       if (error?.body.retryable === false) refusals += 1;
@@ -74,7 +75,10 @@ export class DraftSaver {
     if (sent === undefined) return undefined;
     const { callId, patientRef, text, isOpen } = sent;
     const input = { params: { callId, draftId }, body: { patientRef, text, isOpen } };
-    const error = await callApi('PUT /api/calls/:callId/note-drafts/:draftId', input).then(() => undefined, toApiError);
+    const error = await callApi('PUT /api/calls/:callId/note-drafts/:draftId', input).then(
+      () => undefined,
+      toApiError,
+    );
     const latest = this.#find(draftId) ?? sent;
     this.#put({ ...latest, isSaved: error === undefined && latest === sent, error });
     return error;

@@ -27,10 +27,16 @@ interface NoteFormProps {
 function SaveState({ draft: { text, isSaved, error } }: { readonly draft: Draft }): ReactNode {
   const t = useTexts();
   if (error === undefined)
-    return <span className="hint note-state">{text === '' ? '' : t(isSaved ? 'callNote.stored' : 'callNote.storing')}</span>;
+    return (
+      <span className="hint note-state">
+        {text === '' ? '' : t(isSaved ? 'callNote.stored' : 'callNote.storing')}
+      </span>
+    );
   return (
     <span className="bad-text note-state" role="alert">
-      {error.body.retryable ? t('callNote.retrying') : t('callNote.notStored', { reason: errorText(t, error) })}
+      {error.body.retryable
+        ? t('callNote.retrying')
+        : t('callNote.notStored', { reason: errorText(t, error) })}
     </span>
   );
 }
@@ -125,7 +131,9 @@ export function NotesPanel(): ReactNode {
   // A saved note without a patient cannot be sent to the HIS, so it needs no further attention.
   const earlier = drafts.filter(
     (draft) =>
-      draft !== current && draft.text !== '' && (draft.patientRef !== '' || !draft.isSaved || draft.callId === focusedCallId),
+      draft !== current &&
+      draft.text !== '' &&
+      (draft.patientRef !== '' || !draft.isSaved || draft.callId === focusedCallId),
   );
   const forms = callId === undefined ? earlier : [current ?? { ...blank, callId }, ...earlier];
   return (
@@ -135,10 +143,14 @@ export function NotesPanel(): ReactNode {
         {forms.map((draft, index) => (
           <NoteForm
             // The box that is being typed in keeps its key, and so the focus, when wrap-up ends.
-            key={forms.findIndex((one) => one.callId === draft.callId) === index ? draft.callId : draft.draftId}
+            key={
+              forms.findIndex((one) => one.callId === draft.callId) === index ? draft.callId : draft.draftId
+            }
             draft={draft}
             isCurrent={!earlier.includes(draft)}
-            change={(next) => saver.change(next.draftId === '' ? { ...next, draftId: crypto.randomUUID() } : next)}
+            change={(next) =>
+              saver.change(next.draftId === '' ? { ...next, draftId: crypto.randomUUID() } : next)
+            }
             setFocused={(isFocused) => setFocusedCallId(isFocused ? draft.callId : undefined)}
           />
         ))}

@@ -10,7 +10,12 @@ import { FakeClock } from '../../../../../cluster/base/clock.js';
 import { openLog } from '../../../../../cluster/base/log.js';
 import { signallingErrors } from '../../../../../appliance/call-control/signalling/errors.js';
 import { mediaErrors } from '../../../../../appliance/call-control/media/errors.js';
-import { noopServices, noopSignalling, noopMixing, noopTaps } from '../../../../support/fakes/fake-call-services.js';
+import {
+  noopServices,
+  noopSignalling,
+  noopMixing,
+  noopTaps,
+} from '../../../../support/fakes/fake-call-services.js';
 import { assert, spec } from '../../../../support/spec.js';
 
 /** A call session with scripted media and SIP fakes that record their commands. */
@@ -116,7 +121,7 @@ class Bench {
   #media(relay: (text: string) => Promise<string>): MediaPort {
     return {
       taps: noopTaps,
-...noopMixing,
+      ...noopMixing,
       isHung: false,
       readSlownessMs: () => 0,
       adopt: () => undefined,

@@ -16,7 +16,11 @@ const SURVEY = {
 
 function openNode(id: 'a' | 'b' = 'a', clock = new FakeClock()) {
   const node = new FakeCallNode(id, clock);
-  node.business = createClient((name) => name === 'planCallSurvey' ? Promise.resolve({ survey: SURVEY }) : Promise.reject(new Error('not supported')));
+  node.business = createClient((name) =>
+    name === 'planCallSurvey'
+      ? Promise.resolve({ survey: SURVEY })
+      : Promise.reject(new Error('not supported')),
+  );
   const wait = (ms = 500): Promise<void> => clock.advance(ms);
   const call = (): CallState => node.control.calls.states[0]!;
   const hangUp = (legId = call().other!.legId, isLost = false): Promise<void> => {

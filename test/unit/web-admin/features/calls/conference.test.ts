@@ -23,7 +23,10 @@ async function open() {
     seatOf('8002', { state: 'talking', callId: 'c1' }),
     seatOf('8009', { agentId: undefined, state: 'loggedOut' }),
   ];
-  await show([callOf('c1', { ...talkingAt('8001'), conference: { guests: GUESTS, isMixerDown: false } })], seats);
+  await show(
+    [callOf('c1', { ...talkingAt('8001'), conference: { guests: GUESTS, isMixerDown: false } })],
+    seats,
+  );
   /** The audit actions that existed when each command reached call control. */
   const commands: string[] = [];
   for (const method of ['addGuest', 'monitorCall', 'removeGuest'])
@@ -49,20 +52,30 @@ spec('conference routes', (it) => {
     const { agent, colleague, commands } = await open();
     assert.is(await colleague('POST', 'guests', { number: '8009' }), 'PANEL_NOT_FOUND');
     assert.is(await colleague('POST', 'on-call'), 'PANEL_NOT_FOUND');
-    assert.is(await colleague('GET', 'patient'), 'PATIENT_NOT_SERVED', "a guest's seat does not serve the patient");
+    assert.is(
+      await colleague('GET', 'patient'),
+      'PATIENT_NOT_SERVED',
+      "a guest's seat does not serve the patient",
+    );
     assert.is(await agent('DELETE', 'guests/g2'), 'PANEL_NOT_FOUND');
     assert.equal(commands, []);
     assert.is(await agent('POST', 'guests', { number: '8009' }), 'done');
     assert.is(await agent('DELETE', 'guests/g1'), 'done');
     const { calls } = await agent<SiteSnapshot>('GET', '/api/live');
-    assert.equal(calls[0]?.conference?.guests.map(({ party }) => party.number), ['+86139****1200']);
+    assert.equal(
+      calls[0]?.conference?.guests.map(({ party }) => party.number),
+      ['+86139****1200'],
+    );
   });
 
   it('connect a supervisor of the department only, and only after the audit entry is written', async () => {
     const { audit, commands, userOf } = await open();
     const supervisor = await userOf(['supervisor']);
     assert.is(await supervisor('PUT', 'monitor', { ...WHISPER, seatId: 'seat-8002' }), 'MONITOR_NO_PHONE');
-    assert.is(await supervisor('PUT', 'monitor', { ...WHISPER, agentSeatId: 'seat-8002' }), 'PANEL_NOT_FOUND');
+    assert.is(
+      await supervisor('PUT', 'monitor', { ...WHISPER, agentSeatId: 'seat-8002' }),
+      'PANEL_NOT_FOUND',
+    );
     assert.is(await supervisor('PUT', 'monitor', WHISPER), 'done');
     const stranger = await userOf(['supervisor', 'operations'], 'pharmacy');
     assert.is(await stranger('PUT', 'monitor', WHISPER), 'MONITOR_OTHER_DEPARTMENT');
@@ -70,6 +83,9 @@ spec('conference routes', (it) => {
     assert.is(await supervisor('PUT', 'monitor', WHISPER), 'AUDIT_ROLLED_BACK');
     assert.equal(commands, ['monitorCall after [callMonitored]']);
     const { accesses } = await audit.findAccesses('c1');
-    assert.equal(accesses.map(({ detail }) => detail['monitorMode']), ['whisper']);
+    assert.equal(
+      accesses.map(({ detail }) => detail['monitorMode']),
+      ['whisper'],
+    );
   });
 });
