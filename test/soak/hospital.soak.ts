@@ -1,5 +1,5 @@
 /**
- * A hospital's day in half an hour. Every kind of traffic runs while the site goes through a node failure, a rolling
+ * A hospital's day in about 22 minutes. Every kind of traffic runs while the site goes through a node failure, a rolling
  * upgrade, a WAN outage and a DR drill. Afterwards, what the callers, patients and other systems have seen is compared with
  * what the site has stored. A failed check does not end the run; all failures are reported at its end.
  */
