@@ -22,6 +22,7 @@ import type { CollectedEvidence } from './collect-evidence.js';
 import { auditErrors } from './errors.js';
 import { findJson } from './verify-log.js';
 import { signatureSchema, signedHeadSchema } from './verify-proof.js';
+import { splitLines } from './split-lines.js';
 
 export const MANIFEST_PURPOSE = 'audit export';
 
@@ -101,19 +102,11 @@ function parseLine<T>(path: string, lineNumber: number, line: string, schema: Sc
 }
 
 async function* readLines(path: string): AsyncGenerator<string> {
-  let rest = '';
   try {
-    for await (const chunk of createReadStream(path, 'utf8') as AsyncIterable<string>) {
-      const [first = '', ...others] = chunk.split('\n');
-      const lines = [rest + first, ...others];
-      rest = lines.pop() ?? '';
-      if (rest.length > LINE_LENGTH_MAX) throw new RangeError('a line is too long');
-      yield* lines;
-    }
+    yield* splitLines(createReadStream(path, 'utf8'), LINE_LENGTH_MAX);
   } catch (error) {
     throw auditErrors.AUDIT_BAD_EXPORT({ path, problem: describeErrorChain(error) });
   }
-  if (rest !== '') yield rest;
 }
 
 /** @throws AUDIT_BAD_EXPORT */

@@ -12,6 +12,7 @@ import { mkdir, open, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
 import { findFileText, replaceFile } from './durable-file.js';
 import { Frontier, HASH_BYTES, hashLeaf, type ReadSubtree } from './merkle.js';
+import { splitLines } from './split-lines.js';
 import { findJson } from './verify-log.js';
 
 /** The most entries in one write. A power loss can damage only the last write. */
@@ -140,7 +141,8 @@ export class LogFile {
     let offset = this.#offsetOf(this.#size);
     let batch: string[] = [];
     let tornLines = 0;
-    for await (const line of this.#entries.readLines({ start: offset, autoClose: false })) {
+    const text = this.#entries.createReadStream({ start: offset, encoding: 'utf8', autoClose: false });
+    for await (const line of splitLines(text)) {
       offset += Buffer.byteLength(line) + 1;
       if (tornLines > 0 || offset > entryBytes || findJson(line) === undefined) tornLines += 1;
       else if (batch.push(line) === BATCH_MAX) {
