@@ -20,6 +20,7 @@ export const metrics: Metrics = {
     help: "time from a caller's INVITE until the page receives the call, with 200 concurrent calls",
   },
   apiMs: { unit: 'ms', help: 'API response time at 200 requests/s and 20 calls/s' },
+  apiAloneMs: { unit: 'ms', help: 'the same without calls, which shows how much is waiting for a CPU' },
   apiFailed: { unit: 'answers', help: 'API requests per run with no response or a status other than 200' },
   seatRingMs: { unit: 'ms', help: 'time from the first INVITE to the INVITE at a seat under that API load' },
   seatRingAloneMs: { unit: 'ms', help: 'the same without API load' },
@@ -152,12 +153,14 @@ export async function run(context: BenchContext): Promise<void> {
       const cookies = await browser.page.context().cookies();
       // Close the browser first: in production it would not share a machine with call processing.
       await browser.close();
-      const reading = runPanelLoad(box, {
+      const load = {
         cookie: cookies.map(({ name: key, value }) => `${key}=${value}`).join('; '),
         seconds: context.quick ? SECONDS.quick : SECONDS.full,
         url: URL,
         perSecond: REQUESTS_PER_SECOND,
-      });
+      };
+      for (const one of (await runPanelLoad(box, load)).answersMs) context.add('apiAloneMs', one);
+      const reading = runPanelLoad(box, load);
       await measureRing(context, [phones, trunk], 'seatRingMs');
       const { answersMs, failed } = await reading;
       for (const one of answersMs) context.add('apiMs', one);
