@@ -34,7 +34,7 @@ const CALM_CHANGES = 20;
  * prolong that, so this much lag is tolerated meanwhile.
  */
 export const WARM_UP_CALLS = 300;
-const WARM_UP_LAG_MS = 1500;
+const WARM_UP_LAG_MS = 400;
 /** Sampling pauses after this many samples without a call, unless a limit is in force. */
 const IDLE_SAMPLES = 100;
 

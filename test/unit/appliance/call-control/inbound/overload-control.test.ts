@@ -118,9 +118,9 @@ spec('overload control', (it) => {
         return watch.takeCall(lateMs, true);
       }).filter((isTaken) => !isTaken).length;
     const watch = new OverloadControl(new FakeClock(), () => 0, 100);
-    assert.is(countRejected(watch, 1400), 0);
-    assert.ok(countRejected(watch, 1400) > 30, 'the same lag is overload after the warm-up');
-    assert.ok(countRejected(new OverloadControl(new FakeClock(), () => 0, 100), 1800) > 30);
+    assert.is(countRejected(watch, 450), 0);
+    assert.ok(countRejected(watch, 450) > 30, 'the same lag is overload after the warm-up');
+    assert.ok(countRejected(new OverloadControl(new FakeClock(), () => 0, 100), 700) > 30);
   });
 
   it('lifts the limit after a period without rejections', () => {
