@@ -236,7 +236,9 @@ spec('campaigns', { deadlineMs: 90_000 }, (it, before) => {
       { birthDate: '1950-01-01', phones: ['13911110010'] },
     ];
     await scene.feed(
-      ...patients.map((one, index) => ({ kind: 'patient', patient: { ...one, id: `P${index}` } }) as const),
+      ...patients.map(
+        (one, index) => ({ kind: 'patient', patient: { ...one, id: `P${String(index)}` } }) as const,
+      ),
     );
     await scene.centre.smsReply({ from: '13911110005', text: 'TD' });
     await waitFor(

@@ -104,7 +104,9 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
     const { entries } = await scene.a.node.panel('smsMessages', {});
     assert.match((await scene.a.node.panel('smsText', { id: entries[0]!.id })).text, /\/c\/\*{3}$/);
     const first = await patient.requestCode();
-    const guesses = Array.from({ length: 5 }, (_, at) => patient.read({ do: 'verify', code: `x${at}` }));
+    const guesses = Array.from({ length: 5 }, (_, at) =>
+      patient.read({ do: 'verify', code: `x${String(at)}` }),
+    );
     await Promise.all(guesses);
     assert.match(await patient.read({ do: 'verify', code: first }), 'is locked');
 

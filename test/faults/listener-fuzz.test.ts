@@ -59,7 +59,10 @@ const HL7 = [
   ['RDE^O11', PID, 'ORC|NW|R1|||||||20270105', 'RXE||M1^阿司匹林|100||mg'],
 ].map(([type, ...segments], index) =>
   Buffer.from(
-    [`MSH|^~\\&|HIS||||20260105090000||${type}|M${index}|P|2.5||||||UNICODE UTF-8`, ...segments].join('\r'),
+    [
+      `MSH|^~\\&|HIS||||20260105090000||${String(type)}|M${String(index)}|P|2.5||||||UNICODE UTF-8`,
+      ...segments,
+    ].join('\r'),
   ),
 );
 
@@ -81,7 +84,7 @@ function assertReached(
 ): void {
   const counts = tally(outcomes);
   process.stdout.write(`  ${JSON.stringify(counts)}\n`);
-  for (const outcome of expected) assert.ok((counts[outcome] ?? 0) >= 10, `too few of ${outcome}`);
+  for (const outcome of expected) assert.ok((counts[outcome] ?? 0) >= 10, `too few of ${String(outcome)}`);
 }
 
 async function fuzzHttp(target: Target, samples: readonly string[], rng: Rng): Promise<readonly string[]> {
@@ -141,12 +144,12 @@ spec('fuzzing of the listeners', { deadlineMs: 120_000 }, (it, before) => {
     const statuses: string[] = [];
     // The engine soon ignores a source that sends malformed messages, so there are many.
     for (let round = 1; round <= 20; round += 1) {
-      const socket = createSocket('udp4').bind(0, `127.0.3.${round}`);
+      const socket = createSocket('udp4').bind(0, `127.0.3.${String(round)}`);
       t.defer(() => void socket.close());
       for (let count = 0; count < 20; count += 1)
         socket.send(mutated(t.rng.pick(REALISTIC), t.rng).subarray(0, 9000), engine.at().port, HOST);
       const replies = await sendMutations(
-        { ...engine.at('tcp'), localAddress: `127.0.4.${round}` },
+        { ...engine.at('tcp'), localAddress: `127.0.4.${String(round)}` },
         REALISTIC,
         20,
         t.rng,
@@ -271,7 +274,7 @@ spec('fuzzing of the listeners', { deadlineMs: 120_000 }, (it, before) => {
     const send = async (path: string, body: string | Buffer): Promise<string> => {
       await clock.advance(30_000);
       const { status, text } = await post(target, path, body);
-      assert.ok(status < 500, `${status} for ${path} ${jsonOf(body.toString().slice(0, 500))}`);
+      assert.ok(status < 500, `${String(status)} for ${path} ${jsonOf(body.toString().slice(0, 500))}`);
       statuses.push(status);
       return text;
     };
@@ -354,7 +357,7 @@ spec('fuzzing of the listeners', { deadlineMs: 120_000 }, (it, before) => {
     const send = async (body: string | Buffer): Promise<string> => {
       await clock.advance(30_000);
       const { status, text } = await post(target, path, body);
-      assert.ok(status < 500, `${status} for ${jsonOf(body.toString().slice(0, 500))}`);
+      assert.ok(status < 500, `${String(status)} for ${jsonOf(body.toString().slice(0, 500))}`);
       statuses.push(status);
       return text;
     };
@@ -397,7 +400,7 @@ spec('fuzzing of the listeners', { deadlineMs: 120_000 }, (it, before) => {
         await post(target, '/h/exchange', body, { authorization }),
         await post(target, `/h/s/${tokenOf(index)}`, form),
       ]) {
-        assert.ok(status < 500, `${status} for ${body} ${logged.join()}`);
+        assert.ok(status < 500, `${String(status)} for ${body} ${logged.join()}`);
         assert.not.match(text, /<script/);
         statuses.push(status);
       }

@@ -408,7 +408,9 @@ spec('fraud and risk rules', { deadlineMs: 180_000 }, (it, before) => {
     );
 
     const server = createServer((_, response) => response.end(served)).listen(0, '127.0.0.1');
-    t.defer(() => void server.close().closeAllConnections());
+    t.defer(() => {
+      server.close().closeAllConnections();
+    });
     await once(server, 'listening');
     const feedUrl = `http://127.0.0.1:${String((server.address() as AddressInfo).port)}/pack.json`;
     await security('PUT', 'risk/source', { feedUrl, publishers: [{ name: 'Us', publicKey }] });

@@ -230,7 +230,7 @@ spec('data sharing', { deadlineMs: 120_000 }, (it, before) => {
     await site.grant('foreign', `sharing ${consentId}`);
     assert.equal([await fetch('own'), await fetch('foreign')], ['403 grant', '403 grant']);
     await site.grant('forged', `sharing ${consentId}`, (grant) =>
-      manager.sign({ ...grant, reason: 'other' } as typeof grant),
+      manager.sign({ ...grant, reason: 'other' }),
     );
     assert.is(await fetch('forged'), '503');
     const grantId = await site.grant('own', `sharing ${consentId}`);

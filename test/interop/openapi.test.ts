@@ -35,8 +35,8 @@ spec('the OpenAPI document', { deadlineMs: 280_000 }, (it) => {
       const cause = statusCode === 500 ? panel.logged.at(-1) : String(payload);
       if (isFault(statusCode, typeof payload === 'string' ? payload : ''))
         faults.set(
-          `${method} ${routeOptions.url}`,
-          `${method} ${url} ${JSON.stringify(body ?? null).slice(0, 400)} ${cause?.slice(0, 500)}`,
+          `${method} ${String(routeOptions.url)}`,
+          `${method} ${url} ${JSON.stringify(body ?? null).slice(0, 400)} ${String(cause?.slice(0, 500))}`,
         );
       return payload;
     });
@@ -63,7 +63,7 @@ spec('the OpenAPI document', { deadlineMs: 280_000 }, (it) => {
       'generation-database': 'none',
       warnings: 'off',
     };
-    const args = Object.entries(options).map(([name, value]) => `--${name}=${value}`);
+    const args = Object.entries(options).map(([name, value]) => `--${name}=${String(value)}`);
     const child = spawn(SCHEMATHESIS, ['run', 'openapi.json', '--no-shrink', '--no-color', ...args], {
       cwd,
       stdio: 'inherit',

@@ -61,7 +61,7 @@ async function liveThrough(
   const steady = (): Promise<void> => clock.sleep(quick ? STEADY_MS.quick : STEADY_MS.full, signal);
   await steady();
   for (const [event, run] of events) {
-    const before = await Promise.all(traffic.map((one) => one.count()));
+    const before = await Promise.all(traffic.map(async (one) => one.count()));
     await day.step('start automated calls', () => campaigns.callPatients());
     await day.step(event, run);
     await steady();

@@ -82,7 +82,10 @@ export class LabUpgrade {
     const end = new AbortController();
     const jobs = nodes.map(async (node) => {
       const job = await this.#createJob(box, node);
-      for (; !end.signal.aborted; await clock.sleep(JOB_POLL_INTERVAL_MS)) await job.run();
+      while (!end.signal.aborted) {
+        await job.run();
+        await clock.sleep(JOB_POLL_INTERVAL_MS);
+      }
     });
     await Promise.race([followOperation(day, panel, operationId), ...jobs]).finally(() => {
       end.abort();

@@ -43,7 +43,7 @@ spec('admission to the public listener', (it) => {
     for (let second = 0; second < 700; second += 10) {
       countAdmitted(10, () => admission.admitWrite('flooder', 32_000));
       await clock.advance(10_000);
-      assert.ok(admission.admitWrite(String(second), 32_000), `after ${second} s`);
+      assert.ok(admission.admitWrite(String(second), 32_000), `after ${String(second)} s`);
     }
   });
 

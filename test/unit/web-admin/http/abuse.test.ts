@@ -88,8 +88,8 @@ spec('abuse of the panel', (it) => {
     });
     for (let index = 10; index < 50; index += 1)
       await panel.server.inject({
-        url: `/provision/805ec00080${index}.cfg`,
-        remoteAddress: `10.0.0.${index}`,
+        url: `/provision/805ec00080${String(index)}.cfg`,
+        remoteAddress: `10.0.0.${String(index)}`,
       });
     await panel.clock.advance(1000);
     assert.equal(commits, [1, 1, 1, 37]);
