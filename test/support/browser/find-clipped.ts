@@ -23,6 +23,16 @@ interface Shown {
  */
 export async function findClipped(page: Page, width: number, height: number): Promise<readonly string[]> {
   await page.setViewportSize({ width, height });
+  let clipped = await listClipped(page);
+  // A page that fits itself to the window can need more than two frames on a busy machine.
+  for (let tries = 0; tries < 10 && clipped.length > 0; tries += 1) {
+    await page.waitForTimeout(200);
+    clipped = await listClipped(page);
+  }
+  return clipped;
+}
+
+function listClipped(page: Page): Promise<readonly string[]> {
   return page.evaluate(async () => {
     const { document, getComputedStyle, requestAnimationFrame } = globalThis as unknown as {
       readonly document: {
