@@ -16,6 +16,14 @@ const LAB = 'dist/ops/lab/lab-main.js';
 const PACKAGE = 'dist/ops/package/package-main.js';
 const BENCH = 'dist/test/bench/bench-main.js';
 
+/**
+ * @param {readonly string[]} args arguments of the test runner
+ * @returns {Omit<CommandPlan, 'name'>}
+ */
+function planTests(args) {
+  return { main: TEST_RUNNER, args, startsBox: true, isTest: true, printsAllSteps: true };
+}
+
 /** @type {Readonly<Record<string, (args: readonly string[]) => Omit<CommandPlan, 'name'>>>} */
 const COMMANDS = {
   start: (args) => ({
@@ -25,27 +33,10 @@ const COMMANDS = {
     isTest: false,
     printsAllSteps: true,
   }),
-  test: (args) => ({
-    main: TEST_RUNNER,
-    args,
-    startsBox: true,
-    isTest: true,
-    printsAllSteps: true,
-  }),
-  'test:faults': (args) => ({
-    main: TEST_RUNNER,
-    args: ['--faults', ...args],
-    startsBox: true,
-    isTest: true,
-    printsAllSteps: true,
-  }),
-  'test:interop': (args) => ({
-    main: TEST_RUNNER,
-    args: ['--interop', ...args],
-    startsBox: true,
-    isTest: true,
-    printsAllSteps: true,
-  }),
+  test: (args) => planTests(args),
+  'test:long': (args) => planTests(['--long', ...args]),
+  'test:faults': (args) => planTests(['--faults', ...args]),
+  'test:interop': (args) => planTests(['--interop', ...args]),
   lab: (args) => ({ main: LAB, args, startsBox: false, isTest: false, printsAllSteps: false }),
   'sip-engine': (args) => ({
     main: 'dist/appliance/sip-engine/main.js',

@@ -1,4 +1,4 @@
-/** Simulates two nodes with calls under faults, on virtual time and with fixed seeds. test/faults/pair-random.test.ts draws new seeds. */
+/** Simulates two nodes with calls under faults, on virtual time and with fixed seeds. test/faults/telephony/pair-random.test.ts draws new seeds. */
 import type { CallRecovery } from '../../appliance/call-control/failover/call-recovery.js';
 import { seededRng } from '../../cluster/base/rng.js';
 import { drawSeed, findFaultyDays, playDay } from '../support/sim/play-days.js';

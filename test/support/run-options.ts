@@ -3,8 +3,11 @@ import { parseArgs } from 'node:util';
 import { parseSlowness } from './slowness.js';
 
 export interface RunOptions {
-  /** `faults` and `interop` run the folder of that name in `test/`. `npm test` runs everything else. */
-  readonly suite: 'main' | 'faults' | 'interop';
+  /** `main` is `npm test`. run-plan.ts lists the folders of the others. */
+  readonly suite: 'main' | 'long' | 'faults' | 'interop';
+  /** Whether to reuse the results of files that have already passed on this code. */
+  readonly resume: boolean;
+  readonly failOnSkip: boolean;
   /** A file runs when its path contains one of these words. Empty selects every file. */
   readonly words: readonly string[];
   readonly junitPath: string | undefined;
@@ -31,13 +34,16 @@ const FIXED_SEED = 'wardline';
 const RELAXED_SLOWNESS = '3';
 
 export const RUN_USAGE = `Usage: npm test -- [WORD...] [options]
+       npm run test:long -- [WORD...] [options]
        npm run test:faults -- [WORD...] [options]
        npm run test:interop -- [WORD...] [options]
   WORD             run only the files whose path contains WORD; default: all
+  --resume         do not repeat the files that have passed on this code; not for npm test
+  --fail-on-skip   count a skipped test as a failure, as CI does
   --junit FILE     also write the result as JUnit XML
   --timeout S      seconds per file; default: 180, or 300 for files that run alone
   --jobs N         files to run in parallel; default: the number of cores plus one
-  --seed TEXT      seed of all random numbers; default: fixed in npm test, random in test:faults
+  --seed TEXT      seed of all random numbers; default: fixed in npm test, random in test:long and test:faults
   --clips FOLDER   recordings for the speech tests of test:interop; default: the voice of the prompts
   --model MODEL    their speech model, a name or a folder; default: the best that can be downloaded
   --root FOLDER    project folder; default: the one that contains this runner`;
@@ -50,6 +56,9 @@ function wholeNumber(option: string, text: string | undefined): number | undefin
 }
 
 const OPTIONS = {
+  long: { type: 'boolean', default: false },
+  resume: { type: 'boolean', default: false },
+  'fail-on-skip': { type: 'boolean', default: false },
   faults: { type: 'boolean', default: false },
   interop: { type: 'boolean', default: false },
   junit: { type: 'string' },
@@ -82,17 +91,21 @@ export function parseRunArguments(
   const seconds =
     wholeNumber('--timeout', values.timeout) ??
     wholeNumber('WARDLINE_TEST_TIMEOUT', environment['WARDLINE_TEST_TIMEOUT']);
+  const suite = (['interop', 'faults', 'long'] as const).find((name) => values[name]) ?? 'main';
+  if (values.resume && suite === 'main')
+    throw new UsageError('--resume is for the long suites: use npm run test:long -- --resume');
+  const isLong = suite === 'long' || suite === 'faults';
   return {
-    suite: values.interop ? 'interop' : values.faults ? 'faults' : 'main',
+    suite,
+    resume: values.resume,
+    failOnSkip: values['fail-on-skip'],
     words: positionals,
     junitPath: values.junit,
     timeoutMs: seconds === undefined ? undefined : seconds * 1000,
-    slowness: parseSlowness(
-      environment['WARDLINE_TEST_SLOWNESS'] ?? (values.faults ? '1' : RELAXED_SLOWNESS),
-    ),
+    slowness: parseSlowness(environment['WARDLINE_TEST_SLOWNESS'] ?? (isLong ? '1' : RELAXED_SLOWNESS)),
     // Contract tests mostly wait for their daemons, so one more file keeps the cores busy.
     jobs: wholeNumber('--jobs', values.jobs) ?? cores + 1,
-    seed: values.seed ?? environment['WARDLINE_SEED'] ?? (values.faults ? undefined : FIXED_SEED),
+    seed: values.seed ?? environment['WARDLINE_SEED'] ?? (isLong ? undefined : FIXED_SEED),
     root: values.root,
     ...(values.clips === undefined ? {} : { clips: values.clips }),
     ...(values.model === undefined ? {} : { model: values.model }),

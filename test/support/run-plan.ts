@@ -25,11 +25,19 @@ const BATCH_FILES_MAX = 20;
 const TOGETHER_TIMEOUT_MS = 180_000;
 const ALONE_TIMEOUT_MS = 300_000;
 /** These files install whole machines, and may have to build their image, or play a script of several minutes. */
-const LONG_TESTS = /^test\/faults\/(?:package-|reports-site)/;
+const LONG_TESTS = /^test\/package\/|\/reports-site\./;
 const LONG_TIMEOUT_MS = 1_800_000;
 
-function suiteOf(source: string): RunOptions['suite'] {
-  return (['faults', 'interop'] as const).find((suite) => source.startsWith(`test/${suite}/`)) ?? 'main';
+/** The files of each suite other than `npm test`, which runs the rest, including those directly in test/browser. */
+const SUITES = {
+  long: /^test\/(?:faults|integration|package|browser\/[^/]+)\//,
+  faults: /^test\/faults\//,
+  interop: /^test\/interop\//,
+};
+
+function isInSuite(source: string, suite: RunOptions['suite']): boolean {
+  if (suite === 'main') return !Object.values(SUITES).some((files) => files.test(source));
+  return SUITES[suite].test(source);
 }
 
 function compiledPath(source: string): string {
@@ -67,7 +75,7 @@ export function planRun(sources: readonly string[], options: RunOptions): RunPla
     timeoutMs: timeoutMs(defaultMs),
   });
   const selected = sources
-    .filter((source) => suiteOf(source) === suite)
+    .filter((source) => isInSuite(source, suite))
     .filter((source) => words.length === 0 || words.some((word) => source.includes(word)))
     .sort();
   if (suite !== 'main')

@@ -50,3 +50,11 @@ export function judgeFile(end: FileEnd): FileVerdict {
   const { name, durationMs, output } = end;
   return { name, durationMs, output, cases: [...(end.result?.cases ?? []), ...problems] };
 }
+
+/** Turns each skipped case into a failure, for a machine that must be able to run every test. */
+export function failSkippedCases(verdict: FileVerdict): FileVerdict {
+  const cases = verdict.cases.map((one): CaseResult =>
+    one.status === 'skipped' ? { ...one, status: 'failed', text: `skipped: ${one.text}` } : one,
+  );
+  return { ...verdict, cases };
+}

@@ -1,5 +1,5 @@
 /**
- * The test runner behind `npm test`, `npm run test:faults` and `npm run test:interop`.
+ * The test runner behind `npm test` and the `test:long`, `test:faults` and `test:interop` scripts.
  *
  * Each file runs in its own process, except that a full run combines the unit tests of a folder. The last line of
  * output is `N passed, N failed, N skipped`. Exit codes: 0 when nothing failed and something passed, 1 otherwise, 2 for
@@ -11,11 +11,12 @@ import { join } from 'node:path';
 import { installInteropTools, MissingToolError } from './interop/tools.js';
 import { projectRoot } from './project-files.js';
 import { runFile } from './run-file.js';
+import { RunHistory } from './run-history.js';
 import { junitXml } from './run-junit.js';
 import { parseRunArguments, RUN_USAGE, UsageError, type RunOptions } from './run-options.js';
 import { planRun, type PlannedFile } from './run-plan.js';
 import { fileLines, logFolderOf, progressText, runExitCode, summaryLines } from './run-summary.js';
-import { judgeFile, type FileVerdict } from './run-verdict.js';
+import { failSkippedCases, judgeFile, type FileVerdict } from './run-verdict.js';
 import { countCases } from './test-result.js';
 
 const EXIT_USAGE = 2;
@@ -77,7 +78,8 @@ async function runWithLogs(
     WARDLINE_SPEECH_CLIPS: options.clips,
     WARDLINE_SPEECH_MODEL: options.model,
   };
-  const verdict = judgeFile(await runFile(file, { projectRoot: root, environment, stop }));
+  const judged = judgeFile(await runFile(file, { projectRoot: root, environment, stop }));
+  const verdict = options.failOnSkip ? failSkippedCases(judged) : judged;
   if (countCases(verdict.cases).failed > 0) writeFileSync(join(logs, 'output.txt'), verdict.output);
   else rmSync(logs, { recursive: true, force: true });
   return verdict;
@@ -86,15 +88,23 @@ async function runWithLogs(
 async function runAll(options: RunOptions, root: string, stop: AbortSignal): Promise<FileVerdict[]> {
   const { together, alone } = planRun(testSources(root), options);
   const verdicts: FileVerdict[] = [];
+  const history = options.suite === 'main' ? undefined : new RunHistory(root);
   const startMs = performance.now();
   const progress = (): string =>
     progressText(verdicts.length, together.length + alone.length, performance.now() - startMs);
   const run = async (file: PlannedFile): Promise<void> => {
+    const earlier = options.resume ? history?.findPassed(file.name) : undefined;
+    if (earlier !== undefined) {
+      verdicts.push(earlier);
+      print([`${progress()} passed earlier on this code: ${file.name}`]);
+      return;
+    }
     const reminder = setInterval(() => {
       print([`${progress()} still running: ${file.name}`]);
     }, STILL_RUNNING_INTERVAL_MS);
     const verdict = await runWithLogs(file, options, root, stop);
     clearInterval(reminder);
+    if (!stop.aborted) history?.record(verdict);
     verdicts.push(verdict);
     const [first = '', ...details] = fileLines(verdict);
     print([`${progress()} ${first}`, ...details]);
@@ -102,7 +112,7 @@ async function runAll(options: RunOptions, root: string, stop: AbortSignal): Pro
   await runFiles(together, options.jobs, run, stop);
   await runFiles(alone, 1, run, stop);
   if (verdicts.length === 0) {
-    const other = options.suite === 'main' ? 'npm run test:faults' : 'npm test';
+    const other = options.suite === 'long' ? 'npm test' : 'npm run test:long';
     print([`No test file matches. Try: ${other} -- ${options.words.join(' ')}`]);
   }
   return verdicts;

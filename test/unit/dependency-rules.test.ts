@@ -1,4 +1,4 @@
-/** Checks the project against its import rules. test/faults/import-rule-examples.test.ts shows that each rule can fail. */
+/** Checks the project against its import rules. test/integration/tooling/import-rule-examples.test.ts shows that each rule can fail. */
 import { cruise, type ICruiseResult } from 'dependency-cruiser';
 import extractOptions from 'dependency-cruiser/config-utl/extract-depcruise-options';
 import { projectRoot } from '../support/project-files.js';

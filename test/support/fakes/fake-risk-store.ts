@@ -1,4 +1,4 @@
-/** Answers the two queries of `RiskLists` from memory. test/faults/risk.test.ts runs them on a real store. */
+/** Answers the two queries of `RiskLists` from memory. test/integration/governance/risk.test.ts runs them on a real store. */
 import { numberKeys } from '../../../cluster/risk/numbers.js';
 import type { Row, Statement } from '../../../cluster/store/store-port.js';
 import type { RiskAction, RiskList } from '../../../firmware-config/schema/risk.js';

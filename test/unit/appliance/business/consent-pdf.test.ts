@@ -1,4 +1,4 @@
-/** Checks which PDFs count as signed as a whole. test/faults/browser-consents.test.ts checks real signatures. */
+/** Checks which PDFs count as signed as a whole. test/browser/patients/consents.test.ts checks real signatures. */
 import { findSignature } from '../../../../appliance/business/consents/signer/pdf-signature.js';
 import { assert, spec } from '../../../support/spec.js';
 

@@ -1,4 +1,4 @@
-/** The rules for adding guests, on virtual time. test/faults/conference.test.ts checks the audio. */
+/** The rules for adding guests, on virtual time. test/integration/telephony/conference.test.ts checks the audio. */
 import { FakeClock } from '../../../../cluster/base/clock.js';
 import { createClient } from '../../../../cluster/contracts/contract.js';
 import type { MixerConference, MixerContract } from '../../../../cluster/contracts/mixer.js';

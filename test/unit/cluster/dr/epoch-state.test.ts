@@ -1,4 +1,4 @@
-/** The decisions about epochs and promotion. test/faults/store-epochs.test.ts runs them against rqlited. */
+/** The decisions about epochs and promotion. test/faults/platform/store-epochs.test.ts runs them against rqlited. */
 import type { DrStatus } from '../../../../cluster/contracts/node-service.js';
 import {
   decideAfterReport,

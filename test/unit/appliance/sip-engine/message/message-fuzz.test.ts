@@ -3,7 +3,7 @@ import { assertContract } from '../../../../support/sip-corpus/message-contract.
 import { REALISTIC } from '../../../../support/sip-corpus/realistic.js';
 import { assert, spec } from '../../../../support/spec.js';
 
-/** The long run with more inputs is in test/faults/sip-fuzz.test.ts. */
+/** The long run with more inputs is in test/faults/telephony/sip-fuzz.test.ts. */
 const INPUTS = 20_000;
 
 spec('SIP message fuzzing', { deadlineMs: 60_000 }, (it) => {

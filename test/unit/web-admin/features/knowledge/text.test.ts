@@ -1,4 +1,4 @@
-/** The text rules of the knowledge base. test/faults/knowledge-base.test.ts runs the queries against SQLite. */
+/** The text rules of the knowledge base. test/integration/patients/knowledge-base.test.ts runs the queries against SQLite. */
 import { textOfHtml } from '../../../../../firmware-config/knowledge/model/article-text.js';
 import { statesDosage } from '../../../../../web-admin/features/knowledge/model/articles.js';
 import {

@@ -1,4 +1,4 @@
-/** Checks who may see which patient. test/faults/browser-screen-pop.test.ts covers what needs a site. */
+/** Checks who may see which patient. test/browser/patients/screen-pop.test.ts covers what needs a site. */
 import type { Cdr } from '../../../../../cluster/store/cdr/cdr-read-port.js';
 import type { PopView } from '../../../../../web-admin/features/screen-pop/api.js';
 import { GRANT_MS } from '../../../../../web-admin/features/screen-pop/model/record-grants.js';

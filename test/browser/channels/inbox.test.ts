@@ -1,0 +1,163 @@
+/** The pages for chats and SMS conversations in a browser, on a real store. The agent uses only the keyboard. */
+import { join } from 'node:path';
+import { FakeClock } from '../../../cluster/base/clock.js';
+import { findViolations } from '../../support/browser/find-violations.js';
+import { PagesBrowser } from '../../support/browser/pages-browser.js';
+import { openInboxScene } from '../../support/panel/inbox-scene.js';
+import { FAMILY_NUMBER } from '../../support/panel/screen-pop-site.js';
+import { projectRoot } from '../../support/project-files.js';
+import { assert, spec } from '../../support/spec.js';
+import { startRqlited } from '../../support/store/rqlited-group.js';
+import { waitFor } from '../../support/wait.js';
+
+const MARKUP = '<img src=x onerror=alert(1)>';
+
+spec('conversations in a browser', { deadlineMs: 120_000 }, (it, before) => {
+  let pages: PagesBrowser;
+  let scene: Awaited<ReturnType<typeof openInboxScene>>;
+
+  const log = () => pages.page.getByRole('log');
+  const showSeats = (): Promise<void> =>
+    pages.show({ seats: pages.panel.live.siteSnapshot().seats, calls: [] });
+  const press = async (...keys: readonly string[]): Promise<void> => {
+    for (const key of keys) await pages.page.keyboard.press(key);
+  };
+
+  /** Checks a view's accessibility and takes its screenshot in both languages, ending in English. */
+  async function inspect(name: string, route: string, prepare: () => Promise<unknown>): Promise<void> {
+    for (const language of ['zh', 'en']) {
+      await pages.goTo(route);
+      await pages.setLanguage(language);
+      await showSeats();
+      await prepare();
+      const violations = await findViolations(pages.page);
+      const file = `${name}${language === 'zh' ? '.zh-CN' : ''}.png`;
+      await pages.page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots', file) });
+      assert.equal(violations, []);
+    }
+  }
+
+  before({ deadlineMs: 120_000 }, async (t) => {
+    const { client: database } = await startRqlited(t);
+    pages = await PagesBrowser.open({
+      roles: ['agent', 'supervisor'],
+      departments: ['reception', 'pharmacy'],
+      displayName: '王芳',
+      clock: new FakeClock({ wallMs: Date.now() }),
+      database,
+      width: 1366,
+      height: 768,
+    });
+    t.defer(() => pages.close());
+    pages.page.setDefaultTimeout(30_000);
+    await pages.panel.server.ready();
+    scene = await openInboxScene(t, database, pages.panel);
+    await scene.queueChat('chat', '孩子明天上午复查，需要空腹吗？', {
+      phone: FAMILY_NUMBER,
+      patientRef: 'mother',
+    });
+    await scene.dispatch(['1001']);
+    await scene.centre.smsReply({ from: FAMILY_NUMBER, text: '请问停车场在哪个门？' });
+    await waitFor('the SMS has an agent', async () => {
+      await scene.nodes.tick();
+      await scene.dispatch(['1001']);
+      return (
+        (await database.query(["SELECT 1 FROM conversations WHERE state = 'active'"], 'weak', 10_000))
+          .length === 2
+      );
+    });
+    await scene.write('urgent', '我爸胸口疼，出了很多汗');
+    await scene.dispatch(['1001']);
+    await scene.queueChat('waiting');
+    await scene.dispatch(['1001']);
+  });
+
+  it('sends a canned and a typed reply, and shows the card and the history', async () => {
+    const { page } = pages;
+    await pages.goTo('seat');
+    await showSeats();
+    await log().getByText('需要空腹吗').waitFor();
+    await press('Alt+V');
+    await page.locator('.composer textarea:focus').waitFor();
+    await page.keyboard.type('/问候');
+    await page.getByRole('option', { name: /问候/ }).waitFor();
+    await press('Enter', 'Enter');
+    await page.keyboard.type('需要空腹 8 小时，可以少量喝水。');
+    await press('Enter');
+    await waitFor(
+      'both replies are stored',
+      async () => (await scene.conversations.readMessages('chat')).length === 5,
+    );
+    await scene.write('chat', '好的，那早上的药还吃吗？');
+    await scene.dispatch(['1001']);
+    await log().getByText('药还吃吗').waitFor();
+    assert.match(await log().innerText(), /很高兴为您服务[^]*少量喝水[^]*药还吃吗/);
+    await inspect('conversation', 'seat', async () => {
+      await page.locator('.patient-card', { hasText: '王秀英' }).waitFor();
+      await page.locator('.contact-history button').waitFor();
+      await log().getByText('药还吃吗').waitFor();
+    });
+    await page.locator('.contact-history button').press('Enter');
+    await page.getByRole('dialog').getByText('停车场').waitFor();
+    await press('Escape');
+  });
+
+  it('keeps a draft for each conversation, shows markup as text, transfers and ends', async () => {
+    const { page } = pages;
+    await page.getByRole('dialog').waitFor({ state: 'hidden' });
+    await scene.write('urgent', MARKUP);
+    await scene.dispatch(['1001']);
+    await page.locator('.composer textarea').fill('草稿');
+    await press('Alt+V');
+    await page.locator('.composer textarea:focus:placeholder-shown').waitFor();
+    await page.getByRole('button', { name: /^SMS/ }).press('Enter');
+    await log().getByText('停车场').waitFor();
+    await press('F9');
+    await page.locator('.conversation-choices button:focus').waitFor();
+    await press('1');
+    await page.getByRole('dialog').waitFor({ state: 'hidden' });
+    await page.locator('.conversation-emergency').press('Enter');
+    await log().getByText(MARKUP).waitFor();
+    assert.is(await log().locator('img').count(), 0);
+    await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/conversation-emergency.png') });
+    await scene.dispatch(['1001', '1002']);
+    await press('F8');
+    await page.locator('.conversation-choices button:focus').waitFor();
+    assert.equal(await findViolations(page), []);
+    await press('ArrowDown', 'ArrowDown', 'Enter');
+    await page.locator('.conversation-emergency').waitFor({ state: 'hidden' });
+    assert.equal(await scene.whereAre('urgent'), ['1002']);
+    await page.locator('.conversation-tabs button').nth(1).press('Enter');
+    await page.locator('.composer textarea', { hasText: '草稿' }).waitFor();
+  });
+
+  it('lists the conversations for a supervisor, who edits a limit and the canned replies', async () => {
+    const { page } = pages;
+    await scene.queueChat('late', '这个药饭前吃还是饭后吃');
+    await scene.setSeats('ready', 'talking');
+    await scene.dispatch(['1001', '1002']);
+    await inspect('conversations', 'conversations', () => page.locator('tbody .plain-link').nth(4).waitFor());
+    await page.locator('tbody .plain-link').first().click();
+    await log().getByText('胸口疼').waitFor();
+    await press('Escape');
+    await page.getByRole('tab', { name: 'Agent limits' }).click();
+    await page.getByRole('button', { name: 'Change limit' }).first().click();
+    await page.getByRole('spinbutton').fill('5');
+    await page.getByRole('button', { name: 'Save' }).click();
+    await page.getByRole('cell', { name: '5', exact: true }).waitFor();
+    await page.getByRole('tab', { name: 'Canned replies' }).click();
+    await page.getByRole('button', { name: 'Edit Pharmacy' }).click();
+    await page.getByRole('button', { name: 'Add a reply' }).click();
+    await page.getByRole('textbox', { name: 'Title' }).fill('取药');
+    await page.getByRole('textbox', { name: 'Text' }).fill('请到门诊一楼药房取药。');
+    assert.equal(await findViolations(page), []);
+    await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/canned-replies.png') });
+    await page.getByRole('button', { name: 'Save' }).click();
+    await page.locator('.ant-card', { hasText: '请到门诊一楼药房取药。' }).waitFor();
+    // The agent's panels may still ask about a conversation that has just been passed on.
+    assert.equal(
+      pages.errors.filter((error) => !error.includes('404')),
+      [],
+    );
+  });
+});

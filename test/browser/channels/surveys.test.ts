@@ -1,0 +1,172 @@
+/**
+ * Browser tests of the Surveys page and the patient's form, against an in-memory panel with a real rqlited. The user
+ * guide's screenshots are left in artefacts/panel-shots.
+ */
+import { once } from 'node:events';
+import type { AddressInfo } from 'node:net';
+import { join } from 'node:path';
+import type { Locator } from 'playwright-core';
+import { createAdapter } from '../../../appliance/business/his/adapters.js';
+import { HospitalFolder } from '../../../appliance/survey-service/hospital-folder.js';
+import { createSurveyServer } from '../../../appliance/survey-service/survey-server.js';
+import { FakeClock } from '../../../cluster/base/clock.js';
+import { openLog } from '../../../cluster/base/log.js';
+import { createAnswerKeys, findSealedAnswers, hashToken } from '../../../cluster/surveys/answers.js';
+import { DEFAULT_SURVEY_SETTINGS } from '../../../firmware-config/defaults/default-surveys.js';
+import { exampleRouting } from '../../../firmware-config/defaults/example-routing.js';
+import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
+import { parseSite } from '../../../firmware-config/load/parse-site.js';
+import { EXAMPLE_DIRECTORY } from '../../support/browser/example-snapshot.js';
+import { findViolations } from '../../support/browser/find-violations.js';
+import { PagesBrowser } from '../../support/browser/pages-browser.js';
+import { BusinessNode, resetStore } from '../../support/business/business-node.js';
+import { parseExampleCalls } from '../../support/example-calls.js';
+import { projectRoot } from '../../support/project-files.js';
+import { assert, spec } from '../../support/spec.js';
+import { makeFolder } from '../../support/store/make-folder.js';
+import { startRqlited } from '../../support/store/rqlited-group.js';
+
+const SHOTS = join(projectRoot, 'artefacts/panel-shots');
+const TABS = ['results', 'questionnaires', 'sampling', 'links', 'outbound'] as const;
+
+spec('surveys in a browser', { deadlineMs: 200_000 }, (it, before) => {
+  let pages: PagesBrowser;
+  let node: BusinessNode;
+
+  const pane = (): Locator => pages.page.getByRole('tabpanel');
+  const click = (name: string): Promise<void> =>
+    pane()
+      .getByRole('button', { name: new RegExp(`${name}$`) })
+      .last()
+      .click();
+  const openTab = (tab: (typeof TABS)[number]): Promise<void> =>
+    pages.page.getByRole('tab').nth(TABS.indexOf(tab)).click();
+
+  async function choose(label: string, option: string): Promise<void> {
+    await pane().getByLabel(label, { exact: true }).last().click();
+    await pages.page
+      .locator('.ant-select-dropdown:visible')
+      .getByTitle(option, { exact: true })
+      .last()
+      .click();
+  }
+
+  async function save(): Promise<void> {
+    await Promise.all([pages.page.waitForResponse('**/api/surveys/settings'), click('Save')]);
+  }
+
+  before({ deadlineMs: 120_000 }, async (t) => {
+    const store = (await startRqlited(t)).client;
+    await resetStore(store);
+    node = new BusinessNode(t, store, createAdapter);
+    pages = await PagesBrowser.open({
+      roles: ['dutyManager'],
+      width: 1366,
+      height: 768,
+      database: store,
+      hasDemoLogin: true,
+      clock: new FakeClock({ wallMs: Date.now() }),
+    });
+    t.defer(() => pages.close());
+    pages.page.setDefaultTimeout(60_000);
+    const { answers, commands, live } = pages.panel;
+    for (const name of ['surveySettings', 'putSurveySettings', 'surveyLinkStatus'])
+      answers.set(name, () => node.business.panelMethods[name]!(commands.at(-1)!.params));
+    const sms = await node.panel('smsSettings');
+    answers.set('smsSettings', { ...sms, settings: { ...sms.settings, isEnabled: true } });
+    const { telephony } = parseExampleCalls(parseSite(exampleSite()), true);
+    const agents = telephony.agents.map((one) => ({ ...EXAMPLE_DIRECTORY.agents[0], ...one }));
+    answers.set('directory', { ...EXAMPLE_DIRECTORY, departments: exampleRouting.departments, agents });
+    await live.refreshDirectory();
+    await pages.goTo('surveys');
+    await pages.setLanguage('en');
+    await pages.show({});
+  });
+
+  it('saves a question, a rule and an outside service, and shows an error on its field', async () => {
+    await openTab('questionnaires');
+    await click('Add a question');
+    await pane().getByLabel('Chinese text').last().fill('坐席态度如何？');
+    await save();
+    await pane().locator('.ant-form-item-explain-error').getByText('Enter a question').waitFor();
+    await pane().getByLabel('English text').last().fill('How courteous was the agent?');
+    await click('Move up');
+    await save();
+    await openTab('sampling');
+    await click('Add a rule');
+    await choose('Department', exampleRouting.departments[1]!.names.en);
+    await save();
+    await openTab('links');
+    await pane().getByText('Outside service', { exact: true }).click();
+    await pane().getByLabel('Public address').fill('https://survey.example.org/renmin');
+    await pane().getByLabel('Access key').fill('k'.repeat(43));
+    await save();
+    const { settings, hasKey } = await node.panel('surveySettings');
+    const kinds = settings.questionnaires[0]!.questions.map(({ kind }) => kind);
+    assert.equal(kinds, ['rating', 'yesNo', 'rating', 'comment']);
+    assert.equal(settings.rules[1], {
+      channel: 'call',
+      departmentId: 'reception',
+      questionnaireId: 'standard',
+      percent: 100,
+    });
+    assert.equal([settings.links.isOutside, hasKey], [true, true]);
+  });
+
+  it('shows every tab accessibly in both languages', async () => {
+    const violations = [];
+    for (const [language, suffix] of [
+      ['zh', '.zh-CN'],
+      ['en', ''],
+    ] as const) {
+      await pages.setLanguage(language);
+      await pages.show({});
+      await pane().locator('.ant-table-row').first().waitFor();
+      for (const tab of TABS) {
+        await openTab(tab);
+        await pages.page.mouse.move(0, 0);
+        violations.push(...(await findViolations(pages.page)));
+        await pages.page.screenshot({ path: join(SHOTS, `survey-${tab}${suffix}.png`) });
+      }
+    }
+    await openTab('results');
+    await pane().getByText('Responses', { exact: true }).click();
+    await pane()
+      .getByText(/很清楚|态度很好/)
+      .first()
+      .waitFor();
+    assert.equal([...violations, ...(await findViolations(pages.page))], []);
+  });
+
+  it("submits the patient's form on a phone", async (t) => {
+    const [dataFolder, keys, token] = [makeFolder(t), createAnswerKeys(), 'a'.repeat(22)];
+    HospitalFolder.add(dataFolder, 'h');
+    const hospital = HospitalFolder.find(dataFolder, 'h')!;
+    const { questions } = DEFAULT_SURVEY_SETTINGS.questionnaires[0]!;
+    const invitation = { tokenHash: hashToken(token), expiresWallMs: Date.now() + 600_000, questions };
+    const request = { publicKey: keys.publicKey, invitations: [invitation], received: [] };
+    hospital.exchange(request);
+    const log = openLog({ name: 'test', level: 'silent' });
+    const server = createSurveyServer({ dataFolder, tls: undefined, clock: node.clock, log }).listen(
+      0,
+      '127.0.0.1',
+    );
+    t.defer(() => server.close().closeAllConnections());
+    await once(server, 'listening');
+    const { page } = pages;
+    await page.setViewportSize({ width: 360, height: 480 });
+    await page.goto(
+      `http://127.0.0.1:${String((server.address() as AddressInfo).port)}/h/s/${token}?lang=en`,
+    );
+    await page.screenshot({ path: join(SHOTS, 'survey-form.png') });
+    await page.getByRole('link', { name: '中文' }).click();
+    await page.getByLabel('非常满意').check();
+    await page.screenshot({ path: join(SHOTS, 'survey-form.zh-CN.png') });
+    assert.equal(await findViolations(page), []);
+    await page.getByRole('textbox').fill('很好');
+    await page.getByRole('button').click();
+    await page.getByText('评价已提交').waitFor();
+    const { sealed } = hospital.exchange(request).answers[0]!;
+    assert.equal(findSealedAnswers(keys, invitation.tokenHash, sealed), ['5', '', '很好']);
+  });
+});

@@ -1,0 +1,271 @@
+/**
+ * Operates the agent workspace by keyboard against an in-memory panel and a real rqlited, and checks its layout and accessibility. The user
+ * guide's screenshots are left in artefacts/panel-shots.
+ */
+import { join } from 'node:path';
+import { applyMigrations } from '../../../cluster/store/migrations.js';
+import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
+import { parseSite } from '../../../firmware-config/load/parse-site.js';
+import { maskLiveCalls } from '../../../web-admin/features/calls/model/mask-numbers.js';
+import { findViolations } from '../../support/browser/find-violations.js';
+import { PagesBrowser } from '../../support/browser/pages-browser.js';
+import { parseExampleCalls } from '../../support/example-calls.js';
+import { exampleSpeechStatus } from '../../support/panel/example-speech.js';
+import { EMPTY_CONTROL, WALL_MS } from '../../support/panel/open-panel.js';
+import { callOf, prepareScreenPop, seatOf, talkingAt } from '../../support/panel/screen-pop-site.js';
+import { projectRoot } from '../../support/project-files.js';
+import { assert, spec } from '../../support/spec.js';
+import { startRqlited } from '../../support/store/rqlited-group.js';
+import { dataKey } from '../../support/store/test-data-key.js';
+import { notYet, waitFor } from '../../support/wait.js';
+
+const { telephony, routing } = parseExampleCalls(parseSite(exampleSite()), true);
+const DIRECTORY = {
+  ...(EMPTY_CONTROL['directory'] as object),
+  departments: routing.departments,
+  seats: telephony.seats.map((seat) => ({ ...seat, revision: '1' })),
+  agents: telephony.agents.map((agent) => ({
+    ...agent,
+    revision: '1',
+    account: agent.id === '1001' ? 'someone-0' : undefined,
+  })),
+  reasons: telephony.notReadyReasons,
+  dispositions: telephony.dispositions,
+  wrapUpMs: telephony.wrapUpMs,
+};
+const DEADLINE_MS = 120_000;
+const NOTE = '患者今早漏服降压药，已告知不要加倍补服。';
+const LINES = [
+  '您好，请问有什么可以帮您？',
+  '我今天早上忘记吃药了，是降压药',
+  '请不要加倍补服，我请药师给您回电',
+].map((text, at) => ({
+  id: `u${String(at)}`,
+  speaker: at % 2 === 0 ? 'agent' : 'caller',
+  startWallMs: Date.now() + at * 6000,
+  durationMs: 3000,
+  text,
+  marks: at === 1 ? [{ start: 5, end: 9, kind: 'intent' }] : [],
+}));
+const COLLEAGUE_STATES = ['ready', 'talking', 'notReady', 'ready', 'wrapUp'];
+
+spec('agent workspace', { deadlineMs: DEADLINE_MS }, (it, before) => {
+  let pages: PagesBrowser;
+  let site: Awaited<ReturnType<typeof prepareScreenPop>>;
+
+  before({ deadlineMs: DEADLINE_MS }, async (t) => {
+    const { client: database } = await startRqlited(t);
+    await applyMigrations(database, { nowWallMs: 1, deadlineMs: DEADLINE_MS });
+    const earlier = dataKey.encrypt('call_notes.text', '已预约周五心内科复诊。');
+    const wallMs = WALL_MS - 3 * 86_400_000;
+    await database.execute(
+      [
+        [
+          `INSERT INTO calls (call_id, generation, revision, direction, department, agent, disposition, opened_wall_ms)
+          VALUES ('c-0', 1, 1, 'inbound', 'appointments', '1002', '2', ?)`,
+          wallMs,
+        ],
+        [
+          "INSERT INTO call_notes (note_id, call_id, patient_ref, author, wall_ms, text) VALUES ('n', 'c-0', 'mother', 'demo-agent', ?, ?)",
+          wallMs,
+          earlier,
+        ],
+      ],
+      DEADLINE_MS,
+    );
+    pages = await PagesBrowser.open({
+      database,
+      hasDemoLogin: true,
+      roles: ['agent'],
+      departments: ['reception'],
+      width: 1366,
+      height: 768,
+    });
+    t.defer(() => pages.close());
+    pages.page.setDefaultTimeout(15_000);
+    await pages.panel.identity.logInToDemo('agent');
+    site = await prepareScreenPop(pages.panel);
+    site.his.verifiedRef = 'mother';
+    pages.panel.answers.set('directory', DIRECTORY);
+    const status = pages.panel.answers.get('status') as object;
+    pages.panel.answers.set('status', { ...status, speech: { status: exampleSpeechStatus() } });
+    pages.panel.answers.set('transcript', { lines: LINES });
+    pages.panel.answers.set('controlPhone', { outcome: 'done' });
+    pages.panel.answers.set('commandSeat', { outcome: 'loginOk' });
+    await site.show([]);
+  });
+
+  /** Shows these calls, with these fields in the agent's seat. */
+  async function show(own: object, ...calls: readonly object[]): Promise<void> {
+    const colleagues = telephony.seats.slice(1).map(({ extension, departments }, at) => {
+      const state = COLLEAGUE_STATES[at % COLLEAGUE_STATES.length];
+      return seatOf(extension, {
+        state,
+        departmentIds: departments,
+        reason: state === 'notReady' ? '1' : undefined,
+      });
+    });
+    await site.show(calls, [seatOf('8001', { stateSinceWallMs: Date.now(), ...own }), ...colleagues]);
+    const { nodes, seats, queues, calls: shown } = pages.panel.live.siteSnapshot();
+    await pages.show({ nodes: nodes.slice(0, 1), seats, queues, calls: maskLiveCalls(shown, ['agent']) });
+  }
+
+  const call = (fields: object): object =>
+    callOf('c-1', {
+      dialled: '01065129000',
+      openedWallMs: Date.now() - 83_000,
+      recording: 'recording',
+      ...fields,
+    });
+  const TALKING = { state: 'talking', callId: 'c-1' };
+
+  /** Presses the keys, and returns what the panel then asks of call control. */
+  async function press(...keys: readonly string[]): Promise<unknown> {
+    const from = pages.panel.commands.length;
+    for (const key of keys) await pages.page.keyboard.press(key);
+    return waitFor(`${keys.join(' ')} sends a command`, () => {
+      const sent = pages.panel.commands
+        .slice(from)
+        .find(({ method }) => /controlPhone|commandSeat/.test(method));
+      return sent === undefined ? notYet('none') : sent.params;
+    });
+  }
+
+  const phone = (command: object): object => ({ seat: 'seat-8001', command });
+  const see = (selector: string, state: 'visible' | 'attached' = 'visible'): Promise<void> =>
+    pages.page.locator(selector).first().waitFor({ state });
+
+  async function openTicket(): Promise<void> {
+    await pages.page.keyboard.press('Alt+T');
+    await see('.ant-modal input:focus');
+    await pages.page.keyboard.type('请药师回电确认用药');
+    await pages.page.keyboard.press('Enter');
+    await see('.ant-message-success');
+    await pages.page.locator('.ant-message-success').waitFor({ state: 'detached' });
+  }
+
+  it('is where an agent lands, and logs in at a phone without a PIN', async () => {
+    await pages.goTo('');
+    await show({ state: 'loggedOut', agentId: undefined });
+    await see('.seat-login input:focus');
+    assert.match(pages.page.url(), /#\/seat$/);
+    await pages.page.keyboard.type('8001');
+    await see('.ant-select-item-option-active');
+    await pages.page.keyboard.press('Enter');
+    await see('.ant-select-dropdown-hidden', 'attached');
+    const login = { seat: 'seat-8001', command: 'login', numbers: ['1001'], isAuthenticated: true };
+    assert.equal(await press('Tab', 'Enter'), login);
+  });
+
+  it("logs in at the desk's phone by itself, once after a login at the panel", async () => {
+    const logins = (): number => pages.panel.commands.filter(({ method }) => method === 'commandSeat').length;
+    await waitFor('the desk is remembered', () =>
+      pages.page.evaluate<boolean>("'wardline.seat' in localStorage"),
+    );
+    await pages.page.evaluate("sessionStorage.setItem('wardline.isNewLogin', 'true')");
+    // Once after the login, and once after a reload.
+    for (let round = 0; round < 2; round += 1) {
+      await pages.page.reload();
+      await show({ state: 'loggedOut', agentId: undefined });
+      await see('.seat-login');
+      await waitFor('the phone is logged in', () => logins() > 1);
+    }
+    await show({});
+    await see('.my-state');
+    assert.is(logins(), 2);
+  });
+
+  it('handles a call from ringing to wrap-up with the keyboard', async () => {
+    const { page } = pages;
+    await show({}, call({ name: 'waiting', ringingSeatIds: ['seat-8001'] }));
+    await see('.my-phase-ringing');
+    assert.equal(await press('Alt+Enter'), phone({ action: 'answer', callId: 'c-1' }));
+    await show(TALKING, call(talkingAt('8001')));
+    await see('.my-phase-talking');
+    assert.equal(await press('Alt+H'), phone({ action: 'hold', callId: 'c-1' }));
+    await page.keyboard.press('Alt+X');
+    await see('.directory input:focus');
+    await page.keyboard.type('李娜');
+    assert.equal(await press('Enter'), phone({ action: 'consult', callId: 'c-1', to: { number: '8002' } }));
+    const consultation = callOf('c-2', {
+      ...talkingAt('8002'),
+      direction: 'internal',
+      departmentId: undefined,
+      openedWallMs: Date.now(),
+      caller: { kind: 'seat', seatId: 'seat-8001' },
+    });
+    await show(
+      TALKING,
+      call({ ...talkingAt('8001'), name: 'waiting', consultationCallId: 'c-2' }),
+      consultation,
+    );
+    await see('.my-second-call');
+    await page.locator('.directory').waitFor({ state: 'detached' });
+    await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/workspace-consulting.png') });
+    assert.equal(await press('Alt+Q'), phone({ action: 'cancelTransfer', callId: 'c-2' }));
+    assert.equal(await press('Alt+X'), phone({ action: 'completeTransfer', callId: 'c-2' }));
+    await show({ state: 'wrapUp', callId: 'c-1', hasCallToNote: true });
+    await see('.wrap-up-due');
+    await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/workspace-wrap-up.png') });
+    assert.equal(await press('Alt+3'), { seat: 'seat-8001', command: 'disposition', numbers: ['3'] });
+  });
+
+  it('takes a break with a reason, and dials a typed number', async () => {
+    const { page } = pages;
+    await show({});
+    await page.keyboard.press('Alt+B');
+    await see('[role=menuitem]:focus');
+    await page.keyboard.press('ArrowDown');
+    await see('[role=menuitem]:focus:has-text("休息")');
+    assert.equal(await press('Enter'), { seat: 'seat-8001', command: 'notReady', numbers: ['1'] });
+    await page.keyboard.press('Alt+O');
+    await see('.directory input:focus');
+    await page.keyboard.type('139 0013 9000');
+    assert.equal(await press('Enter'), phone({ action: 'dial', to: { number: '13900139000' } }));
+    await page.locator('.directory').waitFor({ state: 'detached' });
+    await page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots/workspace-idle.png') });
+  });
+
+  for (const [language, suffix] of [
+    ['zh', '.zh-CN'],
+    ['en', ''],
+  ] as const)
+    it(`fits one screen and is accessible in ${language}`, async () => {
+      const { page } = pages;
+      const shoot = (name: string) =>
+        page.screenshot({ path: join(projectRoot, `artefacts/panel-shots/${name}${suffix}.png`) });
+      await pages.setLanguage(language);
+      await show(
+        TALKING,
+        call({
+          ...talkingAt('8001'),
+          transcriptLines: LINES.length,
+          intent: { ruleId: 'medication', phrase: '忘记吃药' },
+        }),
+      );
+      await see('.patient-card');
+      await see('.transcript-line');
+      await page.locator('.call-note textarea').fill(NOTE);
+      await page.evaluate("document.querySelector('.who').textContent = '王芳'");
+      if (language === 'zh') await openTicket();
+      await see('.caller-tickets button');
+      await see('.knowledge-caption + ul li');
+      await page.getByText('已预约周五心内科复诊。').waitFor();
+      await shoot('workspace');
+      assert.equal(
+        await page.evaluate('[document.documentElement.scrollWidth, document.documentElement.scrollHeight]'),
+        [1366, 768],
+      );
+      assert.equal(await findViolations(page), []);
+      await page.keyboard.press('Alt+X');
+      await see('.directory input:focus');
+      for (let row = 0; row < 3; row += 1) await page.keyboard.press('ArrowDown');
+      await shoot('workspace-transfer');
+      assert.equal(await findViolations(page), []);
+      await page.keyboard.press('Escape');
+      await page.keyboard.press('F1');
+      await see('.shortcut-list');
+      await shoot('workspace-shortcuts');
+      assert.equal(await findViolations(page), []);
+    });
+});

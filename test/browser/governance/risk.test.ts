@@ -1,0 +1,116 @@
+/**
+ * Browser test of the Fraud and risk page with the demo data, against an in-memory panel with a real rqlited. The user
+ * guide's screenshots are left in artefacts/panel-shots.
+ */
+import { join } from 'node:path';
+import { FakeClock } from '../../../cluster/base/clock.js';
+import { exampleRouting } from '../../../firmware-config/defaults/example-routing.js';
+import { EXAMPLE_DIRECTORY } from '../../support/browser/example-snapshot.js';
+import { findViolations } from '../../support/browser/find-violations.js';
+import { PagesBrowser } from '../../support/browser/pages-browser.js';
+import { resetStore } from '../../support/business/business-node.js';
+import { projectRoot } from '../../support/project-files.js';
+import { assert, spec } from '../../support/spec.js';
+import { startRqlited } from '../../support/store/rqlited-group.js';
+
+const SHOTS = join(projectRoot, 'artefacts/panel-shots');
+const TABS = ['events', 'lists', 'packs'] as const;
+
+spec('fraud and risk rules in a browser', { deadlineMs: 200_000 }, (it, before) => {
+  let pages: PagesBrowser;
+
+  const click = (name: string): Promise<void> =>
+    pages.page.getByRole('button', { name, exact: true }).last().click();
+  const sees = (text: string): Promise<void> => pages.page.getByText(text).first().waitFor();
+  const openTab = (tab: (typeof TABS)[number]): Promise<void> =>
+    pages.page.getByRole('tab').nth(TABS.indexOf(tab)).click();
+  const choose = (name: string, content: string): Promise<void> =>
+    pages.page
+      .locator('input[type=file]')
+      .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(content) });
+  const closeDialog = async (): Promise<void> => {
+    await pages.page.locator('.ant-modal-close').click();
+  };
+
+  before({ deadlineMs: 120_000 }, async (t) => {
+    const database = (await startRqlited(t)).client;
+    await resetStore(database);
+    pages = await PagesBrowser.open({
+      roles: ['dutyManager', 'securityAdministrator'],
+      width: 1366,
+      height: 768,
+      database,
+      hasDemoLogin: true,
+      clock: new FakeClock({ wallMs: Date.now() }),
+    });
+    t.defer(() => pages.close());
+    pages.page.setDefaultTimeout(20_000);
+    pages.panel.answers.set('directory', { ...EXAMPLE_DIRECTORY, numberPlan: exampleRouting.numberPlan });
+    await pages.panel.live.refreshDirectory();
+    await pages.goTo('risk');
+    await pages.setLanguage('en');
+    await pages.show({});
+  });
+
+  it('tries the demo pack and starts its shadow mode, but leaves the approval to a second person', async () => {
+    await openTab('packs');
+    await click('Try on history');
+    await click('Start shadow mode');
+    await sees('cannot approve it');
+    assert.ok(await pages.page.getByRole('button', { name: 'Approve' }).isDisabled());
+    await choose('pack.json', '{}');
+    await sees('not a signed rule pack');
+    await click('Publishers and feed');
+    await click('Add a publisher');
+    await click('Save');
+    await pages.page.locator('.ant-form-item-explain-error').getByText('43 characters').waitFor();
+    await closeDialog();
+  });
+
+  it('shows every tab accessibly in both languages', async () => {
+    const violations = [];
+    for (const [language, suffix] of [
+      ['zh', '.zh-CN'],
+      ['en', ''],
+    ] as const) {
+      await pages.setLanguage(language);
+      await pages.show({});
+      for (const tab of TABS) {
+        await openTab(tab);
+        await pages.page.locator(`[id$=panel-${tab}] .ant-table-row`).first().waitFor();
+        await pages.page.mouse.move(0, 0);
+        violations.push(...(await findViolations(pages.page)));
+        await pages.page.screenshot({ path: join(SHOTS, `risk-${tab}${suffix}.png`) });
+      }
+    }
+    assert.equal(violations, []);
+  });
+
+  it('lifts a restriction, and adds, imports and removes numbers', async () => {
+    await openTab('events');
+    await pages.page.getByRole('button', { name: 'Lift' }).first().click();
+    await pages.page.getByLabel('Put the number on the allow list').check();
+    await click('Lift');
+    await sees('Lifted by');
+    await openTab('lists');
+    await sees('Allow list (2)');
+    await click('Add a number');
+    await pages.page.getByLabel('Number', { exact: true }).fill('120');
+    await click('Save');
+    await pages.page.locator('.ant-form-item-explain-error').getByText('Enter a full phone number').waitFor();
+    await pages.page.getByLabel('Number', { exact: true }).fill('135 1234 0000');
+    await click('Save');
+    await sees('+8613512340000');
+    await click('Import CSV');
+    await choose('a.csv', 'number,list\n13512340001,block\n13512340002,red');
+    await sees('Use block, watch or allow');
+    await choose('b.csv', 'number,list\n13512340001,block');
+    await sees('Entries imported: 1');
+    await closeDialog();
+    await sees('Block list (4)');
+    await click('Remove');
+    await pages.page.locator('.ant-popconfirm').getByRole('button', { name: 'Remove' }).click();
+    await sees('Block list (3)');
+    assert.is(await pages.page.locator('.ant-table-row').count(), 3);
+  });
+});

@@ -1,0 +1,139 @@
+/**
+ * Browser tests of the reports, against an in-memory panel with a real rqlited and the demo history. The user guide's
+ * screenshots are left in artefacts/panel-shots.
+ */
+import { readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import type { Locator } from 'playwright-core';
+import { findViolations } from '../../support/browser/find-violations.js';
+import { PagesBrowser } from '../../support/browser/pages-browser.js';
+import { WALL_MS } from '../../support/panel/open-panel.js';
+import { projectRoot } from '../../support/project-files.js';
+import {
+  addMailServer,
+  REPORT_DIRECTORY,
+  setDirectory,
+  startStore,
+} from '../../support/reports/report-site.js';
+import { assert, spec } from '../../support/spec.js';
+
+spec('reports in a browser', { deadlineMs: 180_000 }, (it, before) => {
+  let pages: PagesBrowser;
+
+  const button = (name: string): Locator => pages.page.getByRole('button', { name, exact: true });
+  const tile = (metric: string): Locator => pages.page.locator(`[data-metric=${metric}] dd`);
+
+  async function choose(label: string, option: string): Promise<void> {
+    await pages.page.getByRole('combobox', { name: label }).last().click();
+    await pages.page.locator('.ant-select-dropdown:visible').getByTitle(option, { exact: true }).click();
+  }
+
+  async function save(click: Locator): Promise<Buffer> {
+    const [download] = await Promise.all([pages.page.waitForEvent('download'), click.click()]);
+    return readFile(await download.path());
+  }
+
+  /** Takes screenshots in both languages, ending in English, and checks the accessibility of each view. */
+  async function inspect(views: Readonly<Record<string, () => Promise<unknown>>>): Promise<void> {
+    const violations: unknown[] = [];
+    for (const language of ['zh', 'en']) {
+      await pages.goTo('reports');
+      await pages.setLanguage(language);
+      await pages.show({ atWallMs: WALL_MS });
+      for (const [name, prepare] of Object.entries(views)) {
+        await prepare();
+        await pages.page.mouse.move(0, 0);
+        violations.push(...(await findViolations(pages.page)));
+        const file = `${name}${language === 'zh' ? '.zh-CN' : ''}.png`;
+        await pages.page.screenshot({ path: join(projectRoot, 'artefacts/panel-shots', file) });
+      }
+    }
+    assert.equal(violations, []);
+  }
+
+  before({ deadlineMs: 120_000 }, async (t) => {
+    pages = await PagesBrowser.open({
+      roles: ['supervisor'],
+      departments: REPORT_DIRECTORY.departments.map(({ id }) => id),
+      displayName: '周敏',
+      hasDemoLogin: true,
+      database: await startStore(t),
+      width: 1366,
+      height: 768,
+    });
+    t.defer(() => pages.close());
+    pages.page.setDefaultTimeout(20_000);
+    await setDirectory(pages.panel);
+    // The first report generates the history, which may take longer than the page waits.
+    const headers = pages.panel.headers(await pages.panel.logIn(['dutyManager']));
+    await pages.panel.server.inject({ url: '/api/reports?first=2027-01-01&last=2027-01-01', headers });
+    await pages.page.clock.setSystemTime(WALL_MS);
+  });
+
+  it('shows every chart with labelled demo data, and the contacts behind a figure', async () => {
+    const { page } = pages;
+    await inspect({
+      reports: () => page.locator('.chart canvas').waitFor(),
+      'reports-charts': () =>
+        page.evaluate("document.querySelector('.report-heat').scrollIntoView(); scrollBy(0, -120)"),
+      'reports-contacts': async () => {
+        await tile('transferRate').getByRole('button').click();
+        await page.locator('.ant-drawer tbody tr.ant-table-row').nth(99).waitFor();
+      },
+    });
+    await button('Load more').click();
+    await page.locator('.ant-drawer tbody tr.ant-table-row').nth(199).waitFor();
+    assert.match((await save(button('Export CSV'))).toString(), /Transferred to Pharmacy.*Demo data/);
+    await page.locator('.ant-drawer-close').click();
+    assert.match(await page.locator('.report [role=status]').innerText(), /^Demo data/);
+  });
+
+  it('filters, defines and exports the figures', async () => {
+    const { page } = pages;
+    const offered = await tile('offered').innerText();
+    await choose('Department', 'Pharmacy');
+    await tile('offered').filter({ hasNotText: offered }).waitFor();
+    await page.locator('[data-metric=serviceLevel] dt button').focus();
+    await page.getByRole('tooltip').getByText('offered − short abandons').waitFor();
+    await page.locator('[data-metric=serviceLevel] dt button').blur();
+    await button('Export').click();
+    assert.is((await save(page.getByRole('menuitem', { name: 'PDF' }))).subarray(0, 4).toString(), '%PDF');
+    // The 16th of 30 bars stands between margins of 48 and 64 pixels.
+    const { width } = (await page.locator('.chart').boundingBox())!;
+    await page.locator('.chart canvas').click({ position: { x: 48 + ((width - 112) * 15.5) / 30, y: 160 } });
+    await page
+      .locator('.ant-drawer-title')
+      .getByText(/^Offered · 20/)
+      .waitFor();
+    await page.locator('.ant-drawer-close').click();
+    await choose('Agent', '王芳 (1001)');
+    await choose('Channel', 'SMS');
+    await choose('Department', 'Emergency');
+    await page.getByText('There are no contacts in this period').waitFor();
+    assert.equal(pages.errors, []);
+  });
+
+  it('schedules a report, and shows why it could not be sent', async () => {
+    const { page, panel } = pages;
+    await page.getByRole('tab', { name: 'Scheduled e-mail' }).click();
+    await page.getByText('ask an operator to add an e-mail channel').waitFor();
+    // Nothing listens on this port.
+    await addMailServer(panel, 9);
+    await inspect({
+      'reports-schedule': async () => {
+        await page.getByRole('tab').nth(1).click();
+        await page.locator('.ant-btn-primary').click();
+        await page.locator('#name').fill('门诊周报');
+        await page.locator('#to').fill('head@hospital.example,');
+      },
+    });
+    await page.locator('#to').fill('nobody,');
+    await button('Save').click();
+    await page.getByText('Enter 1 to 20 e-mail addresses.').first().waitFor();
+    await page.locator('#to').press('Backspace');
+    await button('Save').click();
+    await page.getByText('Next: 2027-01-18 08:00:00').waitFor();
+    await button('Send now').click();
+    assert.match(await page.locator('td [role=alert]').innerText(), /^Cannot connect/);
+  });
+});

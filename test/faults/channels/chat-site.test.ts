@@ -1,0 +1,96 @@
+/** Web chat on a lab site: the listener's ports, a node failure in the middle of a chat, and the promoted DR site. */
+import { ChatClient } from '../../../ops/lab/chat/chat-client.js';
+import { LabChat } from '../../../ops/lab/chat/lab-chat.js';
+import {
+  clock,
+  makeTestBox,
+  NODE_ADDRESSES,
+  RELAXED_TIMERS,
+  SERVICE_ADDRESSES,
+} from '../../support/box/test-box.js';
+import { assert, spec } from '../../support/spec.js';
+import { notYet, waitFor } from '../../support/wait.js';
+
+const SLOW = { deadlineMs: 60_000, intervalMs: 300 };
+
+spec('web chat on a lab site', { deadlineMs: 150_000 }, (it, before) => {
+  const { box } = makeTestBox({ site: RELAXED_TIMERS, hasPublicListener: true });
+  const chat = new LabChat(box, clock);
+  let client: ChatClient;
+  const sent: string[] = [];
+
+  /** Repeats the request with the same ID, as the widget does. */
+  const send = async (text: string): Promise<void> => {
+    const attempt = async () => {
+      const outcome = await client.send(text, undefined, `m${sent.length}`).catch(String);
+      return outcome === 'opened' || outcome === 'stored' || notYet(outcome);
+    };
+    await waitFor(`"${text}" is stored`, attempt, SLOW);
+    sent.push(text);
+  };
+  const readOwn = async (): Promise<readonly string[]> => {
+    await waitFor('the chat is read', () => client.wait().catch(() => undefined), SLOW);
+    return client.messages.filter(({ sender }) => sender === 'patient').map(({ text }) => text);
+  };
+
+  before({ deadlineMs: 150_000 }, async (t) => {
+    t.defer(() => box.stop());
+    t.defer(() => chat.stop());
+    await box.start();
+    await waitFor(
+      'the store is ready',
+      () => box.requestBusiness('a', 'chatSettings').catch(() => undefined),
+      SLOW,
+    );
+    client = new ChatClient(await chat.start());
+  });
+
+  it('is reachable only on the service addresses', async () => {
+    const statusAt = (address = ''): Promise<string> =>
+      box.runIn(
+        'his',
+        [
+          'sh',
+          '-c',
+          `curl -sk -m 4 -o /dev/null -w '%{http_code}' https://${address}:8444/chat/widget.js; true`,
+        ],
+        20_000,
+      );
+    const statuses = await Promise.all(
+      [SERVICE_ADDRESSES.a, SERVICE_ADDRESSES.b, NODE_ADDRESSES['a']].map(statusAt),
+    );
+    assert.equal(statuses, ['200', '200', '000']);
+  });
+
+  it('loses and duplicates no message when its node loses power', async () => {
+    await send('转人工');
+    let killed: Promise<void> | undefined;
+    for (let index = 0; index < 12; index += 1) {
+      // The power is cut while a message is on its way.
+      if (index === 4) killed = box.kill('a');
+      await send(`第 ${index} 条`);
+    }
+    await killed;
+    await send('切换之后');
+    assert.equal(await readOwn(), sent);
+  });
+
+  it('continues at the promoted DR site', async () => {
+    const status = async () => (await box.requestBusiness('d', 'chatCounts')).openChats === 1;
+    await waitFor('the DR site has the chat', status, SLOW);
+    await box.kill('b');
+    await waitFor(
+      'the promotion is accepted',
+      () => box.requestNode('d', 'promote', { promotionId: 'test', isOverride: false }),
+      SLOW,
+    );
+    await waitFor(
+      'the store is ready',
+      async () => (await box.requestNode('d', 'drStatus')).own.isStoreReady,
+      SLOW,
+    );
+    await box.requestNode('d', 'advanceDr', { phase: 'serving' });
+    await send('灾备中心');
+    assert.equal(await readOwn(), sent);
+  });
+});

@@ -1,0 +1,100 @@
+/** The demo's consent forms on a lab site: the bundled signer, the loss of both nodes, and the promoted DR site. */
+import { enableDemoConsents } from '../../../ops/lab/chat/demo-consents.js';
+import { LabChat } from '../../../ops/lab/chat/lab-chat.js';
+import { LabHis } from '../../../ops/lab/his/lab-his.js';
+import type { ConsentRow } from '../../../web-admin/features/consents/api.js';
+import { clock, isEverythingInSync, makeTestBox, RELAXED_TIMERS } from '../../support/box/test-box.js';
+import { ConsentPatient, SIGNING_LINK } from '../../support/business/consent-patient.js';
+import { PanelClient } from '../../support/panel/panel-client.js';
+import { assert, spec } from '../../support/spec.js';
+import { notYet, waitFor } from '../../support/wait.js';
+
+const { box } = makeTestBox({ hasPublicListener: true, hasDemoLogin: true, site: RELAXED_TIMERS });
+const SLOW = { deadlineMs: 60_000, intervalMs: 1000 };
+
+spec('consent forms in the lab', { deadlineMs: 150_000 }, (it, before) => {
+  const his = new LabHis(box, clock);
+  const readTexts = async (): Promise<string[]> => (await his.ask('smsReceived')).map(({ text }) => text);
+  const untilFiled = (count: number): Promise<unknown> =>
+    waitFor(
+      'the HIS has the document',
+      async () => (await his.ask('received')).filter(({ type }) => type === 'MDM^T02').length === count,
+      SLOW,
+    );
+  let url = '';
+  let id = '';
+  let pdf = '';
+
+  before({ deadlineMs: 180_000 }, async (t) => {
+    t.defer(() => box.stop());
+    await box.start();
+    await waitFor('everything is in sync', () => isEverythingInSync(box), SLOW);
+    const chat = new LabChat(box, clock);
+    t.defer(() => Promise.all([chat.stop(), his.stop()]));
+    await his.start();
+    await his.connectSms();
+    url = await chat.start();
+    await enableDemoConsents(box, url);
+  });
+
+  it('completes a demo form with the demo CA, and files it in the HIS', async () => {
+    const panel = await PanelClient.logInDemo(box, 'a', 'clinician');
+    const search = async (body: object) =>
+      JSON.parse(await panel.post('consents/search', body)) as ConsentRow[];
+    await waitFor('the demo forms exist', async () => (await search({})).length === 2, SLOW);
+    const link = await waitFor(
+      'a link arrives',
+      async () => SIGNING_LINK.exec((await readTexts()).join('\n'))?.[0] ?? notYet('no SMS'),
+      SLOW,
+    );
+    const patient = new ConsentPatient(url, link, readTexts);
+    assert.match(await patient.read(), 'no legal force');
+    await patient.sign();
+    id = (await search({ state: 'signed' }))[0]!.id;
+    await panel.post(`consents/${id}/countersign`, {});
+    await untilFiled(1);
+    const signed = await box.requestBusiness('a', 'consentPdf', { id, kind: 'consent' });
+    pdf = signed.pdf;
+    assert.equal([signed.verification.result, signed.verification.isDemo], ['valid', true]);
+    const auditor = await PanelClient.logInDemo(box, 'a', 'complianceOfficer');
+    await waitFor(
+      "the audit log has the patient's signature",
+      async () =>
+        JSON.stringify(await auditor.request('GET', `audit?subject=${id}`)).includes(
+          'consentSignedByPatient',
+        ),
+      SLOW,
+    );
+  });
+
+  it('has the PDF at the partner and at the promoted DR site, which signs the withdrawal', async () => {
+    const readAt = async (node: string): Promise<string> =>
+      (await box.requestBusiness(node, 'consentPdf', { id, kind: 'consent' })).pdf;
+    await box.kill('a');
+    assert.ok((await readAt('b')) === pdf);
+    await box.kill('b');
+    await waitFor(
+      'the promotion is accepted',
+      () => box.requestNode('d', 'promote', { promotionId: 'test', isOverride: false }),
+      SLOW,
+    );
+    await waitFor(
+      'the store is ready',
+      async () => (await box.requestNode('d', 'drStatus')).own.isStoreReady,
+      SLOW,
+    );
+    await box.requestNode('d', 'advanceDr', { phase: 'serving' });
+    const withdrawal = { id, kind: 'withdrawn', staff: { accountId: 'test', name: 'test' } } as const;
+    await waitFor(
+      'the withdrawal is recorded',
+      () => box.requestBusiness('d', 'changeConsent', withdrawal),
+      SLOW,
+    );
+    assert.ok((await readAt('d')) === pdf);
+    await waitFor(
+      'the withdrawal is signed',
+      () => box.requestBusiness('d', 'consentPdf', { id, kind: 'withdrawal' }),
+      SLOW,
+    );
+  });
+});

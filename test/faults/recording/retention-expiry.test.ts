@@ -1,0 +1,292 @@
+/** The expiry job against real vaults, archives and rqlite, with failures at each of its steps. */
+import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { CERTIFICATE_FILES } from '../../../web-admin/features/retention/model/retention-rules.js';
+import {
+  CustodySite,
+  PASS,
+  unreachable,
+  type RecordedPart,
+  type User,
+} from '../../support/recording/custody-site.js';
+import { assert, assertRejects, spec } from '../../support/spec.js';
+import { makeFolder } from '../../support/store/make-folder.js';
+import { DAY_MS } from '../../support/vault/vault-scene.js';
+import { notYet, waitFor } from '../../support/wait.js';
+
+/** Longer than the emergency period of 2 years plus the rest of the key's quarter. */
+const EXPIRY_DAYS = 2 * 365 + 100;
+const CASE = { reason: 'lawsuit', caseNumber: 'C-7' };
+
+function hold(officer: User, { callId }: RecordedPart) {
+  return officer.ask('POST /api/retention/holds', { body: { callId, ...CASE } });
+}
+
+async function release(site: CustodySite, holdId: string): Promise<void> {
+  const [officer, approver] = [
+    await site.logIn('complianceOfficer'),
+    await site.logIn('securityAdministrator'),
+  ];
+  const { approvalId } = await officer.ask('POST /api/approvals', {
+    body: { kind: 'releaseHold', subject: holdId, reason: 'case closed', hours: 1 },
+  });
+  const decision = { params: { approvalId }, body: { decision: 'approve' } } as const;
+  await assertRejects(
+    officer.ask('POST /api/approvals/:approvalId/decision', decision),
+    /PANEL_APPROVAL_REFUSED/,
+  );
+  await approver.ask('POST /api/approvals/:approvalId/decision', decision);
+}
+
+async function assertDestroyed(site: CustodySite, part: RecordedPart): Promise<void> {
+  assert.equal([await site.holdersOf(part), await site.decryptersOf(part)], [[], []]);
+}
+
+async function assertUntouched(site: CustodySite, part: RecordedPart): Promise<void> {
+  assert.equal(
+    [await site.holdersOf(part), await site.decryptersOf(part)],
+    [
+      ['a', 'b', 'd'],
+      ['v', 'w'],
+    ],
+  );
+}
+
+spec('the expiry job', { deadlineMs: 240_000 }, (it) => {
+  it('destroys expired recordings, keeps held and raised ones, and certifies it', async (t) => {
+    const site = await CustodySite.open(t);
+    const [expired, held, raised, mixed] = [
+      await site.record('emergency'),
+      await site.record('emergency'),
+      await site.record('emergency'),
+      await site.record('emergency'),
+    ];
+    const longerPart = await site.record('outpatient', { callId: mixed.callId });
+    await site.passDays(2);
+    const inRange = await site.record('emergency');
+    let officer = await site.logIn('complianceOfficer');
+    const { holdId } = await hold(officer, held);
+    const nowWallMs = site.scene.clock.wallMs();
+    await officer.ask('POST /api/retention/holds', {
+      body: { fromWallMs: nowWallMs - DAY_MS, toWallMs: nowWallMs + 1, ...CASE },
+    });
+    const params = { callId: raised.callId };
+    const raise = (retentionClass: 'inpatient' | 'outpatient') =>
+      officer.ask('POST /api/retention/calls/:callId/class', {
+        params,
+        body: { retentionClass, reason: 'admitted' },
+      });
+    await raise('inpatient');
+    await assertRejects(raise('outpatient'), /RETENTION_NOT_LONGER/);
+    const { keptUntilWallMs } = await officer.ask('GET /api/retention/calls/:callId', { params });
+    assert.is(new Date(keptUntilWallMs!).toISOString().slice(0, 10), '2050-02-01');
+
+    await site.runTask('expiry');
+    await assertUntouched(site, expired);
+    await site.passDays(EXPIRY_DAYS);
+    assert.equal(await site.alarms(), ['retentionOverdue']);
+    await site.runTask('expiry');
+    assert.equal(await site.alarms(), []);
+    await assertDestroyed(site, expired);
+    for (const part of [held, raised, mixed, longerPart, inRange]) await site.assertPlays(part);
+
+    officer = await site.logIn('complianceOfficer');
+    await assertRejects(hold(officer, expired), /RETENTION_EXPIRED/);
+    const { destructions } = await officer.ask('GET /api/retention/expiry');
+    assert.equal(
+      destructions.map(({ vaultId, period, calls }) => `${vaultId} ${period} ${String(calls)}`).toSorted(),
+      ['v 2020Q1 1', 'w 2020Q1 1'],
+    );
+    const folder = makeFolder(t);
+    const files: Record<string, string> = {};
+    for (const file of CERTIFICATE_FILES) {
+      const input = { params: { fingerprint: destructions[0]!.fingerprint, file } };
+      files[file] = await officer.ask('GET /api/retention/certificates/:fingerprint/:file', input);
+      writeFileSync(`${folder}/${file}`, files[file]);
+    }
+    const gpg = (...args: string[]) =>
+      execFileSync('gpg', ['--homedir', folder, '--batch', '--no-autostart', ...args], {
+        cwd: folder,
+        stdio: 'pipe',
+      });
+    gpg('--import', 'vault.asc');
+    gpg('--verify', 'statement.json.asc', 'statement.json');
+    assert.is(files['calls.txt'], `${expired.callId}\n`);
+    assert.ok(
+      files['statement.json']!.includes(createHash('sha256').update(files['calls.txt']!).digest('hex')),
+    );
+
+    await release(site, holdId);
+    await site.runTask('expiry');
+    await assertDestroyed(site, held);
+    const { lateErasures } = await officer.ask('GET /api/retention/expiry');
+    assert.equal(
+      lateErasures.map(({ callId }) => callId),
+      [held.callId],
+    );
+
+    // The range hold outlasts a second key, and the outpatient call reaches the end of its own period.
+    await site.passDays(14 * 365);
+    await site.runTask('expiry');
+    for (const part of [mixed, longerPart]) await assertDestroyed(site, part);
+    for (const part of [raised, inRange]) await site.assertPlays(part);
+  });
+
+  it('destroys nothing while a node, a vault or the leader is unreachable, or a rewrap fails', async (t) => {
+    const site = await CustodySite.open(t);
+    const [expired, held] = [await site.record('emergency'), await site.record('emergency')];
+    await hold(await site.logIn('complianceOfficer'), held);
+    await site.passDays(EXPIRY_DAYS);
+    const faults = [
+      ['d', 'status', /recorder of node d/],
+      ['w', 'status', /vault w/],
+      ['store', 'strong', /cannot reach store/],
+      ['store', 'execute', /cannot reach store/],
+      ['w', 'rewrap', /cannot reach w/],
+      ['b', 'putKeyPacket', /cannot reach b/],
+    ] as const;
+    // The nodes do not replicate, so each has only the packets that the job gave it.
+    for (const node of site.archives.nodes) node.isCutOff = true;
+    for (const [failing, failingMethod, cause] of faults) {
+      site.intercept = (target, method, send) =>
+        target === failing && method === failingMethod ? Promise.reject(unreachable(target)) : send();
+      await assertRejects(site.runTask('expiry'), cause);
+      assert.match((await site.alarms()).join(), cause);
+      await assertUntouched(site, expired);
+    }
+    site.intercept = (target, method, send) =>
+      target === 'd' && method === 'putKeyPacket' ? Promise.resolve({ done: true }) : send();
+    await assertRejects(site.runTask('expiry'), /on node d, call .* is still encrypted/);
+    await assertUntouched(site, expired);
+
+    site.intercept = PASS;
+    await site.runTask('expiry-retry');
+    assert.equal(await site.alarms(), []);
+    await assertDestroyed(site, expired);
+    await site.assertPlays(held);
+  });
+
+  it('finishes after a crash that follows any of its writes', async (t) => {
+    const site = await CustodySite.open(t);
+    const [expired, held] = [await site.record('emergency'), await site.record('emergency')];
+    await hold(await site.logIn('complianceOfficer'), held);
+    await site.passDays(EXPIRY_DAYS);
+    const writes = ['execute', 'rewrap', 'putKeyPacket', 'destroyKey', 'erase'];
+    // Each run dies after the first write that no earlier run has died after.
+    const crashedAt = new Set<string>();
+    for (let isDone = false; !isDone;) {
+      const counts = new Map<string, number>();
+      site.intercept = async (target, method, send) => {
+        const result = await send();
+        const count = (counts.get(`${target} ${method}`) ?? 0) + 1;
+        counts.set(`${target} ${method}`, count);
+        const step = `${target} ${method} ${String(count)}`;
+        if (!writes.includes(method) || crashedAt.has(step)) return result;
+        crashedAt.add(step);
+        throw new Error('crash');
+      };
+      isDone = await site.runTask('expiry').then(
+        () => true,
+        (error: unknown) => {
+          assert.is((error as Error).message, 'crash');
+          return false;
+        },
+      );
+    }
+    for (const method of writes) assert.match([...crashedAt].join(), method);
+    await assertDestroyed(site, expired);
+    await site.assertPlays(held);
+    const { destructions } = await (await site.logIn('auditor')).ask('GET /api/retention/expiry');
+    assert.equal(
+      destructions.map(({ calls }) => calls),
+      [1, 1],
+    );
+  });
+
+  it('honours a hold that arrives during the rewrap, and refuses one that arrives after the plan', async (t) => {
+    const site = await CustodySite.open(t);
+    const [held, early, late] = [
+      await site.record('emergency'),
+      await site.record('emergency'),
+      await site.record('emergency'),
+    ];
+    await hold(await site.logIn('complianceOfficer'), held);
+    await site.passDays(EXPIRY_DAYS);
+    const officer = await site.logIn('complianceOfficer');
+    const range = { body: { fromWallMs: 0, toWallMs: site.scene.clock.wallMs(), ...CASE } };
+    const seen = new Set<string>();
+    site.intercept = async (_target, method, send) => {
+      const isFirst = !seen.has(method);
+      seen.add(method);
+      if (isFirst && method === 'rewrap') await hold(officer, early);
+      if (isFirst && method === 'destroyKey') {
+        await assertRejects(hold(officer, late), /RETENTION_EXPIRED/);
+        await assertRejects(officer.ask('POST /api/retention/holds', range), /RETENTION_RANGE_EXPIRING/);
+      }
+      return send();
+    };
+    await site.runTask('expiry');
+    await site.assertPlays(early);
+    await assertDestroyed(site, late);
+    await officer.ask('POST /api/retention/holds', range);
+  });
+
+  it('cancels a planned destruction when the period has been lengthened', async (t) => {
+    const site = await CustodySite.open(t);
+    const part = await site.record('emergency');
+    await site.passDays(EXPIRY_DAYS);
+    site.intercept = (target, method, send) =>
+      method === 'destroyKey' ? Promise.reject(unreachable(target)) : send();
+    await assertRejects(site.runTask('expiry'), /cannot reach/);
+    site.intercept = PASS;
+    const officer = await site.logIn('complianceOfficer');
+    await officer.ask('POST /api/retention/periods', {
+      body: { emergency: 5, outpatient: 15, inpatient: 30, reason: 'new rule' },
+    });
+    await site.runTask('expiry');
+    await assertUntouched(site, part);
+    await hold(officer, part);
+  });
+});
+
+spec('the key packet job', { deadlineMs: 120_000 }, (it) => {
+  it('restores access for a vault whose token was replaced', async (t) => {
+    const site = await CustodySite.open(t);
+    const part = await site.record('inpatient');
+    const vault = site.vault('v');
+    const pin = readFileSync(`${vault.folder}/pin`, 'utf8').trim();
+    rmSync(`${vault.folder}/tokens`, { recursive: true });
+    await vault.restart();
+    await vault.console('init', { custodians: ['Li', 'Wang'], pin, isReplacingLostToken: true });
+    assert.equal(await site.decryptersOf(part), ['w']);
+    await site.runTask('key-packets');
+    await waitFor('every node has the new packet', () => site.assertPlays(part).then(() => true, notYet), {
+      deadlineMs: 30_000,
+      intervalMs: 500,
+    });
+  });
+
+  it('adds the packet for a vault that the recorder did not know', async (t) => {
+    const site = await CustodySite.open(t);
+    const part = await site.record('outpatient', { vaults: [site.vault('v')] });
+    await site.record('outpatient');
+    const auditor = await site.logIn('auditor');
+    const backlog = async () => (await auditor.ask('GET /api/vaults/backlog')).map(({ parts }) => parts);
+    assert.equal(await backlog(), [0, 1]);
+    site.intercept = (target, method, send) =>
+      method === 'rewrap' ? Promise.reject(unreachable(target)) : send();
+    await site.runTask('key-packets');
+    assert.match((await site.alarms()).join(), `keyPacketsMissing call ${part.callId}`);
+    site.intercept = PASS;
+    await site.runTask('key-packets');
+    assert.equal(await site.alarms(), []);
+    for (const { ask } of site.archives.nodes)
+      await waitFor(
+        'the packet is replicated',
+        async () => (await ask('parts', { callId: part.callId })).parts[0]?.keyPackets.length === 2,
+      );
+    assert.equal(await backlog(), [0, 0]);
+    await site.assertPlays(part);
+  });
+});

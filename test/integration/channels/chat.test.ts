@@ -1,0 +1,279 @@
+/** Web chat through real listeners and business processes, on a real store. */
+import { once } from 'node:events';
+import { connect } from 'node:tls';
+import { FakeClock } from '../../../cluster/base/clock.js';
+import { planAddMessage } from '../../../cluster/conversations/conversation-rows.js';
+import type { StorePort } from '../../../cluster/store/store-port.js';
+import { conversationIdOf } from '../../../appliance/business/chat/patient-chats.js';
+import { ChatClient } from '../../../ops/lab/chat/chat-client.js';
+import { openChatScene, type ChatScene } from '../../support/business/chat-scene.js';
+import { assert, assertRejects, spec } from '../../support/spec.js';
+import { startRqlited } from '../../support/store/rqlited-group.js';
+import { dataKey } from '../../support/store/test-data-key.js';
+
+const PHONE = '13800138000';
+const MINUTE_MS = 60_000;
+
+let store: StorePort;
+
+/** Sends a message and returns the last text of the conversation. */
+async function ask(client: ChatClient, text: string, choice?: string): Promise<string> {
+  await client.send(text, choice);
+  await client.wait();
+  return client.messages.at(-1)?.text ?? '';
+}
+
+async function askForCode({ a }: ChatScene, phone = PHONE): Promise<ChatClient> {
+  const client = new ChatClient(a.url);
+  await client.send('查询我的预约');
+  assert.match(await ask(client, phone), '如果该号码已在本院登记');
+  return client;
+}
+
+const otherThan = (code: string): string => (code === '111111' ? '222222' : '111111');
+
+function post(url: string, path: string, body: unknown, headers = {}): Promise<Response> {
+  return fetch(`${url}${path}`, {
+    method: 'POST',
+    headers,
+    body: typeof body === 'string' ? body : JSON.stringify(body),
+  });
+}
+
+/** Sends raw bytes to a listener, and returns the status line. */
+async function sendRaw(port: number, text: string): Promise<string> {
+  const socket = connect({ host: '127.0.0.1', port, rejectUnauthorized: false });
+  socket.write(text);
+  const [data] = (await once(socket, 'data')) as [Buffer];
+  socket.destroy();
+  return data.toString().split('\r\n')[0] ?? '';
+}
+
+spec('web chat', { deadlineMs: 60_000 }, (it, before) => {
+  before({ deadlineMs: 30_000 }, async (t) => {
+    store = (await startRqlited(t)).client;
+  });
+
+  it('answers only from published public articles, and hands over after two misses', async (t) => {
+    const { a } = await openChatScene(t, store);
+    const client = new ChatClient(a.url);
+    assert.match(await ask(client, '请问门诊几点上班？'), '普通门诊 · 门诊楼 2 至 5 层 · 周一至周六');
+    assert.match(await ask(client, '投诉', 'article:demo-complaints'), '没有找到答案');
+    assert.match(await ask(client, 'What are the opening hours?'), '门诊时间');
+    assert.match(await ask(client, '停车场在哪个门" OR *'), /^(?!.*北门)/s);
+    await ask(client, '怎么退号');
+    assert.match(await ask(client, '投诉受理规范'), '没有找到答案');
+    await client.send('嗯嗯');
+    assert.is((await client.wait()).state, 'queued');
+  });
+
+  it('shows appointments after the code and the date of birth, and stores neither', async (t) => {
+    const scene = await openChatScene(t, store);
+    const client = await askForCode(scene);
+    const code = await scene.readCode(1);
+    client.url = scene.b.url;
+    assert.match(await ask(client, otherThan(code)), '验证码不正确');
+    assert.match(await ask(client, code), '出生日期');
+    assert.match(await ask(client, '19800518'), '不符');
+    assert.match(await ask(client, '1980年5月17日'), '心内科');
+    assert.match(await ask(client, '查询我的预约', 'appointments'), '心内科');
+    assert.not.match(client.messages.map(({ text }) => text).join(' '), new RegExp(`${code}|${PHONE}|1980`));
+    const rows = await store.query(
+      ['SELECT * FROM conversations c JOIN conversation_messages'],
+      'weak',
+      5000,
+    );
+    assert.ok(rows[0]?.['patient_ref']);
+    assert.not.match(JSON.stringify(rows), new RegExp(`心内科|预约|${PHONE}|${client.token}`));
+    // The next chat proves its identity again.
+    assert.match(await ask(new ChatClient(scene.a.url), '我的预约'), '手机号');
+  });
+
+  it('sends no code to an unknown number, and limits guesses, codes and their age', async (t) => {
+    const scene = await openChatScene(t, store);
+    const stranger = await askForCode(scene, '13911112222');
+    const guesser = await askForCode(scene);
+    const code = await scene.readCode(1);
+    await guesser.send(otherThan(code));
+    await guesser.send(otherThan(code));
+    assert.match(await ask(guesser, otherThan(code)), '已输错三次');
+    assert.not.match(await ask(guesser, code), '出生日期');
+    const late = await askForCode(scene);
+    const lateCode = await scene.readCode(2);
+    await askForCode(scene);
+    await scene.readCode(3);
+    const fourth = await askForCode(scene);
+    for (const client of [stranger, fourth]) {
+      const [row] = await store.query(
+        ['SELECT bot FROM conversations WHERE id = ?', conversationIdOf(client.token)],
+        'weak',
+        5000,
+      );
+      const unsent = JSON.parse(dataKey.decrypt('conversations.bot', String(row?.['bot']))) as {
+        code: string;
+      };
+      assert.match(await ask(client, unsent.code), '验证码不正确');
+    }
+    scene.a.node.clock.shiftMs += 6 * MINUTE_MS;
+    assert.match(await ask(late, lateCode), '已过期');
+    assert.equal(
+      scene.centre.smsReceived().map(({ to }) => to.slice(-11)),
+      [PHONE, PHONE, PHONE],
+    );
+  });
+
+  it('stores a message and its reply once when a node fails at any step', async (t) => {
+    const { a, b } = await openChatScene(t, store);
+    const client = new ChatClient(a.url);
+    // Node A stores the message, and loses the store before it can reply.
+    const { clock } = a.node;
+    const before = a.node.transactions;
+    const wallMs = clock.wallMs.bind(clock);
+    clock.wallMs = () => {
+      if (a.node.transactions > before) a.node.storeState = 'lost';
+      return wallMs();
+    };
+    await assertRejects(() => client.send('怎么退号', undefined, 'one'), /503/);
+    client.url = b.url;
+    await client.wait();
+    assert.equal(
+      client.messages.map(({ id }) => id),
+      ['p-one'],
+    );
+    await client.send('怎么退号', undefined, 'one');
+    await client.send('怎么退号', undefined, 'one');
+    await client.wait();
+    assert.equal(
+      client.messages.map(({ id }) => id),
+      ['p-one', 'b-one'],
+    );
+  });
+
+  it("delivers an agent's message from the other node without a tick", async (t) => {
+    const { a, b } = await openChatScene(t, store);
+    const client = new ChatClient(a.url);
+    await ask(client, '转人工');
+    const waiting = client.wait();
+    const { revision } = await b.node.panel('waitForConversations', { revision: 0, waitMs: 5000 });
+    const message = {
+      id: 'hello',
+      sender: 'agent',
+      author: '1001',
+      text: '您好',
+      wallMs: Date.now(),
+    } as const;
+    await store.execute([planAddMessage(dataKey, conversationIdOf(client.token), message)], 5000);
+    await b.node.panel('announceConversations');
+    const view = await waiting;
+    // A wait that has merely timed out returns the old revision.
+    assert.ok(view.revision > revision);
+    assert.equal(
+      view.messages.map((one) => [one.text, 'author' in one]),
+      [['您好', false]],
+    );
+  });
+
+  it('ends idle chats, hides ended ones after an hour, and deletes old ones', async (t) => {
+    const { a } = await openChatScene(t, store);
+    const client = new ChatClient(a.url);
+    const skip = (minutes: number): Promise<void> => {
+      a.node.clock.shiftMs += minutes * MINUTE_MS;
+      return a.node.business.tick();
+    };
+    const count = async (): Promise<number> =>
+      (await store.query(['SELECT 1 FROM conversation_messages'], 'weak', 5000)).length;
+    await ask(client, '怎么退号');
+    await skip(31);
+    assert.is((await client.wait()).state, 'ended');
+    assert.is(await client.send('还在吗'), 'ended');
+    await skip(61);
+    assert.equal([(await client.wait()).state, client.messages.length, await count()], ['new', 0, 3]);
+    await skip(180 * 1440);
+    assert.is(await count(), 0);
+  });
+
+  it('serves nothing but the chat, and only to allowed websites', async (t) => {
+    const { a, configure } = await openChatScene(t, store);
+    for (const path of [
+      '/',
+      '/api/live',
+      '/metrics',
+      '/status',
+      '/chat/../api',
+      '/chat/send',
+      '//',
+      '/chat/constructor',
+    ])
+      assert.match(await sendRaw(a.port, `GET ${path} HTTP/1.1\r\nHost: x\r\n\r\n`), '404');
+    assert.match(await sendRaw(a.port, '\u0000\u0001 nonsense\r\n\r\n'), '400');
+    const message = { token: 'x'.repeat(32), id: '1', text: '你好', language: 'zh' };
+    const statusOf = async (body: unknown, headers = {}): Promise<number> =>
+      (await post(a.url, 'chat/send', body, headers)).status;
+    const origin = { origin: 'https://www.hospital.example' };
+    assert.is(await statusOf(message, origin), 403);
+    await configure({ allowedOrigins: ['https://WWW.hospital.example:443/'] });
+    assert.is(await statusOf(message, origin), 200);
+    for (const bad of ['{', '[]', 'null', { ...message, token: 'short' }, { ...message, text: {} }])
+      assert.is(await statusOf(bad), 400);
+    assert.match(
+      await (await post(a.url, 'chat/send', { ...message, text: '长'.repeat(1001) })).text(),
+      /text.*1000/,
+    );
+    const huge = `POST /chat/send HTTP/1.1\r\nHost: x\r\nContent-Length: 999999999\r\n\r\n${'x'.repeat(9000)}`;
+    assert.match(await sendRaw(a.port, huge), '413');
+    await configure({ isEnabled: false });
+    assert.is(await new ChatClient(a.url).send('你好'), 'disabled');
+    assert.is(await statusOf({ ...message, id: '2' }), 200);
+    a.node.isServing = false;
+    assert.is(await statusOf({ ...message, id: '3' }), 503);
+  });
+
+  it('limits how often one address can fetch a long conversation', async (t) => {
+    const { a } = await openChatScene(t, store, new FakeClock());
+    const client = new ChatClient(a.url, '203.0.113.1');
+    await client.send('你好');
+    const message = (index: number) =>
+      ({ id: String(index), sender: 'bot', text: 'x'.repeat(2000), wallMs: 1 }) as const;
+    const id = conversationIdOf(client.token);
+    await store.execute(
+      Array.from({ length: 398 }, (_, index) => planAddMessage(dataKey, id, message(index))),
+      10_000,
+    );
+    const statuses: number[] = [];
+    for (let count = 0; count < 4; count += 1) {
+      const response = await post(
+        a.url,
+        'chat/wait',
+        { token: client.token, revision: 0 },
+        { 'x-forwarded-for': '203.0.113.1' },
+      );
+      statuses.push(await response.text().then(() => response.status));
+    }
+    assert.equal(statuses, [200, 200, 200, 429]);
+    const later = await post(a.url, 'chat/wait', { token: client.token, revision: 0, lastId: '396' });
+    assert.match(await later.text(), /"kept":399,"messages":\[\{[^{]*"id":"397"/);
+  });
+
+  it('counts every chat that one address opens in parallel', async (t) => {
+    const clock = new FakeClock();
+    const { a } = await openChatScene(t, store, clock);
+    const open = (): Promise<string> => new ChatClient(a.url, '203.0.113.1').send('你好');
+    const outcomes = await Promise.all(Array.from({ length: 35 }, open));
+    const excess = outcomes.filter((outcome) => outcome === 'opened').length - 20;
+    await clock.advance(excess * 30_000);
+    assert.is(await open(), 'full');
+  });
+
+  it('limits a flood from one address, and still serves another', async (t) => {
+    const { a, configure } = await openChatScene(t, store, new FakeClock());
+    const open = (address: string): Promise<string> =>
+      new ChatClient(a.url, address).send('你好').catch(() => 'refused');
+    const outcomes: string[] = [];
+    for (let index = 0; index < 45; index += 1) outcomes.push(await open('203.0.113.1'));
+    assert.equal([outcomes.indexOf('full'), outcomes.indexOf('refused')], [20, 40]);
+    assert.is(await open('203.0.113.2'), 'opened');
+    await configure({ openChatsMax: 5 });
+    assert.is(await open('203.0.113.3'), 'full');
+    assert.is((await a.node.panel('status')).chat?.refused, 5);
+  });
+});

@@ -1,0 +1,281 @@
+/** Chats and SMS conversations from the queue to their end, on a real store with two business processes. */
+import { FakeClock } from '../../../cluster/base/clock.js';
+import type { StorePort } from '../../../cluster/store/store-port.js';
+import type { InboxView, MessageView } from '../../../web-admin/features/inbox/api.js';
+import type { ContactView, PopView } from '../../../web-admin/features/screen-pop/api.js';
+import { openInboxScene } from '../../support/panel/inbox-scene.js';
+import { openPanel } from '../../support/panel/open-panel.js';
+import { FAMILY_NUMBER } from '../../support/panel/screen-pop-site.js';
+import { assert, spec, type TestContext } from '../../support/spec.js';
+import { startRqlited } from '../../support/store/rqlited-group.js';
+import { dataKey } from '../../support/store/test-data-key.js';
+import { notYet, waitFor } from '../../support/wait.js';
+
+const BOTH = ['1001', '1002'];
+const MINUTE_MS = 60_000;
+const MOBILE = FAMILY_NUMBER.slice('+86'.length);
+
+type Answer = InboxView &
+  PopView & {
+    readonly error?: { readonly code: string };
+    readonly messages: readonly MessageView[];
+    readonly earlier: readonly ContactView[];
+  };
+
+let store: StorePort;
+
+const query = (sql: string) => store.query([sql], 'weak', 10_000);
+
+async function open(t: TestContext) {
+  const panel = await openPanel({ database: store, clock: new FakeClock({ wallMs: Date.now() }) });
+  await panel.server.ready();
+  const logIn = async (role: string, departments: readonly string[]) => {
+    const headers = panel.headers(await panel.logIn([role], departments));
+    return async (request: string, payload?: object): Promise<Answer> => {
+      const [method, path = ''] = request.split(' ') as ['GET', string];
+      return (
+        await panel.server.inject({ method, url: `/api/${path}`, headers, ...(payload && { payload }) })
+      ).json();
+    };
+  };
+  const [first, second] = [await logIn('agent', ['reception']), await logIn('agent', ['pharmacy'])];
+  const supervisor = await logIn('supervisor', ['reception']);
+  const scene = await openInboxScene(t, store, panel);
+  const transcript = async (id: string): Promise<readonly string[]> =>
+    (await scene.conversations.readMessages(id)).map(({ notice, text }) => notice ?? text);
+  /** Sends an SMS to the hospital, and waits until both nodes have looked at it. */
+  const text = async (words: string, from = MOBILE): Promise<void> => {
+    const count = async (): Promise<number> =>
+      (await query("SELECT 1 FROM sms_messages WHERE claim = 'inbox'")).length;
+    const before = await count();
+    await scene.centre.smsReply({ from, text: words });
+    await waitFor('the SMS has been read', async () => {
+      await scene.nodes.tick();
+      return (await count()) > before;
+    });
+  };
+  return { ...scene, panel, first, second, supervisor, transcript, text };
+}
+
+spec('the inbox', { deadlineMs: 120_000 }, (it, before) => {
+  before({ deadlineMs: 60_000 }, async (t) => {
+    store = (await startRqlited(t)).client;
+  });
+
+  it('routes by intent to a ready agent with an open workspace, up to the limit', async (t) => {
+    const { queueChat, write, dispatch, whereAre, setSeats, supervisor, first } = await open(t);
+    await write('drug', '这个药的副作用是什么');
+    await queueChat('drug', '转人工');
+    await dispatch([]);
+    assert.equal(await whereAre('drug'), ['queued']);
+    await setSeats('ready', 'talking');
+    await dispatch(BOTH);
+    assert.equal(await whereAre('drug'), ['queued'], "it waits for the pharmacy's agent");
+    await setSeats('ready', 'ready');
+    assert.is((await supervisor('PUT inbox/agents/1002', { limit: 1, revision: 0 })).error, undefined);
+    await dispatch(BOTH);
+    for (const id of ['a', 'b', 'c', 'd']) await queueChat(id);
+    await dispatch(BOTH);
+    assert.equal(await whereAre('drug', 'a', 'b', 'c', 'd'), ['1002', '1001', '1001', '1001', 'queued']);
+    const { conversations, waiting } = await first('GET inbox');
+    assert.equal([conversations.length, waiting], [3, 1]);
+    const supervised = (await supervisor('GET conversations')).conversations;
+    assert.equal(supervised.map(({ conversationId }) => conversationId).sort(), ['a', 'b', 'c', 'd']);
+    assert.is(
+      (await first('POST conversations/a/end', { disposition: '9' })).error?.code,
+      'PANEL_BAD_REQUEST',
+    );
+    await first('POST conversations/a/end', { disposition: '1' });
+    await dispatch(BOTH);
+    assert.equal(await whereAre('a', 'd'), ['ended', '1001']);
+  });
+
+  it('stores a repeated reply once, transfers, and refuses every other user', async (t) => {
+    const { queueChat, dispatch, whereAre, first, second, supervisor, transcript, panel } = await open(t);
+    await queueChat('c');
+    await dispatch(['1001']);
+    const reply = { messageId: 'm1', text: '您好' };
+    for (const user of [first, first])
+      assert.is((await user('POST conversations/c/messages', reply)).error, undefined);
+    assert.is((await second('GET conversations/c')).error?.code, 'CONVERSATION_NOT_FOUND');
+    assert.is((await second('GET calls/c/patient')).error?.code, 'PATIENT_NOT_SERVED');
+    const other = { messageId: 'm2', text: '插话' };
+    assert.is((await supervisor('POST conversations/c/messages', other)).error?.code, 'CONVERSATION_CHANGED');
+    const transfer = () => first('POST conversations/c/transfer', { departmentId: 'reception' });
+    assert.is((await transfer()).error?.code, 'CONVERSATION_NO_AGENT');
+    await dispatch(BOTH);
+    await transfer();
+    await dispatch(BOTH);
+    assert.equal(await whereAre('c'), ['1002']);
+    assert.is((await first('POST conversations/c/messages', other)).error?.code, 'CONVERSATION_NOT_FOUND');
+    await supervisor('POST conversations/c/transfer', { agentId: '1001' });
+    assert.equal(await whereAre('c'), ['1001']);
+    assert.equal(await transcript('c'), [
+      '你好',
+      'queued',
+      'assigned',
+      '您好',
+      'transferred',
+      'assigned',
+      'assigned',
+    ]);
+    const actions = panel.store.entries.map(({ action }) => action);
+    assert.ok(actions.includes('conversationDenied') && actions.includes('conversationTransferred'));
+  });
+
+  it('takes a conversation from an agent who logs out, disappears or does not reply', async (t) => {
+    const { queueChat, write, dispatch, whereAre, setSeats, first, second } = await open(t);
+    await queueChat('c');
+    await dispatch(['1001']);
+    await setSeats('loggedOut', 'ready');
+    await dispatch(BOTH);
+    assert.equal(await whereAre('c'), ['1001'], 'a takeover may hide a login briefly');
+    await dispatch(BOTH, 11_000);
+    assert.equal(await whereAre('c'), ['1002']);
+    await second('POST conversations/c/messages', { messageId: 'm1', text: '您好' });
+    await setSeats('ready', 'ready');
+    await dispatch(['1001'], MINUTE_MS);
+    assert.equal(await whereAre('c'), ['1002']);
+    await dispatch(['1001'], MINUTE_MS);
+    assert.equal(await whereAre('c'), ['1001']);
+    await first('POST conversations/c/messages', { messageId: 'm2', text: '请讲' });
+    await dispatch(BOTH, 4 * MINUTE_MS);
+    assert.equal(await whereAre('c'), ['1001'], 'no reply is owed');
+    await write('c', '在吗');
+    await dispatch(BOTH, 4 * MINUTE_MS);
+    assert.equal(await whereAre('c'), ['1002']);
+  });
+
+  it('puts an emergency first, raises an alarm, and limits callbacks to typed numbers', async (t) => {
+    const { queueChat, write, dispatch, whereAre, transcript, inbox, callbacks, setSeats, panel } =
+      await open(t);
+    await queueChat('plain', '没有胸痛，只是想问问');
+    await write('urgent', '我爸胸口疼');
+    await setSeats('talking', 'talking');
+    await dispatch(BOTH, 31_000);
+    assert.equal(
+      (await panel.live.snapshot()).alarms?.map(({ code }) => code),
+      ['emergencyTextUnanswered'],
+    );
+    await setSeats('notReady', 'talking');
+    await dispatch(BOTH);
+    assert.equal(await whereAre('plain', 'urgent'), ['queued', '1001']);
+    assert.is(await inbox.requestCallback('urgent', '0019005551234'), false);
+    await inbox.requestCallback('plain', '13900000099');
+    const ids = ['urgent', 'e1', 'e2', 'e3'];
+    for (const [index, id] of ids.entries()) {
+      await write(id, '救命');
+      assert.is(await inbox.requestCallback(id, `1390000000${String(index)}`), true);
+      await dispatch([]);
+    }
+    assert.equal(callbacks, ['+8613900000000', '+8613900000001', '+8613900000002']);
+    assert.equal((await transcript('urgent')).slice(0, 3), ['我爸胸口疼', 'emergency', 'queued']);
+    assert.ok((await transcript('urgent')).includes('callbackQueued'));
+    assert.ok((await transcript('e3')).includes('callbackRefused'));
+  });
+
+  it('makes one conversation of a number’s texts, and sends each reply once', async (t) => {
+    const { text, nodes, centre, dispatch, first, transcript, callbacks } = await open(t);
+    await nodes.queue([MOBILE], '明天请复诊');
+    await nodes.until({ delivered: 1 });
+    await text('好的，谢谢');
+    await text('TD', '13900000009');
+    assert.equal(await query('SELECT id FROM conversations'), []);
+    await text('需要空腹吗');
+    await text('我现在喘不过气');
+    await text('1');
+    await dispatch(['1001']);
+    const { conversations } = await first('GET inbox');
+    assert.equal(
+      conversations.map(({ number, callback }) => [number, callback]),
+      [['+86138****0901', 'queued']],
+    );
+    const id = conversations[0]?.conversationId ?? '';
+    for (const user of [first, first])
+      await user(`POST conversations/${id}/messages`, { messageId: 'm1', text: '马上联系您' });
+    await nodes.until({ delivered: 3, received: 5 });
+    assert.match(
+      centre
+        .smsReceived()
+        .map((sms) => sms.text)
+        .join('|'),
+      /^明天请复诊\|[^|]*120[^|]*\|马上联系您$/,
+    );
+    assert.equal(callbacks, [FAMILY_NUMBER]);
+    assert.equal(await transcript(id), [
+      ...['明天请复诊', '需要空腹吗', 'queued', '我现在喘不过气', 'emergency', '1'],
+      ...['callbackQueued', 'assigned', '马上联系您'],
+    ]);
+    assert.is((await first(`GET conversations/${id}`)).messages.at(-1)?.delivery, 'delivered');
+  });
+
+  it("shows the verified patient's card, calls and texts, and opens a ticket from the chat", async (t) => {
+    const { text, queueChat, dispatch, first, panel } = await open(t);
+    await text('需要空腹吗');
+    await queueChat('stranger', '你好', { phone: '+8613900000001', patientRef: 'stranger' });
+    await queueChat('c', '你好', { phone: FAMILY_NUMBER, patientRef: 'child' });
+    await dispatch(['1001']);
+    const { card } = await first('GET calls/c/patient');
+    assert.equal([card?.patient.ref, card?.patient.isVerified], ['child', true]);
+    const { earlier } = await first('GET calls/c/contacts');
+    assert.equal(
+      earlier.map(({ channel }) => channel),
+      ['sms'],
+    );
+    assert.is(
+      (await first(`GET calls/c/contacts/${earlier[0]?.callId ?? ''}`)).messages[0]?.text,
+      '需要空腹吗',
+    );
+    assert.is((await first('GET calls/c/contacts/stranger')).error?.code, 'CONVERSATION_NOT_FOUND');
+    await first('POST tickets', { requestKey: 'k', callId: 'c', type: 'enquiry', department: 'reception' });
+    assert.equal(await query('SELECT channel, contact_id, patient_ref FROM tickets'), [
+      { channel: 'chat', contact_id: 'c', patient_ref: 'child' },
+    ]);
+    assert.ok(panel.store.entries.some(({ action }) => action === 'conversationViewed'));
+  });
+
+  it("keeps a callback number out of the ticket's description, which is not masked", async (t) => {
+    const { write, inbox, nodes } = await open(t);
+    await write('c', '胸痛');
+    await inbox.requestCallback('c', '13800138000');
+    nodes.skip(60 * MINUTE_MS);
+    await nodes.tick();
+    const [row] = await query('SELECT phone, description FROM tickets');
+    assert.equal(
+      [
+        dataKey.decrypt('tickets.phone', String(row?.['phone'])),
+        dataKey.decrypt('tickets.description', String(row?.['description'])),
+      ],
+      ['+8613800138000', '胸痛'],
+    );
+  });
+
+  it('ends silent conversations, and opens one ticket for a text that no agent has answered', async (t) => {
+    const { text, queueChat, nodes, whereAre, transcript } = await open(t);
+    await queueChat('c');
+    await text('需要空腹吗');
+    nodes.skip(4 * MINUTE_MS);
+    await nodes.tick();
+    nodes.skip(13 * 60 * MINUTE_MS);
+    await nodes.tick();
+    assert.equal(
+      [await whereAre('c'), await transcript('c')],
+      [['ended'], ['你好', 'queued', 'closed', 'ended']],
+    );
+    const tickets = await query('SELECT channel, description FROM tickets');
+    assert.equal(
+      tickets.map((row) => [
+        row['channel'],
+        dataKey.decrypt('tickets.description', String(row['description'])),
+      ]),
+      [['sms', '需要空腹吗']],
+    );
+    await text('还有人吗');
+    await waitFor('a new conversation is queued', async () => {
+      const rows = await query(
+        "SELECT state FROM conversations WHERE channel = 'sms' ORDER BY created_wall_ms",
+      );
+      return rows.map((row) => row['state']).join() === 'ended,queued' || notYet(rows);
+    });
+  });
+});

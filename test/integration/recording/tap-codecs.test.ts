@@ -1,0 +1,67 @@
+/** A media tap delivers PCMA whatever codec the parties use, also after DTMF and an rtpengine restart. */
+import {
+  receiverAnswer,
+  endpointOf,
+  withAgreedCodec,
+  withSendRecv,
+} from '../../../appliance/call-control/media/sdp.js';
+import { PATIENT } from '../../support/media-lab/call-walk.js';
+import { MediaLab } from '../../support/media-lab/media-lab.js';
+import { TapReceiver } from '../../support/media-lab/tap-receiver.js';
+import { spec } from '../../support/spec.js';
+import { notYet, waitFor } from '../../support/wait.js';
+
+const CODECS = { G722: 'm=audio 9 RTP/AVP 9', Opus: 'm=audio 9 RTP/AVP 96\r\na=rtpmap:96 opus/48000/2' };
+
+spec('a media tap on a wideband call', { deadlineMs: 40_000 }, (it) => {
+  for (const [name, codec] of Object.entries(CODECS)) {
+    it(`converts ${name} to PCMA`, async (t) => {
+      const lab = await MediaLab.open(t);
+      const { media } = lab;
+      const [receiver, peer] = [await TapReceiver.open(t), await TapReceiver.open(t)];
+      const telephone = {
+        name: 'patient',
+        hz: 450,
+        codecs: ['PCMA'],
+        isSecure: false,
+        alwaysRekeys: false,
+      } as const;
+      const line = await lab.invite(lab.add(telephone), PATIENT, 0);
+
+      // The test phones have only G.711, so a first rtpengine call encodes the tone for the call that is tapped.
+      const encoder = { mediaCallId: 'encoder', legTag: 'phone' };
+      const wideband = withAgreedCodec(await media.offerFrom(encoder, line.offer(), 'wide', 'rtp'), codec);
+      const caller = { mediaCallId: 'tapped', legTag: 'caller' };
+      const offer = withAgreedCodec(await media.offerFrom(caller, wideband, 'callee', 'rtp'), codec);
+      const calleeSdp = withSendRecv(receiverAnswer(offer, peer.destination));
+      const answer = await media.joinTo(
+        caller,
+        wideband,
+        { ...caller, legTag: 'callee' },
+        calleeSdp,
+        undefined,
+      );
+      line.acceptAnswer(
+        await media.joinTo(encoder, line.offer(), { ...encoder, legTag: 'wide' }, answer, undefined),
+      );
+
+      const { destination } = receiver;
+      const tap = await media.taps.prepare({ ...caller, homeNodeId: 'a', tapId: 'tap-1', destination });
+      await tap?.start();
+      const untilCopied = (when: string): Promise<unknown> =>
+        waitFor(`the copy is PCMA and the callee still gets ${name} ${when}`, async () => {
+          receiver.forget();
+          peer.forget();
+          await lab.clock.sleep(300);
+          const heard = [receiver.heard(tap?.source), peer.heard(endpointOf(offer))];
+          return (heard[0] === '450 Hz' && heard[1]?.startsWith('payload type') === true) || notYet(heard);
+        });
+      await untilCopied('at first');
+      line.press('5');
+      await lab.clock.sleep(500);
+      await untilCopied('after a DTMF digit');
+      await lab.relay.restart();
+      await untilCopied('after a restart');
+    });
+  }
+});

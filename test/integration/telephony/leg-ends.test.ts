@@ -1,0 +1,118 @@
+/** Tests how a leg's end is classified: a deliberate hang-up, or a lost line, which leads to a callback. */
+import type { LegEvent, SignallingListener } from '../../../appliance/call-control/ports/signalling-port.js';
+import { DrachtioSignalling } from '../../../appliance/call-control/signalling/drachtio-signalling.js';
+import { RealClock } from '../../../cluster/base/clock.js';
+import { openLog } from '../../../cluster/base/log.js';
+import { EngineProcess } from '../../support/sip/engine-process.js';
+import { RawDialog } from '../../support/sip/raw-dialog.js';
+import { RawSipPeer } from '../../support/sip/raw-sip-peer.js';
+import { sdp } from '../../support/sip/sip-text.js';
+import { assert, spec } from '../../support/spec.js';
+import { notYet, waitFor } from '../../support/wait.js';
+
+/** A stand-in for call control that only records events. */
+class Listener implements SignallingListener {
+  readonly events: LegEvent[] = [];
+  /** Leg IDs by Call-ID. */
+  readonly legs = new Map<string, string>();
+  isConnected = false;
+  #calls = 0;
+
+  callIdFor(): string {
+    return `c${String((this.#calls += 1))}`;
+  }
+
+  onIncoming({ sipCallId, legId }: Parameters<SignallingListener['onIncoming']>[0]): void {
+    this.legs.set(sipCallId, legId);
+  }
+
+  onLeg(event: LegEvent): void {
+    this.events.push(event);
+  }
+
+  onEngine(isConnected: boolean): void {
+    this.isConnected = isConnected;
+  }
+
+  credentialsFor = (): undefined => undefined;
+  onOfferAsked = (ours: string): string => ours;
+  onRenegotiation = (): Promise<{ status: number }> => Promise.resolve({ status: 488 });
+  onReferral = (): number => 603;
+  onRegister = (): { status: number; contacts: [] } => ({ status: 403, contacts: [] });
+  onSubscribe = (): number => 403;
+  onSubscribed = (): void => undefined;
+  onRefreshed = (): void => undefined;
+  onUnsubscribed = (): void => undefined;
+}
+
+spec('classification of an ended caller leg', { deadlineMs: 30_000 }, (it, before) => {
+  const listener = new Listener();
+  let engine: EngineProcess;
+  let signalling: DrachtioSignalling;
+  let peer: RawSipPeer;
+
+  before(async (t) => {
+    const config = { limits: { trustedSources: ['127.0.0.0/8'] } };
+    engine = await EngineProcess.start({ config });
+    t.defer(() => engine.kill());
+    const { address: host, port } = engine.control;
+    const log = openLog({ name: 'test', level: 'silent' });
+    signalling = new DrachtioSignalling({ host, port, secret: engine.secret, clock: new RealClock(), log });
+    signalling.start(listener);
+    t.defer(() => {
+      signalling.stop();
+    });
+    peer = await RawSipPeer.open();
+    t.defer(() => peer.close());
+    await waitFor('call control is connected', () => listener.isConnected);
+  });
+
+  const legOf = ({ callId }: RawDialog): Promise<string> =>
+    waitFor('the INVITE is reported', () => listener.legs.get(callId) ?? notYet('nobody'));
+  const endOf = (legId: string): Promise<Extract<LegEvent, { kind: 'ended' }>> =>
+    waitFor('the leg has ended', () => {
+      const event = listener.events.find((one) => one.legId === legId && one.kind === 'ended');
+      return event?.kind === 'ended' ? event : notYet(listener.events);
+    });
+
+  async function talk(): Promise<{ readonly caller: RawDialog; readonly legId: string }> {
+    const caller = RawDialog.calling({ peer, engine: engine.at() });
+    const invite = caller.invite();
+    const legId = await legOf(caller);
+    assert.ok(await signalling.answer(legId, sdp()));
+    caller.learn(await caller.response(invite, 200));
+    caller.ack(invite);
+    return { caller, legId };
+  }
+
+  it('treats a plain BYE as a hang-up', async () => {
+    const { caller, legId } = await talk();
+    await caller.exchange('BYE', 200);
+    assert.not.ok((await endOf(legId)).isLost);
+  });
+
+  it('treats a BYE for an expired session timer as a lost line', async () => {
+    const { caller, legId } = await talk();
+    const reason = ['Reason', 'SIP;cause=408;text="Session timer expired"'] as const;
+    await caller.exchange('BYE', 200, { headers: [reason] });
+    assert.ok((await endOf(legId)).isLost);
+  });
+
+  it('treats a 481 response to a re-INVITE as a lost line', async () => {
+    const { caller, legId } = await talk();
+    const asked = signalling.renegotiate(legId, sdp()).catch(() => 'refused');
+    caller.answer(await caller.incoming('INVITE'), 481);
+    assert.is(await asked, 'refused');
+    assert.ok((await endOf(legId)).isLost);
+  });
+
+  it('does not treat an unanswered leg that disappears in a SIP engine crash as a lost line', async () => {
+    const caller = RawDialog.calling({ peer, engine: engine.at() });
+    caller.invite();
+    const legId = await legOf(caller);
+    const { address, port } = engine.control;
+    await engine.kill();
+    engine = await EngineProcess.start({ control: `${address}:${String(port)}` });
+    assert.not.ok((await endOf(legId)).isLost);
+  });
+});
