@@ -16,7 +16,7 @@ import {
 import { assert, spec } from '../spec.js';
 import { waitFor } from '../wait.js';
 import { findLogErrors, OWN_LOGS } from './log-errors.js';
-import { stories, StorySite } from './story.js';
+import { NEEDS, stories, StorySite } from './story.js';
 
 const { box, warnings: serviceFailures } = makeTestBox({
   isAllDay: true,
@@ -71,8 +71,10 @@ spec('the shared lab site', { deadlineMs: 90_000 }, (it, before) => {
     await restoreNodes();
   });
 
-  for (const { title, run } of stories) {
+  for (const { title, needs, run } of stories) {
     it(title, async (t) => {
+      if (needs !== undefined && box.site.layout === 'single')
+        t.skip(`needs ${NEEDS[needs]}, which the lab has only with network namespaces`);
       const lab = await CallLab.open(box);
       t.defer(() => lab.close());
       const site = new StorySite(box, lab);

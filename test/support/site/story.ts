@@ -2,7 +2,7 @@
 import type { Box } from '../../../ops/lab/box.js';
 import type { OpenUaCommand } from '../../../ops/softphone/ua-commands.js';
 import { CARRIER_HZ, rings, type CallLab, type Party, type Phone } from '../box/call-lab.js';
-import type { SiteNodeId } from '../box/test-box.js';
+import { SITE_NODES, type SiteNodeId } from '../box/test-box.js';
 import type { TestContext } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';
 
@@ -28,6 +28,16 @@ export class StorySite {
   constructor(box: Box, lab: CallLab) {
     this.box = box;
     this.lab = lab;
+  }
+
+  /** IDs of the on-premises nodes: `a` and `b`, or only `a` in single mode. */
+  get nodes(): readonly SiteNodeId[] {
+    return SITE_NODES.filter((id) => this.box.site.nodes.some((node) => node.id === id));
+  }
+
+  /** The node that the carrier does not call: `b`, or `a` in single mode. */
+  get otherNode(): SiteNodeId {
+    return this.nodes.at(-1) ?? 'a';
   }
 
   /** Registers a demo phone (8001 to 8012) at the service address of `node`. */
@@ -94,7 +104,15 @@ export class StorySite {
   }
 }
 
-export interface Story {
+/** What single mode lacks, as worded in the reason for a skip. */
+export const NEEDS = { pair: 'a second node', dr: 'the DR site', firewall: "the node's firewall" } as const;
+
+interface StoryOptions {
+  /** A story that needs one of these is skipped in single mode. */
+  readonly needs?: keyof typeof NEEDS;
+}
+
+export interface Story extends StoryOptions {
   readonly title: string;
   readonly run: (site: StorySite, t: TestContext) => Promise<void>;
 }
@@ -106,6 +124,7 @@ export const stories: Story[] = [];
  * Defines a story. It starts with all nodes up, each service address at its home node, no calls and no agents, and must not
  * depend on any other story. Use caller numbers that no other story uses, because CDRs are not reset.
  */
-export function story(title: string, run: Story['run']): void {
-  stories.push({ title, run });
+export function story(title: string, ...args: [Story['run']] | [StoryOptions, Story['run']]): void {
+  const [options, run] = args.length === 1 ? [{}, args[0]] : args;
+  stories.push({ title, run, ...options });
 }
