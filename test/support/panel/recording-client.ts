@@ -49,10 +49,13 @@ export class RecordingClient {
   }
 
   /** Logs in without enrolling an approval key, which needs a quorum. */
-  static async logIn(box: Box, address: string): Promise<RecordingClient> {
+  static async logIn(
+    box: Box,
+    address: string,
+    roles: readonly DemoRole[] = ['complianceOfficer', 'dutyManager'],
+  ): Promise<RecordingClient> {
     const client = new RecordingClient(box, address);
-    for (const role of ['complianceOfficer', 'dutyManager'] as const)
-      await client.call(role, 'session/demo', { role });
+    for (const role of roles) await client.call(role, 'session/demo', { role });
     return client;
   }
 

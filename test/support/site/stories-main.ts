@@ -62,7 +62,17 @@ async function takeNewLogErrors(): Promise<string[]> {
   return errors;
 }
 
-for (const path of process.argv.slice(2)) await import(pathToFileURL(path).href);
+/**
+ * The panel story is first, because it needs a site without accounts and a demo login creates them. The stories in `site/`
+ * are last, because a failed promotion or restore would fail every story after it.
+ */
+function rankOf(path: string): number {
+  if (path.endsWith('/console/panel.story.js')) return 0;
+  return path.includes('/stories/site/') ? 2 : 1;
+}
+
+const paths = process.argv.slice(2).toSorted((one, other) => rankOf(one) - rankOf(other));
+for (const path of paths) await import(pathToFileURL(path).href);
 
 spec('the shared lab site', { deadlineMs: 90_000 }, (it, before) => {
   before(async (t) => {

@@ -1,10 +1,12 @@
 /** The API of a story: a short end-to-end test that runs on the lab site shared by all of `test/stories`. */
 import type { Box } from '../../../ops/lab/box.js';
 import type { OpenUaCommand } from '../../../ops/softphone/ua-commands.js';
+import type { DemoRole } from '../../../web-admin/auth/model/roles.js';
 import { CARRIER_HZ, rings, type CallLab, type Party, type Phone } from '../box/call-lab.js';
 import { SITE_NODES, type SiteNodeId } from '../box/test-box.js';
 import type { TestContext } from '../spec.js';
 import { notYet, waitFor } from '../wait.js';
+import { PanelSession } from './panel-session.js';
 
 export const MAIN_NUMBER = '01065129000';
 export const EMERGENCY_NUMBER = '01065129120';
@@ -38,6 +40,17 @@ export class StorySite {
   /** The node that the carrier does not call: `b`, or `a` in single mode. */
   get otherNode(): SiteNodeId {
     return this.nodes.at(-1) ?? 'a';
+  }
+
+  /** The service address of an on-premises node, or the DR node's own address, which it has without a promotion. */
+  addressOf(nodeId: SiteNodeId | 'd' = 'a'): string {
+    const { location, address, serviceAddress } = this.box.site.nodes.find(({ id }) => id === nodeId)!;
+    return location === 'dr' ? address : (serviceAddress ?? address);
+  }
+
+  /** Logs in to the panel with the demo account of `role`. Each call opens a new session. */
+  panel(role: DemoRole, node: SiteNodeId | 'd' = 'a'): Promise<PanelSession> {
+    return PanelSession.logIn(this.box, this.addressOf(node), role);
   }
 
   /** Registers a demo phone (8001 to 8012) at the service address of `node`. */

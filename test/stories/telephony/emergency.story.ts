@@ -1,4 +1,4 @@
-import { EMERGENCY_NUMBER, MAIN_NUMBER, story } from '../support/site/story.js';
+import { EMERGENCY_NUMBER, MAIN_NUMBER, story } from '../../support/site/story.js';
 
 story('an emergency call is answered before an ordinary call that has waited longer', async (site) => {
   const ordinary = await site.dial(MAIN_NUMBER, '13800130101');

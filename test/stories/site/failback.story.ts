@@ -1,6 +1,6 @@
-import { isOver } from '../support/box/call-lab.js';
-import { MAIN_NUMBER, story } from '../support/site/story.js';
-import { assert } from '../support/spec.js';
+import { isOver } from '../../support/box/call-lab.js';
+import { MAIN_NUMBER, story } from '../../support/site/story.js';
+import { assert } from '../../support/spec.js';
 
 story('calls that arrived while a node was off move to it on failback', async (site) => {
   const { box, lab } = site;

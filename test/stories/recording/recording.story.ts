@@ -1,10 +1,9 @@
-/** The demo login creates accounts, so this file must run after panel.story.ts, which needs a site without any. */
-import { CARRIER_HZ } from '../support/box/call-lab.js';
-import { SERVICE_ADDRESSES } from '../support/box/test-box.js';
-import { mainToneOf, RecordingClient } from '../support/panel/recording-client.js';
-import { EMERGENCY_NUMBER, story } from '../support/site/story.js';
-import { assert } from '../support/spec.js';
-import { notYet, waitFor } from '../support/wait.js';
+import { CARRIER_HZ } from '../../support/box/call-lab.js';
+import { SERVICE_ADDRESSES } from '../../support/box/test-box.js';
+import { mainToneOf, RecordingClient } from '../../support/panel/recording-client.js';
+import { EMERGENCY_NUMBER, story } from '../../support/site/story.js';
+import { assert } from '../../support/spec.js';
+import { notYet, waitFor } from '../../support/wait.js';
 
 interface Accesses {
   readonly accesses: readonly { readonly actor: string }[];
