@@ -86,7 +86,12 @@ const PACKAGE_ROOMS = [
     names: 'iconv-lite',
     room: '^cluster/hl7/charset[.]ts$',
   },
-  { package: 'sherpa-onnx', names: 'sherpa-onnx-node|opencc-js', room: '^appliance/speech/engines/' },
+  { package: 'sherpa-onnx', names: 'sherpa-onnx-node', room: '^appliance/speech/engines/' },
+  {
+    package: 'opencc',
+    names: 'opencc-js',
+    room: '^(appliance/speech/engines/|cluster/base/written-text[.]ts$)',
+  },
   { package: 'ws', names: 'ws', room: '^appliance/speech/engines/funasr[.]ts$' },
   { package: 'aws4fetch', names: 'aws4fetch', room: '^appliance/recorder/archive/s3-bucket[.]ts$' },
   {

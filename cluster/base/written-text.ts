@@ -1,0 +1,144 @@
+/**
+ * Reads text as people write it: phone numbers, resident IDs, dates, search terms and keywords. Every interface, import
+ * and search uses these functions, so that a value that one of them stores is found by the others. Pure.
+ */
+import { Converter } from 'opencc-js/t2cn';
+import { normaliseNumber, type NumberPlan } from './telephone-number.js';
+
+let toSimplified: ((text: string) => string) | undefined;
+
+/** Replaces full-width characters and typographic dashes, and removes invisible characters and surplus spaces. */
+export function plainText(written: string): string {
+  return written
+    .normalize('NFKC')
+    .replaceAll(/\p{Cf}/gu, '')
+    .replaceAll(/[\p{Pd}−]/gu, '-')
+    .replaceAll(/[^\S\n]+/g, ' ')
+    .trim();
+}
+
+/** Returns plain text in lower case and simplified characters. Apply it to a search term and to the searched text. */
+export function foldText(written: string): string {
+  const text = plainText(written).toLowerCase();
+  if (!/\p{Script=Han}/u.test(text)) return text;
+  toSimplified ??= Converter({ from: 't', to: 'cn' });
+  return toSimplified(text);
+}
+
+/** Splits folded text into runs of ideographs, of other letters and of digits: `ＴＤ謝謝!` gives `td` and `谢谢`. */
+export function foldWords(written: string): string[] {
+  return foldText(written).match(/\p{Script=Han}+|(?:(?!\p{Script=Han})\p{L})+|\p{N}+/gu) ?? [];
+}
+
+/** Returns folded text without spaces, punctuation and symbols: `退 訂。` gives `退订`. */
+export function foldKeyword(written: string): string {
+  return foldWords(written).join('');
+}
+
+const PHONE_FIELD_LENGTH_MAX = 500;
+const PHONE = /^\+?\d{7,17}$/;
+/** A Chinese mobile number, or a landline with its area code. Digits after it belong to something else. */
+const COMPLETE_PHONE = /^((\+|00)?86)?(0?1[3-9]\d{9}|0(10|2\d)\d{8}|0[3-9]\d{9,10})$/;
+const AREA_CODE = /^(?:(?:\+|00)860?|0)(10|2\d|[3-9]\d\d)\d{7,8}$/;
+const LOCAL_PHONE = /^[2-9]\d{6,7}$/;
+/** An extension, or a date in a remark. */
+const PHONE_REMARK =
+  /(?<=\d[ ,;(]*)(?:转|分机号?|ext[.=]?|x|#)[ :]*\d{1,6}(?!\d)|\b(?:19|20)\d\d[-./]\d\d?[-./]\d\d?\b/g;
+
+/** Joins groups of digits until they form a number. */
+function joinDigitGroups(run: string): string[] {
+  const numbers: string[] = [];
+  let number = '';
+  for (const group of run.match(/^\+|\d+/g) ?? []) {
+    const isComplete = COMPLETE_PHONE.test(number) && !COMPLETE_PHONE.test(number + group);
+    if (isComplete || (LOCAL_PHONE.test(number) && PHONE.test(group))) {
+      numbers.push(number);
+      number = '';
+    }
+    number += group;
+  }
+  // A few digits after a landline are its extension.
+  const isExtension = /-\d{1,5}\D*$/.test(run) && !PHONE.test(number) && AREA_CODE.test(numbers.at(-1) ?? '');
+  return isExtension ? numbers : [...numbers, number];
+}
+
+/**
+ * Finds the phone numbers in a field such as `(+86)139 1111 0100/010-65123456转12(女儿)`.
+ * @returns The numbers as digits with an optional `+`, and whether the field or some of its digits were unusable.
+ */
+export function splitPhones(written: string): { readonly numbers: string[]; readonly hasUnusable: boolean } {
+  const text = foldText(written.slice(0, PHONE_FIELD_LENGTH_MAX))
+    // A spreadsheet's 1.3911110E+10 has lost digits, and so has the masked 1391111****.
+    .replaceAll(/\d\.\d+e\+?\d+|\d*(?:\*+|x{2,})\d*/g, ',0,')
+    .replaceAll(PHONE_REMARK, ',')
+    .replaceAll(/(?<![\d -])(0\d{2,3})\//g, '$1-');
+  const candidates = (text.match(/(?:\+[ (]*)?\d[\d ().-]*/g) ?? []).flatMap(joinDigitGroups);
+  let areaCode: string | undefined;
+  const numbers = candidates
+    .filter((number) => PHONE.test(number))
+    .map((number) => {
+      // In 0311-85123456/85123457 the area code applies to both.
+      areaCode = AREA_CODE.exec(number)?.[1] ?? areaCode;
+      return areaCode !== undefined && LOCAL_PHONE.test(number) ? `0${areaCode}${number}` : number;
+    });
+  return {
+    numbers: [...new Set(numbers)],
+    hasUnusable: text !== '' && numbers.length < Math.max(1, candidates.length),
+  };
+}
+
+/** Returns the E.164 form of each subscriber's number in a field. Short codes such as 120 are never accepted. */
+export function findPhones(written: string, plan: NumberPlan): string[] {
+  return splitPhones(written)
+    .numbers.map((number) => normaliseNumber(number, plan) ?? '')
+    .filter((number) => /^\+(86(1[3-9]\d{9}|10\d{8}|[2-9]\d{9,10})|(?!86)\d{8,15})$/.test(number));
+}
+
+/** Like `normaliseNumber`, for one number that a person has typed or pasted. */
+export function normaliseTypedNumber(written: string, plan: NumberPlan): string | undefined {
+  const [number, ...others] = findPhones(written, plan);
+  return others.length > 0 ? undefined : (number ?? normaliseNumber(plainText(written), plan));
+}
+
+/**
+ * Reads a date that starts with the year, such as `19800203`, `1980/2/3 08:00` or `1980年2月`.
+ * @returns `YYYY-MM-DD`, `YYYY-MM` or `YYYY`, as precise as the text. Undefined unless the calendar has the date.
+ */
+export function findDate(written: string): string | undefined {
+  const text = plainText(written);
+  const [, year, month = '0', day = '0'] =
+    /^(\d{4})(?:(\d\d)(?:(\d\d)(?:[ T]?\d\d[\d:.]*)?)?)?(?:Z|(?<=\d{6}.*)[+-]\d\d:?\d\d)?$/.exec(text) ??
+    /^(\d{4}) ?[-/.年 ] ?(?:(\d\d?)(?: ?[-/.月 ] ?(?:(\d\d?)(?:[日号 TZ+].*)?)?)?)?$/.exec(text) ??
+    [];
+  if (year === undefined || year < '1850') return undefined;
+  // Some systems write an unknown month or day as 00.
+  if (Number(month) === 0) return Number(day) === 0 ? year : undefined;
+  const date = new Date(Date.UTC(Number(year), Number(month) - 1, Math.max(1, Number(day))));
+  if (date.getUTCMonth() !== Number(month) - 1) return undefined;
+  return date.toISOString().slice(0, Number(day) === 0 ? 7 : 10);
+}
+
+/** ISO 7064 MOD 11-2, as GB 11643 requires. */
+function withCheckCharacter(digits: string): string {
+  const sum = Array.from(digits).reduce((total, digit) => ((total + Number(digit)) * 2) % 11, 0);
+  return digits + '10X98765432'.charAt(sum);
+}
+
+/** Returns the 18-character form of a resident ID, also of an old one with 15 digits. It checks only the shape. */
+export function findResidentId(written: string): string | undefined {
+  // A leading apostrophe keeps a spreadsheet from rounding the number.
+  const id = plainText(written)
+    .replaceAll(/^'|[ -]/g, '')
+    .replace(/[x×]$/, 'X');
+  if (/^\d{15}$/.test(id)) return withCheckCharacter(`${id.slice(0, 6)}19${id.slice(6)}`);
+  return /^\d{17}[\dX]$/.test(id) ? id : undefined;
+}
+
+/** Checks the date of birth and the check character in a result of `findResidentId`. */
+export function isValidResidentId(id: string): boolean {
+  return (
+    /^[1-9]/.test(id) &&
+    findDate(id.slice(6, 14))?.length === 10 &&
+    withCheckCharacter(id.slice(0, 17)) === id
+  );
+}
