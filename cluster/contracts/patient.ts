@@ -17,6 +17,10 @@ export interface Patient {
   readonly regionCode?: string;
   /** As the HIS writes them. The index normalises them. */
   readonly phones?: readonly string[];
+  /** False if the HIS has stated that the patient is alive, which also revokes a death that was recorded in error. */
+  readonly isDeceased?: boolean;
+  /** `YYYY-MM-DD`, `YYYY-MM` or `YYYY`. */
+  readonly deathDate?: string;
 }
 
 export interface HisDepartment {

@@ -37,7 +37,7 @@ export const SOAP_OPERATIONS: Readonly<Record<SoapOperationName, SoapOperationKi
   findPatients: {
     placeholders: ['phone'],
     requiredFields: ['id', 'phones'],
-    optionalFields: ['name', 'birthDate', 'sex', 'idNumber'],
+    optionalFields: ['name', 'birthDate', 'sex', 'idNumber', 'deceased', 'deathDate'],
     isQuery: true,
   },
   listAppointments: {

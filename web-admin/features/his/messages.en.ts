@@ -180,6 +180,8 @@ export const en: Record<keyof typeof zh, string> = {
   'soapField.name': 'name',
   'soapField.phones': 'phone numbers',
   'soapField.birthDate': 'date of birth',
+  'soapField.deceased': 'death indicator',
+  'soapField.deathDate': 'date of death',
   'soapField.sex': 'sex',
   'soapField.idNumber': 'ID card number',
   'soapField.start': 'start time',

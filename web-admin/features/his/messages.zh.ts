@@ -160,6 +160,8 @@ export const zh = {
   'soapField.name': '名称或姓名',
   'soapField.phones': '电话号码',
   'soapField.birthDate': '出生日期',
+  'soapField.deceased': '死亡标志',
+  'soapField.deathDate': '死亡日期',
   'soapField.sex': '性别',
   'soapField.idNumber': '身份证号',
   'soapField.start': '开始时间',

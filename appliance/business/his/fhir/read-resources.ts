@@ -8,7 +8,7 @@ import type {
 } from '../../../../cluster/contracts/patient.js';
 import type { InterfaceOfKind } from '../../../../firmware-config/schema/interfaces.js';
 import { HisError } from '../his-adapter.js';
-import { present, REGION_CODE } from '../records.js';
+import { present, readDeath, REGION_CODE } from '../records.js';
 import { findId, type Concept, type Reference, type Resource } from './resources.js';
 
 type IdentifierSystems = Pick<InterfaceOfKind<'fhir'>, 'patientIdSystem' | 'idNumberSystem'>;
@@ -74,6 +74,7 @@ export function readPatient(resource: Resource<'Patient'>, systems: IdentifierSy
     phones: telecom.flatMap(({ system = '', use, value }) =>
       ['phone', 'sms'].includes(system) && use !== 'old' ? (value ?? []) : [],
     ),
+    ...readDeath(resource.deceasedBoolean?.toString(), resource.deceasedDateTime),
     ...present({
       name: personNameOf(resource),
       birthDate: /^\d{4}-\d\d-\d\d$/.test(birthDate) ? birthDate : undefined,

@@ -35,6 +35,8 @@ const SCHEMAS = {
     address: list({ use: maybe, district: maybe }),
     gender: maybe,
     birthDate: maybe,
+    deceasedBoolean: optional(boolean),
+    deceasedDateTime: maybe,
     link: list({ type: string }),
   }),
   Appointment: object({

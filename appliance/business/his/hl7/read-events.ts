@@ -23,10 +23,16 @@ function getGroups(message: Message, name: string): Message[] {
   return message.groups(name);
 }
 
+/** PV1-36: "expired" in HL7 table 0112, and code 5 of the Chinese CV06.00.226. The HL7 code 05 is a transfer. */
+const DIED = /^(20|4[012]|5|exp(ired)?|死亡)$/i;
+
 const readUpdate: Reader = (message, dialect) =>
   getGroups(message, 'PID').map((group) => ({
     kind: 'patient',
-    patient: readPatient(group.get('PID'), dialect),
+    patient: {
+      ...readPatient(group.get('PID'), dialect),
+      ...(DIED.test(group.find('PV1')?.get(36) ?? '') ? { isDeceased: true } : {}),
+    },
   }));
 
 const readMerge: Reader = (message, dialect) =>

@@ -8,7 +8,7 @@ import type {
 } from '../../../../cluster/contracts/patient.js';
 import { Hl7Error, type Field, type Message, type Segment } from '../../../../cluster/hl7/message.js';
 import type { Timestamps } from '../../../../cluster/hl7/timestamp.js';
-import { REGION_CODE } from '../records.js';
+import { readDeath, REGION_CODE } from '../records.js';
 
 export interface Dialect {
   readonly timestamps: Timestamps;
@@ -159,6 +159,7 @@ export function readPatient(pid: Segment, dialect: Dialect): Patient {
     ...(idNumber === undefined && !pid.has(19) ? {} : { idNumber: idNumber?.toUpperCase() ?? '' }),
     ...(pid.has(11) || pid.has(12) ? { regionCode: readRegionCode(pid) } : {}),
     ...(pid.has(13) || pid.has(14) ? { phones: [...new Set(phones)].slice(0, PHONES_MAX) } : {}),
+    ...readDeath(pid.get(30), pid.get(29)),
   };
 }
 

@@ -3,7 +3,7 @@ import type { Appointment, Patient, Slot } from '../../../../cluster/contracts/p
 import { Timestamps } from '../../../../cluster/hl7/timestamp.js';
 import type { SoapOperationName } from '../../../../firmware-config/schema/soap-operations.js';
 import { HisError, type AdapterContext, type Exchange, type HisAdapter } from '../his-adapter.js';
-import { isSameNumber, present } from '../records.js';
+import { isSameNumber, present, readDeath } from '../records.js';
 import { callSoap, type SoapConfig } from './soap-client.js';
 import { SoapRecord } from './soap-record.js';
 import type { Values } from './template.js';
@@ -36,6 +36,7 @@ function readPatient(record: SoapRecord): Patient {
   return {
     id: record.get('id'),
     phones: record.list('phones').map((phone) => phone.replace(/^tel:/, '')),
+    ...readDeath(record.find('deceased'), record.find('deathDate')),
     ...present({
       name: record.find('name'),
       birthDate: record.findDate('birthDate'),
