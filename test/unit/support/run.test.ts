@@ -1,10 +1,11 @@
 /** Tests the runner's pure parts, and runs it on files that exit in every incorrect way. */
-import { spawn, type ChildProcess } from 'node:child_process';
+import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { runFile } from '../../support/run-file.js';
+import { HISTORY_FILE, type RecordedResult } from '../../support/run-history.js';
 import { junitXml } from '../../support/run-junit.js';
 import { parseRunArguments, UsageError } from '../../support/run-options.js';
 import { planRun } from '../../support/run-plan.js';
@@ -103,6 +104,16 @@ spec('the run plan', (it) => {
   it('multiplies the timeouts by the slowness factor', () => {
     const slow = parseRunArguments(['--timeout', '10'], { WARDLINE_TEST_SLOWNESS: '4' }, 2);
     assert.is(planRun(sources, slow).together[0]?.timeoutMs, 40_000);
+  });
+
+  it('runs the browser smoke test in npm test, and the tests of each domain with --long', () => {
+    const long = ['browser', 'faults', 'integration', 'package'].map((kind) => `test/${kind}/site/a.test.ts`);
+    const selected = (args: string[]): string[] => {
+      const plan = planRun([...long, 'test/browser/pages.test.ts'], parseRunArguments(args, {}, 2));
+      return [...plan.together, ...plan.alone].map(({ name }) => name);
+    };
+    assert.equal(selected([]), ['test/browser/pages.test.ts']);
+    assert.equal(selected(['--long']), long);
   });
 
   it('runs only the fault tests with --faults, one at a time', () => {
@@ -364,6 +375,57 @@ spec('the command', { deadlineMs: 30_000 }, (it, before) => {
     assert.is(readFileSync(join(root, 'artefacts/test-logs/unit.bad/daemon.log'), 'utf8'), 'evidence');
     assert.not(existsSync(join(root, 'artefacts/test-logs/unit.good')));
   });
+
+  it('fails a skipped test only with --fail-on-skip', async (t) => {
+    const skipping = `spec('s', (it) => { it('needs a pair', (t) => t.skip('one node')); });`;
+    const root = makeProject(t, { 'test/unit/a.test': PASSING, 'test/unit/b.test': skipping });
+    const lenient = await runCommand(t, ['--root', root]);
+    assert.equal([lenient.exitCode, lenient.lastLine], [0, '1 passed, 0 failed, 1 skipped']);
+    const strict = await runCommand(t, ['--root', root, '--fail-on-skip']);
+    assert.equal([strict.exitCode, strict.lastLine], [1, '1 passed, 1 failed, 0 skipped']);
+    assert.match(strict.output, 'skipped: one node');
+  });
+
+  it(
+    'resumes a long run with the files that have not passed on this code',
+    { deadlineMs: 30_000 },
+    async (t) => {
+      const failing = `spec('s', (it) => { it('fails', () => assert.ok(0)); });`;
+      const root = makeProject(t, { 'test/integration/a.test': PASSING, 'test/package/b.test': failing });
+      const git = (...args: string[]): string =>
+        execFileSync('git', ['-c', 'user.name=Test', '-c', 'user.email=test@example.org', ...args], {
+          cwd: root,
+          encoding: 'utf8',
+          env: { PATH: process.env['PATH'] },
+        }).trim();
+      writeFileSync(join(root, '.gitignore'), 'artefacts');
+      git('init', '--quiet');
+      git('add', '.');
+      git('commit', '--quiet', '--message', 'Add tests');
+      const listReused = async (): Promise<string[]> => {
+        const { output, lastLine } = await runCommand(t, ['--long', '--resume', '--root', root]);
+        assert.is(lastLine, '1 passed, 1 failed, 0 skipped');
+        return [...(output.match(/(?<=passed earlier on this code: ).*/g) ?? [])];
+      };
+
+      assert.equal(await listReused(), []);
+      const history = JSON.parse(readFileSync(join(root, HISTORY_FILE), 'utf8')) as Record<
+        string,
+        RecordedResult
+      >;
+      const head = git('rev-parse', 'HEAD');
+      assert.equal(
+        Object.values(history).map(({ commit, result }) => [commit, result]),
+        [
+          [head, 'passed'],
+          [head, 'failed'],
+        ],
+      );
+      assert.equal(await listReused(), ['test/integration/a.test.ts']);
+      writeFileSync(join(root, 'uncommitted.ts'), '');
+      assert.equal(await listReused(), []);
+    },
+  );
 
   it('stops its child processes on Ctrl-C after their clean-up', async (t) => {
     const folder = mkdtempSync(join(tmpdir(), 'wardline-stop-'));
