@@ -147,7 +147,9 @@ export class RqliteClient implements StorePort {
     const body = await this.#request({ method: 'GET', path: 'status', deadlineMs }).catch(() => undefined);
     const { node_id: ownId, nodes } = fieldsOf(fieldsOf(body)['store']);
     const members = Array.isArray(nodes) ? nodes.map(fieldsOf) : [];
-    return ownId === raftId && members.some((one) => one['id'] === raftId && one['suffrage'] === suffrage);
+    const found = textOf(members.find((one) => one['id'] === raftId)?.['suffrage']);
+    // rqlite 10 reports it in lower case.
+    return ownId === raftId && found.toLowerCase() === suffrage.toLowerCase();
   }
 
   /**

@@ -3,22 +3,38 @@
  * Raft directory, the peers to recover with, and flags that override the configured ones (cluster/dr/epoch-state.ts).
  * Without the file, rqlited starts as configured. Pure.
  */
+import { FAULTY_RQLITED, FULL_SNAPSHOT_FLAG } from '../../cluster/base/snapshot-fault.js';
 import type { Command } from './service-spec.js';
+
+/**
+ * Asks a faulty rqlited for a full snapshot whenever it logs a failed one. This races with the next snapshot, so it does
+ * not make those versions fit for production. The log goes through a FIFO, so that rqlited stays the main process, and
+ * the reader ignores signals, so that rqlited can log until it has stopped.
+ */
+const GUARD = [
+  `"$1" -version 2>&1 | grep -Eq "${FAULTY_RQLITED.source}" || return 0`,
+  'log=$launched.log; rm -f "$log"; mkfifo "$log"',
+  '(set +e; trap "" HUP INT PIPE TERM; while IFS= read -r line; do case $line in *"nothing new"*) ;; ' +
+    `*"failed to take snapshot"*) true >"$data/${FULL_SNAPSHOT_FLAG}" ;; esac; ` +
+    'printf "%s" "$line"; echo; done <"$log" >&2) & exec 2>"$log"',
+  'rm "$log"',
+].join('; ');
 
 /** The script is one line, because systemd allows no line breaks. */
 const SCRIPT = [
   'set -e; file=$1; launched=$2; data=$3; shift 3; folder=; peers=; flags=',
+  `guard() { ${GUARD}; }`,
   '[ ! -e "$file" ] || read -r folder peers flags <"$file"',
   // A directory that has left epoch 0 must never meet the nodes of epoch 0 again.
   '[ -n "$folder" ] || [ ! -e "$data/recovered" ] || { echo "the epoch file $file is missing" >&2; exit 1; }',
   'echo "$folder $peers $flags" >"$launched"; chmod 644 "$launched"',
-  '[ -n "$folder" ] || exec "$@" "$data"',
+  '[ -n "$folder" ] || { guard "$1"; exec "$@" "$data"; }',
   'data=$data/$folder; mkdir -p "$data/raft"',
   // Recover only once per identity: a second recovery would drop the members that have joined since.
   '[ "$peers" = - ] || [ "$peers" = "$(cat "$data/recovered" 2>/dev/null)" ] || { ' +
     '[ ! -e "$data/raft.db" ] || { echo "$peers" >"$data/raft/peers.json"; sync "$data/raft/peers.json" "$data/raft"; }; ' +
     'echo "$peers" >"$data/recovered"; sync "$data/recovered" "$data"; }',
-  'exec "$@" $flags "$data"',
+  'guard "$1"; exec "$@" $flags "$data"',
 ].join('; ');
 
 /** @param command rqlited and its arguments, the last of which is the data directory. */

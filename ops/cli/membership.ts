@@ -200,7 +200,11 @@ export function addMembershipCommands(program: Command): void {
     .command('apply')
     .description("render this machine's configuration again, and restart the services that it changes")
     .option('--site <file>', 'first replace the site config on all hosts')
-    .addOption(new Option('--check', 'only check the configuration, and change nothing').conflicts('site'))
+    .addOption(
+      new Option('--check', 'only check the configuration, and make the store safe to restart').conflicts(
+        'site',
+      ),
+    )
     .action(apply);
   program.command('apply-locked', { hidden: true }).action(async () => {
     await (await import('../membership/apply.js')).applySite(await readNode(), clock);

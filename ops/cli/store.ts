@@ -7,6 +7,7 @@ import { DEFAULTS } from '../../firmware-config/defaults/defaults.js';
 import { readConfigs } from '../../firmware-config/load/read-config.js';
 import { dataKeyFile, storeLogin } from '../../firmware-config/paths/store-files.js';
 import { DataKey } from '../../cluster/store/data-key.js';
+import { repairSnapshot } from '../upgrade/repair-snapshot.js';
 import { LATEST_NUMBERS, withPlainNumbers } from './plain-numbers.js';
 
 const DEADLINE_MS = 30_000;
@@ -17,12 +18,21 @@ interface QueryOptions {
   readonly decrypt?: true;
 }
 
-async function query(sql: string, { config, level, decrypt }: QueryOptions): Promise<void> {
-  const paths = ['--site', `${config}/site.json`, '--node', `${config}/node.json`];
-  const { site, node, own } = await readConfigs(paths);
+function prepare(config: string): ReturnType<typeof readConfigs> {
   // The HTTP library would send the password to a proxy that root's shell names.
   // eslint-disable-next-line no-restricted-properties -- This sets a variable and reads none.
   process.env['no_proxy'] = '*';
+  return readConfigs(['--site', `${config}/site.json`, '--node', `${config}/node.json`]);
+}
+
+async function repair({ config }: { readonly config: string }): Promise<void> {
+  const { site, node } = await prepare(config);
+  const isSaved = await repairSnapshot(site, node, new RealClock());
+  process.stdout.write(isSaved ? 'A full snapshot was saved.\n' : 'No affected rqlited is running.\n');
+}
+
+async function query(sql: string, { config, level, decrypt }: QueryOptions): Promise<void> {
+  const { site, node, own } = await prepare(config);
   const store = openStoreNode(own, { site, login: storeLogin(node, 'operator'), clock: new RealClock() });
   const queryDecrypted = async (): Promise<readonly Row[]> => {
     const dataKey = await DataKey.read(dataKeyFile(node, 'admin'));
@@ -34,9 +44,13 @@ async function query(sql: string, { config, level, decrypt }: QueryOptions): Pro
 }
 
 export function addStoreCommands(program: Command): void {
-  program
-    .command('store')
-    .description('the replicated database')
+  const store = program.command('store').description('the replicated database');
+  store
+    .command('repair-snapshot')
+    .description('make an rqlited older than 8.30.5 safe to stop')
+    .option('--config <folder>', "the folder of this node's rendered configs", DEFAULTS.paths.config)
+    .action(repair);
+  store
     .command('query <sql>')
     .description('run a read-only SQL statement, and print each row as one line of JSON')
     .option('--config <folder>', "the folder of this node's rendered configs", DEFAULTS.paths.config)

@@ -20,6 +20,7 @@ import { unitName } from '../../firmware-config/render/systemd-unit.js';
 import type { NodeConfig } from '../../firmware-config/schema/node.js';
 import { planServices } from '../../firmware-config/services/plan-services.js';
 import { CALLS_USER } from '../../firmware-config/services/plan-telephony.js';
+import { repairSnapshot } from '../upgrade/repair-snapshot.js';
 import { planRestarts } from './plan-restarts.js';
 import {
   isRenewalDue,
@@ -158,12 +159,15 @@ async function retire({ site }: SiteState, node: NodeConfig, run: Run): Promise<
 }
 
 /**
- * Renders everything and writes nothing.
- * @throws SITE_NOT_MANAGED, CONFIG_INVALID
+ * Renders everything without writing it, and makes the store safe to restart. The latter belongs here because an upgrade
+ * is run by the old release, which calls nothing else of the new one before it stops rqlited.
+ * @throws SITE_NOT_MANAGED, CONFIG_INVALID, UPGRADE_SNAPSHOT_FAILED
  */
 export async function checkSite(node: NodeConfig, clock: Clock): Promise<void> {
   const state = await stateFile(node).get();
-  await renderAll({ ...state, site: parseSite(state.site) }, node, clock.wallMs());
+  const site = parseSite(state.site);
+  await renderAll({ ...state, site }, node, clock.wallMs());
+  await repairSnapshot(site, node, clock);
 }
 
 /** @throws SITE_NOT_MANAGED, or the reason of a failure, which is also saved for the host service. */

@@ -5,6 +5,7 @@ import { copyFile, cp, mkdir, readdir, readFile } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { Clock } from '../../cluster/base/clock.js';
 import { runCommand } from '../../cluster/base/run-command.js';
+import { FAULTY_RQLITED } from '../../cluster/base/snapshot-fault.js';
 import { findRqlited } from '../lab/find-rqlited.js';
 import { packageErrors } from './errors.js';
 
@@ -43,6 +44,7 @@ export function decideLabOnlyReasons(node: Runtime, rqlited: Runtime, nowWallMs:
     ...(isSupported ? [] : [`Node ${node.version} is not a supported LTS release`]),
     ...(node.isPinned ? [] : ['Node was taken from the build machine']),
     ...(isThirdParty ? ['rqlited is a third-party build'] : []),
+    ...(FAULTY_RQLITED.test(rqlited.version) ? ['rqlited before 8.30.5 can lose acknowledged rows'] : []),
   ];
 }
 

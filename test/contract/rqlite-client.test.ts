@@ -112,6 +112,16 @@ spec('rqlite client', { deadlineMs: 30_000 }, (it) => {
     );
   });
 
+  it('recognises a member however the version spells its suffrage', async (t) => {
+    for (const suffrage of ['Voter', 'voter']) {
+      const server = await startServer(t, (_request, response) => {
+        response.end(JSON.stringify({ store: { node_id: 'd.1', nodes: [{ id: 'd.1', suffrage }] } }));
+      });
+      assert.is(await server.isMember('d.1', 'Voter', 2000), true);
+      assert.is(await server.isMember('d.1', 'Nonvoter', 2000), false);
+    }
+  });
+
   it('treats a malformed response as an operational error', async (t) => {
     for (const text of ['', 'null', '[]', '{"results":7}', '{"store":{"raft":[]}}', '<html>']) {
       const server = await startServer(t, (_request, response) => {

@@ -3,10 +3,9 @@
  * 21), and every call must have exactly one CDR once the store is up.
  */
 import { chmod, writeFile } from 'node:fs/promises';
-import { findRqlited } from '../../../ops/lab/find-rqlited.js';
+import { RQLITED } from '../../support/store/test-rqlited.js';
 import { CallLab, CARRIER_HZ, isOver, type Phone, rings } from '../../support/box/call-lab.js';
 import { clock, makeTestBox, type TestBox } from '../../support/box/test-box.js';
-import { projectRoot } from '../../support/project-files.js';
 import { assert, spec } from '../../support/spec.js';
 import { makeFolder } from '../../support/store/make-folder.js';
 import { notYet, waitFor } from '../../support/wait.js';
@@ -25,7 +24,7 @@ spec('a site without a store', { deadlineMs: 90_000 }, (it, before) => {
     await chmod(folder, 0o755);
     // The wrapper runs but does not start rqlited until the test creates the `go` file.
     const wait = `while [ ! -e ${folder}/go ]; do sleep 0.1; done`;
-    const program = `#!/bin/sh\n${wait}\nexec ${findRqlited(undefined, projectRoot)} "$@"\n`;
+    const program = `#!/bin/sh\n${wait}\nexec ${RQLITED} "$@"\n`;
     await writeFile(`${folder}/rqlited`, program, { mode: 0o755 });
     test = makeTestBox({ isAllDay: true, rqlited: `${folder}/rqlited` });
     t.defer(() => test.box.stop());

@@ -23,7 +23,7 @@ import { raftGuardArguments, rqlitedArguments } from '../../../firmware-config/r
 import { writeRendered } from '../../../firmware-config/render/write-rendered.js';
 import type { NodeConfig } from '../../../firmware-config/schema/node.js';
 import { createClusterCa } from '../../../firmware-config/secrets/cluster-ca.js';
-import { findRqlited } from '../../../ops/lab/find-rqlited.js';
+import { RQLITED } from '../../support/store/test-rqlited.js';
 import { findFreePortRange } from '../../support/free-port.js';
 import { createTestCa } from '../../support/pki/test-credentials.js';
 import { projectRoot } from '../../support/project-files.js';
@@ -35,7 +35,6 @@ import { createDataKeyFile } from '../../../cluster/base/data-key-file.js';
 const clock = new RealClock();
 const DEADLINE_MS = 5000;
 const DAY_MS = 86_400_000;
-const RQLITED = findRqlited(undefined, projectRoot);
 const GUARD = `${projectRoot}/dist/cluster/store/raft-guard-main.js`;
 const ca = createClusterCa('test');
 

@@ -16,7 +16,7 @@ import { sealConfig } from '../../../firmware-config/load/sealed-config.js';
 import { shadowFiles } from '../../../firmware-config/paths/shadow-files.js';
 import { renderNode } from '../../../firmware-config/render/render-node.js';
 import { renderSystem } from '../../../firmware-config/render/render-system.js';
-import { findRqlited } from '../../../ops/lab/find-rqlited.js';
+import { RQLITED } from '../../support/store/test-rqlited.js';
 import { SHADOW_STEPS, type ShadowContract, type ShadowStep } from '../../../ops/shadow/contract.js';
 import { serveGateway } from '../../../ops/shadow/gateway.js';
 import { bootSystemd, type BootedSystemd } from '../../support/booted-systemd.js';
@@ -81,7 +81,7 @@ spec('the shadow service under systemd', { deadlineMs: 180_000 }, (it, before) =
       shown: {
         [process.execPath]: paths.node,
         [projectRoot]: paths.wardline,
-        [findRqlited(undefined, projectRoot)]: node.paths.rqlited,
+        [RQLITED]: node.paths.rqlited,
         [run]: paths.run,
       },
     });

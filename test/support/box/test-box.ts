@@ -8,7 +8,7 @@ import type { CallConfigs } from '../../../firmware-config/render/render-node.js
 import { makeLiveStatePassword } from '../../../firmware-config/secrets/telephony-secrets.js';
 import type { RecogniserSetting } from '../../../firmware-config/speech/recogniser-setting.js';
 import { Box } from '../../../ops/lab/box.js';
-import { findRqlited } from '../../../ops/lab/find-rqlited.js';
+import { RQLITED } from '../store/test-rqlited.js';
 import type { MachineInspection } from '../../../ops/lab/machine/inspection.js';
 import { diesWithParent, run } from '../../../ops/lab/shell.js';
 import { logArchive } from '../daemon-logs.js';
@@ -79,7 +79,7 @@ export function makeTestBox(options: TestBoxOptions = {}): TestBox {
     speech: options.speech,
     releaseOf: options.releaseOf,
     clock,
-    rqlited: rqlited ?? findRqlited(undefined, projectRoot),
+    rqlited: rqlited ?? RQLITED,
     nodeProgram: process.execPath,
     projectRoot,
     logArchive,

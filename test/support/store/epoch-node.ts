@@ -10,10 +10,9 @@ import { EpochFile } from '../../../cluster/dr/epoch-file.js';
 import { EpochKeeper } from '../../../cluster/dr/epoch-keeper.js';
 import { RqliteClient } from '../../../cluster/store/rqlite-client.js';
 import { launchRqlited } from '../../../firmware-config/services/rqlited-launcher.js';
-import { findRqlited } from '../../../ops/lab/find-rqlited.js';
+import { RQLITED } from './test-rqlited.js';
 import { archiveOutput } from '../daemon-logs.js';
 import { findFreePortRange } from '../free-port.js';
-import { projectRoot } from '../project-files.js';
 import type { TestContext } from '../spec.js';
 import { makeFolder } from './make-folder.js';
 
@@ -130,7 +129,7 @@ export class EpochNode {
     const [program, ...args] = launchRqlited(
       { epoch: `${this.#folder}/epoch`, launched: `${this.#folder}/launched` },
       [
-        findRqlited(undefined, projectRoot),
+        RQLITED,
         `-node-id=${id}`,
         `-http-addr=${address}:${String(this.#port)}`,
         `-raft-addr=${address}:${raftPort}`,

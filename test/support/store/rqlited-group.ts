@@ -3,8 +3,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { RealClock } from '../../../cluster/base/clock.js';
 import { RqliteClient } from '../../../cluster/store/rqlite-client.js';
-import { findRqlited } from '../../../ops/lab/find-rqlited.js';
-import { projectRoot } from '../project-files.js';
+import { RQLITED } from './test-rqlited.js';
 import type { TestContext } from '../spec.js';
 import { waitFor } from '../wait.js';
 import { makeFolder } from './make-folder.js';
@@ -31,7 +30,7 @@ export class Rqlited {
   }
 
   start(): void {
-    this.#child = archiveOutput(spawn(findRqlited(undefined, projectRoot), this.#arguments), 'rqlited');
+    this.#child = archiveOutput(spawn(RQLITED, this.#arguments), 'rqlited');
   }
 
   /** Waits until rqlited accepts writes. */

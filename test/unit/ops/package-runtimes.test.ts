@@ -9,7 +9,7 @@ import { addNode, decideLabOnlyReasons } from '../../../ops/package/runtimes.js'
 import { assert, assertRejects, spec } from '../../support/spec.js';
 
 const NODE = { version: 'v24.16.0', sha256: 'a', isPinned: true };
-const RQLITED = { version: 'rqlited v8.26.8 linux amd64 (commit 1a2b3c)', sha256: 'b', isPinned: true };
+const RQLITED = { version: 'rqlited v8.30.5 linux amd64 (commit 1a2b3c)', sha256: 'b', isPinned: true };
 const NOW = Date.parse('2027-01-01');
 
 spec('the runtimes of the package', (it) => {
@@ -23,12 +23,21 @@ spec('the runtimes of the package', (it) => {
       decideLabOnlyReasons({ ...NODE, version: 'v25.1.0' }, RQLITED, NOW),
       decideLabOnlyReasons(NODE, RQLITED, Date.parse('2028-05-01')),
       decideLabOnlyReasons({ ...NODE, isPinned: false }, RQLITED, NOW),
-      decideLabOnlyReasons(NODE, { ...RQLITED, version: 'rqlited 8 (commit unknown)' }, NOW),
+      decideLabOnlyReasons(NODE, { ...RQLITED, version: 'rqlited v8.30.5 (commit unknown)' }, NOW),
     ];
     assert.equal(
       reasons.map(({ length }) => length),
       [1, 1, 1, 1, 1],
     );
+  });
+
+  it('refuses every rqlited before 8.30.5 for production', () => {
+    const reasonsOf = (version: string): readonly string[] =>
+      decideLabOnlyReasons(NODE, { ...RQLITED, version: `rqlited ${version} linux amd64` }, NOW);
+    for (const version of ['v7.21.4', '8', 'v8.0.1', 'v8.9.0', 'v8.26.8', 'v8.29.10', 'v8.30.4'])
+      assert.equal(reasonsOf(version), ['rqlited before 8.30.5 can lose acknowledged rows'], version);
+    for (const version of ['v8.30.5', 'v8.30.10', 'v8.31.0', 'v8.43.4'])
+      assert.equal(reasonsOf(version), [], version);
   });
 
   it('warns about any rtpengine but those of Debian 12 and 13', () => {
