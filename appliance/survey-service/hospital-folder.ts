@@ -10,6 +10,7 @@
 import { randomBytes, timingSafeEqual } from 'node:crypto';
 import * as fs from 'node:fs';
 import { join } from 'node:path';
+// oxlint-disable-next-line no-restricted-imports -- It only yields to the event loop, and waits for no time.
 import { setImmediate } from 'node:timers/promises';
 import {
   findValidAnswers,

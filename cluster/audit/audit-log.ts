@@ -53,7 +53,11 @@ export interface AuditLogOptions {
 
 export interface AuditAlarm {
   readonly code:
-    'auditUnwritable' | 'auditNotReplicated' | 'auditForked' | 'auditDamaged' | 'auditNotVerified';
+    | 'auditUnwritable'
+    | 'auditNotReplicated'
+    | 'auditForked'
+    | 'auditDamaged'
+    | 'auditNotVerified';
   readonly severity: 'critical' | 'warning';
   readonly params: Readonly<Record<string, string>>;
 }

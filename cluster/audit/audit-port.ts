@@ -37,7 +37,14 @@ export interface LogProblem {
    * is the only kind that is no sign of tampering.
    */
   readonly kind:
-    'edited' | 'deleted' | 'inserted' | 'reordered' | 'truncated' | 'forked' | 'uncovered' | 'behind';
+    | 'edited'
+    | 'deleted'
+    | 'inserted'
+    | 'reordered'
+    | 'truncated'
+    | 'forked'
+    | 'uncovered'
+    | 'behind';
   /** The first bad entry, counted from 0. */
   readonly index: number;
   /** Greater than `index` if a fork can only be narrowed down to a range. */

@@ -25,7 +25,12 @@ const OUTCOMES = ['answered', 'hungUp', 'busy', 'noAnswer', 'failed'] as const;
  * - `expired`, `cancelled`: the call was never placed.
  */
 export type OutboundState =
-  'waiting' | 'calling' | (typeof OUTCOMES)[number] | 'unknown' | 'expired' | 'cancelled';
+  | 'waiting'
+  | 'calling'
+  | (typeof OUTCOMES)[number]
+  | 'unknown'
+  | 'expired'
+  | 'cancelled';
 
 export interface OutboundContent {
   /** In any format of the number plan. */

@@ -41,7 +41,8 @@ export interface Utterance extends SpeechStart {
 }
 
 export type SpeechEvent =
-  ({ readonly kind: 'started' } & SpeechStart) | ({ readonly kind: 'utterance' } & Utterance);
+  | ({ readonly kind: 'started' } & SpeechStart)
+  | ({ readonly kind: 'utterance' } & Utterance);
 
 export interface SpeechEvents {
   /** The value of `after` for the next request. */

@@ -12,7 +12,14 @@ import { integer, oneOf, text } from './params.js';
  * - finished: the package is deleted, and the attempt can no longer be rolled back.
  */
 export type UpgradePhase =
-  'installed' | 'switching' | 'trial' | 'confirmed' | 'rollingBack' | 'rolledBack' | 'failed' | 'finished';
+  | 'installed'
+  | 'switching'
+  | 'trial'
+  | 'confirmed'
+  | 'rollingBack'
+  | 'rolledBack'
+  | 'failed'
+  | 'finished';
 
 export interface UpgradeAttempt {
   readonly attemptId: string;

@@ -24,7 +24,8 @@ export interface MllpServerOptions {
   readonly allowedSources: readonly string[];
   /** In PEM. With `ca`, a client must present a certificate that this authority has signed. */
   readonly tls?:
-    { readonly cert: string; readonly key: string; readonly ca?: string | undefined } | undefined;
+    | { readonly cert: string; readonly key: string; readonly ca?: string | undefined }
+    | undefined;
   /** Returns the reply. If it rejects, the connection is closed. */
   readonly onFrame: (frame: Frame, source: string) => Promise<Buffer>;
   /** Reports a connection that was refused or that sent something other than frames. */

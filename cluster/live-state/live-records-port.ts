@@ -9,7 +9,13 @@
  * whose attempts are counted, `takeover` by the home node of the address, and `drain` and `selfTest` by this node's ID.
  */
 export type LiveRecordKind =
-  'call' | 'seat' | 'queueEntry' | 'pinAttempts' | 'takeover' | 'drain' | 'selfTest';
+  | 'call'
+  | 'seat'
+  | 'queueEntry'
+  | 'pinAttempts'
+  | 'takeover'
+  | 'drain'
+  | 'selfTest';
 
 export const LIVE_RECORD_KINDS: readonly LiveRecordKind[] = [
   'call',

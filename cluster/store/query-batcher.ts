@@ -48,7 +48,7 @@ export class QueryBatcher {
     }
     const batch = [query];
     this.#open.set(key, batch);
-    // eslint-disable-next-line no-restricted-globals -- This waits for the end of the turn, not for time to pass.
+    // oxlint-disable-next-line no-restricted-globals -- This waits for the end of the turn, not for time to pass.
     setImmediate(() => {
       if (this.#open.get(key) === batch) this.#open.delete(key);
       void this.#run(batch, level, deadlineMs);

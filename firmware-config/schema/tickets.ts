@@ -24,7 +24,14 @@ export type TicketStatus = (typeof TICKET_STATUSES)[number];
 
 /** The kind of contact from which a ticket was opened. */
 export type TicketChannel =
-  'call' | 'chat' | 'sms' | 'voicemail' | 'callSurvey' | 'chatSurvey' | 'risk' | 'manual';
+  | 'call'
+  | 'chat'
+  | 'sms'
+  | 'voicemail'
+  | 'callSurvey'
+  | 'chatSurvey'
+  | 'risk'
+  | 'manual';
 
 /** The SLA of one priority, counted from the creation of a ticket. */
 export interface SlaTarget {

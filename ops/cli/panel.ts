@@ -49,7 +49,7 @@ export function printResult(
 
 /** The name under which a command appears among the participants of an operation. */
 export function consoleUser(): string {
-  // eslint-disable-next-line no-restricted-properties -- Only sudo knows who ran the command.
+  // oxlint-disable-next-line no-restricted-properties -- Only sudo knows who ran the command.
   return `${process.env['SUDO_USER'] ?? 'root'} (console)`;
 }
 

@@ -20,7 +20,7 @@ interface QueryOptions {
 
 function prepare(config: string): ReturnType<typeof readConfigs> {
   // The HTTP library would send the password to a proxy that root's shell names.
-  // eslint-disable-next-line no-restricted-properties -- This sets a variable and reads none.
+  // oxlint-disable-next-line no-restricted-properties -- This sets a variable and reads none.
   process.env['no_proxy'] = '*';
   return readConfigs(['--site', `${config}/site.json`, '--node', `${config}/node.json`]);
 }

@@ -22,12 +22,10 @@ import { makePrograms } from './programs.mjs';
 import { makePrompts } from './prompts.mjs';
 import { createRun, runProgram } from './runner.mjs';
 import { makePages } from './pages.mjs';
-import { SetupLock } from './setup-lock.mjs';
+import { LOCK_PATH, SetupLock } from './setup-lock.mjs';
 import { Signals, Stopped } from './signals.mjs';
 
 const FOLDER = resolve(dirname(fileURLToPath(import.meta.url)), '../..');
-/** /run is cleared at boot, when no lock holder can remain either. */
-const LOCK_PATH = '/run/wardline-setup.lock';
 const NPM_CHECK_MS = 500;
 
 /** @typedef {import('./command-plan.mjs').CommandPlan} CommandPlan */

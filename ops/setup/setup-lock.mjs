@@ -6,6 +6,8 @@
 import * as fs from 'node:fs';
 import { SetupProblem } from './problem.mjs';
 
+/** /run is cleared at boot, when no lock holder can remain either. */
+export const LOCK_PATH = '/run/wardline-setup.lock';
 const LOCK_TIMEOUT_SECONDS = 900;
 /** flock(1) locks the open file behind its descriptor 3; the lock persists after flock exits. */
 const LOCK_DESCRIPTOR = '3';

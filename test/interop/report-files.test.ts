@@ -100,7 +100,7 @@ spec('report files in other programs', { deadlineMs: 180_000 }, (it, before) => 
     assert.match(summary, '演示数据');
     assert.match(summary, `"呼入量",${String(offered)},"进入队列`);
     assert.match(summary, `"服务水平",${((100 * answeredInTime) / (offered - shortAbandoned)).toFixed(1)}%,`);
-    const days = (parse(await readSheet('report-按时间')) as string[][]).slice(1);
+    const days = parse(await readSheet('report-按时间')).slice(1);
     assert.equal(
       days.map((row) => row.slice(0, 2)),
       report.trend.map(({ id, figures }) => [id, String(figures.offered)]),

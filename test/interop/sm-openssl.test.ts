@@ -109,8 +109,8 @@ spec('the SM profile and OpenSSL', { deadlineMs: 90_000 }, (it) => {
       [fingerprint.slice(-16)],
     );
     const sessionKeys = { data: sessionKey, algorithm: 'aes256' } as const;
-    const { data } = await decrypt({ message, sessionKeys, format: 'binary' });
-    assert.ok(Buffer.from(data as Uint8Array).equals(Buffer.alloc(32_000, MARKER)));
+    const decrypted = await decrypt({ message, sessionKeys, format: 'binary' });
+    assert.ok(Buffer.from(decrypted.data as Uint8Array).equals(Buffer.alloc(32_000, MARKER)));
     put('key-packet', flipBit(Buffer.from(packet, 'base64')));
     assert.ok(fails('remove_envelope sm2.pem key-packet segment'));
   });

@@ -14,7 +14,16 @@ import { assert, spec } from '../support/spec.js';
 const STEP_MS = 10;
 
 type Fault =
-  'kill' | 'boot' | 'freeze' | 'cut' | 'cutVrrp' | 'cutRecords' | 'forget' | 'restart' | 'move' | 'wait';
+  | 'kill'
+  | 'boot'
+  | 'freeze'
+  | 'cut'
+  | 'cutVrrp'
+  | 'cutRecords'
+  | 'forget'
+  | 'restart'
+  | 'move'
+  | 'wait';
 const FAULTS: readonly Fault[] = [
   'kill',
   'boot',

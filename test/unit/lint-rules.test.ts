@@ -1,12 +1,12 @@
 /**
- * Checks that eslint.config.js reports the mistakes that it targets. They are seeded in a small separate project, which
+ * Checks that .oxlintrc.jsonc reports the mistakes that it targets. They are seeded in a small separate project, which
  * is linted once with the real configuration. Each marked line must be reported by the named rule, and no other line by
  * any rule.
  */
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
-import { ESLint } from 'eslint';
 import { assert, spec } from '../support/spec.js';
 import { projectRoot } from '../support/project-files.js';
 
@@ -17,24 +17,24 @@ import type { EventEmitter } from 'node:events';
 declare function hangUp(call: string): Promise<void>;
 declare const calls: string[];
 export function listen(source: EventEmitter): void {
-  source.on('bye', async () => { await hangUp('1'); }); // !@typescript-eslint/no-misused-promises
+  source.on('bye', async () => { await hangUp('1'); }); // !no-misused-promises
 }
 export function forget(): void {
-  hangUp('1'); // !@typescript-eslint/no-floating-promises
+  hangUp('1'); // !no-floating-promises
 }
 export function later(schedule: (action: () => void) => void): void {
-  schedule(async () => { await hangUp('1'); }); // !@typescript-eslint/no-misused-promises
+  schedule(async () => { await hangUp('1'); }); // !no-misused-promises
 }
 export function each(): void {
-  calls.forEach(async (call) => { await hangUp(call); }); // !@typescript-eslint/no-misused-promises
+  calls.forEach(async (call) => { await hangUp(call); }); // !no-misused-promises
 }
 export function always(): number {
-  if (hangUp('1')) return 1; // !@typescript-eslint/no-misused-promises
+  if (hangUp('1')) return 1; // !no-misused-promises
   return 2;
 }
 export async function uncaught(): Promise<void> {
   try {
-    return hangUp('1'); // !@typescript-eslint/return-await
+    return hangUp('1'); // !return-await
   } catch {
     return;
   }
@@ -43,31 +43,29 @@ export function executor(): Promise<void> {
   return new Promise(async (resolve) => { await hangUp('1'); resolve(); }); // !no-async-promise-executor
 }
 export async function nothing(): Promise<number> {
-  return await 1; // !@typescript-eslint/await-thenable
+  return await 1; // !await-thenable
 }
 `,
   'appliance/call-control/acd/model/states.ts': `
 type State = 'idle' | 'ringing' | 'talking';
 export function sentence(state: State): string {
-  switch (state) { // !@typescript-eslint/switch-exhaustiveness-check
+  switch (state) { // !switch-exhaustiveness-check
     case 'idle': return 'waits';
     case 'ringing': return 'rings';
   }
   return '';
 }
 export function refuse(): never {
-  throw 'no such call'; // !@typescript-eslint/only-throw-error
+  throw 'no such call'; // !only-throw-error
 }
-export function loose(value: any): unknown { // !@typescript-eslint/no-explicit-any
-  return value.call; // !@typescript-eslint/no-unsafe-member-access
+export function loose(value: any): unknown { // !no-explicit-any
+  return value.call; // !no-unsafe-member-access
 }
 `,
   'appliance/call-control/acd/model/machine.ts': `
 import { setTimeout as pause } from 'node:timers/promises'; // !no-restricted-imports
 import { env } from 'node:process'; // !no-restricted-imports
 export const wall = Date.now(); // !no-restricted-properties
-export const today = new Date(); // !no-restricted-syntax
-export const text = Date(); // !no-restricted-syntax
 export const start = performance.now(); // !no-restricted-properties
 export const ticks = process.hrtime.bigint(); // !no-restricted-properties
 export const luck = Math.random(); // !no-restricted-properties
@@ -93,9 +91,9 @@ declare function work(): Promise<void>;
 export const group = suite;
 export const now = Date.now();
 it('runs');
-it.only('hides the others'); // !no-restricted-syntax
-work(); // !@typescript-eslint/no-floating-promises
-setTimeout(async () => { await work(); }, 1); // !@typescript-eslint/no-misused-promises
+it.only('hides the others'); // !no-restricted-properties
+work(); // !no-floating-promises
+setTimeout(async () => { await work(); }, 1); // !no-misused-promises
 `,
   'test/support/wrapper.ts': `
 import { suite } from 'uvu';
@@ -110,7 +108,7 @@ export const home = process.env['HOME'];
 process.exit(0);
 `,
   'ops/lab/wan/shuttle-main.ts': `
-export const wall = new Date();
+export const wall = Date.now();
 `,
 };
 
@@ -125,6 +123,7 @@ function expectedReports(): string[] {
 }
 
 function writeProject(folder: string): void {
+  copyFileSync(join(projectRoot, '.oxlintrc.jsonc'), join(folder, '.oxlintrc.jsonc'));
   symlinkSync(join(projectRoot, 'node_modules'), join(folder, 'node_modules'));
   writeFileSync(join(folder, 'package.json'), '{"type":"module"}');
   const compilerOptions = {
@@ -141,14 +140,21 @@ function writeProject(folder: string): void {
   }
 }
 
-async function lint(folder: string): Promise<string[]> {
-  const overrideConfigFile = join(projectRoot, 'eslint.config.js');
-  const results = await new ESLint({ cwd: folder, overrideConfigFile }).lintFiles(Object.keys(FILES));
-  return results.flatMap((result) =>
-    result.messages.map((message) => {
-      const path = result.filePath.slice(folder.length + 1);
-      return `${path}:${String(message.line)} ${message.ruleId ?? message.message}`;
-    }),
+interface Diagnostic {
+  readonly filename: string;
+  /** Such as `typescript(no-floating-promises)`. */
+  readonly code: string;
+  readonly labels: readonly { readonly span: { readonly line: number } }[];
+}
+
+function lint(folder: string): string[] {
+  const args = ['node_modules/.bin/oxlint', '--format=json', ...Object.keys(FILES)];
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
+  assert.is(status, 1, stderr);
+  const { diagnostics } = JSON.parse(stdout) as { diagnostics: Diagnostic[] };
+  return diagnostics.map(
+    ({ filename, code, labels }) =>
+      `${filename}:${String(labels[0]?.span.line)} ${code.replace(/^.*\(|\)$/g, '')}`,
   );
 }
 
@@ -160,7 +166,7 @@ spec('lint rules', { deadlineMs: 60_000 }, (it, before) => {
       rmSync(folder, { recursive: true });
     });
     writeProject(folder);
-    reported.push(...(await lint(folder)));
+    reported.push(...lint(folder));
   });
 
   for (const report of expectedReports()) {

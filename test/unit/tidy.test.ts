@@ -13,6 +13,7 @@ import {
 } from '../support/tidy/documents.js';
 import { findErrorCodeProblems } from '../support/tidy/error-codes.js';
 import { findStateMachineProblems } from '../support/tidy/state-machines.js';
+import { findSystemDates } from '../support/tidy/system-dates.js';
 import type { TidyCheck } from '../support/tidy/tidy-check.js';
 
 type Sample = Readonly<Record<string, string>>;
@@ -80,6 +81,15 @@ const CHECKS: readonly Check[] = [
           'test/unit/call-state.test.ts': "it('works')",
         },
       ],
+    ],
+  },
+  {
+    title: 'product code takes the current date from the injected clock',
+    check: findSystemDates,
+    clean: { 'ops/a.ts': 'new Date(0).getUTCDate()', 'ops/a-main.ts': 'new Date()' },
+    broken: [
+      [/^ops\/a\.ts:1: /, { 'ops/a.ts': 'const today = new Date();' }],
+      [/^cluster\/domain\.ts:1: /, { 'cluster/domain.ts': 'const text = Date();' }],
     ],
   },
   {

@@ -6,10 +6,10 @@
 export const nonce = document.querySelector<HTMLMetaElement>('meta[property="csp-nonce"]')?.nonce ?? '';
 
 // The deprecation applies only to the overload for deprecated tag names.
-// eslint-disable-next-line @typescript-eslint/no-deprecated
+// oxlint-disable-next-line typescript/no-deprecated
 const createElement = document.createElement.bind(document);
 
-// eslint-disable-next-line @typescript-eslint/no-deprecated
+// oxlint-disable-next-line typescript/no-deprecated
 document.createElement = (name: string, options?: ElementCreationOptions): HTMLElement => {
   const made = createElement(name, options);
   if (made instanceof HTMLStyleElement) made.nonce = nonce;

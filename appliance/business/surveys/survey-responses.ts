@@ -40,8 +40,7 @@ export const DAY_MS = 86_400_000;
 const PERSONAL_DATA_MS = 180 * DAY_MS;
 const FIELD = 'survey_responses.sealed';
 
-export const textOrNull = (value: Row[string] | undefined): string | null =>
-  typeof value === 'string' ? value : null;
+export const textOrNull = (value: Row[string]): string | null => (typeof value === 'string' ? value : null);
 
 /** Returns the questionnaire if the contact is in the sample. It depends on the ID alone, so all nodes agree. */
 export function findSampled(

@@ -174,7 +174,12 @@ export class AcdBridge implements QueueServices {
       DispatchEffect,
       {
         kind:
-          'seatMissedCalls' | 'ignored' | 'offerSeatToPartner' | 'declinePartnerSeat' | 'rang' | 'overflowed';
+          | 'seatMissedCalls'
+          | 'ignored'
+          | 'offerSeatToPartner'
+          | 'declinePartnerSeat'
+          | 'rang'
+          | 'overflowed';
       }
     >,
   ): CallEvent | undefined {

@@ -12,7 +12,12 @@ export interface FlowParts {
 }
 
 type FlowMethod =
-  'flows' | 'flowsVersions' | 'flowsVersion' | 'proposeFlows' | 'activateFlows' | 'rollBackFlows';
+  | 'flows'
+  | 'flowsVersions'
+  | 'flowsVersion'
+  | 'proposeFlows'
+  | 'activateFlows'
+  | 'rollBackFlows';
 
 function referencesOf({ runtimeConfig: { routing }, prompts }: FlowParts): FlowReferences {
   return {

@@ -25,7 +25,7 @@ const BATCH_BYTES = 128 * 1024;
 
 /** Unlike `performance.now`, this clock has the same origin in every thread. */
 function nowMs(): number {
-  // eslint-disable-next-line no-restricted-properties -- A Clock cannot be shared between threads.
+  // oxlint-disable-next-line no-restricted-properties -- A Clock cannot be shared between threads.
   return Number(process.hrtime.bigint()) / 1e6;
 }
 

@@ -6,7 +6,7 @@
  * more than four, it looks the method up on every call, which means for every character of every message. A pre-bound
  * function needs no lookup.
  */
-// eslint-disable-next-line @typescript-eslint/unbound-method -- bound in the same expression
+// oxlint-disable-next-line typescript/unbound-method -- bound in the same expression
 export const codeAt = Function.prototype.call.bind(String.prototype.charCodeAt) as (
   text: string,
   index: number,

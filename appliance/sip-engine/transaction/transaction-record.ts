@@ -46,7 +46,9 @@ export interface RecentInviteFinalRecord {
 }
 
 export type TransactionRecord =
-  PendingInviteServerRecord | PendingInviteClientRecord | RecentInviteFinalRecord;
+  | PendingInviteServerRecord
+  | PendingInviteClientRecord
+  | RecentInviteFinalRecord;
 
 type Fields = Readonly<Record<string, unknown>>;
 

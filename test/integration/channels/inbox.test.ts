@@ -32,7 +32,7 @@ async function open(t: TestContext) {
   const logIn = async (role: string, departments: readonly string[]) => {
     const headers = panel.headers(await panel.logIn([role], departments));
     return async (request: string, payload?: object): Promise<Answer> => {
-      const [method, path = ''] = request.split(' ') as ['GET', string];
+      const [method, path] = request.split(' ') as ['GET', string];
       return (
         await panel.server.inject({ method, url: `/api/${path}`, headers, ...(payload && { payload }) })
       ).json();

@@ -35,7 +35,9 @@ class HurriedClock extends FakeClock {
 async function openSite(t: TestContext) {
   const { client } = await startRqlited(t);
   await resetStore(client);
-  const hooks = { beforeWrite: (_statements: readonly Statement[]): Promise<void> => Promise.resolve() };
+  const hooks: { beforeWrite: (statements: readonly Statement[]) => Promise<void> } = {
+    beforeWrite: () => Promise.resolve(),
+  };
   const store: StorePort = {
     query: (...args) => client.query(...args),
     execute: (...args) => hooks.beforeWrite(args[0]).then(() => client.execute(...args)),

@@ -294,7 +294,9 @@ spec('a supervisor', { deadlineMs: 150_000 }, (it) => {
     const lists: Buffer[][] = [[]];
     Object.defineProperty(rtp, 'audio', {
       get: () => lists.at(-1),
-      set: (list: Buffer[]) => lists.push(list),
+      set: (list: Buffer[]) => {
+        lists.push(list);
+      },
     });
     lab.register('8009');
     await scene.monitor('listen');

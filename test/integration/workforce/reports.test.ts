@@ -69,7 +69,7 @@ spec('reports', { deadlineMs: 120_000 }, (it, before) => {
     user<Report>('GET', `reports?first=${day}&last=${day}${more}`);
   async function exportCsv(user: User, path: string, body: object): Promise<string[][]> {
     const { file } = await user<{ file: Buffer }>('POST', path, { format: 'csv', language: 'en', ...body });
-    return parse(file, { bom: true, relax_column_count: true }) as string[][];
+    return parse(file, { bom: true, relax_column_count: true });
   }
 
   before(async (t) => {

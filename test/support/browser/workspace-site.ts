@@ -30,7 +30,7 @@ export async function logInToDemo({ page }: PanelBrowser, role: string): Promise
  * @returns The response, and the time until it was parsed.
  * @throws Error if the request fails.
  */
-// eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- the caller knows the route
+// oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the caller knows the route
 export async function requestInPage<T>(
   page: Page,
   method: string,

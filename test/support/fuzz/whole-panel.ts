@@ -55,7 +55,9 @@ export async function openWholePanel(
   await prepareScreenPop(panel);
   // Long polls must end, and limits per second must start again.
   let advanced = Promise.resolve();
-  const ticker = setInterval(() => (advanced = advanced.then(() => clock.advance(250))), 50);
+  const ticker = setInterval(() => {
+    advanced = advanced.then(() => clock.advance(250));
+  }, 50);
   t.defer(() => clearInterval(ticker));
   return panel;
 }

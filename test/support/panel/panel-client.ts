@@ -61,7 +61,7 @@ export class PanelClient {
   }
 
   /** Sends a request, and returns the status and parsed body of any response. */
-  // eslint-disable-next-line @typescript-eslint/no-unnecessary-type-parameters -- The caller knows the route's type.
+  // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- The caller knows the route's type.
   async request<T>(method: string, path: string, body?: object): Promise<{ status: number; body: T }> {
     const cookies = `${this.#box.stateFolder}/panel-cookies`;
     const words = [

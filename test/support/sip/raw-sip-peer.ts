@@ -107,7 +107,7 @@ class StreamLink implements Link {
   }
 
   get port(): number {
-    return (this.#server?.address() as AddressInfo).port;
+    return (this.#server!.address() as AddressInfo).port;
   }
 
   /** Sends over the existing connection to the destination, or opens a new one. */

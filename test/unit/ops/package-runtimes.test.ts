@@ -61,7 +61,7 @@ spec('the runtimes of the package', (it) => {
         purls.some((purl) => purl.startsWith(`pkg:${start}`)),
         start,
       );
-    assert.not.match(text, 'pkg:npm/eslint@');
+    assert.not.match(text, 'pkg:npm/oxlint@');
   });
 
   it('refuses an archive with another checksum', async (t) => {

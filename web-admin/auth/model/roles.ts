@@ -60,7 +60,8 @@ export function isApiClient(roles: readonly string[]): boolean {
 }
 
 export type CallerScope =
-  { readonly kind: 'all' } | { readonly kind: 'departments'; readonly ids: ReadonlySet<string> };
+  | { readonly kind: 'all' }
+  | { readonly kind: 'departments'; readonly ids: ReadonlySet<string> };
 
 /** Returns the departments whose callers and CDRs the account may see. Roles that do not work with callers see none. */
 export function callerScopeOf(account: {

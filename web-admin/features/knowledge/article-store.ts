@@ -1,6 +1,6 @@
 /** Reads and writes articles. Searches use this node's replica, so agents find articles without a quorum. */
 import { randomInt } from 'node:crypto';
-// eslint-disable-next-line no-restricted-imports -- it only yields to the event loop, and waits for no time
+// oxlint-disable-next-line no-restricted-imports -- it only yields to the event loop, and waits for no time
 import { setImmediate } from 'node:timers/promises';
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Row, SqlValue, Statement, StorePort } from '../../../cluster/store/store-port.js';

@@ -26,7 +26,7 @@ export async function convertFile(name: string, content: Buffer, category: strin
       '/bin/sh',
       ['-c', LAUNCHER, 'sh', ...command],
       { ...LIMITS, env: {} },
-      (error, output) => {
+      (error: Error | null, output: string) => {
         if (error === null) resolve(output);
         else reject(error);
       },

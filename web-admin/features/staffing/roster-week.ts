@@ -1,4 +1,5 @@
 /** One week's roster together with everything that it is checked against. */
+// oxlint-disable-next-line no-restricted-imports -- It only yields to the event loop, and waits for no time.
 import { setImmediate } from 'node:timers/promises';
 import { listBarredQueues } from '../../../cluster/qualifications/eligibility.js';
 import { readQualifications } from '../../../cluster/qualifications/read-qualifications.js';

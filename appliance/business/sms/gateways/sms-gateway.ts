@@ -25,7 +25,8 @@ export interface InboundSms {
   readonly gatewayId?: string | undefined;
   /** `position` starts at 1. */
   readonly part?:
-    { readonly reference: number; readonly position: number; readonly count: number } | undefined;
+    | { readonly reference: number; readonly position: number; readonly count: number }
+    | undefined;
 }
 
 /** Each method resolves once the event is stored. Only then may it be acknowledged. */

@@ -12,7 +12,8 @@ export interface LoadTrend {
 }
 
 export type SurgeDecision =
-  { readonly kind: 'start'; readonly cause: Surge['cause'] } | { readonly kind: 'end' };
+  | { readonly kind: 'start'; readonly cause: Surge['cause'] }
+  | { readonly kind: 'end' };
 
 const LOW_WAIT_SHARE = 0.5;
 const LOW_TRUNK_MARGIN_PERCENT = 10;

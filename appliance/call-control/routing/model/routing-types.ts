@@ -54,7 +54,9 @@ export interface CallerRule {
 }
 
 export type TriggerAction =
-  { readonly kind: 'emergency' } | ({ readonly kind: 'department' } & Target) | { readonly kind: 'callback' };
+  | { readonly kind: 'emergency' }
+  | ({ readonly kind: 'department' } & Target)
+  | { readonly kind: 'callback' };
 
 export interface DtmfRule {
   readonly id: string;

@@ -79,7 +79,7 @@ spec('call screening', (it) => {
     const site = await openSite((store, until) => store.restrict(NUMBER, 'challenge', until));
     const { call, placeOf, press, node } = site;
     const keyOf = (callId: string): string =>
-      (site.stateOf(callId)?.application?.state as ScreeningState).key;
+      (site.stateOf(callId)!.application!.state as ScreeningState).key;
     node.flows = {
       findActive: () => ({ flow: HOSPITAL_FLOW, revision: '1' }),
       findRevision: () => HOSPITAL_FLOW,

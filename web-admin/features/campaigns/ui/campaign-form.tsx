@@ -51,7 +51,13 @@ export function newSettings(kind: CampaignKind): CampaignSettings {
 
 function NumberField(props: {
   readonly name:
-    'attemptsMax' | 'retryMinutes' | 'offsetHours' | 'validHours' | 'ageMin' | 'ageMax' | 'seenWithinDays';
+    | 'attemptsMax'
+    | 'retryMinutes'
+    | 'offsetHours'
+    | 'validHours'
+    | 'ageMin'
+    | 'ageMax'
+    | 'seenWithinDays';
   readonly label?: string;
   readonly isFixed?: boolean;
 }): ReactNode {

@@ -82,7 +82,7 @@ export class DemoDay {
     this.#shifts = agents.flatMap((agent, at): Shift[] => {
       const [first, last] = SHIFTS[at] ?? [];
       const isOff = at > 2 && weekday > 4 && at % (weekday === 5 ? 2 : 4) !== 1;
-      if (first === undefined || last === undefined || isOff) return [];
+      if (first === undefined || isOff) return [];
       const breakHour = at > 2 ? 11 + (at % 3) : undefined;
       const hours = Array.from({ length: last - first + 1 }, (_, hour) => first + hour);
       return [{ ...agent, hours, breakHour, busyMs: [], freeWallMs: 0 }];

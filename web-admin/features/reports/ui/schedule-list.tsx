@@ -76,7 +76,7 @@ function ScheduleForm({ editing: { scheduleId, settings }, mailServers, close }:
       </div>
       <div className="form-row">{(['format', 'language', 'mailServerId'] as const).map(choose)}</div>
       <Form.Item name="to" label={t('reportMail.to')} extra={t('reportMail.toHelp')}>
-        <Select mode="tags" open={false} suffixIcon={null} tokenSeparators={[',', ';', ' ', '，', '；']} />
+        <Select mode="tags" open={false} suffix={null} tokenSeparators={[',', ';', ' ', '，', '；']} />
       </Form.Item>
     </FormFrame>
   );

@@ -177,7 +177,11 @@ export function Results({ questionnaires }: Pick<SummaryProps, 'questionnaires'>
   ] as const;
   const choose = (name: string, value: string | undefined): void =>
     setChosen(
-      Object.fromEntries(Object.entries({ ...chosen, [name]: value }).filter(([, one]) => one !== undefined)),
+      Object.fromEntries(
+        Object.entries<string | undefined>({ ...chosen, [name]: value }).filter(
+          ([, one]) => one !== undefined,
+        ),
+      ),
     );
   return (
     <>

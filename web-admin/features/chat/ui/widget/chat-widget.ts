@@ -152,7 +152,7 @@ export class ChatWidget {
     this.#panel.addEventListener('keydown', (event) => {
       // The page's own shortcuts see only the shadow host, and would act on what is typed here.
       event.stopPropagation();
-      // eslint-disable-next-line @typescript-eslint/no-deprecated -- Safari offers no alternative.
+      // oxlint-disable-next-line typescript/no-deprecated -- Safari offers no alternative.
       if (event.isComposing || event.keyCode === IME_KEY_CODE) return;
       if (event.key === 'Escape' && !this.#options.isPage) this.#toggle(false);
       if (event.key !== 'Enter' || event.shiftKey || event.target !== this.#input) return;

@@ -201,6 +201,7 @@ class World {
       case 'close':
         this.closed += 1;
         break;
+      case 'runApplication':
       case 'ringBack':
       case 'playEarlyMedia':
       case 'requestCallback':
