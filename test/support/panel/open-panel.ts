@@ -15,7 +15,7 @@ import { getNode, type Site } from '../../../firmware-config/derive/site-nodes.j
 import { parseNode } from '../../../firmware-config/load/parse-node.js';
 import { backupHostOf } from '../../../ops/backup/backup-host.js';
 import { IdentityCache } from '../../../web-admin/auth/identity-cache.js';
-import { Identity, type IdentityProviders } from '../../../web-admin/auth/identity.js';
+import { Identity, type IdentityOptions, type IdentityProviders } from '../../../web-admin/auth/identity.js';
 import type { PasskeysPort } from '../../../web-admin/auth/passkeys.js';
 import type { PasswordsPort } from '../../../web-admin/auth/passwords.js';
 import { SessionTokens } from '../../../web-admin/auth/session-tokens.js';
@@ -125,6 +125,10 @@ export interface PanelSetup {
   readonly status?: StatusSourcePort;
   readonly nodeId?: string;
   readonly store?: FakeIdentityStore;
+  /** Replaces the in-memory accounts with stored ones. */
+  readonly accounts?: Pick<IdentityOptions, 'store' | 'dataKey' | 'passwords'>;
+  /** Replaces the in-memory CDRs. */
+  readonly cdrs?: CdrReadPort;
   /** For the features' own tables. By default, writes succeed and queries return no rows. */
   readonly database?: StorePort;
   /** Their status is read once, and again on `refresh`. */
@@ -196,14 +200,14 @@ function makeIdentity(
   const tokenKey = publicKey.export({ type: 'spki', format: 'pem' }).toString();
   store.nodes.set(nodeId, { nodeId, tokenKey, certificate: '' });
   const file = { read: async () => undefined, write: async () => undefined };
-  const cache = new IdentityCache({ store, file, clock, log });
+  const cache = new IdentityCache({ store: setup.accounts?.store ?? store, file, clock, log });
   const tokens = new SessionTokens({
     clock,
     keys: {
       nodeId,
       privateKey,
       publicKeyOf: (id) => {
-        const pem = cache.findNode(id)?.tokenKey;
+        const pem = id === nodeId ? tokenKey : cache.findNode(id)?.tokenKey;
         return pem === undefined ? undefined : publicKeys.read(pem);
       },
     },
@@ -226,6 +230,7 @@ function makeIdentity(
     providers: setup.providers ?? { settings: {} },
     hasDemoLogin: setup.hasDemoLogin ?? false,
     nextId: createIdSource({ node: nodeId, clock, rng }),
+    ...setup.accounts,
   });
 }
 
@@ -375,7 +380,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
     live,
     peers,
     store: database,
-    dataKey,
+    dataKey: setup.dataKey ?? dataKey,
     file,
     send: sendMessage,
     commands,
@@ -394,7 +399,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
       clock,
       log,
       dataKey: setup.dataKey ?? dataKey,
-      records: makeRecords(records, filters),
+      records: setup.cdrs ?? makeRecords(records, filters),
       prompts,
       promptFiles: { list: async () => new Set(), find: async () => undefined, put: async () => undefined },
       backupHost: backupHostOf({

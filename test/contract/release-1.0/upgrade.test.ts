@@ -1,0 +1,157 @@
+/** Migrates the store of a 1.0 site, and reads it with this release. See README.md. */
+import { createHash } from 'node:crypto';
+import type { VerificationState } from '../../../cluster/audit/audit-port.js';
+import { applyMigrations, MIGRATIONS } from '../../../cluster/store/migrations.js';
+import type { StorePort } from '../../../cluster/store/store-port.js';
+import { post, totpCodeOf } from '../../support/panel/visit.js';
+import { assert, spec } from '../../support/spec.js';
+import { startRqlited } from '../../support/store/rqlited-group.js';
+import { notYet, waitFor } from '../../support/wait.js';
+import { READS, SIGNED_CONSENT, type Read } from './expected-reads.js';
+import { DEADLINE_MS, NOW_WALL_MS, openSite, readFixture } from './open-site.js';
+
+const MIGRATION = { nowWallMs: NOW_WALL_MS, deadlineMs: DEADLINE_MS };
+
+async function readColumn(store: StorePort, sql: string): Promise<string[]> {
+  return (await store.query([sql], 'weak', DEADLINE_MS)).map((row) => String(Object.values(row)[0]));
+}
+
+async function readSchema(store: StorePort): Promise<string[]> {
+  const statements = await readColumn(
+    store,
+    'SELECT sql FROM sqlite_master WHERE sql NOT NULL ORDER BY name',
+  );
+  return statements.map((sql) => sql.replaceAll(/\s/g, ''));
+}
+
+/** Returns the primary keys of a table's rows, and the query that reads them. */
+async function readKeys(store: StorePort, table: string) {
+  const columns = await readColumn(store, `SELECT name FROM pragma_table_info('${table}') WHERE pk`);
+  const sql = `SELECT json_array(${columns.join() || 'rowid'}) FROM ${table}`;
+  return { table, sql, keys: await readColumn(store, sql) };
+}
+
+function contains(actual: unknown, expected: unknown): boolean {
+  if (typeof expected !== 'object' || expected === null) return actual === expected;
+  if (typeof actual !== 'object' || actual === null) return false;
+  return Array.isArray(expected)
+    ? expected.every((wanted) => Array.isArray(actual) && actual.some((one) => contains(one, wanted)))
+    : Object.entries(expected).every(([name, wanted]) => contains(Reflect.get(actual, name), wanted));
+}
+
+function assertContains(actual: unknown, expected: object): void {
+  assert.ok(contains(actual, expected), `${JSON.stringify(expected)} is not in ${JSON.stringify(actual)}`);
+}
+
+spec('the store of a 1.0 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
+  let store: StorePort;
+  let newStore: StorePort;
+  let site: Awaited<ReturnType<typeof openSite>>;
+  const loaded: Awaited<ReturnType<typeof readKeys>>[] = [];
+
+  before({ deadlineMs: 60_000 }, async (t) => {
+    [{ client: store }, { client: newStore }] = await Promise.all([startRqlited(t), startRqlited(t)]);
+    const dump = readFixture('store.sql');
+    const statements = dump.split('\n').filter((line) => line.endsWith(';'));
+    await store.execute(
+      statements.map((sql) => [sql]),
+      DEADLINE_MS,
+    );
+    for (const table of dump.match(/(?<=^CREATE (VIRTUAL )?TABLE )\w+/gm)!)
+      loaded.push(await readKeys(store, table));
+    assert.is(await applyMigrations(store, MIGRATION), MIGRATIONS.at(-1)?.version);
+    site = await openSite(t, store);
+  });
+
+  /** Sends a request as the data set's account for a role. These accounts have no password. */
+  async function request({ path, body, role = 'dutyManager' }: Omit<Read, 'shows'>) {
+    const { server, identity, headers } = site.panel;
+    const { cache, tokens } = identity.options;
+    const { accountId, revision } = cache.findAccount(`demo-${role}`)!;
+    const token = await tokens.issue('session', {
+      accountId,
+      revision,
+      sessionId: role,
+      startedWallMs: NOW_WALL_MS,
+    });
+    const response = await server.inject({
+      url: `/api/${path}`,
+      headers: headers(`__Host-wardline=${token}`),
+      ...(body && { method: 'POST', payload: body }),
+    });
+    assert.is(response.statusCode, 200, response.body);
+    return response;
+  }
+
+  it('has rows in every table that can hold any', () => {
+    assert.is(loaded.length, 100);
+    assert.equal(
+      loaded.filter(({ keys }) => keys.length === 0).map(({ table }) => table),
+      ['panel_audit'],
+    );
+  });
+
+  it('keeps every row in the migration', async () => {
+    for (const { table, sql, keys } of loaded) {
+      const kept = await readColumn(store, sql);
+      assert.equal(
+        keys.filter((key) => !kept.includes(key)),
+        [],
+        `${table} has lost rows`,
+      );
+    }
+  });
+
+  it('gets the same schema as a new site', async () => {
+    await applyMigrations(newStore, MIGRATION);
+    assert.equal(await readSchema(store), await readSchema(newStore), 'a released migration was changed');
+  });
+
+  it('has a configuration that call control accepts', () => {
+    for (const kind of ['devices', 'staff', 'settings', 'routing', 'flows'] as const) {
+      const { version, refused } = site.config[kind].accepted.status();
+      assert.equal({ kind, version, refused }, { kind, version: 1, refused: null });
+    }
+  });
+
+  it('lets a user log in with the same password and authenticator', async () => {
+    const { panel } = site;
+    const { cookie } = await post(panel, '/api/session', {
+      name: 'li.na',
+      password: 'plum blossom over the east ward',
+    });
+    const code = totpCodeOf('VA7TD6RVUV5HVQ6DPJYYHVX4GK6DRD25', panel);
+    const { body } = await post(panel, '/api/session/totp', { code }, cookie);
+    assertContains(body, { state: 'open', account: { name: 'li.na', roles: ['dutyManager'] } });
+  });
+
+  for (const [what, read] of Object.entries(READS)) {
+    it(`shows ${what}`, async () => {
+      assertContains((await request(read)).json(), read.shows);
+    });
+  }
+
+  it('returns a signed consent form byte for byte', async () => {
+    const { rawPayload } = await request({
+      path: `consents/${SIGNED_CONSENT}/documents/consent`,
+      role: 'clinician',
+    });
+    assert.is(
+      createHash('sha256').update(rawPayload).digest('hex'),
+      '2a4f3d98ca9de49c764c07d79525c0be731d679af2710ed900e9b4b5a3aaf102',
+    );
+  });
+
+  it('has an audit log that verifies', async () => {
+    const verification = { path: 'audit/verification', role: 'auditor' } as const;
+    await request({ ...verification, body: {} });
+    const findReport = async () => {
+      // The verification pauses between its batches.
+      await site.panel.clock.advance(10);
+      const state = (await request(verification)).json<VerificationState>();
+      return state.report ?? notYet(state);
+    };
+    const { logs } = await waitFor('the log is verified', findReport, { deadlineMs: 10_000 });
+    assertContains(logs, [{ logId: 'a-b28989a64230', size: 52, problem: null }]);
+  });
+});
