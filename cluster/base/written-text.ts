@@ -21,7 +21,8 @@ export function plainText(written: string): string {
 export function foldText(written: string): string {
   const text = plainText(written).toLowerCase();
   if (!/\p{Script=Han}/u.test(text)) return text;
-  toSimplified ??= Converter({ from: 't', to: 'cn' });
+  // The package's types do not resolve under NodeNext.
+  toSimplified ??= (Converter as (locales: object) => (text: string) => string)({ from: 't', to: 'cn' });
   return toSimplified(text);
 }
 
