@@ -67,6 +67,11 @@ export const businessErrors = defineErrors({
     action: 'Add an interface with that use in the panel.',
     retryable: false,
   },
+  HIS_STILL_REFUSED: {
+    message: 'the message is still refused: {problem}',
+    action: 'Correct the cause and try again, or discard the message and have it sent again.',
+    retryable: false,
+  },
   HIS_NOT_FOUND: {
     message: 'the {what} was not found',
     action: 'Reload the page; it may have changed or expired.',

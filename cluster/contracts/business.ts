@@ -15,6 +15,7 @@ import { CAMPAIGNS_CONTRACT } from './campaigns.js';
 import { CONSENTS_CONTRACT } from './consents.js';
 import { method } from './contract.js';
 import { CONVERSATIONS_CONTRACT } from './conversations.js';
+import { HIS_REVIEW_CONTRACT } from './his-review.js';
 import { anyValue, array, boolean, integer, object, oneOf, optional, string, text } from './params.js';
 import type { Appointment, Medication, Patient, Report, Slot } from './patient.js';
 import type { ServiceAlarm } from './recorder.js';
@@ -149,6 +150,7 @@ export interface PatientCard extends Freshness {
  * - `hisBacklog`: a write has been waiting for 15 minutes.
  * - `hisDeadLetters`: writes have failed or have an unknown outcome, and need a decision.
  * - `hisMessagesRefused`: inbound messages were refused within the last hour.
+ * - `hisReview`: messages whose patient is in doubt are waiting in the review list.
  * - `consentsPending`: a consent form has been waiting for its signature or time stamp for 10 minutes.
  * - `publicListenerDown`: web chat is enabled, but this node's public listener is not running.
  * - `surgeRunning`: the surge plan is running.
@@ -160,6 +162,7 @@ export type BusinessAlarmCode =
   | 'hisBacklog'
   | 'hisDeadLetters'
   | 'hisMessagesRefused'
+  | 'hisReview'
   | 'smsGatewayDown'
   | 'consentsPending'
   | 'publicListenerDown'
@@ -262,6 +265,7 @@ interface Done {
 
 /** The panel checks roles and writes the audit entries. Any method but `status` may throw the errors of the store. */
 export const BUSINESS_CONTRACT = {
+  ...HIS_REVIEW_CONTRACT,
   ...SMS_CONTRACT,
   ...CHAT_CONTRACT,
   ...SURGE_CONTRACT,

@@ -8,14 +8,14 @@ export interface Patient {
   /** The hospital's patient ID. All interfaces must use the same one. */
   readonly id: string;
   readonly name?: string;
-  /** `YYYY-MM-DD`. */
+  /** `YYYY-MM-DD`, or `YYYY-MM` or `YYYY` if the HIS knows no more. */
   readonly birthDate?: string;
   readonly sex?: 'female' | 'male' | 'other';
   /** The number of the resident identity card. */
   readonly idNumber?: string;
   /** The GB/T 2260 code of the home address, with 6 digits, or up to 12 for a township or a village. */
   readonly regionCode?: string;
-  /** As the HIS writes them. The index normalises them. */
+  /** An adapter returns them as the HIS writes them, and the index as one number each. */
   readonly phones?: readonly string[];
   /** False if the HIS has stated that the patient is alive, which also revokes a death that was recorded in error. */
   readonly isDeceased?: boolean;
@@ -47,9 +47,11 @@ export interface Report {
   readonly id: string;
   /** The name of the examination. */
   readonly title: string;
-  readonly status: 'pending' | 'preliminary' | 'final' | 'cancelled';
+  readonly status: 'pending' | 'preliminary' | 'final' | 'corrected' | 'withdrawn' | 'cancelled';
   /** When the report was issued or, if it is pending, ordered. */
   readonly wallMs: number;
+  /** Present if the HIS gave no time of day. Show it instead of `wallMs`. */
+  readonly date?: string;
   /** The findings. Only `readReport` returns them. */
   readonly text?: string;
 }
@@ -61,6 +63,8 @@ export interface Medication {
   readonly status: 'active' | 'stopped';
   /** When it was prescribed. */
   readonly wallMs: number;
+  /** As in `Report`. */
+  readonly date?: string;
 }
 
 export interface CallNote {

@@ -45,6 +45,8 @@ export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
   audit_entries: { since: 'wall_ms >= ?' },
   audit_inbox: { since: ALWAYS },
   his_patients: { since: 'changed_wall_ms >= ?', version: ['event_wall_ms', 'merged_wall_ms'] },
+  his_reviews: { since: 'changed_wall_ms >= ?', version: ['changed_wall_ms'], pageRows: 10 },
+  his_input_counts: { since: 'wall_ms >= ?', version: ['count'] },
   his_items: { since: 'changed_wall_ms >= ?', version: ['event_wall_ms'] },
   his_outbox: { since: 'created_wall_ms >= ?' },
   tickets: {

@@ -100,6 +100,11 @@ export class Field {
     return value === NULL ? '' : unescape(value, encoding).trim();
   }
 
+  /** Whether a component is `""`, which deletes the value. */
+  isNull(component = 1): boolean {
+    return this.#raw.split(this.#encoding.component, component)[component - 1] === NULL;
+  }
+
   /** Returns the first subcomponent of each component. */
   components(): string[] {
     return this.#raw.split(this.#encoding.component, 32).map((_, index) => this.get(index + 1));

@@ -5,7 +5,7 @@ const END = 0x1c;
 const CR = 0x0d;
 const LF = 0x0a;
 
-export const FRAME_BYTES_MAX = 1024 * 1024;
+export const FRAME_BYTES_MAX = 16 * 1024 * 1024;
 const INITIAL_BYTES = 4096;
 
 export interface Frame {
@@ -30,6 +30,11 @@ export class FrameReader {
     return this.#state !== 'outside';
   }
 
+  /** The size of the frame in progress. */
+  get pendingBytes(): number {
+    return this.#length;
+  }
+
   /** The number of bytes that were ignored outside frames, not counting line breaks. */
   get strayBytes(): number {
     return this.#strayBytes;
@@ -37,7 +42,8 @@ export class FrameReader {
 
   /** Yields the frames that end in this chunk. */
   *read(chunk: Buffer): Generator<Frame> {
-    for (const byte of chunk) {
+    for (let index = 0; index < chunk.length; index += 1) {
+      const byte = chunk[index];
       if (this.#state === 'ending') {
         yield this.#take(byte === CR);
         if (byte === START) this.#state = 'inside';
@@ -47,7 +53,7 @@ export class FrameReader {
       } else if (this.#state === 'outside') {
         if (byte !== CR && byte !== LF) this.#strayBytes += 1;
       } else if (byte === END) this.#state = 'ending';
-      else this.#append(byte);
+      else index += this.#append(chunk.subarray(index)) - 1;
     }
   }
 
@@ -56,13 +62,22 @@ export class FrameReader {
     return this.isInsideFrame ? this.#take(false) : undefined;
   }
 
-  #append(byte: number): void {
-    if (this.#length < FRAME_BYTES_MAX) {
-      if (this.#length === this.#buffer.length)
-        this.#buffer = Buffer.concat([this.#buffer], Math.max(INITIAL_BYTES, this.#length * 2));
-      this.#buffer[this.#length] = byte;
-    }
-    this.#length += 1;
+  /** Takes the bytes before the next delimiter, and returns their number. */
+  #append(rest: Buffer): number {
+    const before = (bytes: Buffer, delimiter: number): Buffer => {
+      const index = bytes.indexOf(delimiter);
+      return index < 0 ? bytes : bytes.subarray(0, index);
+    };
+    const bytes = before(before(rest, START), END);
+    const needed = Math.min(FRAME_BYTES_MAX, this.#length + bytes.length);
+    if (needed > this.#buffer.length)
+      this.#buffer = Buffer.concat(
+        [this.#buffer],
+        Math.max(INITIAL_BYTES, 2 ** Math.ceil(Math.log2(needed))),
+      );
+    if (this.#length < FRAME_BYTES_MAX) bytes.copy(this.#buffer, this.#length);
+    this.#length += bytes.length;
+    return bytes.length;
   }
 
   #take(isTerminated: boolean): Frame {

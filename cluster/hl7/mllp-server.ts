@@ -1,6 +1,6 @@
 /**
  * An MLLP listener with optional TLS. It handles one frame at a time on each connection and reads nothing meanwhile,
- * so replies keep their order and memory is bounded by the number of connections times the frame size.
+ * so replies keep their order. Only one connection at a time may read a frame beyond 1 MiB, which bounds the memory.
  */
 import { once } from 'node:events';
 import { BlockList, createServer, type AddressInfo, type Socket } from 'node:net';
@@ -12,6 +12,7 @@ import { frame, FrameReader, type Frame } from './mllp-frames.js';
 export const CONNECTIONS_MAX = 32;
 /** The time in which a peer must finish a frame that it has started, or read a reply. */
 export const STALL_TIMEOUT_MS = 30_000;
+const LARGE_FRAME_BYTES = 1024 * 1024;
 const HANDSHAKE_TIMEOUT_MS = 10_000;
 /** A feed may be silent for hours, so only TCP keep-alive ends an idle connection. */
 const KEEP_ALIVE_MS = 60_000;
@@ -49,18 +50,33 @@ function createSourceList(sources: readonly string[]): BlockList {
   return list;
 }
 
+/** Resolves, in the order of the calls, with the function that ends the turn. */
+type TakeTurn = () => Promise<() => void>;
+
+function createTurns(): TakeTurn {
+  let last = Promise.resolve();
+  return () =>
+    new Promise((begin) => {
+      last = last.then(() => new Promise<void>(begin));
+    });
+}
+
 /** Never rejects. */
 async function serveConnection(
   socket: Socket,
   { onFrame, onProblem, clock }: MllpServerOptions,
+  takeTurn: TakeTurn,
 ): Promise<void> {
   const source = socket.remoteAddress ?? '';
   const reader = new FrameReader();
   let stall: Timer | undefined;
+  let endTurn: (() => void) | undefined;
   const answer = async (received: Frame): Promise<void> => {
     stall?.cancel();
     stall = undefined;
     const reply = frame(await onFrame(received, source));
+    endTurn?.();
+    endTurn = undefined;
     const timer = clock.schedule(STALL_TIMEOUT_MS, () => socket.destroy());
     await new Promise((resolve) => socket.write(reply, resolve));
     timer.cancel();
@@ -68,6 +84,7 @@ async function serveConnection(
   const finish = async (): Promise<void> => {
     const unfinished = reader.abandon();
     if (unfinished !== undefined) await answer(unfinished).catch(() => undefined);
+    endTurn?.();
     socket.destroySoon();
   };
   // A sender may close its side after the last message and still wait for the acknowledgement.
@@ -85,6 +102,12 @@ async function serveConnection(
           'bytes outside an MLLP frame were ignored; check that both sides use MLLP and agree on TLS',
           source,
         );
+      if (reader.pendingBytes > LARGE_FRAME_BYTES && endTurn === undefined) {
+        // TCP holds the sender back meanwhile, which is not the sender's stall.
+        stall?.cancel();
+        stall = undefined;
+        endTurn = await takeTurn();
+      }
       if (reader.isInsideFrame) stall ??= clock.schedule(STALL_TIMEOUT_MS, () => void finish());
     }
   } catch {
@@ -94,7 +117,11 @@ async function serveConnection(
   }
 }
 
-function createTlsLayer(options: MllpServerOptions, tls: NonNullable<MllpServerOptions['tls']>): TlsServer {
+function createTlsLayer(
+  options: MllpServerOptions,
+  tls: NonNullable<MllpServerOptions['tls']>,
+  takeTurn: TakeTurn,
+): TlsServer {
   const server = createTlsServer({
     ...tls,
     minVersion: 'TLSv1.2',
@@ -105,7 +132,7 @@ function createTlsLayer(options: MllpServerOptions, tls: NonNullable<MllpServerO
   });
   server.on('secureConnection', (socket) => {
     if (tls.ca === undefined || socket.authorized) {
-      void serveConnection(socket, options);
+      void serveConnection(socket, options, takeTurn);
       return;
     }
     const reason =
@@ -129,7 +156,8 @@ function createTlsLayer(options: MllpServerOptions, tls: NonNullable<MllpServerO
 export async function listenMllp(options: MllpServerOptions): Promise<MllpServer> {
   const { host = '0.0.0.0', port, tls, onProblem } = options;
   const sources = createSourceList(options.allowedSources);
-  const tlsLayer = tls === undefined ? undefined : createTlsLayer(options, tls);
+  const takeTurn = createTurns();
+  const tlsLayer = tls === undefined ? undefined : createTlsLayer(options, tls, takeTurn);
   const sockets = new Set<Socket>();
   const findRefusal = (source: string): string | undefined => {
     if (!sources.check(source)) return 'the address is not an allowed source';
@@ -152,7 +180,7 @@ export async function listenMllp(options: MllpServerOptions): Promise<MllpServer
     }
     sockets.add(socket);
     socket.on('close', () => sockets.delete(socket));
-    if (tlsLayer === undefined) void serveConnection(socket, options);
+    if (tlsLayer === undefined) void serveConnection(socket, options, takeTurn);
     else tlsLayer.emit('connection', socket);
   });
   await once(server.listen({ host, port }), 'listening');

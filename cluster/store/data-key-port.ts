@@ -25,6 +25,7 @@ export const ENCRYPTED_FIELDS = [
   'his_messages.sealed',
   'his_outbox.sealed',
   'his_patients.fields',
+  'his_reviews.sealed',
   'outbound_calls.sealed',
   'licences.sealed',
   'qualification_settings.json',

@@ -74,3 +74,27 @@ export const HIS_TABLES: readonly string[] = [
   'CREATE INDEX his_outbox_target ON his_outbox (target)',
   'CREATE INDEX his_outbox_call ON his_outbox (call_id)',
 ];
+
+export const HIS_REVIEW_TABLES: readonly string[] = [
+  // The ID is the message's digest. A closed entry keeps its row without `sealed`, so that a restore does not reopen it.
+  `CREATE TABLE his_reviews (
+  id TEXT NOT NULL PRIMARY KEY,
+  interface_id TEXT NOT NULL,
+  type TEXT NOT NULL,
+  reason TEXT NOT NULL,
+  problem TEXT NOT NULL,
+  can_replay INTEGER NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  changed_wall_ms INTEGER NOT NULL,
+  sealed TEXT)`,
+  'CREATE INDEX his_reviews_open ON his_reviews (reason, wall_ms) WHERE sealed IS NOT NULL',
+  'CREATE INDEX his_reviews_time ON his_reviews (wall_ms)',
+  `CREATE TABLE his_input_counts (
+  interface_id TEXT NOT NULL,
+  day INTEGER NOT NULL,
+  kind TEXT NOT NULL,
+  name TEXT NOT NULL,
+  count INTEGER NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  PRIMARY KEY (interface_id, day, kind, name))`,
+];

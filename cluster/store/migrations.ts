@@ -10,7 +10,7 @@ import { isOperatingError } from '../base/errors.js';
 import { CONVERSATION_TABLES } from './conversation-tables.js';
 import { CAMPAIGN_TABLES } from './campaign-tables.js';
 import { CONSENT_TABLES } from './consent-tables.js';
-import { HIS_TABLES } from './his-tables.js';
+import { HIS_REVIEW_TABLES, HIS_TABLES } from './his-tables.js';
 import { DIALER_TABLES } from './dialer-tables.js';
 import { KNOWLEDGE_TABLES, PUBLIC_ARTICLES } from './knowledge-tables.js';
 import { REPORT_TABLES } from './report-tables.js';
@@ -502,6 +502,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 33, statements: SHARING_TABLES },
   { version: 34, statements: CONSENT_TABLES },
   { version: 35, statements: [CRYPTO_PROFILE] },
+  { version: 36, statements: HIS_REVIEW_TABLES },
 ];
 
 const SCHEMA_VERSION =

@@ -72,6 +72,7 @@ const Hl7Schema = Type.Object(
     charset: Type.Enum(['utf-8', 'gb18030'], { default: 'utf-8', description: 'Use "utf-8" or "gb18030".' }),
     /** PID-3.4 of the hospital's patient ID. Needed only if messages carry the IDs of several authorities. */
     assigningAuthority: Type.Optional(text(180, 'Enter the assigning authority as it appears in PID-3.4.')),
+    patientIdType: Type.Optional(text(40, 'Enter the identifier type as it appears in PID-3.5, such as MR.')),
     inbound: Type.Optional(
       Type.Object(
         {

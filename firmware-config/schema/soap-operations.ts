@@ -30,6 +30,8 @@ export const COMMON_PLACEHOLDERS = ['messageId', 'now', 'action', 'password'] as
 
 const PATIENT = ['patientId', 'patientName', 'idNumber'];
 const VISIT = ['start', 'end', 'departmentCode', 'departmentName', 'doctor'];
+/** If they are mapped, a record of another patient is refused. */
+const SUBJECT_FIELDS = ['patientId', 'patientName'];
 const VISIT_FIELDS = ['end', 'departmentCode', 'departmentName', 'doctor', 'location'];
 
 export const SOAP_OPERATIONS: Readonly<Record<SoapOperationName, SoapOperationKind>> = {
@@ -43,7 +45,7 @@ export const SOAP_OPERATIONS: Readonly<Record<SoapOperationName, SoapOperationKi
   listAppointments: {
     placeholders: PATIENT,
     requiredFields: ['id', 'start', 'status'],
-    optionalFields: VISIT_FIELDS,
+    optionalFields: [...VISIT_FIELDS, ...SUBJECT_FIELDS],
     statuses: ['booked', 'confirmed', 'cancelled', 'noShow', 'fulfilled', 'ignored'],
     isQuery: true,
   },
@@ -59,14 +61,14 @@ export const SOAP_OPERATIONS: Readonly<Record<SoapOperationName, SoapOperationKi
   listReports: {
     placeholders: PATIENT,
     requiredFields: ['id', 'name', 'time', 'status'],
-    optionalFields: ['text'],
-    statuses: ['pending', 'preliminary', 'final', 'cancelled', 'ignored'],
+    optionalFields: ['text', ...SUBJECT_FIELDS],
+    statuses: ['pending', 'preliminary', 'final', 'corrected', 'withdrawn', 'cancelled', 'ignored'],
     isQuery: true,
   },
   listMedication: {
     placeholders: PATIENT,
     requiredFields: ['id', 'name', 'time', 'status'],
-    optionalFields: ['text'],
+    optionalFields: ['text', ...SUBJECT_FIELDS],
     statuses: ['active', 'stopped', 'ignored'],
     isQuery: true,
   },

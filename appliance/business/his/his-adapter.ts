@@ -4,6 +4,7 @@
  */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
+import type { Identity, InputCount, ReviewReason } from '../../../cluster/contracts/his-review.js';
 import type {
   Appointment,
   CallNote,
@@ -32,6 +33,54 @@ export class HisError extends Error {
     this.failure = failure;
   }
 }
+
+/** It is not certain which patient a message or a response is about. The interface itself is healthy. */
+export class IdentityError extends HisError {
+  readonly reason: ReviewReason;
+  /** Private, so that a logged error has no patient data. */
+  readonly #patients: { readonly stated: Identity; readonly stored: Identity } | undefined;
+
+  constructor(reason: ReviewReason, message: string, patients?: IdentityError['patients']) {
+    super('refused', message);
+    this.reason = reason;
+    this.#patients = patients;
+  }
+
+  get patients(): { readonly stated: Identity; readonly stored: Identity } | undefined {
+    return this.#patients;
+  }
+}
+
+/** What a message says about a patient. An absent field keeps its stored value. An empty string or list clears it. */
+export interface StatedPatient extends Patient, Pick<Identity, 'authority'> {
+  /** The kinds of number that the message states. Without it, `phones` replaces the numbers of every kind. */
+  readonly phonesByKind?: Readonly<Partial<Record<'home' | 'work', readonly string[]>>>;
+  readonly clearsSex?: true;
+}
+
+/** One version of a report or of one of its observations. patients/report-history.ts orders them. */
+export interface ResultVersion {
+  readonly status: Report['status'];
+  /** Orders the version as if it had this status, as for a final value in a corrected report. */
+  readonly ranksAs?: Report['status'];
+  readonly issuedWallMs?: number;
+  readonly observedWallMs?: number;
+  /** Absent if only the status has changed. */
+  readonly text?: string;
+}
+
+export interface Observation extends ResultVersion {
+  readonly id: string;
+  readonly label: string;
+}
+
+/** With `observations`, `text` has only the comments on the whole report. */
+export interface StatedReport extends Report, ResultVersion {
+  readonly observations?: readonly Observation[];
+}
+
+/** Counts an authority, or a value that cannot be used, for the interface page. `name` is stored in clear. */
+export type Tally = (kind: InputCount['kind'], name?: string) => void;
 
 /** One outbound operation. */
 export interface Exchange {
@@ -65,7 +114,7 @@ export interface HisAdapter {
   test?(exchange: Exchange): Promise<string>;
 
   /** @param number In national format as a HIS stores it, such as `13800138000` or `01065123456`. */
-  findPatients?(number: string, exchange: Exchange): Promise<readonly Patient[]>;
+  findPatients?(number: string, exchange: Exchange): Promise<readonly StatedPatient[]>;
   /** Returns all appointments from today on. A future one that the index has and the result lacks is removed. */
   listAppointments?(patient: Patient, exchange: Exchange): Promise<readonly Appointment[]>;
   listReports?(patient: Patient, exchange: Exchange): Promise<readonly Report[]>;
@@ -99,17 +148,26 @@ export interface HisAdapter {
 
 /** An absent field keeps its stored value. An empty string or list clears it. */
 export type HisEvent =
-  /** A secondary source, such as a laboratory, may have an old copy. It only fills the fields that the index lacks. */
-  | { readonly kind: 'patient'; readonly patient: Patient; readonly isSecondary?: boolean }
+  | {
+      readonly kind: 'patient';
+      readonly patient: StatedPatient;
+      /** A secondary source, such as a laboratory, may have an old copy. It only fills the fields that the index lacks. */
+      readonly isSecondary?: boolean;
+      /**
+       * How many of name, sex, date of birth and ID number the event may change. `one` needs another of them to agree.
+       * Default: `all`, or `none` for a secondary source.
+       */
+      readonly corrects?: 'all' | 'one' | 'none';
+    }
   /** The record `mergedId` is a duplicate of `patientId`, which survives. */
   | { readonly kind: 'merge'; readonly patientId: string; readonly mergedId: string }
   | {
       readonly kind: 'appointment';
       readonly patientId: string;
       /** A cancellation may lack the time. */
-      readonly appointment: Pick<Appointment, 'id' | 'status'> & Partial<Appointment>;
+      readonly appointment: Pick<Appointment, 'id'> & Partial<Appointment>;
     }
-  | { readonly kind: 'report'; readonly patientId: string; readonly report: Report }
+  | { readonly kind: 'report'; readonly patientId: string; readonly report: StatedReport }
   | { readonly kind: 'medication'; readonly patientId: string; readonly medication: Medication };
 
 export interface InboundMessage {
@@ -125,15 +183,32 @@ export interface InboundMessage {
   readonly text: string;
 }
 
+export interface RefusedMessage extends Pick<InboundMessage, 'type' | 'text'> {
+  /** Must not quote patient data. */
+  readonly problem: string;
+  /** Absent for a problem of the connection, which is only logged. */
+  readonly review?: {
+    readonly messageId: string;
+    readonly reason: ReviewReason;
+    readonly patients?: IdentityError['patients'];
+    /** The HL7 message as it arrived, if it is complete. */
+    readonly bytes?: Buffer | undefined;
+  };
+}
+
 export interface InboundSink {
   /**
    * Resolves once the message is in the store; acknowledge it only then. Concurrent calls share a transaction and are
    * applied in the order of the calls. A duplicate, which has the ID and the text of an earlier message, has no effect.
+   * @throws IdentityError if the message contradicts the index. Nothing of it is stored.
    * @throws If the store is unavailable. Tell the sender to try again.
    */
   accept(message: InboundMessage): Promise<'stored' | 'duplicate'>;
-  /** Counts and logs a message that the adapter has refused. `text` and `problem` are stored encrypted. */
-  refuse(message: { readonly type: string; readonly text: string; readonly problem: string }): void;
+  /**
+   * Counts and logs a message that the adapter has refused, and resolves once it is in the review list.
+   * @throws If it has `review` and the store is unavailable.
+   */
+  refuse(message: RefusedMessage): Promise<void>;
 }
 
 export interface AdapterContext {
@@ -141,4 +216,5 @@ export interface AdapterContext {
   readonly timeZone: string;
   readonly clock: Clock;
   readonly log: Log;
+  readonly tally?: Tally;
 }

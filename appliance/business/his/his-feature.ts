@@ -26,12 +26,15 @@ import { InterfaceLinks, type InterfaceLinksOptions } from './interfaces/interfa
 import { MessageLog } from './interfaces/message-log.js';
 import { OutboxStore, type Backlog } from './outbox/outbox-store.js';
 import { WriteOutbox, type ReadConsentPdf } from './outbox/write-outbox.js';
+import { IndexIngest } from './patients/index-ingest.js';
 import { IndexKeys } from './patients/index-keys.js';
 import { IndexWriter } from './patients/index-writer.js';
 import { OutreachIndex } from './patients/outreach-index.js';
 import { PatientCards } from './patients/patient-cards.js';
 import { PatientDirectory } from './patients/patient-directory.js';
 import { deleteExpired } from './retention.js';
+import { InputCounts } from './review/input-counts.js';
+import { ReviewList } from './review/review-list.js';
 import { IdentityChecks } from './self-service/identity-checks.js';
 import { SelfService, type SendReportLink } from './self-service/self-service.js';
 
@@ -46,7 +49,9 @@ export class HisFeature implements Feature {
   readonly #context: FeatureContext;
   readonly #configs: InterfaceConfigs;
   readonly #keys: IndexKeys;
-  readonly #writer: IndexWriter;
+  readonly #ingest: IndexIngest;
+  readonly #reviews: ReviewList;
+  readonly #counts: InputCounts;
   readonly #messages: MessageLog;
   readonly #links: InterfaceLinks;
   readonly #table: OutboxStore;
@@ -56,6 +61,7 @@ export class HisFeature implements Feature {
   readonly #numberPlan: NumberPlanSource;
   #backlog: Backlog = { byInterface: new Map(), hasWork: false };
   #patientCount = 0;
+  #doubtCount = 0;
   #upkeepMs = -Infinity;
   #isStopped = false;
 
@@ -73,19 +79,30 @@ export class HisFeature implements Feature {
       const numberPlan = this.#numberPlan.current;
       return active && numberPlan && { indexKey: active.indexKey, numberPlan };
     });
-    const writer = new IndexWriter(context, keys);
+    const writer = new IndexWriter(context, keys, () =>
+      (this.#configs.active?.interfaces ?? []).flatMap((one) =>
+        one.kind === 'hl7' ? (one.assigningAuthority ?? []) : [],
+      ),
+    );
     const messages = new MessageLog(context);
+    const counts = new InputCounts(context);
+    const ingest = new IndexIngest(context, { keys, writer, counts });
+    const reviews = new ReviewList(context, { keys, ingest, messages, configs: this.#configs });
     const links = new InterfaceLinks(context, {
       ...options,
       messages,
+      reviews,
+      counts,
       storeInbound: (interfaceId, message) => this.#storeInbound(interfaceId, message),
     });
-    const directory = new PatientDirectory(context, { keys, writer, links });
+    const directory = new PatientDirectory(context, { keys, writer, ingest, reviews, links });
     const identity = new IdentityChecks(context, keys, directory);
     const table = new OutboxStore(context);
     const outbox = new WriteOutbox(context, { table, keys, writer, links, directory, readConsentPdf });
     this.#keys = keys;
-    this.#writer = writer;
+    this.#ingest = ingest;
+    this.#reviews = reviews;
+    this.#counts = counts;
     this.#messages = messages;
     this.#links = links;
     this.#table = table;
@@ -118,7 +135,7 @@ export class HisFeature implements Feature {
     return {
       interfaces: configs.map((config) => describeInterface(config, this.#links, this.#backlog)),
       patientCount: this.#patientCount,
-      alarms: isServing() ? decideAlarms(this.#links, this.#backlog, clock.wallMs()) : [],
+      alarms: isServing() ? decideAlarms(this.#links, this.#backlog, this.#doubtCount, clock.wallMs()) : [],
     };
   }
 
@@ -141,6 +158,8 @@ export class HisFeature implements Feature {
       this.#cards,
     ];
     return {
+      ...this.#reviews.handlers,
+      inputCounts: async () => ({ counts: await this.#counts.list() }),
       interfaces: async () => {
         await configs.readAtLeader().catch(() => configs.poll());
         return configs.list();
@@ -210,6 +229,8 @@ export class HisFeature implements Feature {
     const [row] = await store.readReplica(['SELECT MAX(rowid) AS count FROM his_patients']);
     this.#patientCount = Number(row?.['count']);
     if (!isServing()) return;
+    this.#doubtCount = await this.#reviews.table.countDoubts();
+    void this.#counts.flush();
     if (this.#backlog.hasWork) this.#outbox.wake();
     if (clock.monotonicMs() - this.#upkeepMs < UPKEEP_INTERVAL_MS) return;
     this.#upkeepMs = clock.monotonicMs();
@@ -220,6 +241,8 @@ export class HisFeature implements Feature {
     this.#isStopped = true;
     await this.#outbox.stop();
     await this.#applyConfigs();
+    await this.#ingest.settle();
+    await this.#counts.flush();
     await this.#messages.settle();
   }
 
@@ -249,10 +272,9 @@ export class HisFeature implements Feature {
 
   async #storeInbound(interfaceId: string, message: InboundMessage): Promise<'stored' | 'duplicate'> {
     const { messageId, type, text, events, eventWallMs } = message;
-    return this.#messages.commit(
-      this.#keys.hash('message', interfaceId, messageId, text),
-      { interfaceId, direction: 'in', type, outcome: 'ok', content: { request: text } },
-      this.#writer.planEvents(events, eventWallMs),
-    );
+    const digest = this.#keys.hash('message', interfaceId, messageId, text);
+    const entry = { interfaceId, direction: 'in', type, outcome: 'ok', content: { request: text } } as const;
+    const statements = [this.#messages.planInsert(digest, entry)];
+    return this.#ingest.submit({ interfaceId, digest, events, eventWallMs, statements });
   }
 }

@@ -26,6 +26,7 @@ export function describeInterface(
 export function decideAlarms(
   links: InterfaceLinks,
   backlog: Backlog,
+  doubtCount: number,
   nowWallMs: number,
 ): BusinessStatus['alarms'] {
   const backlogs = [...backlog.byInterface];
@@ -47,6 +48,7 @@ export function decideAlarms(
       ),
     ],
     ['hisDeadLetters', backlogs.flatMap(([id, { dead }]) => (dead > 0 ? `${id}: ${String(dead)}` : []))],
+    ['hisReview', doubtCount > 0 ? [String(doubtCount)] : []],
   ] as const;
   return causes.flatMap(([code, details]) =>
     details.length === 0 ? [] : { code, detail: details.join('; ') },

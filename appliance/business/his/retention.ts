@@ -6,6 +6,9 @@ import { DAY_MS } from './patients/index-writer.js';
 const MESSAGES_KEPT = { days: 7, count: 50_000 };
 const IDENTITY_CHECK_DAYS = 7;
 const FINISHED_WRITE_DAYS = 30;
+const REVIEW_DAYS = 90;
+const UNREADABLE_REVIEWS_MAX = 10_000;
+const INPUT_COUNT_DAYS = 30;
 const ITEM_DAYS = 400;
 /** Kept small because a write blocks all others. */
 const BATCH_ROWS = 1000;
@@ -16,6 +19,16 @@ function expiredRows(nowWallMs: number): readonly (readonly [table: string, cond
   return [
     ['his_messages', ['id <= (SELECT MAX(id) FROM his_messages) - ?', MESSAGES_KEPT.count]],
     ['his_messages', ['wall_ms < ?', before(MESSAGES_KEPT.days)]],
+    ['his_reviews', ['wall_ms < ?', before(REVIEW_DAYS)]],
+    [
+      'his_reviews',
+      [
+        `rowid IN (SELECT rowid FROM his_reviews WHERE sealed IS NOT NULL AND reason IN ('invalid', 'unsupported')
+          ORDER BY reason, wall_ms DESC LIMIT -1 OFFSET ?)`,
+        UNREADABLE_REVIEWS_MAX,
+      ],
+    ],
+    ['his_input_counts', ['wall_ms < ?', before(INPUT_COUNT_DAYS)]],
     ['his_identity_checks', ['wall_ms < ?', before(IDENTITY_CHECK_DAYS)]],
     [
       'his_outbox',

@@ -55,6 +55,8 @@ export async function resetStore(store: StorePort): Promise<void> {
     'his_patients',
     'his_lookup',
     'his_items',
+    'his_reviews',
+    'his_input_counts',
     'his_messages',
     'his_identity_checks',
     'his_outbox',

@@ -24,8 +24,9 @@ export class MemorySink implements InboundSink {
     return Promise.resolve('stored');
   }
 
-  refuse(message: Parameters<InboundSink['refuse']>[0]): void {
+  refuse(message: Parameters<InboundSink['refuse']>[0]): Promise<void> {
     this.refused.push(message);
+    return Promise.resolve();
   }
 }
 

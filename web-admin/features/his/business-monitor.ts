@@ -5,7 +5,7 @@ import type { FeatureAlarm } from '../../site-state/service-alarms.js';
 /** Alarms outlast a restart of the process. The node service reports one that stays down. */
 const MISSED_POLLS_MAX = 3;
 /** Every node reports these alike, so they are listed once. */
-const SITE_WIDE: readonly BusinessAlarmCode[] = ['hisBacklog', 'hisDeadLetters', 'surgeRunning'];
+const SITE_WIDE: readonly BusinessAlarmCode[] = ['hisBacklog', 'hisDeadLetters', 'hisReview', 'surgeRunning'];
 
 export class BusinessMonitor {
   readonly #node: string;

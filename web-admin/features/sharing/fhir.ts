@@ -65,17 +65,22 @@ export function buildAppointment(card: PatientCard, appointment: Referenced<Appo
   };
 }
 
+const REPORT_STATUSES: Partial<Record<Report['status'], string>> = {
+  pending: 'registered',
+  withdrawn: 'entered-in-error',
+};
+
 /** Unconfirmed findings are not shared. */
 export function buildReport(card: PatientCard, report: Referenced<Report>): Resource {
-  const { ref, status, title, wallMs, text } = report;
+  const { ref, status, title, wallMs, date, text } = report;
   return {
     resourceType: 'DiagnosticReport',
     id: idOf(ref),
-    status: status === 'pending' ? 'registered' : status,
+    status: REPORT_STATUSES[status] ?? status,
     code: { text: title },
     subject: subjectOf(card),
-    effectiveDateTime: instant(wallMs),
-    conclusion: status === 'final' ? text : undefined,
+    effectiveDateTime: date ?? instant(wallMs),
+    conclusion: status === 'final' || status === 'corrected' ? text : undefined,
   };
 }
 
@@ -86,7 +91,7 @@ export function buildMedication(card: PatientCard, medication: Referenced<Medica
     status: medication.status,
     medicationCodeableConcept: { text: medication.name },
     subject: subjectOf(card),
-    dateAsserted: instant(medication.wallMs),
+    dateAsserted: medication.date ?? instant(medication.wallMs),
     dosage: textOf(medication.instructions),
   };
 }

@@ -14,13 +14,15 @@ import type {
 import type { InterfaceOfKind, InterfaceUse } from '../../../../firmware-config/schema/interfaces.js';
 import {
   HisError,
+  IdentityError,
   type AdapterContext,
   type Exchange,
   type HisAdapter,
   type SlotQuery,
   type WriteExchange,
 } from '../his-adapter.js';
-import { isSameNumber } from '../records.js';
+import { checkSubject } from '../patients/decide-identity.js';
+import { isSameNumber, present } from '../records.js';
 import {
   buildAppointment,
   buildCommunication,
@@ -113,7 +115,7 @@ export class FhirAdapter implements HisAdapter {
       telecom.some(({ value = '' }) => isSameNumber(value, number)),
     );
     return resources
-      .flatMap((resource) => readPatient(resource, this.#config) ?? [])
+      .flatMap((resource) => readPatient(resource, this.#config, this.#context.tally) ?? [])
       .filter(({ phones = [] }) => phones.some((phone) => isSameNumber(phone, number)));
   }
 
@@ -125,6 +127,8 @@ export class FhirAdapter implements HisAdapter {
     ] as const;
     const resources = (await this.#client.search('Appointment', parameters, exchange))('Appointment');
     checkMatches(resources, 'patient', (resource) => hasPatient(resource, id));
+    for (const { actor } of resources.flatMap(({ participant }) => participant))
+      if (isPatient(actor, id)) this.#checkReference(actor, patient);
     return resources.flatMap((resource) => readAppointment(resource, id) ?? []);
   }
 
@@ -137,6 +141,7 @@ export class FhirAdapter implements HisAdapter {
     const found = await this.#client.search('DiagnosticReport', parameters, exchange, ENOUGH);
     const resources = found('DiagnosticReport');
     checkMatches(resources, 'patient', ({ subject }) => isPatient(subject, id));
+    for (const { subject } of resources) this.#checkReference(subject, patient);
     return resources.map(readReport);
   }
 
@@ -150,6 +155,7 @@ export class FhirAdapter implements HisAdapter {
     const found = await this.#client.search('MedicationRequest', parameters, exchange, ENOUGH);
     const resources = found('MedicationRequest');
     checkMatches(resources, 'patient', ({ subject }) => isPatient(subject, id));
+    for (const { subject } of resources) this.#checkReference(subject, patient);
     const drugs = new Map<string | undefined, Resource<'Medication'>>(
       found('Medication').map((one) => [one.id, one]),
     );
@@ -274,12 +280,37 @@ export class FhirAdapter implements HisAdapter {
     );
   }
 
+  /** @throws IdentityError if a reference with the patient's logical ID shows that it means another person. */
+  #checkReference(subject: Reference | undefined, patient: Patient): void {
+    const { url, patientIdSystem } = this.#config;
+    const { reference = '', identifier, display = '' } = subject ?? {};
+    if (reference.includes('://') && !reference.startsWith(`${url.replace(/\/$/, '')}/Patient/`))
+      throw new IdentityError('authority', 'a reference in the response names a patient of another server');
+    const id =
+      patientIdSystem !== undefined && identifier?.system === patientIdSystem ? identifier.value : undefined;
+    // The display is free text, so it counts only if it has the form of a Chinese name.
+    const name = /^(?!患者|病人)\p{Script=Han}{2,4}$/u.exec(display)?.[0];
+    checkSubject({ id: id ?? patient.id, ...present({ name }) }, patient);
+  }
+
+  /** The server may have another person under the ID that a feed or a file has given the patient. */
+  #checkPatient(resource: Resource<'Patient'>, patient: Patient): string {
+    const stated = readPatient(resource, this.#config);
+    if (stated === undefined)
+      throw new HisError('refused', 'the server has no active patient with this patient ID');
+    checkSubject(stated, patient);
+    return resource.id;
+  }
+
   /** The logical ID is not cached, because it may denote another patient after the server has been replaced. */
-  async #getLogicalId({ id }: Patient, exchange: Exchange): Promise<string> {
+  async #getLogicalId(patient: Patient, exchange: Exchange): Promise<string> {
+    const { id, name, birthDate } = patient;
     const { patientIdSystem: system } = this.#config;
     if (system === undefined) {
-      if (/^[A-Za-z0-9.-]{1,64}$/.test(id)) return id;
-      throw new HisError('refused', 'the patient ID is not a FHIR logical ID; set the patient ID system');
+      if (!/^[A-Za-z0-9.-]{1,64}$/.test(id))
+        throw new HisError('refused', 'the patient ID is not a FHIR logical ID; set the patient ID system');
+      if (name === undefined && birthDate === undefined) return id;
+      return this.#checkPatient(await this.#client.read('Patient', id, exchange), patient);
     }
     const found = await this.#client.search('Patient', [['identifier', token(system, id)]], exchange, ENOUGH);
     const resources = found('Patient');
@@ -287,11 +318,10 @@ export class FhirAdapter implements HisAdapter {
       identifier.some((one) => one.system === system && one.value === id),
     );
     const [match, ...others] = resources.filter((resource) => readPatient(resource, this.#config)?.id === id);
-    if (match !== undefined && others.length === 0) return match.id;
-    throw new HisError(
-      'refused',
-      `the server has ${match ? 'several patients' : 'no patient'} with this patient ID`,
-    );
+    if (match === undefined) throw new HisError('refused', 'the server has no patient with this patient ID');
+    if (others.length > 0)
+      throw new IdentityError('ambiguous', 'the server has several patients with this patient ID');
+    return this.#checkPatient(match, patient);
   }
 
   /** Reads an appointment that is about to be changed. It must still be the one that the caller has heard. */

@@ -1,19 +1,12 @@
 /** Converts FHIR R4 resources to Wardline's records. A function returns undefined for a resource that does not count. */
-import type {
-  Appointment,
-  Medication,
-  Patient,
-  Report,
-  Slot,
-} from '../../../../cluster/contracts/patient.js';
+import { findResidentId } from '../../../../cluster/base/written-text.js';
+import type { Appointment, Medication, Report, Slot } from '../../../../cluster/contracts/patient.js';
 import type { InterfaceOfKind } from '../../../../firmware-config/schema/interfaces.js';
-import { HisError } from '../his-adapter.js';
-import { present, readDeath, REGION_CODE } from '../records.js';
+import { HisError, IdentityError, type StatedPatient, type Tally } from '../his-adapter.js';
+import { present, readDeath, readDemographics, REGION_CODE } from '../records.js';
 import { findId, type Concept, type Reference, type Resource } from './resources.js';
 
 type IdentifierSystems = Pick<InterfaceOfKind<'fhir'>, 'patientIdSystem' | 'idNumberSystem'>;
-
-const SEXES = ['female', 'male', 'other'] as const;
 
 /** An appointment that is proposed, pending or on a waiting list is not announced. */
 const APPOINTMENT_STATUSES = new Map<string, Appointment['status']>([
@@ -30,11 +23,11 @@ const REPORT_STATUSES = new Map<string, Report['status']>([
   ['partial', 'preliminary'],
   ['preliminary', 'preliminary'],
   ['final', 'final'],
-  ['amended', 'final'],
-  ['corrected', 'final'],
-  ['appended', 'final'],
+  ['amended', 'corrected'],
+  ['corrected', 'corrected'],
+  ['appended', 'corrected'],
   ['cancelled', 'cancelled'],
-  ['entered-in-error', 'cancelled'],
+  ['entered-in-error', 'withdrawn'],
 ]);
 
 function nameOf(concept: Concept | undefined): string | undefined {
@@ -51,35 +44,80 @@ function parseTime(element: string, value: string | undefined): number {
   return wallMs;
 }
 
+/** A date alone is refused, because the caller would be told to come at midnight. */
+function parseTimeOfDay(element: string, value: string | undefined): number {
+  return parseTime(element, value?.includes('T') === true ? value : undefined);
+}
+
+function readTime(element: string, value = ''): Pick<Report, 'wallMs' | 'date'> {
+  return { wallMs: parseTime(element, value), ...(value.includes('T') ? {} : { date: value }) };
+}
+
 function personNameOf({ name: names = [] }: Resource<'Patient'>): string | undefined {
-  const { text, family = '', given = [] } = names.find(({ use }) => use === 'official') ?? names[0] ?? {};
+  const {
+    text,
+    family = '',
+    given = [],
+  } = names.find(({ use }) => use === 'official') ?? names.find(({ use }) => use !== 'old') ?? {};
   const isChinese = /\p{Script=Han}/u.test([family, ...given].join(''));
   return text ?? (isChinese ? [family, ...given].join('') : [...given, family].join(' ').trim());
 }
 
-export function readPatient(resource: Resource<'Patient'>, systems: IdentifierSystems): Patient | undefined {
-  const { active, link = [], identifier = [], telecom = [], gender, birthDate = '' } = resource;
+/** Returns the current values of one identifier system, or only the official ones if there are any. */
+function identifiersOf({ identifier = [] }: Resource<'Patient'>, wanted: string): readonly string[] {
+  const current = identifier.filter(({ system, use }) => system === wanted && use !== 'old');
+  const official = current.filter(({ use }) => use === 'official');
+  return [...new Set((official.length > 0 ? official : current).flatMap(({ value }) => value ?? []))];
+}
+
+function getPatientId(resource: Resource<'Patient'>, { patientIdSystem }: IdentifierSystems): string {
+  const [id = '', ...others] =
+    patientIdSystem === undefined ? [resource.id] : identifiersOf(resource, patientIdSystem);
+  if (others.length > 0)
+    throw new IdentityError('ambiguous', 'Patient.identifier has several values of the patient ID system');
+  if (id !== '') return id;
+  throw new HisError(
+    'unknown',
+    'a Patient in the response has no identifier of the configured patient ID system',
+  );
+}
+
+/** Empty if the patient has only a former number. */
+function findIdNumber(
+  resource: Resource<'Patient'>,
+  { idNumberSystem }: IdentifierSystems,
+): string | undefined {
+  const numbers = new Set(identifiersOf(resource, idNumberSystem).map((one) => findResidentId(one) ?? one));
+  const isStated = resource.identifier?.some(
+    ({ system, value }) => system === idNumberSystem && value !== undefined,
+  );
+  // Several different numbers together are unusable.
+  return isStated === true ? [...numbers].join() : undefined;
+}
+
+/** @throws HisError unless the resource has exactly one patient ID. */
+export function readPatient(
+  resource: Resource<'Patient'>,
+  systems: IdentifierSystems,
+  tally?: Tally,
+): StatedPatient | undefined {
+  const { active, link = [], identifier = [], telecom = [], gender: sex, birthDate } = resource;
   if (active === false || link.some(({ type }) => type === 'replaced-by')) return undefined;
-  const valueOf = (wanted: string): string | undefined =>
-    identifier.find(({ system, use }) => system === wanted && use !== 'old')?.value;
-  const { patientIdSystem, idNumberSystem } = systems;
-  const id = patientIdSystem === undefined ? resource.id : valueOf(patientIdSystem);
-  if (id === undefined || id === '')
-    throw new HisError(
-      'unknown',
-      'a Patient in the response has no identifier of the configured patient ID system',
-    );
+  for (const { system } of identifier)
+    if (system !== undefined && system !== systems.idNumberSystem) tally?.('authority', system);
+  const phones = telecom.filter(
+    ({ system = '', value }) => ['phone', 'sms'].includes(system) && value !== undefined,
+  );
+  const { name } = present({ name: personNameOf(resource) });
   return {
-    id,
-    phones: telecom.flatMap(({ system = '', use, value }) =>
-      ['phone', 'sms'].includes(system) && use !== 'old' ? (value ?? []) : [],
-    ),
-    ...readDeath(resource.deceasedBoolean?.toString(), resource.deceasedDateTime),
+    id: getPatientId(resource, systems),
+    ...readDemographics({ name, birthDate, sex, idNumber: findIdNumber(resource, systems) }, tally),
+    ...readDeath(resource.deceasedBoolean?.toString(), resource.deceasedDateTime, tally),
     ...present({
-      name: personNameOf(resource),
-      birthDate: /^\d{4}-\d\d-\d\d$/.test(birthDate) ? birthDate : undefined,
-      sex: SEXES.find((sex) => sex === gender),
-      idNumber: valueOf(idNumberSystem),
+      phones:
+        phones.length === 0
+          ? undefined
+          : phones.flatMap(({ use, value = '' }) => (use === 'old' ? [] : value)),
       regionCode: resource.address?.find(
         ({ use = 'home', district = '' }) => use === 'home' && REGION_CODE.test(district),
       )?.district,
@@ -97,9 +135,9 @@ function readVisit(resource: Resource<'Slot' | 'Appointment'>, actors: readonly 
     )?.display;
   return {
     id,
-    startWallMs: parseTime(`${resourceType}.start`, start),
+    startWallMs: parseTimeOfDay(`${resourceType}.start`, start),
     ...present({
-      endWallMs: end === undefined ? undefined : parseTime(`${resourceType}.end`, end),
+      endWallMs: end === undefined ? undefined : parseTimeOfDay(`${resourceType}.end`, end),
       department: name === undefined ? undefined : { code: service?.coding?.[0]?.code ?? name, name },
       doctor: displayOf('Practitioner', 'PractitionerRole'),
       location: displayOf('Location'),
@@ -132,7 +170,7 @@ export function readReport(resource: Resource<'DiagnosticReport'>): Report {
     id,
     title: nameOf(code) ?? '',
     status: REPORT_STATUSES.get(status) ?? 'pending',
-    wallMs: parseTime('DiagnosticReport.issued', time),
+    ...readTime('DiagnosticReport.issued', time),
     ...present({ text: conclusion }),
   };
 }
@@ -148,7 +186,7 @@ export function readMedication(
     id,
     name: nameOf(medicationCodeableConcept ?? medication?.code) ?? medicationReference?.display ?? '',
     status: status === 'active' && resource.doNotPerform !== true ? 'active' : 'stopped',
-    wallMs: parseTime('MedicationRequest.authoredOn', authoredOn ?? meta?.lastUpdated),
+    ...readTime('MedicationRequest.authoredOn', authoredOn ?? meta?.lastUpdated),
     ...present({ instructions: dosages?.join('; ') }),
   };
 }

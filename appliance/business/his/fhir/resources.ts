@@ -17,7 +17,12 @@ const maybe = optional(string);
 const list = <F extends Fields>(fields: F) => optional(array(object(fields)));
 
 const concept = { text: maybe, coding: list({ code: maybe, display: maybe }) };
-const reference = { reference: maybe, type: maybe, display: maybe };
+const reference = {
+  reference: maybe,
+  type: maybe,
+  display: maybe,
+  identifier: optional(object({ system: maybe, value: maybe })),
+};
 const common = {
   resourceType: string,
   id: text(64),

@@ -1,18 +1,22 @@
 /** The adapter for HL7 v2 over MLLP. docs/integrator/hl7.md specifies its messages. */
 import { randomBytes } from 'node:crypto';
 import type { Appointment, Patient } from '../../../../cluster/contracts/patient.js';
-import type { Message } from '../../../../cluster/hl7/message.js';
+import { Hl7Error, type Message, type Segment } from '../../../../cluster/hl7/message.js';
 import { listenMllp, type MllpServer, type MllpServerOptions } from '../../../../cluster/hl7/mllp-server.js';
 import { Timestamps } from '../../../../cluster/hl7/timestamp.js';
 import type { InterfaceOfKind } from '../../../../firmware-config/schema/interfaces.js';
 import {
   HisError,
+  IdentityError,
   type AdapterContext,
   type Exchange,
   type HisAdapter,
+  type StatedPatient,
   type WriteExchange,
 } from '../his-adapter.js';
-import { findAppointmentStatus, readPatient, readPatientId, readSlot, type Dialect } from './read-records.js';
+import { checkSubject } from '../patients/decide-identity.js';
+import { readPatient } from './read-patient.js';
+import { findAppointmentStatus, readSlot, type Dialect } from './read-records.js';
 import { receiveFrame } from './receiver.js';
 import {
   buildCallNote,
@@ -49,14 +53,22 @@ function getRecords(response: Message, name: string): Message[] {
   return response.groups(name);
 }
 
+function readAnsweredPatient(pid: Segment, dialect: Dialect): StatedPatient {
+  try {
+    return readPatient(pid, dialect);
+  } catch (error) {
+    throw error instanceof Hl7Error && error.condition === 204
+      ? new IdentityError('ambiguous', error.message)
+      : error;
+  }
+}
+
 function readAppointments(response: Message, patient: Patient, dialect: Dialect): Appointment[] {
   // The index removes the appointments that the result lacks.
   if (response.find('DSC') !== undefined)
     throw new HisError('unknown', 'the list of appointments is incomplete');
   return getRecords(response, 'SCH').flatMap((group) => {
-    const pids = group.all('PID');
-    if (pids.length > 0 && !pids.some((pid) => readPatientId(pid, 3, dialect) === patient.id))
-      throw new HisError('unknown', 'the HIS returned an appointment of another patient');
+    for (const pid of group.all('PID')) checkSubject(readAnsweredPatient(pid, dialect), patient);
     const status = findAppointmentStatus(group.get('SCH')) ?? 'booked';
     return status === 'requested' ? [] : [{ ...readSlot(group, dialect), status }];
   });
@@ -101,7 +113,7 @@ function createOperations(
     test,
     findPatients: (number, exchange) =>
       sender.send(buildPatientQuery(createControlId(), number), exchange, (response) =>
-        getRecords(response, 'PID').map((group) => readPatient(group.get('PID'), dialect)),
+        getRecords(response, 'PID').map((group) => readAnsweredPatient(group.get('PID'), dialect)),
       ),
     listAppointments: (patient, exchange) => {
       const nowWallMs = clock.wallMs();
@@ -175,7 +187,7 @@ function createListener(
         onProblem: (problem, source) => {
           if (clock.monotonicMs() < lastProblemMs + PROBLEM_INTERVAL_MS) return;
           lastProblemMs = clock.monotonicMs();
-          sink.refuse({ type: 'MLLP', text: '', problem: `${source}: ${problem}` });
+          void sink.refuse({ type: 'MLLP', text: '', problem: `${source}: ${problem}` });
         },
         clock,
       });
@@ -187,9 +199,9 @@ function createListener(
 }
 
 export function createHl7Adapter(config: Hl7Config, context: AdapterContext): HisAdapter {
-  const { inbound, outbound, assigningAuthority } = config;
+  const { inbound, outbound, assigningAuthority, patientIdType } = config;
   const timestamps = new Timestamps(context.timeZone);
-  const dialect = { timestamps, assigningAuthority };
+  const dialect = { timestamps, assigningAuthority, patientIdType, tally: context.tally };
   const sender = outbound && new Sender({ config, outbound, timestamps, clock: context.clock });
   return {
     ...(sender === undefined ? {} : createOperations(config, sender, dialect, context)),

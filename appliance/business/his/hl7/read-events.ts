@@ -2,16 +2,17 @@
 import { VERSION_PATTERN } from '../../../../cluster/hl7/acknowledgement.js';
 import { Hl7Error, type Message, type Segment } from '../../../../cluster/hl7/message.js';
 import type { HisEvent } from '../his-adapter.js';
+import { isSameAuthority } from '../patients/decide-identity.js';
+import { present } from '../records.js';
+import { readName, readPatient, readPatientId } from './read-patient.js';
 import {
   findAppointmentStatus,
   readMedication,
-  readPatient,
-  readPatientId,
-  readReport,
   readSchedule,
   readSlot,
   type Dialect,
 } from './read-records.js';
+import { readReport } from './read-report.js';
 
 type Reader = (message: Message, dialect: Dialect, wallMs: number) => HisEvent[];
 
@@ -23,25 +24,61 @@ function getGroups(message: Message, name: string): Message[] {
   return message.groups(name);
 }
 
+/** Splits a message into the segments of each patient. */
+function getPatientGroups(message: Message): Message[] {
+  const groups = getGroups(message, 'PID');
+  const first = message.segments.find(({ name }) => ['PID', 'OBR', 'ORC', 'MRG'].includes(name));
+  if (first !== undefined && first.name !== 'PID')
+    throw new Hl7Error(100, first.name, 'the segment must follow the PID of its patient');
+  return groups;
+}
+
+function getOnly(message: Message, name: string): Segment {
+  if (message.all(name).length > 1)
+    throw new Hl7Error(204, name, 'the segment repeats; send a message for each');
+  return message.get(name);
+}
+
 /** PV1-36: "expired" in HL7 table 0112, and code 5 of the Chinese CV06.00.226. The HL7 code 05 is a transfer. */
 const DIED = /^(20|4[012]|5|exp(ired)?|死亡)$/i;
 
-const readUpdate: Reader = (message, dialect) =>
-  getGroups(message, 'PID').map((group) => ({
-    kind: 'patient',
-    patient: {
-      ...readPatient(group.get('PID'), dialect),
-      ...(DIED.test(group.find('PV1')?.get(36) ?? '') ? { isDeceased: true } : {}),
-    },
-  }));
+const readUpdate =
+  (corrects: 'all' | 'one'): Reader =>
+  (message, dialect) =>
+    getGroups(message, 'PID').map((group) => ({
+      kind: 'patient',
+      corrects,
+      patient: {
+        ...readPatient(group.get('PID'), dialect),
+        ...(DIED.test(group.find('PV1')?.get(36) ?? '') ? { isDeceased: true } : {}),
+      },
+    }));
 
 const readMerge: Reader = (message, dialect) =>
-  getGroups(message, 'PID').flatMap((group) => {
-    const patient = readPatient(group.get('PID'), dialect);
-    const mergedId = readPatientId(group.get('MRG'), 1, dialect);
-    const update = { kind: 'patient', patient } as const;
+  getPatientGroups(message).flatMap((group): HisEvent[] => {
+    if (dialect.patientId !== undefined)
+      throw new Hl7Error(204, 'MRG', 'a merge cannot be assigned to a patient');
+    const [patient, mrg] = [readPatient(group.get('PID'), dialect), getOnly(group, 'MRG')];
+    const merged = { ...readPatientId(mrg, 1, dialect), ...present({ name: readName(mrg, 7) }) };
+    if (
+      patient.authority !== undefined &&
+      merged.authority !== undefined &&
+      !isSameAuthority(patient.authority, merged.authority)
+    )
+      throw new Hl7Error(204, 'MRG-1', 'the assigning authority is not that of PID-3');
+    const update = { kind: 'patient', patient, corrects: 'one' } as const;
     // The IDs are equal if the message changes an identifier that Wardline does not use.
-    return mergedId === patient.id ? [update] : [update, { kind: 'merge', patientId: patient.id, mergedId }];
+    if (merged.id === patient.id) return [update];
+    return [
+      update,
+      // This has the duplicate checked against the index too.
+      {
+        kind: 'patient',
+        patient: { ...present({ authority: patient.authority }), ...merged },
+        isSecondary: true,
+      },
+      { kind: 'merge', patientId: patient.id, mergedId: merged.id },
+    ];
   });
 
 /** Returns the patient of a message that is about something else, followed by the events that `read` returns. */
@@ -50,33 +87,40 @@ function withPatient(pid: Segment, dialect: Dialect, read: (patientId: string) =
   return [{ kind: 'patient', patient, isSecondary: true }, ...read(patient.id)];
 }
 
-const readBooking: Reader = (message, dialect) =>
-  withPatient(message.get('PID'), dialect, (patientId) => {
-    const status = findAppointmentStatus(message.get('SCH')) ?? 'booked';
-    if (status === 'requested') return [];
-    return [{ kind: 'appointment', patientId, appointment: { ...readSlot(message, dialect), status } }];
-  });
+/** @param implied The status if SCH-25 is empty. Without it, the appointment keeps its status. */
+const readBooking =
+  (implied?: 'booked'): Reader =>
+  (message, dialect) =>
+    withPatient(getOnly(message, 'PID'), dialect, (patientId) => {
+      const status = findAppointmentStatus(getOnly(message, 'SCH')) ?? implied;
+      if (status === 'requested') return [];
+      return [
+        {
+          kind: 'appointment',
+          patientId,
+          appointment: { ...readSlot(message, dialect), ...present({ status }) },
+        },
+      ];
+    });
 
 function readEnd(status: 'cancelled' | 'noShow'): Reader {
   return (message, dialect) =>
-    withPatient(message.get('PID'), dialect, (patientId) => [
+    withPatient(getOnly(message, 'PID'), dialect, (patientId) => [
       { kind: 'appointment', patientId, appointment: { ...readSchedule(message, dialect), status } },
     ]);
 }
 
 const readResults: Reader = (message, dialect, wallMs) =>
-  getGroups(message, 'PID').flatMap((group) =>
+  getPatientGroups(message).flatMap((group) =>
     withPatient(group.get('PID'), dialect, (patientId) =>
-      getGroups(group, 'OBR').map((order) => ({
-        kind: 'report',
-        patientId,
-        report: readReport(order, dialect, wallMs),
-      })),
+      getGroups(group, 'OBR')
+        .flatMap((order) => readReport(order, dialect, wallMs) ?? [])
+        .map((report) => ({ kind: 'report', patientId, report })),
     ),
   );
 
 const readPrescriptions: Reader = (message, dialect, wallMs) =>
-  withPatient(message.get('PID'), dialect, (patientId) =>
+  withPatient(getOnly(message, 'PID'), dialect, (patientId) =>
     getGroups(message, 'ORC').map((order) => ({
       kind: 'medication',
       patientId,
@@ -85,9 +129,11 @@ const readPrescriptions: Reader = (message, dialect, wallMs) =>
   );
 
 const READERS: readonly (readonly [type: string, events: RegExp, read: Reader])[] = [
-  ['ADT', /^A(0[1-9]|1[0-7]|2[1235-8]|3[1238])$/, readUpdate],
+  ['ADT', /^A(08|31)$/, readUpdate('all')],
+  ['ADT', /^A(0[1-9]|1[0-7]|2[1235-8]|3[1238])$/, readUpdate('one')],
   ['ADT', /^A(18|34|40|47)$/, readMerge],
-  ['SIU', /^S1[234]$/, readBooking],
+  ['SIU', /^S1[23]$/, readBooking('booked')],
+  ['SIU', /^S14$/, readBooking()],
   ['SIU', /^S1[567]$/, readEnd('cancelled')],
   ['SIU', /^S26$/, readEnd('noShow')],
   ['ORU', /^R01$/, readResults],

@@ -24,12 +24,15 @@ const IVR = ['IVR', 'Wardline'];
 const PATIENTS_MAX = 10;
 const SCHEDULES_MAX = 100;
 
-function patientSegment({ id, name, birthDate }: Patient, { assigningAuthority = '' }: Dialect): string {
+function patientSegment(
+  { id, name, birthDate }: Patient,
+  { assigningAuthority = '', patientIdType = 'MR' }: Dialect,
+): string {
   // PID-5 is required. Name type U stands for "unspecified".
   const unnamed = ['', '', '', '', '', '', 'U'];
   return segment('PID', {
     1: '1',
-    3: [id, '', '', assigningAuthority, 'MR'],
+    3: [id, '', '', assigningAuthority.split('&'), patientIdType],
     5: name === undefined || name === '' ? unnamed : name,
     7: birthDate?.replaceAll('-', ''),
   });

@@ -24,7 +24,11 @@ export interface HttpResponse {
   readonly body: Buffer;
 }
 
-const RESPONSE_BYTES_MAX = 2 * 1024 * 1024;
+const RESPONSE_BYTES_MAX = 16 * 1024 * 1024;
+const LARGE_RESPONSE_BYTES = 2 * 1024 * 1024;
+const LARGE_RESPONSES_MAX = 2;
+/** The large responses that this process is reading. Their number is limited to bound its memory. */
+const largeResponses = new Set<IncomingMessage>();
 /** In TLS 1.3 a server rejects a client certificate after the handshake, but before it reads the request. */
 const CERTIFICATE_ALERT = /ALERT_(CERTIFICATE_\w+|UNKNOWN_CA|BAD_CERTIFICATE)/;
 /** These statuses say that the server has not looked at the content of the request. */
@@ -56,10 +60,16 @@ export function findJson(text: string): unknown {
 async function readBody(response: IncomingMessage): Promise<Buffer> {
   const chunks: Buffer[] = [];
   let bytes = 0;
-  for await (const chunk of response as AsyncIterable<Buffer>) {
-    bytes += chunk.length;
-    if (bytes > RESPONSE_BYTES_MAX) throw new HisError('unknown', 'the response is larger than 2 MiB');
-    chunks.push(chunk);
+  try {
+    for await (const chunk of response as AsyncIterable<Buffer>) {
+      bytes += chunk.length;
+      if (bytes > RESPONSE_BYTES_MAX) throw new HisError('unknown', 'the response is larger than 16 MiB');
+      if (bytes > LARGE_RESPONSE_BYTES && largeResponses.add(response).size > LARGE_RESPONSES_MAX)
+        throw new HisError('unknown', 'too many responses larger than 2 MiB are arriving at once');
+      chunks.push(chunk);
+    }
+  } finally {
+    largeResponses.delete(response);
   }
   return Buffer.concat(chunks);
 }

@@ -13,13 +13,21 @@ import type { Log } from '../../../../cluster/base/log.js';
 import type { InterfaceStatus, InterfaceTest } from '../../../../cluster/contracts/business.js';
 import type { InterfaceConfig } from '../../../../firmware-config/schema/interfaces.js';
 import { Deadline } from '../../base/deadline.js';
-import { HisError, type Exchange, type HisAdapter, type InboundMessage } from '../his-adapter.js';
+import {
+  HisError,
+  IdentityError,
+  type Exchange,
+  type HisAdapter,
+  type InboundMessage,
+  type RefusedMessage,
+} from '../his-adapter.js';
 import type { MessageEntry } from './message-log.js';
 
 export interface LinkOptions {
   readonly config: InterfaceConfig;
   readonly adapter: HisAdapter;
   readonly storeInbound: (message: InboundMessage) => Promise<'stored' | 'duplicate'>;
+  readonly hold: (message: RefusedMessage) => Promise<void>;
   readonly logMessage: (entry: MessageEntry) => void;
   /** How long the breaker stays open before it lets one request through. */
   readonly breakerOpenMs: number;
@@ -136,10 +144,12 @@ export class InterfaceLink {
     try {
       await this.adapter.listen({
         accept: (message) => this.#accept(message),
-        refuse: ({ type, text, problem }) => {
+        refuse: (message) => {
+          const { type, text, problem } = message;
           this.#counts.refused += 1;
           this.#lastRefusalMs = this.#options.clock.monotonicMs();
           this.#log({ direction: 'in', type, outcome: 'refused', content: { request: text, problem } });
+          return this.#options.hold(message);
         },
       });
       this.#isListening = true;
@@ -262,10 +272,23 @@ export class InterfaceLink {
       // The message of an unexpected error may quote the response, so only the encrypted log has it.
       const failure = error instanceof HisError ? error : new HisError('unknown', 'the response is invalid');
       if (isLogged) this.#logTraces(traces, { outcome: failure.failure, problem: describeErrorChain(error) });
+      if (isLogged && error instanceof IdentityError) this.#holdResponse(traces.at(-1), error);
       throw failure;
     } finally {
       timer.cancel();
     }
+  }
+
+  /** The caller does not wait. If the entry is lost, the next query for the patient adds it. */
+  #holdResponse(trace: Trace | undefined, { reason, message, patients }: IdentityError): void {
+    const { type = 'query', response = '' } = trace ?? {};
+    // Responses differ in their timestamps, so a contradiction is described by its patient to give one entry.
+    const text = patients === undefined ? response : JSON.stringify(patients.stated);
+    this.#options
+      .hold({ type, text, problem: message, review: { messageId: '', reason, patients } })
+      .catch((error: unknown) => {
+        this.#options.log.warn({ err: error }, 'cannot add a response to the review list');
+      });
   }
 
   /** A failure belongs to the last request of the operation. */

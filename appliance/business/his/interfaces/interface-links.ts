@@ -4,6 +4,8 @@ import type { InterfaceTest } from '../../../../cluster/contracts/business.js';
 import type { InterfaceConfig, InterfaceUse } from '../../../../firmware-config/schema/interfaces.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { HisError, type AdapterContext, type HisAdapter, type InboundMessage } from '../his-adapter.js';
+import type { InputCounts } from '../review/input-counts.js';
+import type { ReviewList } from '../review/review-list.js';
 import { InterfaceLink } from './interface-link.js';
 import type { MessageLog } from './message-log.js';
 
@@ -11,6 +13,8 @@ export interface InterfaceLinksOptions {
   readonly createAdapter: (config: InterfaceConfig, context: AdapterContext) => Promise<HisAdapter>;
   readonly storeInbound: (interfaceId: string, message: InboundMessage) => Promise<'stored' | 'duplicate'>;
   readonly messages: MessageLog;
+  readonly reviews: ReviewList;
+  readonly counts: InputCounts;
   readonly breakerOpenMs: number;
 }
 
@@ -67,18 +71,22 @@ export class InterfaceLinks {
 
   async #open(config: InterfaceConfig): Promise<InterfaceLink> {
     const { timeZone, clock, isServing } = this.#context;
-    const { createAdapter, storeInbound, messages, breakerOpenMs } = this.#options;
+    const { createAdapter, storeInbound, messages, reviews, counts, breakerOpenMs } = this.#options;
     const log = this.#context.log.child({ interface: config.id });
-    const adapter = await createAdapter(config, { timeZone, clock, log }).catch(
-      (error: unknown): HisAdapter => {
-        log.error({ err: error }, 'cannot create the adapter');
-        return { test: () => Promise.reject(new HisError('notSent', describeErrorChain(error))) };
-      },
-    );
+    const adapter = await createAdapter(config, {
+      timeZone,
+      clock,
+      log,
+      tally: counts.tallyOf(config.id),
+    }).catch((error: unknown): HisAdapter => {
+      log.error({ err: error }, 'cannot create the adapter');
+      return { test: () => Promise.reject(new HisError('notSent', describeErrorChain(error))) };
+    });
     return new InterfaceLink({
       config,
       adapter,
       storeInbound: (message) => storeInbound(config.id, message),
+      hold: (message) => reviews.hold(config.id, message),
       logMessage: (entry) => {
         if (isServing()) messages.add(entry);
       },

@@ -1,6 +1,12 @@
 /** The keyed hashes that stand for patient data in the store, and the number format that they are based on. */
 import { createHmac } from 'node:crypto';
-import { hasNoPrefix, normaliseNumber, type NumberPlan } from '../../../../cluster/base/telephone-number.js';
+import { hasNoPrefix, type NumberPlan } from '../../../../cluster/base/telephone-number.js';
+import {
+  findPhones,
+  findResidentId,
+  normaliseTypedNumber,
+  splitPhones,
+} from '../../../../cluster/base/written-text.js';
 import { businessErrors } from '../../errors.js';
 
 /** 132 bits. */
@@ -35,8 +41,19 @@ export class IndexKeys {
     return this.hash('patient', patientId);
   }
 
-  idNumberKey(idNumber: string): string {
-    return this.hash('idNumber', idNumber.trim().toUpperCase());
+  /** Returns the key of a resident ID, followed by that of its 15-digit form, which release 1.0 stored as it came. */
+  idNumberKeys(written: string): readonly string[] {
+    const id = findResidentId(written);
+    const old = id === undefined ? '' : id.slice(0, 6) + id.slice(8, 17);
+    const forms =
+      id === undefined ? [written.trim().toUpperCase()] : [id, findResidentId(old) === id ? old : ''];
+    return forms.filter(Boolean).map((form) => this.hash('idNumber', form));
+  }
+
+  /** Whether everything in a field of the HIS is a number that can be called. */
+  isUsablePhone(written: string): boolean {
+    const { numbers, hasUnusable } = splitPhones(written);
+    return !hasUnusable && findPhones(written, this.#getSettings().numberPlan).length === numbers.length;
   }
 
   /** Undefined for a short number, and for text that is not a number, such as `anonymous`. */
@@ -55,7 +72,7 @@ export class IndexKeys {
   }
 
   #findPublicNumber(written: string): string | undefined {
-    const number = normaliseNumber(written.trim(), this.#getSettings().numberPlan);
+    const number = normaliseTypedNumber(written, this.#getSettings().numberPlan);
     return number?.startsWith('+') === true ? number : undefined;
   }
 

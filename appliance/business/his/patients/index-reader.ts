@@ -1,8 +1,12 @@
 /** Reads the patient index. Every lookup uses an index of the store, and nothing is held in memory. */
 import type { Appointment, Medication, Patient, Report } from '../../../../cluster/contracts/patient.js';
-import type { DataKeyPort, EncryptedField } from '../../../../cluster/store/data-key-port.js';
+import type { DataKeyPort } from '../../../../cluster/store/data-key-port.js';
 import type { Row, Statement } from '../../../../cluster/store/store-port.js';
+import { present } from '../records.js';
+import { decryptFields, readPatientRecord, readReportHistory } from './index-rows.js';
 import type { ItemKind } from './index-writer.js';
+import { joinHistories, reportOf } from './report-history.js';
+import { patientOf, type PatientRecord } from './update-patient.js';
 
 export interface IndexedPatient {
   readonly ref: string;
@@ -36,19 +40,23 @@ export interface IndexedItem<Kind extends ItemKind> {
 const PATIENTS_MAX = 50;
 const ITEMS_MAX = 200;
 
+const PATIENT_COLUMNS = `ref, fields, event_wall_ms, changed_wall_ms, synced,
+    (SELECT json_group_array(json_object('fields', m.fields, 'event_wall_ms', m.event_wall_ms, 'merged_wall_ms', m.merged_wall_ms))
+      FROM his_patients m WHERE m.merged_into = p.ref) AS merged_rows`;
+
 /** `refs` is a subquery. A merged record is replaced by its survivor. */
-const survivorsOf = (refs: string): string => `SELECT ref, fields, changed_wall_ms, synced,
+const survivorsOf = (refs: string): string => `SELECT ${PATIENT_COLUMNS},
     (SELECT json_group_array(m.ref) FROM his_patients m WHERE m.merged_into = p.ref) AS merged_refs
   FROM his_patients p WHERE ref IN (SELECT COALESCE(merged_into, ref) FROM his_patients WHERE ref IN (${refs}))
   ORDER BY changed_wall_ms DESC LIMIT ${String(PATIENTS_MAX)}`;
 const BY_KEY = survivorsOf('SELECT ref FROM his_lookup WHERE key = ?');
 const BY_REF = survivorsOf('?');
 /** The filter is a column, so that the time of a query does not depend on how few patients match. */
-const SCAN = `SELECT ref, fields, changed_wall_ms, synced, '[]' AS merged_refs,
+const SCAN = `SELECT ${PATIENT_COLUMNS}, '[]' AS merged_refs,
     merged_into IS NULL AND (? IS NULL OR EXISTS (SELECT 1 FROM his_items WHERE day >= ?
       AND patient_ref IN (SELECT p.ref UNION ALL SELECT m.ref FROM his_patients m WHERE m.merged_into = p.ref))) AS is_match
   FROM his_patients p WHERE ref > ? ORDER BY ref LIMIT ?`;
-const ITEMS = `SELECT ref, iif(ref = ?, fields, json_remove(fields, '$.text')) AS fields, event_wall_ms, changed_wall_ms
+const ITEMS = `SELECT ref, iif(? OR ref = ?, fields, json_remove(fields, '$.text', '$.state')) AS fields, event_wall_ms, changed_wall_ms
   FROM his_items WHERE patient_ref IN (SELECT value FROM json_each(?)) AND kind = ?
   ORDER BY day DESC NULLS FIRST LIMIT ${String(ITEMS_MAX)}`;
 
@@ -86,48 +94,66 @@ export class IndexReader {
 
   /**
    * Returns the latest items of a patient and of the records merged into it, in no particular order.
-   * @param textRef The one report whose text is decrypted.
+   * @param textRef The one report whose text is returned.
    */
   async listItems<Kind extends ItemKind>(
     { ref, mergedRefs }: IndexedPatient,
     kind: Kind,
     textRef = '',
   ): Promise<readonly IndexedItem<Kind>[]> {
-    const rows = await this.#read([ITEMS, textRef, JSON.stringify([ref, ...mergedRefs]), kind]);
+    const refs = JSON.stringify([ref, ...mergedRefs]);
+    const rows = await this.#read([ITEMS, mergedRefs.length > 0, textRef, refs, kind]);
     // After a merge the HIS continues an item under the survivor's ID, which gives it a second row.
-    const byId = new Map<unknown, IndexedItem<Kind>>();
+    const byId = new Map<string, { readonly fields: object; readonly rows: readonly [Row, ...Row[]] }>();
     for (const row of rows.toSorted((a, b) => Number(a['event_wall_ms']) - Number(b['event_wall_ms']))) {
-      const fields = this.#decrypt('his_items.fields', row);
-      const item = { ...byId.get(fields['id'])?.item, ...fields } as Items[Kind];
-      byId.set(fields['id'], {
-        ref: String(row['ref']),
-        item,
-        changedWallMs: Number(row['changed_wall_ms']),
+      const fields = decryptFields(this.#dataKey, 'his_items.fields', row) as Items[Kind];
+      const earlier = byId.get(fields.id);
+      byId.set(fields.id, {
+        fields: { ...earlier?.fields, ...fields },
+        rows: [row, ...(earlier?.rows ?? [])],
       });
     }
+    const items = [...byId.values()].map(({ fields, rows: own }) => {
+      const [latest] = own;
+      const joined =
+        kind === 'report' && own.length > 1
+          ? reportOf(own.map((row) => readReportHistory(this.#dataKey, row)).reduce(joinHistories))
+          : fields;
+      const defaults = kind === 'appointment' ? { status: 'booked' } : {};
+      const item: object = present({
+        ...defaults,
+        ...joined,
+        ...(latest['ref'] === textRef ? {} : { text: '' }),
+      });
+      return {
+        ref: String(latest['ref']),
+        item: item as Items[Kind],
+        changedWallMs: Number(latest['changed_wall_ms']),
+      };
+    });
     // A cancellation may arrive before the appointment that it refers to.
-    return [...byId.values()].filter(({ item }) => kind !== 'appointment' || 'startWallMs' in item);
+    return items.filter(({ item }) => kind !== 'appointment' || 'startWallMs' in item);
   }
 
   #patientOf(row: Row): IndexedPatient {
+    const record = readPatientRecord(this.#dataKey, row);
     return {
       ref: String(row['ref']),
       mergedRefs: JSON.parse(String(row['merged_refs'])) as string[],
-      patient: this.#decrypt('his_patients.fields', row) as unknown as Patient,
+      patient: { ...patientOf(record), ...this.#findMergedDeath(record, row) },
       changedWallMs: Number(row['changed_wall_ms']),
       syncedWallMs: JSON.parse(String(row['synced'])) as IndexedPatient['syncedWallMs'],
     };
   }
 
-  /** Omits the lookup keys, which are arrays, and the fields that the HIS has cleared. */
-  #decrypt(field: EncryptedField, row: Row): Readonly<Record<string, unknown>> {
-    const stored = Object.entries(JSON.parse(String(row['fields'])) as Record<string, unknown>);
-    return Object.fromEntries(
-      stored.flatMap(([name, sealed]) => {
-        const value: unknown =
-          typeof sealed === 'string' ? JSON.parse(this.#dataKey.decrypt(field, sealed)) : '';
-        return value === '' ? [] : [[name, value]];
-      }),
-    );
+  /** A death in a duplicate record counts until the HIS denies it for the survivor after the merge. */
+  #findMergedDeath(survivor: PatientRecord, row: Row): Pick<Patient, 'isDeceased' | 'deathDate'> | undefined {
+    for (const merged of JSON.parse(String(row['merged_rows'])) as Row[]) {
+      const { values, statedWallMs } = readPatientRecord(this.#dataKey, merged);
+      const sinceWallMs = Math.max(Number(merged['merged_wall_ms']), statedWallMs.isDeceased ?? 0);
+      if (values.isDeceased === true && sinceWallMs >= (survivor.statedWallMs.isDeceased ?? 0))
+        return present({ isDeceased: true, deathDate: values.deathDate });
+    }
+    return undefined;
   }
 }

@@ -1,13 +1,19 @@
 /**
- * Turns events into statements for the patient index. No statement depends on an earlier read, so both nodes may write at
- * once: each field is encrypted on its own, and SQLite merges the fields by the time of their event.
+ * Turns events into statements for the patient index. Both nodes may write at once. SQLite merges appointments and
+ * medication by the time of their event. A patient or a report is decided from the row that was read, and its statement
+ * fails if the row has changed since.
  */
-import type { DataKeyPort, EncryptedField } from '../../../../cluster/store/data-key-port.js';
-import type { Statement } from '../../../../cluster/store/store-port.js';
-import type { Patient } from '../../../../cluster/contracts/patient.js';
+import { randomInt } from 'node:crypto';
+import type { Identity } from '../../../../cluster/contracts/his-review.js';
+import type { Row, Statement } from '../../../../cluster/store/store-port.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { HisEvent } from '../his-adapter.js';
+import { present } from '../records.js';
+import { checkIdentity, findContradiction, isAmong, type IdentityRules } from './decide-identity.js';
 import type { IndexKeys } from './index-keys.js';
+import { encryptFields, encryptState, readPatientRecord, readReportHistory } from './index-rows.js';
+import { historyOf, historyOfAnswer, joinHistories, reportOf } from './report-history.js';
+import { patientOf, updatePatient, type PatientRecord } from './update-patient.js';
 
 export type ItemKind = 'appointment' | 'report' | 'medication';
 
@@ -16,19 +22,46 @@ export const DAY_MS = 86_400_000;
 /** How far the HIS's clock may lag before its next event would lose against the answer to a query. */
 const CLOCK_MARGIN_MS = 60_000;
 
-/** When an event happened. `isCurrent` marks a direct answer of the HIS, which overrides whatever is stored. */
-interface Stamp {
+/** Events that are stored together or not at all. */
+export interface IndexChange {
+  readonly events: readonly HisEvent[];
+  /** Default: now. A time in the future counts as now, or the record could never be updated again. */
+  readonly eventWallMs?: number | undefined;
+  /** Marks what the HIS has just returned or confirmed, which overrides whatever is stored. */
+  readonly isCurrent?: boolean;
+  /** A reviewer's decision, which takes the place of the identity check. See `resolveReview`. */
+  readonly verdict?: 'confirm' | 'replace' | undefined;
+}
+
+/** The state of planning one change. */
+interface Draft extends Pick<IndexChange, 'verdict'> {
   readonly eventWallMs: number;
   readonly isCurrent: boolean;
   readonly nowWallMs: number;
+  readonly findRow: (ref: string) => Row | undefined;
+  readonly written: Map<string, Row>;
 }
 
+/** Takes a JSON array of refs three times, and returns the rows that `plan` needs. */
+export const READ_ROWS = `SELECT ref, fields, event_wall_ms, merged_into, fields ->> 'revision' AS revision FROM his_patients
+    WHERE ref IN (SELECT value FROM json_each(?)
+      UNION SELECT merged_into FROM his_patients WHERE ref IN (SELECT value FROM json_each(?)))
+  UNION ALL SELECT ref, fields, event_wall_ms, NULL, fields ->> 'revision' FROM his_items
+    WHERE ref IN (SELECT value FROM json_each(?))`;
+/** Violates NOT NULL, and so fails the transaction, if the row is not the one that was read. */
+const IF_UNCHANGED = `fields = iif(fields ->> 'revision' IS ?, excluded.fields, NULL),
+  event_wall_ms = excluded.event_wall_ms, changed_wall_ms = excluded.changed_wall_ms`;
+const PUT_REPORT = `INSERT INTO his_items (ref, patient_ref, kind, day, fields, event_wall_ms, changed_wall_ms)
+  VALUES (?, ?, 'report', ?, ?, ?, ?) ON CONFLICT (ref) DO UPDATE SET day = excluded.day, ${IF_UNCHANGED}`;
+const REMOVE_ITEMS = 'DELETE FROM his_items WHERE patient_ref = ?';
+const UNMERGE = `UPDATE his_patients SET merged_into = NULL, synced = '{}', merged_wall_ms = ?, changed_wall_ms = ?
+  WHERE ref = ? OR merged_into = ?`;
 /** A late event only fills in the fields that are missing. */
 const MERGE_FIELDS = `fields = iif(? OR excluded.event_wall_ms >= event_wall_ms,
     json_patch(fields, excluded.fields), json_patch(excluded.fields, fields)),
   event_wall_ms = MAX(event_wall_ms, excluded.event_wall_ms), changed_wall_ms = excluded.changed_wall_ms`;
 const PUT_PATIENT = `INSERT INTO his_patients (ref, fields, event_wall_ms, changed_wall_ms) VALUES (?, ?, ?, ?)
-  ON CONFLICT (ref) DO UPDATE SET ${MERGE_FIELDS}`;
+  ON CONFLICT (ref) DO UPDATE SET ${IF_UNCHANGED}`;
 const ADD_PATIENT = `INSERT INTO his_patients (ref, fields, event_wall_ms, changed_wall_ms) VALUES (?, ?, 0, ?)
   ON CONFLICT (ref) DO NOTHING`;
 const PUT_ITEM = `INSERT INTO his_items (ref, patient_ref, kind, day, fields, event_wall_ms, changed_wall_ms)
@@ -47,54 +80,81 @@ const REMOVE_MISSING = `DELETE FROM his_items WHERE kind = ? AND day >= ? AND ch
   AND ref NOT IN (SELECT value FROM json_each(?))`;
 const NOTE_SYNCED = 'UPDATE his_patients SET synced = json_set(synced, ?, ?) WHERE ref = ?';
 
-type ItemEvent = Extract<HisEvent, { kind: ItemKind }>;
+type EventOf<Kind> = Extract<HisEvent, { kind: Kind }>;
+type ItemEvent = EventOf<ItemKind>;
 
 function itemOf(event: ItemEvent): {
   readonly item: { readonly id: string };
   readonly wallMs: number | undefined;
 } {
   if (event.kind === 'appointment') return { item: event.appointment, wallMs: event.appointment.startWallMs };
-  const item = event.kind === 'report' ? event.report : event.medication;
+  const item = event.kind === 'report' ? event.report : { date: '', ...event.medication };
   return { item, wallMs: item.wallMs };
 }
 
-function encryptFields(dataKey: DataKeyPort, field: EncryptedField, record: object): Record<string, string> {
-  return Object.fromEntries(
-    Object.entries(record).flatMap(([name, value]) =>
-      value === undefined ? [] : [[name, dataKey.encrypt(field, JSON.stringify(value))]],
-    ),
-  );
+export function patientIdOf(event: HisEvent): string {
+  return event.kind === 'patient' ? event.patient.id : event.patientId;
+}
+
+function identityOf(record: PatientRecord): Identity {
+  return { ...patientOf(record), ...present({ authority: record.authority }) };
 }
 
 export class IndexWriter {
   readonly #context: Pick<FeatureContext, 'dataKey' | 'clock'>;
   readonly #keys: IndexKeys;
+  readonly #listAuthorities: () => readonly string[];
 
-  constructor(context: Pick<FeatureContext, 'dataKey' | 'clock'>, keys: IndexKeys) {
+  /** @param listAuthorities Returns the names of the hospital's assigning authority. */
+  constructor(
+    context: Pick<FeatureContext, 'dataKey' | 'clock'>,
+    keys: IndexKeys,
+    listAuthorities: () => readonly string[],
+  ) {
     this.#context = context;
     this.#keys = keys;
+    this.#listAuthorities = listAuthorities;
   }
 
-  /** Plans the events of a feed. A time in the future counts as now, or the record could never be updated again. */
-  planEvents(events: readonly HisEvent[], eventWallMs: number | undefined): readonly Statement[] {
-    const nowWallMs = Math.floor(this.#context.clock.wallMs());
-    const isPast = eventWallMs !== undefined && eventWallMs < nowWallMs;
-    const stamp = { eventWallMs: isPast ? Math.floor(eventWallMs) : nowWallMs, isCurrent: false, nowWallMs };
-    return events.flatMap((event) => this.#plan(event, stamp));
-  }
-
-  /** Plans what the HIS has just returned or confirmed. */
-  planAnswer(events: readonly HisEvent[]): readonly Statement[] {
-    const nowWallMs = Math.floor(this.#context.clock.wallMs());
-    const stamp = { eventWallMs: nowWallMs - CLOCK_MARGIN_MS, isCurrent: true, nowWallMs };
-    return events.flatMap((event) => this.#plan(event, stamp));
+  /** Returns the refs to read with `READ_ROWS` before these events are planned. */
+  refsOf(events: readonly HisEvent[]): readonly string[] {
+    return events.flatMap((event) => [
+      this.#keys.patientRef(patientIdOf(event)),
+      ...(event.kind === 'report' ? [this.#itemRef(event)] : []),
+    ]);
   }
 
   /**
-   * Plans a complete list of one kind. Future appointments and medication that it lacks are removed, unless they were
-   * written after the HIS was asked.
+   * @param rows Keyed by ref. Receives the planned rows, so that the next change of the transaction builds on them.
+   * @throws IdentityError, and leaves `rows` as it was.
    */
-  planList(
+  plan(change: IndexChange, rows: Map<string, Row>): readonly Statement[] {
+    const nowWallMs = Math.floor(this.#context.clock.wallMs());
+    const { events, isCurrent = false, eventWallMs = nowWallMs, verdict } = change;
+    const written = new Map<string, Row>();
+    const draft: Draft = {
+      eventWallMs: isCurrent ? nowWallMs - CLOCK_MARGIN_MS : Math.min(Math.floor(eventWallMs), nowWallMs),
+      isCurrent,
+      nowWallMs,
+      verdict,
+      written,
+      findRow: (ref) => written.get(ref) ?? rows.get(ref),
+    };
+    const statements = events.flatMap((event) => this.#plan(event, draft));
+    for (const [ref, row] of written) rows.set(ref, row);
+    return statements;
+  }
+
+  /** Plans the appointments that the HIS has just confirmed, which need no read. */
+  planAnswer(events: readonly HisEvent[]): readonly Statement[] {
+    return this.plan({ events, isCurrent: true }, new Map());
+  }
+
+  /**
+   * Plans what follows from a complete list of one kind. Future appointments and medication that it lacks are removed,
+   * unless they were written after the HIS was asked.
+   */
+  planListEnd(
     kind: ItemKind,
     patientRef: string,
     events: readonly ItemEvent[],
@@ -103,11 +163,7 @@ export class IndexWriter {
     const refs = JSON.stringify(events.map((event) => this.#itemRef(event)));
     const fromDay = kind === 'appointment' ? Math.floor(askedWallMs / DAY_MS) : 0;
     const remove: Statement = [REMOVE_MISSING, kind, fromDay, askedWallMs, patientRef, patientRef, refs];
-    return [
-      ...this.planAnswer(events),
-      ...(kind === 'report' ? [] : [remove]),
-      [NOTE_SYNCED, `$.${kind}`, askedWallMs, patientRef],
-    ];
+    return [...(kind === 'report' ? [] : [remove]), [NOTE_SYNCED, `$.${kind}`, askedWallMs, patientRef]];
   }
 
   /** Includes the patient, because two systems may use the same ID for different reports. */
@@ -115,26 +171,17 @@ export class IndexWriter {
     return this.#keys.hash(event.kind, event.patientId, itemOf(event).item.id);
   }
 
-  #plan(event: HisEvent, stamp: Stamp): readonly Statement[] {
-    const { eventWallMs, isCurrent, nowWallMs } = stamp;
-    if (event.kind === 'patient') {
-      const ref = this.#keys.patientRef(event.patient.id);
-      const fields = this.#patientFields(event.patient);
-      // A secondary source counts as older than every event of the HIS.
-      return [[PUT_PATIENT, ref, fields, event.isSecondary === true ? 0 : eventWallMs, nowWallMs, isCurrent]];
-    }
+  #plan(event: HisEvent, draft: Draft): readonly Statement[] {
+    if (event.kind === 'patient') return this.#planPatient(event, draft);
+    const { eventWallMs, isCurrent, nowWallMs } = draft;
     const ref = this.#keys.patientRef(event.patientId);
-    const add = (id: string): Statement => [
-      ADD_PATIENT,
-      this.#keys.patientRef(id),
-      this.#patientFields({ id }),
-      nowWallMs,
-    ];
+    const added = this.#planMissing(event.patientId, draft);
+    if (event.kind === 'report') return [...added, this.#planReport(event, ref, draft)];
     if (event.kind === 'merge') {
       const merged = this.#keys.patientRef(event.mergedId);
       return [
-        add(event.patientId),
-        add(event.mergedId),
+        ...added,
+        ...this.#planMissing(event.mergedId, draft),
         [UNDO_OPPOSITE_MERGE, nowWallMs, ref, merged, eventWallMs],
         [MERGE, eventWallMs, nowWallMs, merged, ref, merged, eventWallMs, merged],
       ];
@@ -143,7 +190,7 @@ export class IndexWriter {
     const day = wallMs === undefined ? null : Math.floor(wallMs / DAY_MS);
     const fields = JSON.stringify(encryptFields(this.#context.dataKey, 'his_items.fields', item));
     return [
-      add(event.patientId),
+      ...added,
       [
         PUT_ITEM,
         this.#itemRef(event),
@@ -159,14 +206,86 @@ export class IndexWriter {
     ];
   }
 
+  #planMissing(id: string, { findRow, nowWallMs }: Draft): readonly Statement[] {
+    const ref = this.#keys.patientRef(id);
+    if (findRow(ref) !== undefined) return [];
+    const fields = encryptFields(this.#context.dataKey, 'his_patients.fields', { id });
+    return [[ADD_PATIENT, ref, JSON.stringify(fields), nowWallMs]];
+  }
+
+  /** A message under the ID of a merged record may describe the patient as that record or as its survivor does. */
+  #check(event: EventOf<'patient'>, record: PatientRecord, survivorRow: Row | undefined): void {
+    const { patient, isSecondary = false, corrects = isSecondary ? 'none' : 'all' } = event;
+    const rules: IdentityRules = { corrects, hospitalAuthorities: this.#listAuthorities() };
+    const own = identityOf(record);
+    const survivor = survivorRow && identityOf(readPatientRecord(this.#context.dataKey, survivorRow));
+    if (survivor !== undefined && findContradiction(patient, { ...own, ...survivor }, rules) === undefined)
+      return;
+    checkIdentity(patient, { ...survivor, ...own }, rules);
+  }
+
+  #planPatient(event: EventOf<'patient'>, draft: Draft): readonly Statement[] {
+    const { patient, isSecondary = false } = event;
+    const { verdict, findRow, nowWallMs } = draft;
+    const ref = this.#keys.patientRef(patient.id);
+    const row = findRow(ref);
+    const source = { ...draft, isSecondary };
+    if (row === undefined) return [this.#putPatient(ref, updatePatient(undefined, patient, source), draft)];
+    if (verdict === 'replace')
+      return [
+        [REMOVE_ITEMS, ref],
+        [UNMERGE, nowWallMs, nowWallMs, ref, ref],
+        this.#putPatient(ref, updatePatient(undefined, patient, source), draft),
+      ];
+    const stored = readPatientRecord(this.#context.dataKey, row);
+    if (verdict === undefined) this.#check(event, stored, findRow(String(row['merged_into'])));
+    const { authority = '' } = patient;
+    const record = {
+      ...updatePatient(stored, patient, source),
+      ...(isAmong(authority, this.#listAuthorities()) ? { authority } : {}),
+    };
+    return [this.#putPatient(ref, record, draft)];
+  }
+
   /** Triggers copy `phoneKeys` and `idKeys` to the table his_lookup. */
-  #patientFields(patient: Patient): string {
-    const { phones, idNumber } = patient;
-    const idNumbers = idNumber === undefined ? undefined : [idNumber].filter((one) => one !== '');
-    return JSON.stringify({
-      ...encryptFields(this.#context.dataKey, 'his_patients.fields', patient),
-      phoneKeys: phones?.flatMap((phone) => this.#keys.findPhoneKey(phone) ?? []),
-      idKeys: idNumbers?.map((one) => this.#keys.idNumberKey(one)),
-    });
+  #putPatient(ref: string, record: PatientRecord, draft: Draft): Statement {
+    const { dataKey } = this.#context;
+    const patient = patientOf(record);
+    const eventWallMs = Math.max(0, ...Object.values(record.statedWallMs));
+    const fields = {
+      ...encryptFields(dataKey, 'his_patients.fields', patient),
+      state: encryptState(dataKey, 'his_patients.fields', record, eventWallMs),
+      phoneKeys: patient.phones?.flatMap((phone) => this.#keys.findPhoneKey(phone) ?? []),
+      idKeys: this.#keys.idNumberKeys(patient.idNumber ?? '').slice(0, 1),
+    };
+    return [PUT_PATIENT, ref, ...this.#revise(ref, fields, eventWallMs, draft)];
+  }
+
+  #planReport(event: EventOf<'report'>, patientRef: string, draft: Draft): Statement {
+    const { dataKey } = this.#context;
+    const ref = this.#itemRef(event);
+    const row = draft.verdict === 'replace' ? draft.written.get(ref) : draft.findRow(ref);
+    const stated = draft.isCurrent
+      ? historyOfAnswer(event.report, draft.nowWallMs)
+      : historyOf(event.report, draft.eventWallMs);
+    const history = row === undefined ? stated : joinHistories(readReportHistory(dataKey, row), stated);
+    const report = reportOf(history);
+    // A failback keeps the row with the later time, so a version that arrives late must advance it too.
+    const eventWallMs = Math.max(draft.eventWallMs, Number(row?.['event_wall_ms'] ?? 0) + 1);
+    const fields = {
+      ...encryptFields(dataKey, 'his_items.fields', report),
+      state: encryptState(dataKey, 'his_items.fields', history, eventWallMs),
+    };
+    const day = Math.floor(report.wallMs / DAY_MS);
+    return [PUT_REPORT, ref, patientRef, day, ...this.#revise(ref, fields, eventWallMs, draft)];
+  }
+
+  /** Notes a row's new content in the draft, and returns the last four values of its statement. */
+  #revise(ref: string, content: object, eventWallMs: number, { findRow, written, nowWallMs }: Draft) {
+    const row = findRow(ref);
+    const revision = randomInt(2 ** 31);
+    const fields = JSON.stringify({ ...content, revision });
+    written.set(ref, { ...row, fields, revision, event_wall_ms: eventWallMs });
+    return [fields, eventWallMs, nowWallMs, (row?.['revision'] ?? null) as number | null] as const;
   }
 }

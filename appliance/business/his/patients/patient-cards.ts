@@ -1,4 +1,5 @@
 /** Builds the patient cards of the screen pop. */
+import { plainText } from '../../../../cluster/base/written-text.js';
 import type { PatientCard, Referenced } from '../../../../cluster/contracts/business.js';
 import type { Report } from '../../../../cluster/contracts/patient.js';
 import { Deadline } from '../../base/deadline.js';
@@ -55,13 +56,12 @@ export class PatientCards {
     const { keys, directory, identity } = this.#parts;
     if (!keys.isReady) return { cards: [], isStale: false };
     const deadline = this.#deadlineFor(refresh);
-    const [verified, byNumber, byId, byIdNumber = []] = await Promise.all([
+    const [verified, byNumber, byId] = await Promise.all([
       callId === undefined ? undefined : identity.findForDisplay(callId),
       number === undefined ? undefined : directory.findByNumber(number, deadline),
-      identifier === undefined ? undefined : directory.replica.find(keys.patientRef(identifier.trim())),
-      identifier === undefined ? undefined : directory.replica.findByKey(keys.idNumberKey(identifier)),
+      identifier === undefined ? [] : this.#findByIdentifier(identifier),
     ]);
-    const found = [verified ?? [], byId ?? [], byIdNumber, byNumber?.patients ?? []].flat();
+    const found = [verified ?? [], byId, byNumber?.patients ?? []].flat();
     const patients = [...new Map(found.map((one) => [one.ref, one])).values()].slice(0, CARDS_MAX);
     const cards = await Promise.all(
       patients.map((one) => this.#build(one, one.ref === verified?.ref, deadline)),
@@ -89,6 +89,16 @@ export class PatientCards {
     const patient = (await replica.find(ref)) ?? (await latest.find(ref));
     if (patient === undefined) throw businessErrors.HIS_NOT_FOUND({ what: 'patient' });
     return patient;
+  }
+
+  async #findByIdentifier(typed: string): Promise<readonly IndexedPatient[]> {
+    const { keys, directory } = this.#parts;
+    const ids = [...new Set([typed.trim(), plainText(typed)])];
+    const found = await Promise.all([
+      ...ids.map((id) => directory.replica.find(keys.patientRef(id))),
+      ...keys.idNumberKeys(typed).map((key) => directory.replica.findByKey(key)),
+    ]);
+    return found.flatMap((one) => one ?? []);
   }
 
   #deadlineFor(refresh: boolean): Deadline | undefined {

@@ -4,13 +4,20 @@
  */
 import type { Freshness } from '../../../../cluster/contracts/business.js';
 import type { Patient } from '../../../../cluster/contracts/patient.js';
-import type { Statement } from '../../../../cluster/store/store-port.js';
 import type { InterfaceUse } from '../../../../firmware-config/schema/interfaces.js';
 import type { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
-import { HisError, type Exchange, type HisAdapter, type HisEvent } from '../his-adapter.js';
+import {
+  HisError,
+  type Exchange,
+  type HisAdapter,
+  type HisEvent,
+  type StatedPatient,
+} from '../his-adapter.js';
 import type { InterfaceLink } from '../interfaces/interface-link.js';
 import type { InterfaceLinks } from '../interfaces/interface-links.js';
+import type { ReviewList } from '../review/review-list.js';
+import type { IndexIngest } from './index-ingest.js';
 import type { IndexKeys } from './index-keys.js';
 import { IndexReader, type IndexedItem, type IndexedPatient } from './index-reader.js';
 import type { IndexWriter, ItemKind } from './index-writer.js';
@@ -65,6 +72,8 @@ function findList(adapter: HisAdapter, kind: ItemKind): List | undefined {
 interface Parts {
   readonly keys: IndexKeys;
   readonly writer: IndexWriter;
+  readonly ingest: IndexIngest;
+  readonly reviews: ReviewList;
   readonly links: InterfaceLinks;
 }
 
@@ -89,7 +98,7 @@ export class PatientDirectory {
   }
 
   async findByNumber(number: string, deadline?: Deadline): Promise<FoundPatients> {
-    const { keys, writer, links } = this.#parts;
+    const { keys, links } = this.#parts;
     const key = keys.findPhoneKey(number);
     if (key === undefined) return { patients: [], isStale: false };
     const link = links.findFor('patients');
@@ -102,8 +111,7 @@ export class PatientDirectory {
         0,
         RESULTS_MAX,
       );
-      named = found.map(({ id }) => keys.patientRef(id));
-      return writer.planAnswer(found.map((patient) => ({ kind: 'patient', patient })));
+      named = (await Promise.all(found.map((patient) => this.#storePatient(link, patient)))).flat();
     });
     const patients = await (isFresh ? this.latest : this.replica).findByKey(key);
     if (!isFresh || this.hasFeed) return { patients, isStale: !isFresh };
@@ -118,7 +126,7 @@ export class PatientDirectory {
     kind: Kind,
     deadline?: Deadline,
   ): Promise<FoundItems<Kind>> {
-    const { writer, links } = this.#parts;
+    const { writer, ingest, links } = this.#parts;
     const link = links.findFor(USES[kind]);
     const list = link && findList(link.adapter, kind);
     const isAsked = deadline !== undefined && link !== undefined && list !== undefined;
@@ -126,8 +134,12 @@ export class PatientDirectory {
     const isFresh =
       isAsked &&
       (await this.#refresh(deadline, async () => {
-        const events = await link.query((exchange) => list(indexed.patient, exchange));
-        return writer.planList(kind, indexed.ref, events.slice(0, RESULTS_MAX), askedWallMs);
+        const events = (await link.query((exchange) => list(indexed.patient, exchange))).slice(
+          0,
+          RESULTS_MAX,
+        );
+        const statements = writer.planListEnd(kind, indexed.ref, events, askedWallMs);
+        await ingest.submit({ interfaceId: link.config.id, events, isCurrent: true, statements });
       }));
     const items = await (deadline === undefined ? this.replica : this.latest).listItems(indexed, kind);
     if (isFresh) return { items, asOfWallMs: askedWallMs, isStale: false };
@@ -137,6 +149,20 @@ export class PatientDirectory {
       asOfWallMs: known.length === 0 ? null : Math.max(...known),
       isStale: isAsked || this.#isDown(list && link),
     };
+  }
+
+  /**
+   * Where there is a feed, only the feed corrects an identity or revokes a death: the queried system may be another
+   * one, with its own numbers or an old copy.
+   * @returns The patient's ref, or nothing if the answer went to the review list.
+   */
+  async #storePatient({ config }: InterfaceLink, stated: StatedPatient): Promise<readonly string[]> {
+    const { keys, reviews } = this.#parts;
+    const { isDeceased, deathDate, ...rest } = stated;
+    const patient = this.hasFeed && isDeceased === false ? rest : stated;
+    const events = [{ kind: 'patient', patient, corrects: this.hasFeed ? 'none' : 'one' }] as const;
+    const doubt = await reviews.submitOrHold('Patient', { interfaceId: config.id, events, isCurrent: true });
+    return doubt === undefined ? [keys.patientRef(patient.id)] : [];
   }
 
   get #feeds(): readonly InterfaceLink[] {
@@ -152,12 +178,11 @@ export class PatientDirectory {
   }
 
   /** @returns Whether the answer of the HIS was stored in time. */
-  #refresh(deadline: Deadline, ask: () => Promise<readonly Statement[]>): Promise<boolean> {
-    const { store, log } = this.#context;
+  #refresh(deadline: Deadline, ask: () => Promise<void>): Promise<boolean> {
+    const { log } = this.#context;
     const refresh = async (): Promise<boolean> => {
       try {
-        const statements = await ask();
-        if (statements.length > 0) await store.write(statements);
+        await ask();
         return true;
       } catch (error) {
         // The link has logged a failure of the HIS.

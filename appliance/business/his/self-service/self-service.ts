@@ -16,6 +16,7 @@ import type { IndexedPatient } from '../patients/index-reader.js';
 import { DAY_MS } from '../patients/index-writer.js';
 import { referenced } from '../patients/patient-cards.js';
 import type { PatientDirectory } from '../patients/patient-directory.js';
+import { isVoid } from '../patients/report-history.js';
 import { isOpen } from '../records.js';
 import type { IdentityChecks } from './identity-checks.js';
 
@@ -139,8 +140,8 @@ export class SelfService {
     const found = await this.#parts.directory.listItems(patient, 'report', deadline.less(STORE_RESERVE_MS));
     const { items, asOfWallMs, isStale } = found;
     const reports = items
-      .map(({ item: { status, wallMs } }) => ({ status, wallMs }))
-      .filter(({ status, wallMs }) => status !== 'cancelled' && wallMs >= fromWallMs)
+      .map(({ item: { status, wallMs } }) => ({ status: status === 'corrected' ? 'final' : status, wallMs }))
+      .filter(({ status, wallMs }) => !isVoid(status) && wallMs >= fromWallMs)
       .toSorted((a, b) => b.wallMs - a.wallMs)
       .slice(0, LISTED_MAX);
     return reports.length === 0 && !this.#isComplete('reports', isStale)

@@ -2,20 +2,22 @@
 import type { Appointment, Patient, Slot } from '../../../../cluster/contracts/patient.js';
 import { Timestamps } from '../../../../cluster/hl7/timestamp.js';
 import type { SoapOperationName } from '../../../../firmware-config/schema/soap-operations.js';
-import { HisError, type AdapterContext, type Exchange, type HisAdapter } from '../his-adapter.js';
-import { isSameNumber, present, readDeath } from '../records.js';
+import {
+  HisError,
+  type AdapterContext,
+  type Exchange,
+  type HisAdapter,
+  type StatedPatient,
+  type Tally,
+} from '../his-adapter.js';
+import { checkSubject } from '../patients/decide-identity.js';
+import { isSameNumber, present, readDeath, readDemographics } from '../records.js';
 import { callSoap, type SoapConfig } from './soap-client.js';
 import { SoapRecord } from './soap-record.js';
 import type { Values } from './template.js';
 import { selectNodes } from './xml.js';
 
 type Call = (name: SoapOperationName, values: Values, exchange: Exchange) => Promise<readonly SoapRecord[]>;
-
-/** GB/T 2261.1 codes, HL7 codes and words. */
-const SEXES = new Map<string | undefined, 'male' | 'female'>([
-  ...['1', 'M', '男', '男性'].map((code) => [code, 'male'] as const),
-  ...['2', 'F', '女', '女性'].map((code) => [code, 'female'] as const),
-]);
 
 function patientValues({ id, name, idNumber }: Patient): Values {
   return { patientId: id, patientName: name, idNumber };
@@ -32,17 +34,15 @@ function visitValues(patient: Patient, { startWallMs, endWallMs, department, doc
   };
 }
 
-function readPatient(record: SoapRecord): Patient {
+function readPatient(record: SoapRecord, tally: Tally | undefined): StatedPatient {
+  const [name, birthDate, sex, idNumber] = ['name', 'birthDate', 'sex', 'idNumber'].map((field) =>
+    record.findStated(field),
+  );
   return {
-    id: record.get('id'),
+    id: record.findPatientId('id') ?? record.get('id'),
     phones: record.list('phones').map((phone) => phone.replace(/^tel:/, '')),
-    ...readDeath(record.find('deceased'), record.find('deathDate')),
-    ...present({
-      name: record.find('name'),
-      birthDate: record.findDate('birthDate'),
-      sex: SEXES.get(record.find('sex')),
-      idNumber: record.find('idNumber'),
-    }),
+    ...readDemographics({ name, birthDate, sex, idNumber }, tally),
+    ...readDeath(record.find('deceased'), record.find('deathDate'), tally),
   };
 }
 
@@ -60,7 +60,18 @@ function readSlot(record: SoapRecord): Slot {
   };
 }
 
-function createOperations(call: Call): Required<Pick<HisAdapter, SoapOperationName>> {
+function createOperations(
+  call: Call,
+  tally: Tally | undefined,
+): Required<Pick<HisAdapter, SoapOperationName>> {
+  const list = async (name: SoapOperationName, patient: Patient, exchange: Exchange) => {
+    const records = await call(name, patientValues(patient), exchange);
+    for (const record of records) {
+      const id = record.findPatientId('patientId') ?? patient.id;
+      checkSubject({ id, ...present({ name: record.find('patientName') }) }, patient);
+    }
+    return records;
+  };
   const change =
     (name: 'confirm' | 'cancel') =>
     async (patient: Patient, appointment: Appointment, exchange: Exchange): Promise<void> => {
@@ -72,7 +83,9 @@ function createOperations(call: Call): Required<Pick<HisAdapter, SoapOperationNa
       return 'the test request was accepted';
     },
     findPatients: async (phone, exchange) => {
-      const patients = (await call('findPatients', { phone }, exchange)).map(readPatient);
+      const patients = (await call('findPatients', { phone }, exchange)).map((record) =>
+        readPatient(record, tally),
+      );
       if (patients.every(({ phones = [] }) => phones.some((one) => isSameNumber(one, phone))))
         return patients;
       throw new HisError(
@@ -81,7 +94,7 @@ function createOperations(call: Call): Required<Pick<HisAdapter, SoapOperationNa
       );
     },
     listAppointments: async (patient, exchange) =>
-      (await call('listAppointments', patientValues(patient), exchange)).flatMap((record) => {
+      (await list('listAppointments', patient, exchange)).flatMap((record) => {
         const status = record.findStatus(['booked', 'confirmed', 'cancelled', 'noShow', 'fulfilled']);
         return status === undefined ? [] : { ...readSlot(record), status };
       }),
@@ -97,17 +110,24 @@ function createOperations(call: Call): Required<Pick<HisAdapter, SoapOperationNa
     confirm: change('confirm'),
     cancel: change('cancel'),
     listReports: async (patient, exchange) =>
-      (await call('listReports', patientValues(patient), exchange)).flatMap((record) => {
-        const status = record.findStatus(['pending', 'preliminary', 'final', 'cancelled']);
+      (await list('listReports', patient, exchange)).flatMap((record) => {
+        const status = record.findStatus([
+          'pending',
+          'preliminary',
+          'final',
+          'corrected',
+          'withdrawn',
+          'cancelled',
+        ]);
         if (status === undefined) return [];
-        const report = { id: record.get('id'), title: record.get('name'), wallMs: record.getTime('time') };
+        const report = { id: record.get('id'), title: record.get('name'), ...record.getTime('time') };
         return { ...report, status, ...present({ text: record.find('text') }) };
       }),
     listMedication: async (patient, exchange) =>
-      (await call('listMedication', patientValues(patient), exchange)).flatMap((record) => {
+      (await list('listMedication', patient, exchange)).flatMap((record) => {
         const status = record.findStatus(['active', 'stopped']);
         if (status === undefined) return [];
-        const medication = { id: record.get('id'), name: record.get('name'), wallMs: record.getTime('time') };
+        const medication = { id: record.get('id'), name: record.get('name'), ...record.getTime('time') };
         return { ...medication, status, ...present({ instructions: record.find('text') }) };
       }),
     sendCallNote: async (patient, { callId, callWallMs, author, text, recordingUrl }, exchange) => {
@@ -118,7 +138,10 @@ function createOperations(call: Call): Required<Pick<HisAdapter, SoapOperationNa
 }
 
 /** The adapter has only the operations for which the interface has a template. */
-export function createSoapAdapter(config: SoapConfig, { timeZone, clock }: AdapterContext): HisAdapter {
+export function createSoapAdapter(
+  config: SoapConfig,
+  { timeZone, clock, tally }: AdapterContext,
+): HisAdapter {
   const timestamps = new Timestamps(timeZone);
   const operations = createOperations(async (name, values, exchange) => {
     const operation = config.operations.find((one) => one.name === name);
@@ -132,7 +155,7 @@ export function createSoapAdapter(config: SoapConfig, { timeZone, clock }: Adapt
     );
     const nodes = response === undefined ? [] : selectNodes(operation.itemsPath ?? '/', response);
     return nodes.map((node) => new SoapRecord(node, operation, timestamps));
-  });
+  }, tally);
   const isConfigured = (name: string): boolean => config.operations.some((one) => one.name === name);
   return Object.fromEntries(Object.entries(operations).filter(([name]) => isConfigured(name)));
 }

@@ -1,12 +1,14 @@
 /** Reads the mapped fields of one record in a response. */
 import type { Node } from '@xmldom/xmldom';
+import { findDate, plainText } from '../../../../cluster/base/written-text.js';
 import type { Timestamps } from '../../../../cluster/hl7/timestamp.js';
-import { HisError } from '../his-adapter.js';
+import { HisError, IdentityError } from '../his-adapter.js';
 import { quoteCode, splitCodes, type SoapOperation } from './soap-client.js';
-import { selectText, selectTexts } from './xml.js';
+import { hasNode, selectText, selectTexts } from './xml.js';
 
 /** Converts `2026-12-28 09:30`, ISO 8601 and similar forms to an HL7 timestamp. */
-function toTimestamp(text: string): string {
+function toTimestamp(written: string): string {
+  const text = plainText(written);
   const [, local = '', offset = ''] = /^(.*?:.*?|[\dT.]+)(Z|[+-]\d\d:?\d\d)$/.exec(text) ?? ['', text];
   const digits = local
     .replace(/(\d\d)\.\d{3,}$/, '$1')
@@ -42,24 +44,35 @@ export class SoapRecord {
     return path === undefined ? [] : selectTexts(path, this.#node).filter(Boolean);
   }
 
-  /** @returns Wall time in milliseconds. A time without an offset is in the hospital's time zone. */
-  getTime(field: string): number {
-    return this.#timestamps.find(toTimestamp(this.get(field))) ?? this.#fail(field, 'is not a time');
+  /** Returns an empty string for an element or attribute that is present and empty. */
+  findStated(field: string): string | undefined {
+    const path = this.#operation.fields[field];
+    return this.find(field) ?? (path !== undefined && hasNode(path, this.#node) ? '' : undefined);
+  }
+
+  /** @throws IdentityError if the path selects different IDs, of which XPath would take the first. */
+  findPatientId(field: string): string | undefined {
+    const [id, ...others] = new Set(this.list(field));
+    if (others.length === 0) return id;
+    throw new IdentityError(
+      'ambiguous',
+      `${this.#operation.name}: the field "${field}" has several values; select the hospital's authority in its XPath`,
+    );
+  }
+
+  /** A time without an offset is in the hospital's time zone. `date` is present if the field has no time of day. */
+  getTime(field: string): { readonly wallMs: number; readonly date?: string } {
+    const timestamp = toTimestamp(this.get(field));
+    const wallMs = this.#timestamps.find(timestamp) ?? this.#fail(field, 'is not a time');
+    const date = /^\d{10}/.test(timestamp) ? undefined : findDate(timestamp);
+    return date === undefined ? { wallMs } : { wallMs, date };
   }
 
   /** A date alone is refused, because the caller would be told to come at midnight. */
   getTimeOfDay(field: string): number {
     return /^\d{10}/.test(toTimestamp(this.get(field)))
-      ? this.getTime(field)
+      ? this.getTime(field).wallMs
       : this.#fail(field, 'has no time of day');
-  }
-
-  /** @returns `YYYY-MM-DD`, or undefined unless the field has a full date. */
-  findDate(field: string): string | undefined {
-    return /^(\d{4})(\d\d)(\d\d)/
-      .exec(toTimestamp(this.find(field) ?? ''))
-      ?.slice(1)
-      .join('-');
   }
 
   /** @returns Undefined if the code is mapped to `ignored`. */

@@ -73,6 +73,9 @@ function evaluate(path: string, node: Node): XPathValue {
 
 export const selectText = (path: string, node: Node): string => evaluate(path, node).stringValue().trim();
 
+export const hasNode = (path: string, node: Node): boolean =>
+  (evaluate(path, node).toArray?.().length ?? 0) > 0;
+
 export function selectNodes(path: string, node: Node): readonly Node[] {
   const nodes = evaluate(path, node).toArray?.();
   if (nodes === undefined)

@@ -61,7 +61,7 @@ spec('FHIR adapter', (it) => {
     ];
     const { adapter } = await open(t, () => bundle(found), { patientIdSystem: PATIENT_ID_SYSTEM });
     assert.equal(await adapter.findPatients(NUMBER, createExchange()), [
-      { id: 'MRN-p1', name: '葉珅', phones: [`+86${NUMBER}`] },
+      { id: 'MRN-p1', name: '葉珅', birthDate: '1974', phones: [`+86${NUMBER}`] },
     ]);
     assert.match(await outcomeOf(adapter.findPatients('13900000000', createExchange())), /ignored.*"phone"/);
   });

@@ -47,7 +47,7 @@ spec('JSON adapter', (it) => {
       [{ status: 504 }, 'unknown', 'unavailable'],
       [{ body: '<html>王芳' }, 'unknown', 'response'],
       [{ body: { room: ['王芳'] } }, 'unknown', 'response'],
-      [{ body: { padding: 'x'.repeat(2 ** 21) } }, 'unknown', 'response'],
+      [{ body: { padding: 'x'.repeat(2 ** 24) } }, 'unknown', 'response'],
     ];
     for (const [given, failure, cause] of cases) {
       reply = given;

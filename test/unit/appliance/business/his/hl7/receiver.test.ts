@@ -1,5 +1,6 @@
 import { setImmediate } from 'node:timers/promises';
 import { receiveFrame } from '../../../../../../appliance/business/his/hl7/receiver.js';
+import { historyOf, reportOf } from '../../../../../../appliance/business/his/patients/report-history.js';
 import { FakeClock } from '../../../../../../cluster/base/clock.js';
 import { readAcknowledgement } from '../../../../../../cluster/hl7/acknowledgement.js';
 import { decodeMessage, encodeText } from '../../../../../../cluster/hl7/charset.js';
@@ -43,15 +44,19 @@ spec('inbound HL7', (it) => {
       idNumber: '99000019800517100X',
       regionCode: '110105',
       phones: ['13800138000', '+861065123456'],
+      phonesByKind: { home: ['13800138000'], work: ['+861065123456'] },
+      authority: 'H',
     };
-    assert.equal(events, [{ kind: 'patient', patient }]);
+    assert.equal(events, [{ kind: 'patient', patient, corrects: 'one' }]);
     assert.is(sink.accepted[0]?.eventWallMs, Date.parse('2027-01-05T01:00:00.999Z'));
   });
 
   it('keeps omitted fields, clears null ones, and does not let a future time block later updates', async () => {
     const bytes = Buffer.from(`MSH|^~\\&|||||20990101000000||ADT^A08|M1|P|2.5\r${PID}||||||||||""`);
     const { events, sink } = await receive({ bytes });
-    assert.equal(events, [{ kind: 'patient', patient: { id: 'P1', phones: [] } }]);
+    assert.equal(events, [
+      { kind: 'patient', patient: { id: 'P1', phones: [], phonesByKind: { home: [] } }, corrects: 'all' },
+    ]);
     assert.is(sink.accepted[0]?.eventWallMs, NOW_MS);
   });
 
@@ -106,10 +111,12 @@ spec('inbound HL7', (it) => {
     );
     assert.equal(
       events.flatMap((event) =>
-        event.kind === 'report' ? [[event.patientId, event.report.status, event.report.text]] : [],
+        event.kind === 'report'
+          ? [[event.patientId, event.report.status, reportOf(historyOf(event.report, 0)).text]]
+          : [],
       ),
       [
-        ['P1', 'preliminary', '白细胞: 6.2 10^9/L (3.5-9.5) N\nPDF: [attachment]'],
+        ['P1', 'preliminary', '白细胞: 6.2 10^9/L (3.5-9.5) N\nPDF: [attachment] [初步 preliminary]'],
         ['P2', 'final', 'a^b\nc'],
       ],
     );

@@ -1,0 +1,76 @@
+/** Applies what a message states to a patient's record. Each field follows its own latest event. Pure. */
+import { splitPhones } from '../../../../cluster/base/written-text.js';
+import type { Patient } from '../../../../cluster/contracts/patient.js';
+import type { StatedPatient } from '../his-adapter.js';
+import { present } from '../records.js';
+
+/** A field that the HIS has cleared is empty. */
+type Values = Omit<Patient, 'phones' | 'sex'> & {
+  readonly sex?: NonNullable<Patient['sex']> | '';
+  readonly homePhones?: readonly string[];
+  readonly workPhones?: readonly string[];
+};
+
+export interface PatientRecord {
+  readonly values: Values;
+  /** The time of the event that last stated each value. 0 for a secondary source. */
+  readonly statedWallMs: Readonly<Partial<Record<keyof Values, number>>>;
+  readonly authority?: string;
+}
+
+export interface UpdateSource {
+  readonly eventWallMs: number;
+  /** A direct answer of the HIS, which overrides whatever is stored. */
+  readonly isCurrent: boolean;
+  readonly isSecondary: boolean;
+}
+
+const PHONES_MAX = 10;
+
+/** A field without a usable number, such as a masked one, does not erase the stored numbers. */
+function readPhones(written: readonly string[] | undefined): readonly string[] | undefined {
+  if (written === undefined || written.length === 0) return written;
+  const numbers = written.flatMap((one) => splitPhones(one).numbers).slice(0, PHONES_MAX);
+  return numbers.length === 0 ? undefined : numbers;
+}
+
+function valuesOf({ authority, phones, phonesByKind, clearsSex, ...values }: StatedPatient): Values {
+  const homePhones = readPhones(phonesByKind === undefined ? phones : phonesByKind.home);
+  const workPhones = phonesByKind === undefined ? homePhones && [] : readPhones(phonesByKind.work);
+  return { ...values, ...present({ homePhones, workPhones }), ...(clearsSex && { sex: '' }) };
+}
+
+/** A year or a month that agrees with the stored date adds nothing to it. */
+function isVaguerDate(name: string, value: unknown, stored: unknown): boolean {
+  return name.endsWith('Date') && String(stored).startsWith(`${String(value)}-`);
+}
+
+export function updatePatient(
+  record: PatientRecord | undefined,
+  stated: StatedPatient,
+  { eventWallMs, isCurrent, isSecondary }: UpdateSource,
+): PatientRecord {
+  const values = { id: stated.id, ...record?.values };
+  const statedWallMs = { ...record?.statedWallMs };
+  const update = (name: keyof Values, value: unknown): void => {
+    // A death counts from any source, because a missed one sends reminders to the bereaved.
+    const onlyFills =
+      isSecondary && !(stated.isDeceased === true && ['isDeceased', 'deathDate'].includes(name));
+    const storedWallMs = statedWallMs[name] ?? 0;
+    const applies = onlyFills
+      ? storedWallMs === 0 && String(value) !== ''
+      : isCurrent || eventWallMs >= storedWallMs;
+    if (!applies || isVaguerDate(name, value, values[name])) return;
+    Object.assign(values, { [name]: value });
+    statedWallMs[name] = onlyFills ? 0 : Math.max(eventWallMs, storedWallMs);
+  };
+  for (const [name, value] of Object.entries(valuesOf(stated))) update(name as keyof Values, value);
+  const authority =
+    isSecondary && record !== undefined ? record.authority : (record?.authority ?? stated.authority);
+  return { values, statedWallMs, ...present({ authority }) };
+}
+
+export function patientOf({ values: { homePhones, workPhones, sex, ...values } }: PatientRecord): Patient {
+  const phones = (homePhones ?? workPhones) && [...new Set([homePhones ?? [], workPhones ?? []].flat())];
+  return { id: values.id, ...present({ ...values, phones, sex: sex === '' ? undefined : sex }) };
+}

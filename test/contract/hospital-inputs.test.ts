@@ -1,0 +1,363 @@
+/** What real hospital systems send, from the message to the agent's card, with default settings and a real store. */
+import { IndexKeys } from '../../appliance/business/his/patients/index-keys.js';
+import { encryptFields } from '../../appliance/business/his/patients/index-rows.js';
+import type { StorePort } from '../../cluster/store/store-port.js';
+import { exampleRouting } from '../../firmware-config/defaults/example-routing.js';
+import { parseRouting } from '../../firmware-config/load/parse-routing.js';
+import { Hl7Site } from '../support/his/hl7-site.js';
+import { line, obr, obx, pid } from '../support/his/hl7-text.js';
+import { reorderWithRepeats } from '../support/his/reorder.js';
+import { assert, assertRejects, spec } from '../support/spec.js';
+import { startRqlited } from '../support/store/rqlited-group.js';
+import { dataKey } from '../support/store/test-data-key.js';
+import { waitFor } from '../support/wait.js';
+
+const [REGISTER, UPDATE, MERGE, RESULT] = ['ADT^A04', 'ADT^A08', 'ADT^A40', 'ORU^R01'];
+const [ZHAO, QIAN] = ['赵^东', '钱^南'];
+const [MOBILE, WORK] = ['13922220001', '01055550199'];
+const [RESIDENT_ID, OLD_ID] = ['11010519491231002X', '110105491231002'];
+const POTASSIUM = [obr('F'), obx('K', '6.8', 'F')];
+const VISIT = ['SCH||A1', line('TQ1', { 7: '209901020930' })];
+
+let store: StorePort;
+
+spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
+  before({ deadlineMs: 30_000 }, async (t) => {
+    store = (await startRqlited(t)).client;
+  });
+
+  it("holds a report with the IDs of two authorities until the hospital's is chosen", async (t) => {
+    const site = await Hl7Site.open(t, store);
+    await site.store(REGISTER, pid('11^^^HIS^MR', ZHAO));
+    await site.store(REGISTER, pid('22^^^HIS^MR', QIAN));
+    const report = site.next(RESULT, pid('11^^^LIS^PI~22^^^HIS^MR', QIAN), ...POTASSIUM);
+    assert.equal([await site.deliver(report), await site.deliver(report)], ['AE PID-3', 'AE PID-3']);
+    assert.equal(
+      [await site.reports('11'), await site.reports('22'), await site.reasons()],
+      [[], [], ['ambiguous']],
+    );
+    assert.equal(await site.counts(), { 'HIS^MR': 4, 'LIS^PI': 2 });
+    await site.b.business.tick();
+    assert.equal((await site.b.panel('status')).alarms, [{ code: 'hisReview', detail: '1' }]);
+    await assertRejects(site.resolve('replay'), /PID-3: IDs of several authorities/);
+    await site.configure({ assigningAuthority: 'HIS' });
+    await site.resolve('replay');
+    assert.equal(
+      [await site.reports('11'), await site.reports('22'), await site.reasons()],
+      [[], ['final K: 6.8'], []],
+    );
+  });
+
+  it('puts nothing on a card from a message that is ambiguous or contradicts the patient', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    await site.store(REGISTER, pid('11^^^HIS&1.2.3^MR', ZHAO, { 7: '19491231', 8: 'F', 19: RESIDENT_ID }));
+    await site.store(REGISTER, pid('22^^^HIS^MR', QIAN));
+    const readCards = () => Promise.all([site.card('11'), site.card('22')]);
+    const cards = await readCards();
+    const cases = [
+      ['PID-3', RESULT, pid('11^^^LIS^MR'), ...POTASSIUM],
+      ['PID-3', UPDATE, pid('11^^^EAST^MR', QIAN)],
+      ['PID-3', UPDATE, pid('11^^^HIS&1.2.4^MR', QIAN)],
+      ['PID-3', RESULT, pid('11~22'), ...POTASSIUM],
+      ['PID-3', RESULT, pid('11^^^HIS^PI~22^^^HIS^MR'), ...POTASSIUM],
+      ['PID-3', RESULT, pid('11^^^HIS^VN'), ...POTASSIUM],
+      ['PID-3', RESULT, pid('11', ZHAO, { 19: '110105491231004' }), ...POTASSIUM],
+      ['PID-5', RESULT, pid('11', 'QIAN^NAN'), ...POTASSIUM],
+      ['PID-5', RESULT, pid('22', QIAN), ...POTASSIUM, pid('11', QIAN), ...POTASSIUM],
+      ['OBR', RESULT, ...POTASSIUM, pid('11'), ...POTASSIUM],
+      ['PID-5', REGISTER, pid('11', QIAN, { 13: MOBILE })],
+      ['PID-7', 'SIU^S12', ...VISIT, pid('11', ZHAO, { 7: '1950' })],
+      ['PID', 'SIU^S12', ...VISIT, pid('11'), pid('22')],
+      ['PID-8', 'RDE^O11', pid('11', ZHAO, { 8: '男' }), 'ORC|NW||M1', 'RXE||D1'],
+      ['MRG-1', MERGE, pid('22^^^HIS'), 'MRG|11^^^LIS'],
+      ['PID-3', MERGE, pid('33^^^LIS'), 'MRG|11^^^LIS'],
+      ['PID-5', MERGE, pid('22', '孙^西'), 'MRG|11'],
+    ] as const;
+    for (const [place, type, ...segments] of cases)
+      assert.is(await site.send(type, ...segments), `AE ${place}`, segments.join());
+    assert.equal(await readCards(), cards);
+    assert.is((await site.reasons()).length, cases.length);
+    assert.not.match(
+      JSON.stringify(await store.query(['SELECT * FROM his_reviews'], 'weak', 5000)),
+      /钱|13922220001/,
+    );
+  });
+
+  it('accepts other spellings of the same patient, corrections by ADT, and a merged ID', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    await site.store(REGISTER, pid('11^^^HIS^MR', ZHAO, { 7: '19491231', 8: 'F', 19: RESIDENT_ID }));
+    const early = site.next(
+      RESULT,
+      pid('V9^^^EMR^VN~11^^^HIS', '趙 東', { 7: '1949', 8: 'U', 19: OLD_ID }),
+      ...POTASSIUM,
+    );
+    assert.is(await site.deliver(early), 'AA');
+    await site.store(RESULT, pid('11', 'ZHAO^DONG', { 7: '1949-12-31' }), ...POTASSIUM);
+    await site.store(UPDATE, pid('11', '赵^冬', { 7: '19500101', 8: 'M' }));
+    assert.is((await site.card('11')).patient.name, '赵冬');
+    assert.is(await site.deliver(early), 'AA', 'a repeat is a duplicate, not a contradiction');
+    await site.store(MERGE, pid('11^^^HIS'), 'MRG|12^^^HIS');
+    await site.store(RESULT, pid('12', '赵^冬'), ...POTASSIUM);
+    assert.is(await site.send(RESULT, pid('12', QIAN), ...POTASSIUM), 'AE PID-5');
+  });
+
+  it('stores only one of two persons that both nodes receive under one ID at once', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    const [first = '', second = ''] = [ZHAO, QIAN].map((name) =>
+      site.next(RESULT, pid('11', name), ...POTASSIUM),
+    );
+    assert.equal((await Promise.all([site.deliver(first), site.deliver(second, 'b')])).toSorted(), [
+      'AA',
+      'AE PID-5',
+    ]);
+  });
+
+  it("carries out a reviewer's decision", async (t) => {
+    const site = await Hl7Site.open(t, store);
+    await site.store(REGISTER, pid('11^^^LIS', ZHAO, { 13: MOBILE }));
+    await site.store(REGISTER, pid('22', QIAN));
+    await site.send(RESULT, pid('11', QIAN), ...POTASSIUM);
+    await assertRejects(site.resolve('assign', '99'), /no patient with this ID/);
+    await assertRejects(site.resolve('assign', '11'), /PID-5/);
+    await site.resolve('assign', '22');
+    assert.equal([await site.reports('11'), await site.reports('22')], [[], ['final K: 6.8']]);
+
+    await site.send(RESULT, pid('11', '赵^冬'), ...POTASSIUM);
+    await site.resolve('confirm');
+    assert.equal(
+      [(await site.card('11')).patient.name, await site.reports('11')],
+      ['赵东', ['final K: 6.8']],
+    );
+
+    await site.configure({ assigningAuthority: 'HIS', patientIdType: 'MR' });
+    assert.is(await site.send(UPDATE, pid('22^^^HIS^PI~11^^^HIS^MR', '孙^西')), 'AE PID-3');
+    await site.resolve('replace');
+    assert.equal(
+      [(await site.card('11')).patient, await site.reports('11')],
+      [{ id: '11', name: '孙西' }, []],
+    );
+    assert.equal(await site.idsOf({ number: MOBILE }), []);
+  });
+
+  it('keeps refused messages until they are discarded or expire, and asks again if it cannot', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    assert.is(await site.send('ORM^O01', pid('11')), 'AR MSH-9');
+    assert.is(await site.send(RESULT, pid('11'), obr('F'), obx('K', '1', 'Q')), 'AE OBX-11');
+    site.a.storeState = 'lost';
+    assert.match(await site.send(RESULT, pid('11')), /^AR .*send it again/);
+    const { id } = (await site.b.panel('reviews')).entries[0]!;
+    await site.b.panel('discardReview', { id });
+    await assertRejects(site.b.panel('reviewContent', { id }), /not found/);
+    assert.equal(await site.reasons(), ['unsupported']);
+    site.b.clock.skipMs(91 * 86_400_000);
+    await site.b.business.tick();
+    await waitFor('the entry has expired', async () => (await site.reasons()).length === 0);
+  });
+
+  it('changes only the kind of phone that an update states', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    await site.store(REGISTER, pid('11', ZHAO, { 13: MOBILE }));
+    for (const fields of [
+      { 14: WORK },
+      { 13: '^NET^Internet^a@b.example' },
+      { 13: '139****0001' },
+      { 13: '^^^' },
+    ]) {
+      await site.store(UPDATE, pid('11', ZHAO, fields));
+      assert.equal(
+        [await site.idsOf({ number: MOBILE }), await site.idsOf({ number: WORK })],
+        [['11'], ['11']],
+      );
+    }
+    await site.store(UPDATE, pid('11', ZHAO, { 13: '""' }));
+    assert.equal([await site.idsOf({ number: MOBILE }), await site.idsOf({ number: WORK })], [[], ['11']]);
+  });
+
+  it('tells an absent or unusable value from a cleared one, and counts the unusable', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    await site.store(REGISTER, pid('11', ZHAO, { 7: '19491231', 8: 'F', 19: RESIDENT_ID }));
+    const { patient } = await site.card('11');
+    await site.store(UPDATE, pid('11~E1234567^^^^PPN', '^', { 7: '1949', 8: 'U', 19: 'YB-77' }));
+    await site.store(UPDATE, pid('11', '', { 7: '不详', 8: '?', 13: '无', 30: 'maybe' }));
+    assert.equal((await site.card('11')).patient, patient);
+    assert.equal(await site.counts(), { '^': 3, birthDate: 1, death: 1, idNumber: 1, phone: 1, sex: 1 });
+    await site.store(UPDATE, pid('11~""^^^^NI', '', { 7: '""', 8: '""' }));
+    assert.equal((await site.card('11')).patient, { id: '11', name: '赵东' });
+    assert.equal(await site.idsOf({ identifier: RESIDENT_ID }), []);
+  });
+
+  it('invents no day of birth, time of day or appointment status', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    await site.store(RESULT, pid('11', ZHAO, { 7: '194912' }), obr('F', { 7: '20250228' }));
+    assert.is(await site.send('SIU^S12', 'SCH||A2', line('TQ1', { 7: '20990102' }), pid('11')), 'AE TQ1-7');
+    for (const event of ['S12', 'S15', 'S14']) await site.store(`SIU^${event}`, ...VISIT, pid('11'));
+    const { patient, reports, appointments } = await site.card('11');
+    assert.equal(
+      [patient.birthDate, reports[0]?.date, appointments.map(({ status }) => status)],
+      ['1949-12', '2025-02-28', ['cancelled']],
+    );
+  });
+
+  it('records a death from a late update, a discharge, a laboratory or a duplicate, until it is revoked', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    const ids = ['1', '2', '3', '4', '5'];
+    const readDeaths = () => Promise.all(ids.map(async (id) => (await site.card(id)).patient.isDeceased));
+    await site.store(REGISTER, ...ids.map((id) => pid(id, ZHAO, { 30: 'N' })));
+    const late = site.next(UPDATE, pid('1', ZHAO, { 29: '20250301080000', 30: 'Y' }));
+    await site.store(UPDATE, pid('1', ZHAO, { 13: MOBILE }));
+    await site.deliver(late);
+    await site.store('ADT^A03', pid('2'), line('PV1', { 36: '20' }));
+    await site.store(RESULT, pid('3', ZHAO, { 30: 'Y' }), ...POTASSIUM);
+    await site.store(UPDATE, pid('44', ZHAO, { 29: '202502' }));
+    await site.store(MERGE, pid('4'), 'MRG|44');
+    await site.store('ADT^A03', pid('5', ZHAO, { 29: '19000101' }), line('PV1', { 36: '05' }));
+    await site.store(RESULT, pid('1', ZHAO, { 30: 'N' }), ...POTASSIUM);
+    assert.equal(await readDeaths(), [true, true, true, true, false]);
+    await site.store(UPDATE, ...ids.map((id) => pid(id, ZHAO, { 30: 'N' })));
+    assert.equal(await readDeaths(), [false, false, false, false, false]);
+  });
+
+  it('removes a withdrawn value, also after a merge', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    await site.store(RESULT, pid('11'), ...POTASSIUM);
+    await site.store(RESULT, pid('11'), obr('C'), obx('K', '6.8', 'W'));
+    assert.equal(await site.reports('11'), ['withdrawn K: [已撤回 withdrawn]']);
+    await site.store(RESULT, pid('22'), ...POTASSIUM, obx('Na', '140', 'F'));
+    await site.store(MERGE, pid('23'), 'MRG|22');
+    await site.store(RESULT, pid('23'), obr('C'), obx('K', '', 'D'));
+    assert.equal(await site.reports('23'), ['corrected K: [已撤回 withdrawn]\nNa: 140']);
+    assert.not.match(JSON.stringify(await site.card('23')), /Na: /);
+  });
+
+  it('shows the same card for results that reach both nodes in any order and with repeats', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    const versions = [
+      [obr('P', { 22: '202503010800' }), obx('K', '6.9', 'P')],
+      [obr('F', { 22: '202503010900' }), obx('K', '6.8', 'F'), obx('Na', '140', 'F'), obx('Cl', '99', 'F')],
+      [obr('C', { 22: '202503011000' }), obx('K', '4.1', 'C')],
+      [obr('C', { 22: '202503011100' }), obx('Na', '140', 'W')],
+    ];
+    await Promise.all(
+      ['1', '2', '3', '4', '5', '6'].map(async (id) => {
+        const deliveries = reorderWithRepeats(versions, t.rng);
+        for (const segments of deliveries)
+          assert.is(
+            await site.deliver(site.next(RESULT, pid(id), ...segments), t.rng.pick(['a', 'b'] as const)),
+            'AA',
+          );
+        assert.equal(await site.reports(id), [
+          'corrected K: 4.1 [已更正 corrected]\nNa: [已撤回 withdrawn]\nCl: 99',
+        ]);
+        assert.is((await site.card(id)).reports[0]?.wallMs, Date.parse('2025-03-01T11:00+08:00'));
+      }),
+    );
+  });
+
+  it('stores the text of a report of 16 MiB, and can replay a large one', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    const withPdf = (bytes: number) => [
+      obr('F'),
+      obx('PDF', `^AP^PDF^Base64^${'A'.repeat(bytes)}`, 'F', { 2: 'ED' }),
+      obx('K', '6.8', 'F'),
+    ];
+    await site.store(RESULT, pid('11', ZHAO), ...withPdf(2 ** 24 - 500));
+    assert.equal(await site.reports('11'), ['final PDF: [attachment]\nK: 6.8']);
+    await site.store(REGISTER, pid('22', QIAN));
+    await site.send(RESULT, pid('11', QIAN), ...withPdf(2 ** 21));
+    await site.resolve('assign', '22');
+    assert.equal(await site.reports('22'), await site.reports('11'));
+  });
+
+  it('finds a patient by a phone number however either side spells it', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    const spellings = [
+      `${MOBILE}/13922220002`,
+      `13922220002,${MOBILE}`,
+      `${MOBILE}(儿子)`,
+      '１３９２２２２０００１',
+      `(+86)${MOBILE}`,
+      `010-55550199转8 手机139 2222 0001`,
+      `^PRN^CP^^86^^${MOBILE}`,
+    ];
+    const ids = spellings.map((_, index) => `P${String(index)}`);
+    await site.store(REGISTER, ...ids.map((id, index) => pid(id, ZHAO, { 13: spellings[index] })));
+    for (const number of [MOBILE, '＋８６ 139–2222–0001']) assert.equal(await site.idsOf({ number }), ids);
+  });
+
+  it('finds a resident ID under any type code, in both of its lengths', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    const written = [
+      ...['NI', 'NNCHN', 'NN', 'ID', '01', '', 'SFZ'].map((type) => `${RESIDENT_ID}^^^^${type}`),
+      OLD_ID,
+      '110105 19491231 002ｘ^^^GA^NI',
+    ];
+    const ids = written.map((_, index) => `P${String(index)}`);
+    await site.store(REGISTER, ...written.map((one, index) => pid(`${one}~P${String(index)}^^^HIS^MR`)));
+    await site.store(REGISTER, pid(`Q^^^HIS^MR~${OLD_ID}^^^HIS^VN`));
+    for (const identifier of [RESIDENT_ID, OLD_ID]) assert.equal(await site.idsOf({ identifier }), ids);
+  });
+
+  it('finds, checks and updates the rows of release 1.0', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    const [config] = await store.query(
+      ["SELECT json FROM config_versions WHERE kind = 'interfaces'"],
+      'weak',
+      5000,
+    );
+    const { indexKey } = JSON.parse(dataKey.decrypt('config_versions.json', String(config?.['json']))) as {
+      indexKey: string;
+    };
+    const keys = new IndexKeys(() => ({ indexKey, numberPlan: parseRouting(exampleRouting).numberPlan }));
+    const ref = keys.hash('patient', '11');
+    const patient = {
+      ...encryptFields(dataKey, 'his_patients.fields', {
+        id: '11',
+        name: '赵东',
+        birthDate: '',
+        idNumber: OLD_ID,
+        phones: [MOBILE],
+      }),
+      phoneKeys: [keys.hash('phone', `+86${MOBILE}`)],
+      idKeys: [keys.hash('idNumber', OLD_ID)],
+    };
+    const report = encryptFields(dataKey, 'his_items.fields', {
+      id: 'L1^LYTE',
+      title: '电解质',
+      status: 'final',
+      wallMs: 1,
+      text: 'K: 6.8',
+    });
+    await store.execute(
+      [
+        [
+          'INSERT INTO his_patients (ref, fields, event_wall_ms, changed_wall_ms) VALUES (?, ?, 1, 1)',
+          ref,
+          JSON.stringify(patient),
+        ],
+        [
+          "INSERT INTO his_items VALUES (?, ?, 'report', 0, ?, 1, ?)",
+          keys.hash('report', '11', 'L1^LYTE'),
+          ref,
+          JSON.stringify(report),
+          Date.now(),
+        ],
+      ],
+      5000,
+    );
+    const find = () =>
+      Promise.all(
+        [{ number: MOBILE }, { identifier: OLD_ID }, { identifier: RESIDENT_ID }].map((query) =>
+          site.idsOf(query),
+        ),
+      );
+    assert.equal(await find(), [['11'], ['11'], ['11']]);
+    assert.is(await site.send(RESULT, pid('11', QIAN), ...POTASSIUM), 'AE PID-5');
+    assert.is(await site.send(RESULT, pid('11^^^LIS'), ...POTASSIUM), 'AE PID-3');
+    await site.store(UPDATE, pid('11^^^HIS', ZHAO, { 14: WORK }));
+    assert.equal(await find(), [['11'], ['11'], ['11']]);
+    await site.store(RESULT, pid('11'), obr('P'), obx('K', '6.9', 'P'));
+    assert.equal(await site.reports('11'), ['final K: 6.8']);
+    await site.store(RESULT, pid('11'), obr(''), obx('K', '6.8', 'W'));
+    assert.equal(await site.reports('11'), ['withdrawn K: [已撤回 withdrawn]']);
+  });
+});
