@@ -25,10 +25,14 @@ export const lazyValidator: FastifySchemaCompiler<object> = (route) => {
   };
 };
 
-export const lazySerializer: FastifySerializerCompiler<object> = (route) => {
-  let serialize: ((data: unknown) => string) | undefined;
-  return (data) => {
-    serialize ??= compileSerializer({ ...route, httpStatus: route.httpStatus ?? '' });
-    return serialize(data);
-  };
+/** Keyed by schema, because all routes share that of the error response. */
+const serializers = new WeakMap<object, (data: unknown) => string>();
+
+export const lazySerializer: FastifySerializerCompiler<object> = (route) => (data) => {
+  let serialize = serializers.get(route.schema);
+  if (serialize === undefined) {
+    serialize = compileSerializer({ ...route, httpStatus: route.httpStatus ?? '' });
+    serializers.set(route.schema, serialize);
+  }
+  return serialize(data);
 };
