@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import * as fs from 'node:fs';
 import { join } from 'node:path';
 import process from 'node:process';
-import { brotliCompressSync, gzipSync } from 'node:zlib';
+import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 import { SetupProblem } from './problem.mjs';
 
 const OUTPUT = 'artefacts/panel';
@@ -18,6 +18,8 @@ const FOLDERS = [
   'firmware-config/schema',
 ];
 const FILES = ['package-lock.json', 'vite.config.mjs'];
+/** The default quality of 11 takes 11 s instead of 0.3 s, for files that are 9% smaller. */
+const BROTLI = { params: { [constants.BROTLI_PARAM_QUALITY]: 6 } };
 
 /** @typedef {import('./runner.mjs').Run} Run */
 
@@ -56,7 +58,7 @@ export function pagesFingerprint(folder) {
 function compressAll(folder) {
   for (const path of filesBelow(folder)) {
     const content = fs.readFileSync(path);
-    fs.writeFileSync(`${path}.br`, brotliCompressSync(content));
+    fs.writeFileSync(`${path}.br`, brotliCompressSync(content, BROTLI));
     fs.writeFileSync(`${path}.gz`, gzipSync(content));
   }
 }
