@@ -7,6 +7,7 @@ import { assert, spec } from '../support/spec.js';
 const DAYS = 80;
 /** About a quarter of these days fail when a node forgets its calls. */
 const SABOTAGED_DAYS = 60;
+const DETECTIONS_MIN = 5;
 
 /** Days that still break an invariant. Each is asserted to fail in exactly this way, so a fix or a change is noticed. */
 const KNOWN_FAILURES = [
@@ -58,10 +59,10 @@ spec('a node pair under simulated faults', { deadlineMs: 100_000 }, (it) => {
 
   it('detects a node that forgets its calls', async (t) => {
     let faulty = 0;
-    for (let number = 0; number < SABOTAGED_DAYS; number += 1) {
+    for (let number = 0; number < SABOTAGED_DAYS && faulty < DETECTIONS_MIN; number += 1) {
       const day = await playDay(drawSeed(t.rng), { disguise: forgetful });
       if (day.broken.length > 0) faulty += 1;
     }
-    assert.ok(faulty >= 5, `${String(faulty)} of ${String(SABOTAGED_DAYS)}`);
+    assert.ok(faulty >= DETECTIONS_MIN, `${String(faulty)} of ${String(SABOTAGED_DAYS)}`);
   });
 });

@@ -56,7 +56,7 @@ class Pair {
     const effects = bench.effects.slice(seen);
     for (const effect of effects)
       if (effect.kind === 'rang') this.#send(node, { ...effect, kind: 'partnerRang' });
-    this.#sendRecords(node, before, bench.state);
+    if (bench.state !== before) this.#sendRecords(node, before, bench.state);
     for (const effect of effects) this.#run(node, effect);
   }
 

@@ -54,8 +54,16 @@ export class Rqlited {
   }
 }
 
+function raftTimers(duration: string): readonly string[] {
+  return ['-raft-timeout', '-raft-election-timeout', '-raft-leader-lease-timeout'].flatMap((flag) => [
+    flag,
+    duration,
+  ]);
+}
+
 export async function startRqlited(t: TestContext): Promise<Rqlited> {
-  const rqlited = new Rqlited(t, 'a', await findFreePortRange(2));
+  // A lone voter waits out one timeout before it elects itself, and cannot lose the leadership afterwards.
+  const rqlited = new Rqlited(t, 'a', await findFreePortRange(2), raftTimers('100ms'));
   rqlited.start();
   await rqlited.whenReady();
   return rqlited;
@@ -66,14 +74,7 @@ export async function startRqlitedGroup(t: TestContext): Promise<readonly Rqlite
   const first = await findFreePortRange(6);
   const ports = [first, first + 2, first + 4];
   const join3 = ports.map((port) => `${HOST}:${String(port + 1)}`).join(',');
-  const timers = [
-    '-raft-timeout',
-    '300ms',
-    '-raft-election-timeout',
-    '300ms',
-    '-raft-leader-lease-timeout',
-    '300ms',
-  ];
+  const timers = raftTimers('300ms');
   const cluster = ['-bootstrap-expect', '3', '-join', join3];
   const group = ports.map(
     (port, index) => new Rqlited(t, `n${String(index)}`, port, [...timers, ...cluster]),

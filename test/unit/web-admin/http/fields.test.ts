@@ -36,19 +36,24 @@ async function logInFor(panel: OpenedPanel, key: ContractKey): Promise<string> {
   return `${second?.name ?? ''}=${second?.value ?? ''}`;
 }
 
-spec('request field validation', { deadlineMs: 60_000 }, (it) => {
+spec('request field validation', { deadlineMs: 60_000 }, (it, before) => {
+  /** Invalid input changes nothing, so the forms share one panel. */
+  let shared: OpenedPanel;
+  before(async () => {
+    shared = await openPanel();
+  });
+
   for (const key of (Object.keys(CONTRACT) as ContractKey[]).filter(isForm))
     it(`${key}: names each invalid field and its fix`, async () => {
-      const panel = await openPanel();
-      const cookie = await logInFor(panel, key);
+      const cookie = await logInFor(shared, key);
       const { properties = {}, required = [] } = endpointOf(key).body as Schema;
       const [method = '', path = ''] = key.split(' ');
       const fieldsOf = async (payload: object) => {
-        const answer = await panel.server.inject({
+        const answer = await shared.server.inject({
           method: method as 'POST',
           url: path.replaceAll(/:\w+/g, '1'),
           payload,
-          headers: panel.headers(cookie),
+          headers: shared.headers(cookie),
         });
         assert.is(answer.statusCode, 400, answer.body);
         return new Map(answer.json<Answered>().error?.fields?.map((one) => [one.path, one.fix]));

@@ -2,6 +2,7 @@
  * Test harness for one node's ACD. It records effects as short strings such as `offer c1 s1` and tracks which seats are
  * ringing.
  */
+import { isDeepStrictEqual } from 'node:util';
 import type {
   DepartmentSettings,
   DispatchSettings,
@@ -91,8 +92,9 @@ export class QueueBench {
 
   do(event: DispatchEvent): void {
     const step = nextDispatchState(this.state, event, this.nowMs);
-    // Round-trip through JSON, as the partner receives it.
-    this.state = JSON.parse(JSON.stringify(step.state)) as DispatchState;
+    // Round-trip through JSON, as the partner receives it. Most ticks change nothing.
+    if (!isDeepStrictEqual(step.state, this.state))
+      this.state = JSON.parse(JSON.stringify(step.state)) as DispatchState;
     for (const effect of step.effects) {
       this.effects.push(effect);
       this.#recorded.push(formatEffect(effect));
