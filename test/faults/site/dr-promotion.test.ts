@@ -1,4 +1,7 @@
-/** The loss of the primary site, a promotion and a failback, through the panel's API (rules 7, 20, 22 and 24). */
+/**
+ * A promotion and a failback with the WAN cut before the loss and again when the old nodes return (rules 7, 20, 22 and
+ * 24). The story of the same name covers them without these faults.
+ */
 import type { Operation } from '../../../ops/runner/plan.js';
 import type { ApprovalView } from '../../../web-admin/features/accounts/api.js';
 import type { PromotionView } from '../../../web-admin/features/promotion/api.js';
@@ -6,17 +9,18 @@ import { assertRejects } from '../../support/assert.js';
 import { CallLab, CARRIER_HZ, isOver, rings, type Phone } from '../../support/box/call-lab.js';
 import { findClosedRecords, queryStore, type Rows } from '../../support/box/store-query.js';
 import {
-  clock,
+  isStoreReady,
   makeTestBox,
+  NODE_ADDRESSES,
   SERVICE_ADDRESSES,
   SITE_NODES,
   type SiteNodeId,
 } from '../../support/box/test-box.js';
-import { RecordingClient, tonesOf } from '../../support/panel/recording-client.js';
+import { RecordingClient } from '../../support/panel/recording-client.js';
 import { assert, spec } from '../../support/spec.js';
 import { notYet, waitFor } from '../../support/wait.js';
 
-const { box } = makeTestBox({ isAllDay: true, hasDemoLogin: true, hasRecordingPolicy: true });
+const { box } = makeTestBox({ isAllDay: true, hasDemoLogin: true });
 const DR_ADDRESS = '10.78.0.11';
 const MAIN = '01065129000';
 /** The numbers of all callers start with these digits. */
@@ -35,9 +39,7 @@ async function approve(panel: RecordingClient, kind: PromotionView['action']): P
   await panel.call('operations', 'session/demo', { role: 'operations' });
   const request = { kind, subject: 'd', reason: 'test', hours: 1 };
   const { approvalId } = await panel.call<ApprovalView>('operations', 'approvals', request);
-  const path = `approvals/${approvalId}/decision`;
-  await assertRejects(panel.call('operations', path, { decision: 'approve' }), /requester cannot approve/);
-  await panel.call('dutyManager', path, { decision: 'approve' });
+  await panel.call('dutyManager', `approvals/${approvalId}/decision`, { decision: 'approve' });
 }
 
 function viewWhen(
@@ -74,21 +76,18 @@ spec('DR promotion and failback', { deadlineMs: 120_000 }, (it, before) => {
   let lab: CallLab;
   let drPanel: RecordingClient;
   let phone: Phone;
-  let recordedCallId: string;
 
-  /** Connects a caller to the agent, with audio both ways, and hangs up. Returns when the agent answered. */
-  async function talk(to: Phone, lastDigit: number): Promise<number> {
+  /** Connects a caller to the agent, with audio both ways, and hangs up. */
+  async function talk(to: Phone, lastDigit: number): Promise<void> {
     const patient = await lab.trunk.call('carrier', MAIN, `${CALLERS}${String(lastDigit)}`);
     const { id } = await lab.until(lab.phones, to.extension, undefined, rings, 'a seat rings', 30_000);
     await lab.phones.command({ do: 'answer', call: id });
-    const answeredMs = clock.monotonicMs();
     await lab.waitForTwoWayAudio(
       [lab.trunk, 'carrier', patient, CARRIER_HZ],
       [lab.phones, to.extension, id, to.hz],
     );
     await lab.trunk.command({ do: 'hangUp', call: patient });
     await lab.until(lab.phones, to.extension, id, isOver, 'the call ends at the seat');
-    return answeredMs;
   }
 
   before(async (t) => {
@@ -97,16 +96,11 @@ spec('DR promotion and failback', { deadlineMs: 120_000 }, (it, before) => {
     phone = await lab.plugIn('8005', { fallbacks: FALLBACKS });
     await lab.logIn(phone, '1005');
     await talk(phone, 1);
-    const sql =
-      "SELECT call_id FROM recording_parts JOIN recording_copies USING (part_id) WHERE holder = 'd'";
-    recordedCallId = await waitFor(
-      'the DR site has the recording',
-      async () => ((await queryDr(sql))[0]?.[0] as string | undefined) ?? notYet('no copy'),
-      WAIT,
-    );
+    await findClosedRecords(queryDr, CALLERS, 1);
+    await waitFor('the DR replica has caught up', () => isStoreReady(box, NODE_ADDRESSES['d']!), WAIT);
   });
 
-  it('promotes with two people who log in without a quorum', async () => {
+  it('promotes without the records that the WAN cut held back, and only once', async () => {
     await lab.reset([phone]);
     await cutWan();
     await talk(phone, 2);
@@ -119,27 +113,16 @@ spec('DR promotion and failback', { deadlineMs: 120_000 }, (it, before) => {
     await assertRejects(approve(drPanel, 'failback'), /DR_NOT_PROMOTED/);
 
     await approve(drPanel, 'promote');
-    const confirmedMs = clock.monotonicMs();
-    await operationWhen(drPanel, isDone('recoverStore'));
-    const storeWritableMs = Math.round(clock.monotonicMs() - confirmedMs);
     await operationWhen(drPanel, isDone('openCalls'));
-    const firstCallMs = Math.round((await talk(phone, 3)) - confirmedMs);
-    process.stdout.write(`\n${JSON.stringify({ storeWritableMs, firstCallMs })}\n`);
+    await talk(phone, 3);
     await assertRejects(approve(drPanel, 'promoteOverride'), /DR_ALREADY_PROMOTED/);
     // The call that was made during the WAN cut is only on the lost disks.
     await findClosedRecords(queryDr, CALLERS, 2);
-    const { steps, participants } = await operationWhen(drPanel, ({ state }) => state !== 'running');
-    assert.equal(participants, ['demo.operations', 'demo.duty-manager']);
+    const { steps } = await operationWhen(drPanel, ({ state }) => state !== 'running');
     assert.equal(
       steps.filter(({ state }) => state !== 'done'),
       [],
     );
-  });
-
-  it('plays a recording from before the loss', async () => {
-    const listener = await RecordingClient.open(box, DR_ADDRESS);
-    const { caller } = await listener.listen(recordedCallId);
-    assert.ok(tonesOf(caller).includes(CARRIER_HZ));
   });
 
   it('keeps the store when the old nodes return, first with the WAN cut', async () => {

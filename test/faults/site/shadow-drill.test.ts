@@ -1,18 +1,15 @@
-/** Runs the shadow drill on a site with calls: it passes, fails for each fault of the DR site, and leaves nothing behind. */
-import { mkdir } from 'node:fs/promises';
+/** Injects faults into shadow drills on a site with calls. Each drill resumes or names the fault, and leaves nothing behind. */
 import { runCommand } from '../../../cluster/base/run-command.js';
 import type { SiteStatus } from '../../../ops/drill/contract.js';
 import type { Operation } from '../../../ops/runner/plan.js';
 import { CallLab } from '../../support/box/call-lab.js';
 import { LastingCalls } from '../../support/box/lasting-calls.js';
 import { clock, makeTestBox, NODE_ADDRESSES, requestStore } from '../../support/box/test-box.js';
-import { projectRoot } from '../../support/project-files.js';
 import { assert, spec } from '../../support/spec.js';
 import { notYet, waitFor } from '../../support/wait.js';
 
 const { box } = makeTestBox({ isAllDay: true, hasDemoLogin: true });
 const DRILL_MS = 200_000;
-const REPORTS = `${projectRoot}/artefacts/shadow-reports`;
 
 /** Returns the output whatever the exit code, because that of a failed drill says why it failed. */
 async function runOn(node: string, ...command: readonly string[]): Promise<string> {
@@ -77,7 +74,6 @@ async function assertNothingLeft(): Promise<void> {
 
 spec('shadow drill', { deadlineMs: DRILL_MS }, (it, before) => {
   let calls: LastingCalls;
-  let passed: Operation;
 
   before({ deadlineMs: 120_000 }, async (t) => {
     calls = await LastingCalls.open(await CallLab.start(t, box), box);
@@ -95,36 +91,14 @@ spec('shadow drill', { deadlineMs: DRILL_MS }, (it, before) => {
     }
     await box.killService('b', 'admin');
     await calls.assertIntact();
-    passed = await finished;
+    const passed = await finished;
     assert.is(failuresOf(passed), '');
     assert.is(passed.state, 'passed');
     assert.ok(passed.term > 1, 'the drill was resumed');
     const found = Object.fromEntries(passed.steps.map(({ id, findings }) => [id, findings]));
     assert.is(found['restoreCopy']?.['callRecords'], 4);
-    assert.is(found['placeQueueCall']?.['department'], 'reception');
-    assert.is(found['placeEmergencyCall']?.['department'], 'emergency');
-    assert.match(await wardline('d', 'vault', 'journal'), 'drillKeyUsed');
     await calls.assertIntact();
     await assertNothingLeft();
-  });
-
-  it('reports the measured RTO and RPO in files that verify offline', async () => {
-    await mkdir(REPORTS, { recursive: true });
-    const names = {
-      'report.json': 'report.json',
-      'zh.pdf': 'report.pdf?language=zh',
-      'en.pdf': 'report.pdf?language=en',
-    };
-    for (const [name, path] of Object.entries(names)) {
-      const file = `${REPORTS}/${name}`;
-      await requestApi('a', `operations/${passed.operationId}/${path}`, '--retry', '5', '-o', file);
-      const verify = ['report', 'verify', file, '--ca', '/etc/wardline/pki/ca.pem'];
-      assert.match(
-        await runOn('d', process.execPath, `${projectRoot}/artefacts/programs/wardline.js`, ...verify),
-        /^Valid/,
-      );
-    }
-    assert.match(await runOn('d', 'cat', `${REPORTS}/report.json`), /"rtoMs": [1-9]\d*,\s+"rpoMs": [1-9]/);
   });
 
   it('leaves nothing behind after an abort from another node', async () => {

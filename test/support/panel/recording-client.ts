@@ -10,6 +10,7 @@ import type { DemoRole } from '../../../web-admin/auth/model/roles.js';
 import type { PlaybackView, RecordingView, RequestView } from '../../../web-admin/features/recordings/api.js';
 import type { Body } from '../../../web-admin/http/contract.js';
 import { createApprover } from '../vault/test-approver.js';
+import { notYet, waitFor } from '../wait.js';
 import { standingGrantOf } from '../../../web-admin/features/voicemail/model/standing-grant.js';
 
 const DEADLINE_MS = 120_000;
@@ -90,14 +91,33 @@ export class RecordingClient {
     return this.call('complianceOfficer', 'recordings/search', { limit: 500, ...filter });
   }
 
-  /** Requests one recording (`callId`) or a time range (`from`, `to`), and approves the request. */
-  async grant(scope: Partial<Body<'POST /api/recording-requests'>>): Promise<RequestView> {
-    const body = { reason: 'test', caseNumber: 'T-1', ...scope };
-    const { requestId, grant } = await this.call<RequestView>(
-      'complianceOfficer',
-      'recording-requests',
-      body,
+  /** Waits until the recording of a caller is on every node. @returns The call ID. */
+  untilReplicated(number: string): Promise<string> {
+    return waitFor(
+      `the recording of ${number} is on every node`,
+      async () => {
+        const [found] = await this.search({ number });
+        return found?.copies.length === this.#box.site.nodes.length ? found.callId : notYet(found);
+      },
+      { deadlineMs: 30_000, intervalMs: 300 },
     );
+  }
+
+  /** Requests one recording (`callId`) or a time range (`from`, `to`). */
+  request(scope: Partial<Body<'POST /api/recording-requests'>>): Promise<RequestView> {
+    return this.call('complianceOfficer', 'recording-requests', {
+      reason: 'test',
+      caseNumber: 'T-1',
+      ...scope,
+    });
+  }
+
+  /** Like `request`, and approves the request. */
+  async grant(scope: Partial<Body<'POST /api/recording-requests'>>): Promise<RequestView> {
+    return this.approve(await this.request(scope));
+  }
+
+  approve({ requestId, grant }: RequestView): Promise<RequestView> {
     const decision = { decision: 'approve', approval: this.#approver.sign(grant) };
     return this.call('dutyManager', `recording-requests/${requestId}/decision`, decision);
   }

@@ -1,0 +1,56 @@
+import type { BackupsView } from '../../../web-admin/features/backups/api.js';
+import type { VersionView } from '../../../web-admin/features/config-versions/api.js';
+import type { RoutingResponse } from '../../../web-admin/features/routing/api.js';
+import { clock, requestStore } from '../../support/box/test-box.js';
+import { requestAndApprove, untilPassed } from '../../support/site/operations.js';
+import type { PanelSession } from '../../support/site/panel-session.js';
+import { MAIN_NUMBER, story } from '../../support/site/story.js';
+import { assert } from '../../support/spec.js';
+import { waitFor } from '../../support/wait.js';
+
+async function findCallIds(panel: PanelSession, number: string): Promise<readonly string[]> {
+  const filter = { from: 0, to: Math.ceil(clock.wallMs()), number };
+  const cdrs = await panel.post<readonly { callId: string }[]>('calls/search', filter);
+  return cdrs.map(({ callId }) => callId);
+}
+
+/** Routes the main number to the pharmacy, which the story's agents do not serve. */
+async function misrouteMainNumber(panel: PanelSession): Promise<void> {
+  const readActive = async () => (await panel.get<RoutingResponse>('routing')).status!;
+  const { config } = await readActive();
+  const numbers = config.numbers.map((rule) =>
+    rule.id === 'main-line' ? { ...rule, departmentId: 'pharmacy' } : rule,
+  );
+  const { version } = await panel.post<VersionView>('routing/versions', { config: { ...config, numbers } });
+  await panel.post(`routing/versions/${String(version)}/activate`);
+  await waitFor('call control uses the wrong routing', async () => (await readActive()).version === version);
+}
+
+story('restoring a backup brings back the routing and a lost CDR, and keeps a later call', async (site) => {
+  const { box, lab } = site;
+  const [operator, manager] = await Promise.all([site.panel('operations'), site.panel('dutyManager')]);
+  const earlier = await site.dial(MAIN_NUMBER, '13800137101');
+  await site.hearsMusic(earlier);
+  await lab.trunk.command({ do: 'hangUp', call: earlier });
+  await site.endReasons('13800137101');
+  const [callId] = await findCallIds(manager, '13800137101');
+
+  await operator.post('backups');
+  await untilPassed(operator, 'backup');
+  const { backupId, nodeIds } = (await operator.get<BackupsView>('backups')).backups[0]!;
+  assert.is(nodeIds.length, box.site.nodes.length);
+
+  const later = await site.answer(await site.logInAgent('8005'), await site.dial(MAIN_NUMBER, '13800137102'));
+  await misrouteMainNumber(operator);
+  const body = [['DELETE FROM calls WHERE call_id = ?', callId]];
+  await requestStore(box, 'a', { path: 'db/execute', user: 'calls', body });
+  assert.equal(await findCallIds(manager, '13800137101'), []);
+
+  await requestAndApprove(operator, manager, { kind: 'restore', subject: backupId });
+  await untilPassed(manager, 'restore');
+
+  assert.equal(await findCallIds(manager, '13800137101'), [callId]);
+  assert.is((await findCallIds(manager, '13800137102')).length, 1);
+  await lab.waitForTwoWayAudio(later.caller, later.agent);
+  await site.answer(await site.logInAgent('8006'), await site.dial(MAIN_NUMBER, '13800137103'));
+});

@@ -1,0 +1,85 @@
+import type { PromotionView } from '../../../web-admin/features/promotion/api.js';
+import { CARRIER_HZ, type Phone } from '../../support/box/call-lab.js';
+import { DR_ADDRESSES, isStoreReady } from '../../support/box/test-box.js';
+import { mainToneOf, RecordingClient } from '../../support/panel/recording-client.js';
+import { requestAndApprove, untilPassed } from '../../support/site/operations.js';
+import { EMERGENCY_NUMBER, MAIN_NUMBER, story, type StorySite } from '../../support/site/story.js';
+import { assert } from '../../support/spec.js';
+import { notYet, waitFor } from '../../support/wait.js';
+
+const PATIENCE = { deadlineMs: 40_000, intervalMs: 500 };
+
+/** Stands for the carrier's overflow, whose timer a busy machine would trigger. The carrier returns the promotion's test call. */
+async function sendCallsTo({ lab }: StorySite, address: string): Promise<void> {
+  await lab.trunk.command({ do: 'close', agent: 'carrier' });
+  await lab.openCarrier({
+    server: { address, port: 5060 },
+    policy: { kind: 'return', prefix: '+861065129' },
+  });
+}
+
+async function talk(site: StorySite, phone: Phone, number: string, callerNumber: string): Promise<void> {
+  const { callerLeg } = await site.answer(phone, await site.dial(number, callerNumber));
+  await site.lab.trunk.command({ do: 'hangUp', call: callerLeg });
+}
+
+/** Two people log in at the DR node, wait until the panel offers the action, approve it and see it pass. */
+async function operate(site: StorySite, action: 'promote' | 'failback'): Promise<void> {
+  const [operator, manager] = await Promise.all([
+    site.panel('operations', 'd'),
+    site.panel('dutyManager', 'd'),
+  ]);
+  await waitFor(
+    `the panel offers "${action}"`,
+    async () => {
+      const view = await operator.get<PromotionView>('promotion');
+      return (view.action === action && view.refusal === null) || notYet(view);
+    },
+    PATIENCE,
+  );
+  await requestAndApprove(operator, manager, { kind: action, subject: 'd' });
+  const { participants } = await untilPassed(manager, action === 'promote' ? 'promotion' : action);
+  assert.equal(participants, ['demo.operations', 'demo.duty-manager']);
+}
+
+story(
+  'the DR site is promoted, answers a call and fails back with every CDR',
+  { needs: 'dr' },
+  async (site) => {
+    const { box, lab } = site;
+    const phone = await site.logInAgent('8005', 'a', {
+      fallbacks: [{ address: DR_ADDRESSES.d, port: 5060 }],
+    });
+    const recordings = await RecordingClient.open(box, site.addressOf('d'));
+    const emergencyPhone = await site.logInAgent('8001');
+    await talk(site, emergencyPhone, EMERGENCY_NUMBER, '13800137301');
+    const callId = await recordings.untilReplicated('13800137301');
+    await site.endReasons('13800137301');
+    await lab.dialCode(emergencyPhone, '*12');
+    await waitFor('the store has the remaining login', async () => {
+      const rows = await lab.query("SELECT agent_id FROM seat_logins WHERE agent_id IN ('1001', '1005')");
+      return rows.join() === '1005' || notYet(rows);
+    });
+    await waitFor('the DR replica has caught up', () => isStoreReady(box, site.addressOf('d')), PATIENCE);
+
+    await Promise.all(site.nodes.map((id) => box.kill(id)));
+    await sendCallsTo(site, DR_ADDRESSES.d);
+    await operate(site, 'promote');
+
+    await talk(site, phone, MAIN_NUMBER, '13800137302');
+    assert.is(mainToneOf((await recordings.listen(callId)).caller), CARRIER_HZ);
+
+    for (const id of site.nodes) await box.powerOn(id);
+    await operate(site, 'failback');
+
+    await sendCallsTo(site, site.addressOf('a'));
+    // Stands for the phone's next refresh.
+    await lab.phones.register(phone.extension);
+    await talk(site, phone, MAIN_NUMBER, '13800137303');
+    const cdrs = await lab.closedRecords('1380013730', 3, 'b');
+    assert.equal(
+      cdrs.map(([, endReason]) => endReason),
+      ['completed', 'completed', 'completed'],
+    );
+  },
+);

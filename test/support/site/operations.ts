@@ -1,0 +1,39 @@
+/** Approves and follows operations (drills, backups, restores, promotions) through the panel's API. */
+import type { Operation } from '../../../ops/runner/plan.js';
+import type { ApprovalKind } from '../../../web-admin/auth/model/approval-actions.js';
+import type { ApprovalView } from '../../../web-admin/features/accounts/api.js';
+import { assert, assertRejects } from '../assert.js';
+import { failuresOf } from '../box/dr-site.js';
+import { notYet, waitFor } from '../wait.js';
+import type { PanelSession } from './panel-session.js';
+
+/** Requests an action, checks that the requester cannot approve it, and approves it as the second person. */
+export async function requestAndApprove(
+  requester: PanelSession,
+  approver: PanelSession,
+  action: { readonly kind: ApprovalKind; readonly subject: string },
+): Promise<void> {
+  const { approvalId } = await requester.post<ApprovalView>('approvals', {
+    ...action,
+    reason: 'test',
+    hours: 1,
+  });
+  const path = `approvals/${approvalId}/decision`;
+  await assertRejects(requester.post(path, { decision: 'approve' }), /requester cannot approve/);
+  await approver.post(path, { decision: 'approve' });
+}
+
+/** Waits until the latest operation of a kind has ended, and asserts that it has passed. */
+export async function untilPassed(panel: PanelSession, kind: string): Promise<Operation> {
+  const operation = await waitFor(
+    `the ${kind} operation has ended`,
+    async () => {
+      const [latest] = await panel.get<readonly Operation[]>(`operations?kind=${kind}`);
+      if (latest?.endedWallMs !== undefined) return latest;
+      return notYet(latest?.steps.filter(({ state }) => state !== 'done' && state !== 'pending'));
+    },
+    { deadlineMs: 60_000, intervalMs: 500 },
+  );
+  assert.equal([operation.state, ...failuresOf(operation)], ['passed']);
+  return operation;
+}
