@@ -119,6 +119,18 @@ export function findDate(written: string): string | undefined {
   return date.toISOString().slice(0, Number(day) === 0 ? 7 : 10);
 }
 
+/**
+ * Returns the lowest and the highest age that a result of `findDate` allows. They are equal for a whole date.
+ * @param today `YYYY-MM-DD` or `YYYYMMDD`.
+ */
+export function ageRangeOf(birthDate: string, today: string): readonly [number, number] {
+  const ageIf = (padding: string): number =>
+    Math.floor(
+      (Number(today.replaceAll('-', '')) - Number(birthDate.replaceAll('-', '').padEnd(8, padding))) / 10_000,
+    );
+  return [ageIf('9'), ageIf('0')];
+}
+
 /** ISO 7064 MOD 11-2, as GB 11643 requires. */
 function withCheckCharacter(digits: string): string {
   const sum = Array.from(digits).reduce((total, digit) => ((total + Number(digit)) * 2) % 11, 0);

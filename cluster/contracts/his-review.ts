@@ -34,7 +34,14 @@ export interface ReviewContent {
 }
 
 export type UnusableValue =
-  'phone' | 'idNumber' | 'birthDate' | 'sex' | 'death' | 'attachment' | 'longText' | 'noOrder';
+  | 'phone'
+  | 'idNumber'
+  | 'birthDate'
+  | 'sex'
+  | 'death'
+  | 'attachment'
+  | 'longText'
+  | 'noOrder';
 
 /** How often an interface has sent an authority, or a value that could not be used. */
 export interface InputCount {

@@ -1,9 +1,13 @@
 /** What real hospital systems send, from the message to the agent's card, with default settings and a real store. */
 import { IndexKeys } from '../../appliance/business/his/patients/index-keys.js';
 import { encryptFields } from '../../appliance/business/his/patients/index-rows.js';
+import { isOperatingError } from '../../cluster/base/errors.js';
 import type { StorePort } from '../../cluster/store/store-port.js';
 import { exampleRouting } from '../../firmware-config/defaults/example-routing.js';
 import { parseRouting } from '../../firmware-config/load/parse-routing.js';
+import { LIST_COLUMNS } from '../../firmware-config/schema/campaign-states.js';
+import { REMINDER } from '../support/business/campaign-scene.js';
+import { serveHttp } from '../support/business/web-adapters.js';
 import { Hl7Site } from '../support/his/hl7-site.js';
 import { line, obr, obx, pid } from '../support/his/hl7-text.js';
 import { reorderWithRepeats } from '../support/his/reorder.js';
@@ -101,6 +105,80 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
     assert.is(await site.send(RESULT, pid('12', QIAN), ...POTASSIUM), 'AE PID-5');
   });
 
+  it('checks a registration against the results that arrived before it', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    await site.store(RESULT, pid('11', QIAN), ...POTASSIUM, pid('22'), ...POTASSIUM);
+    assert.is(await site.send(UPDATE, pid('11', ZHAO)), 'AE PID-5');
+    await site.store(REGISTER, pid('22^^^HIS', ZHAO));
+  });
+
+  it('takes neither details nor reports from a FHIR server that has another person under the ID', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    await site.store(REGISTER, pid('11', ZHAO, { 13: MOBILE }));
+    const patient = {
+      resourceType: 'Patient',
+      id: '11',
+      name: [{ text: '钱南' }],
+      telecom: [{ system: 'phone', value: MOBILE }],
+    };
+    const report = {
+      resourceType: 'DiagnosticReport',
+      id: 'r1',
+      status: 'final',
+      code: { text: 'K' },
+      subject: { reference: 'Patient/11' },
+      issued: '2025-03-01T08:00:00Z',
+      conclusion: '6.8',
+    };
+    const { url } = await serveHttp(t, ({ url: { pathname } }) => {
+      if (pathname === '/metadata')
+        return { body: { resourceType: 'CapabilityStatement', fhirVersion: '4.0.1' } };
+      const entry = [{ resource: pathname === '/Patient' ? patient : report }];
+      return {
+        body: pathname === '/Patient/11' ? patient : { resourceType: 'Bundle', type: 'searchset', entry },
+      };
+    });
+    await site.a.panel('putInterface', {
+      config: { kind: 'fhir', id: 'emr', name: 'EMR', url, uses: ['patients', 'reports'] },
+      by: 'test',
+    });
+    const refresh = async () => {
+      await site.a.panel('patientCards', { number: MOBILE, refresh: true });
+      return [(await site.card('11')).patient.name, ...(await site.reports('11'))];
+    };
+    assert.equal(await refresh(), ['赵东']);
+    await waitFor('both answers are held', async () => (await site.reasons()).join() === 'name,name');
+    patient.name = [{ text: '赵东' }];
+    assert.equal(await refresh(), ['赵东', 'final 6.8']);
+    report.status = 'entered-in-error';
+    assert.equal(await refresh(), ['赵东', 'withdrawn ']);
+  });
+
+  it("reads a campaign's list as it is written, and refuses a row with another patient's ID", async (t) => {
+    const site = await Hl7Site.open(t, store);
+    await site.store(REGISTER, pid('11', ZHAO));
+    const rows = ['趙東', '赵先生', '钱南', '钱女士'].map((name, index) => {
+      const cells: Record<string, string> = {
+        number: `(+86)${MOBILE}（儿子）`,
+        name,
+        patientId: '11',
+        appointmentId: 'A1',
+        date: '2099年1月2日',
+        time: '９：３０',
+      };
+      return { line: index + 2, cells: LIST_COLUMNS.map((column) => cells[column] ?? '') };
+    });
+    const settings = { ...REMINDER, kind: 'list', channels: ['call'], callText: '请按时就诊' } as const;
+    const error = await site.a
+      .panel('createCampaign', { settings, rows, by: 'test' })
+      .catch((thrown: unknown) => thrown);
+    assert.ok(isOperatingError(error, 'CAMPAIGN_BAD_CSV'), String(error));
+    assert.equal(
+      (error.details['problems'] as { path: string }[]).map(({ path }) => path),
+      ['4:patientId', '5:patientId'],
+    );
+  });
+
   it('stores only one of two persons that both nodes receive under one ID at once', async (t) => {
     const site = await Hl7Site.open(t, store);
     const [first = '', second = ''] = [ZHAO, QIAN].map((name) =>
@@ -131,7 +209,10 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
 
     await site.configure({ assigningAuthority: 'HIS', patientIdType: 'MR' });
     assert.is(await site.send(UPDATE, pid('22^^^HIS^PI~11^^^HIS^MR', '孙^西')), 'AE PID-3');
+    await site.send(RESULT, pid('11^^^HIS^MR', ZHAO), ...POTASSIUM);
     await site.resolve('replace');
+    // The report was compared with the card that has just been replaced.
+    await assertRejects(site.resolve('confirm'), /PID-5/);
     assert.equal(
       [(await site.card('11')).patient, await site.reports('11')],
       [{ id: '11', name: '孙西' }, []],

@@ -3,6 +3,7 @@
  * arguments. It sends five messages and prints each acknowledgement, then prints what it reads from each request.
  */
 import { readFileSync } from 'node:fs';
+import { historyOf, reportOf } from '../../appliance/business/his/patients/report-history.js';
 import { findFreePortRange } from '../support/free-port.js';
 import {
   createExchange,
@@ -22,6 +23,7 @@ import { notYet, waitFor } from '../support/wait.js';
 
 const PEERS = `${projectRoot}/test/support/interop`;
 const PATIENT = { id: 'P1', name: '葉珅弢', birthDate: '1980-05-17', phones: ['13800138000'] };
+const STATED = { ...PATIENT, authority: 'H', phonesByKind: { home: PATIENT.phones } };
 const SLOT = { id: 'A1', startWallMs: Date.parse('2027-01-06T01:30:00Z') };
 const APPOINTMENT = { ...SLOT, status: 'booked' } as const;
 const NOTE = {
@@ -52,9 +54,13 @@ async function exchangeAll(
   await peer.line('the peer has sent its messages', (line) => line === 'ack AR', 60_000);
   const report = { id: 'O1^CT', title: 'CT', status: 'final', text: 'a|b^c&d' };
   assert.equal(
-    sink.accepted.map(({ events }) => events.at(-1)),
+    sink.accepted
+      .map(({ events }) => events.at(-1))
+      .map((event) =>
+        event?.kind === 'report' ? { ...event, report: reportOf(historyOf(event.report, 0)) } : event,
+      ),
     [
-      { kind: 'patient', patient: PATIENT },
+      { kind: 'patient', patient: STATED, corrects: 'one' },
       { kind: 'merge', patientId: 'P1', mergedId: 'P2' },
       { kind: 'appointment', patientId: 'P1', appointment: APPOINTMENT },
       { kind: 'report', patientId: 'P1', report: { ...report, wallMs: sink.accepted[3]?.eventWallMs } },
@@ -63,7 +69,7 @@ async function exchangeAll(
 
   const exchange = createExchange(t.signal);
   const query = { departmentCode: 'CARD', fromWallMs: SLOT.startWallMs, toWallMs: SLOT.startWallMs };
-  assert.equal(await adapter.findPatients('13800138000', exchange), [PATIENT]);
+  assert.equal(await adapter.findPatients('13800138000', exchange), [STATED]);
   assert.equal(await adapter.listSlots(query, exchange), [SLOT]);
   assert.equal(await adapter.listAppointments({ id: 'P1' }, exchange), [APPOINTMENT]);
   assert.equal(await adapter.book(PATIENT, { ...SLOT, id: 'S1' }, exchange), APPOINTMENT);

@@ -1,5 +1,6 @@
 /** The decisions of campaigns: valid settings, quiet hours, the audience of a broadcast, and outcomes. Pure. */
-import { normaliseNumber, type NumberPlan } from '../../../cluster/base/telephone-number.js';
+import type { NumberPlan } from '../../../cluster/base/telephone-number.js';
+import { ageRangeOf, findPhones } from '../../../cluster/base/written-text.js';
 import type { CampaignSettings } from '../../../cluster/contracts/campaigns.js';
 import type { Patient } from '../../../cluster/contracts/patient.js';
 import type { Timestamps } from '../../../cluster/hl7/timestamp.js';
@@ -75,15 +76,12 @@ export function untilQuietMs(settings: CampaignSettings, nowWallMs: number, time
   return untilMs(quietUntil) < untilMs(quietFrom) ? 0 : untilMs(quietFrom);
 }
 
-/** Returns the E.164 form of a subscriber's number. Short codes such as 120 are never accepted. */
-export function findPublicNumber(written: string, plan: NumberPlan): string | undefined {
-  const number = normaliseNumber(written.trim(), plan) ?? '';
-  return /^\+(86(1[3-9]\d{9}|10\d{8}|[2-9]\d{9,10})|(?!86)\d{8,15})$/.test(number) ? number : undefined;
-}
-
 /** Prefers a mobile number. */
-export function findPatientNumber({ phones = [] }: Patient, plan: NumberPlan): string | undefined {
-  const numbers = phones.flatMap((phone) => findPublicNumber(phone, plan) ?? []);
+export function findPatientNumber(
+  { phones = [] }: Pick<Patient, 'phones'>,
+  plan: NumberPlan,
+): string | undefined {
+  const numbers = phones.flatMap((phone) => findPhones(phone, plan));
   return numbers.find(isMobileNumber) ?? numbers[0];
 }
 
@@ -99,12 +97,13 @@ export function findRegion({ regionCode, idNumber }: Patient): string | undefine
 export function isInAudience(patient: Patient, settings: CampaignSettings, today: string): boolean {
   const { regions = [], sex, ageMin, ageMax } = settings;
   const region = findRegion(patient) ?? '';
-  const age = Math.floor((Number(today) - Number(patient.birthDate?.replaceAll('-', ''))) / 10_000);
+  const [lowest, highest] =
+    patient.birthDate === undefined ? [NaN, NaN] : ageRangeOf(patient.birthDate, today);
   return (
     regions.some((prefix) => region.startsWith(prefix)) &&
     (sex === undefined || patient.sex === sex) &&
-    (ageMin === undefined || age >= ageMin) &&
-    (ageMax === undefined || age <= ageMax)
+    (ageMin === undefined || lowest >= ageMin) &&
+    (ageMax === undefined || highest <= ageMax)
   );
 }
 

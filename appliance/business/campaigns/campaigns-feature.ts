@@ -18,7 +18,7 @@ import { CallLists } from './call-lists.js';
 import { CampaignDispatcher } from './campaign-dispatcher.js';
 import { callTemplateOf, findSpeech, planSms, sampleValues, writeText } from './campaign-messages.js';
 import type { CampaignParts, CampaignServices } from './campaign-parts.js';
-import { checkSettings, findPublicNumber, followsHis, invalid } from './campaign-rules.js';
+import { checkSettings, findPatientNumber, followsHis, invalid } from './campaign-rules.js';
 import { CampaignStore, type StoredCampaign } from './campaign-store.js';
 import { keepHouse } from './housekeeping.js';
 import { readList } from './read-list.js';
@@ -104,7 +104,7 @@ export class CampaignsFeature implements Feature {
       controlCampaign: (request) => this.#control(request).then(() => DONE),
       campaignRecipients: async ({ number: written, ...filter }) => {
         if (written === undefined) return { entries: await recipients.listEntries(filter) };
-        const number = findPublicNumber(written, await getNumberPlan()) ?? written;
+        const number = findPatientNumber({ phones: [written] }, await getNumberPlan()) ?? written;
         return { entries: await recipients.listEntries({ ...filter, number }) };
       },
       callLists: (agent) => callLists.list(agent),

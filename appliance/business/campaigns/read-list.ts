@@ -1,13 +1,16 @@
 /** Turns the lines of a CSV file into contacts, or reports every bad line. */
+import { findDate, foldText, plainText } from '../../../cluster/base/written-text.js';
 import type { CampaignsContract, CampaignSettings } from '../../../cluster/contracts/campaigns.js';
 import type { ParamsOf } from '../../../cluster/contracts/contract.js';
 import type { NumberPlan } from '../../../cluster/base/telephone-number.js';
+import type { Patient } from '../../../cluster/contracts/patient.js';
 import { LIST_COLUMNS, type ListColumn } from '../../../firmware-config/schema/campaign-states.js';
 import { isMobileNumber, listVariables } from '../../../firmware-config/sms/model/sms-text.js';
 import { businessErrors } from '../errors.js';
+import { findContradiction } from '../his/patients/decide-identity.js';
 import { present } from '../his/records.js';
 import type { CampaignParts } from './campaign-parts.js';
-import { DAY_MS, findPublicNumber, invalid, offsetMsOf } from './campaign-rules.js';
+import { DAY_MS, findPatientNumber, invalid, offsetMsOf } from './campaign-rules.js';
 import type { Contact } from './recipient-store.js';
 
 type Cells = Readonly<Partial<Record<ListColumn, string>>>;
@@ -15,13 +18,25 @@ type Report = (column: ListColumn, problem: string, fix: string) => void;
 
 const PROBLEMS_MAX = 500;
 const CELL_LENGTH_MAX = 64;
-/** Spreadsheets write dates and times without leading zeros. */
-const DATE = /^(\d{4})[-/.](\d\d?)[-/.](\d\d?)$/;
+/** Spreadsheets write times without a leading zero. */
 const TIME = /^([01]?\d|2[0-3]):([0-5]\d)(?::\d\d)?$/;
+/** A list may address a patient by the family name alone. */
+const SALUTATION = /^(\p{Script=Han}+?)(?:先生|女士|小姐|小朋友|家长|家属|\*.*)$/u;
 
-function findPadded(pattern: RegExp, text: string | undefined, separator: string): string | undefined {
-  const parts = pattern.exec(text ?? '')?.slice(1);
-  return parts?.map((part) => part.padStart(2, '0')).join(separator);
+function findTime(written = ''): string | undefined {
+  return TIME.exec(plainText(written))?.slice(1).join(':').padStart(5, '0');
+}
+
+/** A row with a mistyped patient ID would let one patient's answer change another's appointment. */
+function isAnotherPerson({ content }: Contact, patient: Patient | undefined): boolean {
+  const name = content.values['name'];
+  if (name === undefined || patient?.name === undefined) return false;
+  const start = SALUTATION.exec(foldText(name))?.[1];
+  if (start !== undefined) return !foldText(patient.name).startsWith(start);
+  return (
+    findContradiction({ id: patient.id, name }, patient, { corrects: 'none', hospitalAuthorities: [] }) !==
+    undefined
+  );
 }
 
 class ListReader {
@@ -41,7 +56,7 @@ class ListReader {
     const { keys } = this.#parts.his;
     const { number: written = '', patientId, appointmentId, ...given } = cells;
     this.#checkPresence(cells, report);
-    const number = findPublicNumber(written, this.#plan) ?? '';
+    const number = findPatientNumber({ phones: [written] }, this.#plan) ?? '';
     if (number === '')
       report('number', 'is not a telephone number', 'Enter a whole mobile or landline number.');
     else if (!isMobileNumber(number) && this.#settings.channels.every((channel) => channel === 'sms'))
@@ -77,8 +92,11 @@ class ListReader {
   /** A reminder with a date and no time is useful until the end of that day. */
   #readTime(cells: Cells, report: Report) {
     const { timestamps, nowWallMs } = this.#parts;
-    const [date, time] = [findPadded(DATE, cells.date, '-'), findPadded(TIME, cells.time, ':')];
-    const startWallMs = timestamps.find(`${date ?? ''}${time ?? ''}`.replaceAll(/\D/g, ''));
+    const [date, time] = [findDate(cells.date ?? ''), findTime(cells.time)];
+    const startWallMs =
+      date?.length === 'YYYY-MM-DD'.length
+        ? timestamps.find(`${date}${time ?? ''}`.replaceAll(/\D/g, ''))
+        : undefined;
     const expiresWallMs = startWallMs && (time === undefined ? startWallMs + DAY_MS : startWallMs);
     if (cells.time !== undefined && time === undefined) report('time', 'is not a time', 'Write it as 09:30.');
     if (cells.date !== undefined && expiresWallMs === undefined)
@@ -119,6 +137,15 @@ export async function readList(
       report('number', 'is a duplicate', `Remove this line, which repeats line ${String(first)}.`);
     return contact;
   });
+  const patients = await parts.his.findEach(contacts.flatMap(({ patientRef }) => patientRef ?? []));
+  for (const [index, contact] of contacts.entries())
+    if (isAnotherPerson(contact, patients.get(contact.patientRef ?? '')))
+      problems.push({
+        line: rows[index]?.line ?? 0,
+        column: 'patientId',
+        problem: 'belongs to a patient with another name',
+        fix: 'Check the patient ID and the name in the HIS.',
+      });
   if (problems.length === 0) return contacts;
   throw businessErrors.CAMPAIGN_BAD_CSV({
     count: problems.length,

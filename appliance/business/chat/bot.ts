@@ -3,6 +3,7 @@
  * the date of birth, which also tells apart the relatives who share a number.
  */
 import { randomInt, randomUUID } from 'node:crypto';
+import { findDate, plainText } from '../../../cluster/base/written-text.js';
 import type { SelfServiceContract } from '../../../cluster/contracts/business.js';
 import type { Handlers } from '../../../cluster/contracts/contract.js';
 import type {
@@ -74,7 +75,7 @@ const COMMANDS: readonly (readonly [Lookup | 'agent', RegExp])[] = [
 
 /** Returns the text in half-width form, if it is a number or a date. */
 function findDigits(text: string): string | undefined {
-  const plain = text.normalize('NFKC').trim();
+  const plain = plainText(text);
   return /^\+?\d[\d\s./年月日-]{2,20}$/.test(plain) ? plain : undefined;
 }
 
@@ -84,11 +85,6 @@ export function maskProof({ step }: BotState, text: string): string {
   if (digits === undefined) return text;
   if (step === 'phone') return digits.replace(/(?<=.{3}).(?=.{4})/g, '*');
   return step === 'code' || step === 'birthDate' ? '••••••' : text;
-}
-
-function birthDateOf(digits: string): string {
-  const [, year, month = '', day = ''] = /^(\d{4})\D+(\d\d?)\D+(\d\d?)\D*$/.exec(digits) ?? [];
-  return year === undefined ? digits : `${year}${month.padStart(2, '0')}${day.padStart(2, '0')}`;
 }
 
 function choicesOf(texts: BotTexts, ...values: readonly (Lookup | 'agent')[]) {
@@ -208,7 +204,7 @@ export class Bot {
       requestKey: input.id,
       number: phone,
       proof: 'birthDate',
-      digits: birthDateOf(digits),
+      digits: findDate(digits)?.replaceAll('-', '') ?? digits,
     });
     if (result.outcome === 'verified')
       return { ...(await this.#lookUp(input, lookup)), verified: { patientRef: result.patientRef, phone } };

@@ -1,5 +1,5 @@
 /** Sends one-time codes by SMS, but only to patients' registered numbers and within limits. */
-import { normaliseNumber } from '../../../cluster/base/telephone-number.js';
+import { normaliseTypedNumber } from '../../../cluster/base/written-text.js';
 import type { BusinessContract } from '../../../cluster/contracts/business.js';
 import type { Handlers } from '../../../cluster/contracts/contract.js';
 import type { FeatureContext } from '../base/feature.js';
@@ -59,7 +59,7 @@ export class OneTimeCodes {
   async findMobileNumber(written: string): Promise<string | undefined> {
     await this.#numberPlan.poll();
     const plan = this.#numberPlan.current;
-    const number = plan && normaliseNumber(written, plan);
+    const number = plan && normaliseTypedNumber(written, plan);
     return number !== undefined && /^\+(?:861[3-9]\d{9}|(?!86)\d{8,15})$/.test(number) ? number : undefined;
   }
 

@@ -3,6 +3,7 @@
  * of two characters. So each ideograph is one token, and a word is a phrase of tokens. Pinyin is indexed in the same
  * way, with one token for each syllable or initial. Pure.
  */
+import { foldText, plainText } from '../../../cluster/base/written-text.js';
 
 /** Returns the toneless pinyin of each character of a Chinese text. */
 export type ToPinyin = (han: string) => readonly string[];
@@ -78,6 +79,14 @@ function matchOfLetters(letters: string): string {
  * @returns Undefined if the input has no word.
  */
 export function matchAllWords(input: string): string | undefined {
+  // Articles are indexed as they are written, so the input counts both as typed and in simplified characters.
+  const queries = [
+    ...new Set([plainText(input), foldText(input)].flatMap((one) => matchSpelling(one) ?? [])),
+  ];
+  return queries.length > 1 ? queries.map((query) => `(${query})`).join(' OR ') : queries[0];
+}
+
+function matchSpelling(input: string): string | undefined {
   const parts = runsOf(input)
     .filter(isWord)
     .map((run) => {
@@ -92,7 +101,7 @@ export function matchAllWords(input: string): string | undefined {
  * sentence. The end of a long text counts.
  */
 export function matchSubject(sentence: string): string | undefined {
-  const pairs = runsOf(sentence.replaceAll(FILLERS, ' ')).flatMap((run) => {
+  const pairs = runsOf(`${sentence},${foldText(sentence)}`.replaceAll(FILLERS, ' ')).flatMap((run) => {
     if (!HAN.test(run)) return /^\p{L}{2,}$/u.test(run) ? [run] : [];
     const characters = charactersOf(run);
     return characters.slice(1).map((second, index) => `${characters[index] ?? ''} ${second}`);

@@ -270,6 +270,7 @@ class BoxStart {
     });
     this.#his
       .ask('feed', { patients: FED_PATIENTS })
+      .then(() => this.#his.ask('feedIrregular'))
       .then(() => createDemoCampaigns(this.#box, clock))
       .catch((error: unknown) => {
         this.#printEvent(describe(error));

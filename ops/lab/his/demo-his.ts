@@ -21,6 +21,7 @@ import { Timestamps } from '../../../cluster/hl7/timestamp.js';
 import { DEMO_CHARSET, DemoFeed } from './demo-feed.js';
 import {
   clinicalMessages,
+  irregularMessages,
   notification,
   patientSegment,
   registration,
@@ -118,6 +119,13 @@ export class DemoHis implements Handlers<DemoHisContract> {
     return null;
   };
 
+  readonly feedIrregular = async (): Promise<null> => {
+    const { accepted, held } = irregularMessages(this.#now());
+    for (const message of accepted) await this.#send(message);
+    for (const message of held) await this.#send(message, this.#feed, 'AE');
+    return null;
+  };
+
   readonly send: Handlers<DemoHisContract>['send'] = ({ message }) => this.#feed.send(message);
 
   async close(): Promise<void> {
@@ -130,8 +138,8 @@ export class DemoHis implements Handlers<DemoHisContract> {
     return this.#timestamps.format(this.#clock.wallMs());
   }
 
-  /** @throws If the site refuses the message. */
-  async #send({ type, body }: FeedMessage, feed = this.#feed): Promise<void> {
+  /** @throws Unless the site answers with the expected code. */
+  async #send({ type, body }: FeedMessage, feed = this.#feed, expected = 'AA'): Promise<void> {
     const header = segment('MSH', {
       3: 'DEMO-HIS',
       4: '示范医院',
@@ -144,7 +152,7 @@ export class DemoHis implements Handlers<DemoHisContract> {
       18: CHARSET_LABELS[DEMO_CHARSET],
     });
     const { code, text } = await feed.send(header + body);
-    if (code !== 'AA') throw new Error(`the site answered ${code} to ${type.join('^')}: ${text}`);
+    if (code !== expected) throw new Error(`the site answered ${code} to ${type.join('^')}: ${text}`);
   }
 
   #feedOnce(patient: DemoPatient): Promise<void> {

@@ -1,7 +1,7 @@
 /** Builds the segments and feed messages of the demo HIS. Pure. */
 import { segment } from '../../../cluster/hl7/message.js';
 import type { Timestamps } from '../../../cluster/hl7/timestamp.js';
-import type { DemoPatient } from './demo-patients.js';
+import { demoPatient, type DemoPatient } from './demo-patients.js';
 import { DAY_MS, type DemoAppointment, type DemoSlot } from './demo-schedule.js';
 
 /** A message without its MSH segment. */
@@ -125,4 +125,41 @@ export function clinicalMessages(
     { type: ['ORU', 'R01', 'ORU_R01'], body: patientSegment(patient) + results.join('') },
     { type: ['RDE', 'O11', 'RDE_O11'], body: patientSegment(patient) + prescription.join('') },
   ];
+}
+
+/** What a real feed also has: amended results, a death, unusable values, and two reports whose patient is in doubt. */
+export function irregularMessages(
+  timestamp: string,
+): Readonly<Record<'accepted' | 'held', readonly FeedMessage[]>> {
+  const [own, other, deceased] = [demoPatient(0), demoPatient(1), demoPatient(19)];
+  const pid = (id: string, fields: Parameters<typeof segment>[1]): string =>
+    segment('PID', { 3: [id, '', '', 'DEMO', 'MR'], ...fields });
+  const update = (body: string): FeedMessage => ({ type: ['ADT', 'A08', 'ADT_A01'], body });
+  const result = (patient: string, name: string, value: string, status: string): FeedMessage => ({
+    type: ['ORU', 'R01', 'ORU_R01'],
+    body:
+      patient +
+      segment('OBR', { 3: 'L1', 4: ['', name], 22: timestamp, 25: status === 'F' ? 'F' : 'C' }) +
+      segment('OBX', { 2: 'NM', 3: ['', name], 5: value, 6: 'mmol/L', 11: status }),
+  });
+  const bothIds = {
+    repeat: [
+      [own.id, '', '', 'LIS', 'PI'],
+      [other.id, '', '', 'DEMO', 'MR'],
+    ],
+  };
+  return {
+    accepted: [
+      result(patientSegment(own), '血钾', '6.8', 'F'),
+      result(patientSegment(own), '血钾', '6.8', 'W'),
+      result(patientSegment(own), '空腹血糖', '15.2', 'F'),
+      result(patientSegment(own), '空腹血糖', '5.2', 'C'),
+      update(pid(deceased.id, { 29: timestamp, 30: 'Y' })),
+      update(pid(other.id, { 14: '139****0001', 19: '未提供' })),
+    ],
+    held: [
+      result(segment('PID', { 3: bothIds, 5: [other.family, other.given] }), '血钠', '140', 'F'),
+      result(pid(own.id, { 5: [other.family, other.given], 7: other.birthDate }), '血钙', '2.3', 'F'),
+    ],
+  };
 }

@@ -25,6 +25,8 @@ export const DEMO_HIS_CONTRACT = {
   received: method({}).returns<readonly ReceivedMessage[]>(),
   /** Sends everything about the first patients to the site, and returns when it is acknowledged. */
   feed: method({ patients: integer(0) }).returns<null>(),
+  /** After `feed`, sends amended results, a death, unusable values and two messages for the review list. */
+  feedIrregular: method({}).returns<null>(),
   /** Registers a range of patients with ADT messages over several connections at once. */
   register: method({ from: integer(0), count: integer(0), connections: integer(1) }).returns<null>(),
   /** Sends one message to the site, and returns MSA-1 and the explanation. */

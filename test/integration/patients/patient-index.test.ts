@@ -64,7 +64,7 @@ spec('the patient index', { deadlineMs: 30_000 }, (it, before) => {
     await scene.feed(10, patient({ ...PATIENT, phones: ['13900000000'] }));
     await scene.feed(30, {
       kind: 'patient',
-      patient: { id: 'P1', name: 'lab', sex: 'male' },
+      patient: { id: 'P1', phones: ['13900000000'], sex: 'male' },
       isSecondary: true,
     });
     await scene.feed(20, {
@@ -208,6 +208,7 @@ spec('the patient index', { deadlineMs: 30_000 }, (it, before) => {
   it('is restored at a site with another data key, without sending the backed-up writes', async (t) => {
     const scene = await HisScene.open(t, store, true);
     await scene.feed(1, patient(PATIENT), { kind: 'appointment', patientId: 'P1', appointment: APPOINTMENT });
+    await scene.hold('MSH|held');
     scene.his.mode = 'down';
     const note = { callId: 'call', callWallMs: 1, writtenWallMs: 2, author: 'li.na', text: 'note' };
     const [card] = await scene.cards();
@@ -232,6 +233,8 @@ spec('the patient index', { deadlineMs: 30_000 }, (it, before) => {
     const node = new BusinessNode(t, client, () => Promise.resolve(scene.his.createAdapter(true)), newKey);
     await node.business.tick();
     assert.equal((await node.panel('patientCards', { number: NUMBER, refresh: false })).cards, [card]);
+    const { id } = (await node.panel('reviews')).entries[0]!;
+    assert.equal(await node.panel('reviewContent', { id }), { text: 'MSH|held' });
     assert.equal(
       (await node.panel('outbox')).entries.map(({ state }) => state),
       ['unknown'],
@@ -247,7 +250,14 @@ spec('the patient index', { deadlineMs: 30_000 }, (it, before) => {
     await scene.feed(1, patient(PATIENT));
     await salvage();
     await scene.feed(2, patient({ id: 'P1', phones: ['13900000000'] }));
+    await scene.hold('MSH|held');
     const { unmerged } = await salvage();
+    const countOpen = async () =>
+      (await current.query(['SELECT id FROM his_reviews WHERE sealed IS NOT NULL'], 'weak', 5000)).length;
+    assert.is(await countOpen(), 1);
+    await scene.a.panel('discardReview', { id: (await scene.a.panel('reviews')).entries[0]!.id });
+    await salvage();
+    assert.is(await countOpen(), 0);
     assert.equal(await readLookup(current), await readLookup(store));
     assert.not.match(JSON.stringify(unmerged), /his_/);
   });

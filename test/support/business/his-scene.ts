@@ -62,6 +62,17 @@ export class HisScene {
     return sink.accept({ messageId: this.#nextKey(), type: 'ADT^A08', text: 'MSH|', eventWallMs, events });
   }
 
+  /** Puts a message into the review list. */
+  hold(text: string): Promise<void> {
+    const [sink] = this.his.sinks;
+    return sink!.refuse({
+      type: 'ORU^R01',
+      text,
+      problem: 'PID-3',
+      review: { messageId: '', reason: 'ambiguous' },
+    });
+  }
+
   verify(callId: string, digits = '19800517', node = this.a, number = NUMBER): Promise<IdentityResult> {
     const proof = digits.length === 8 ? 'birthDate' : 'idDigits';
     return node.call('verifyIdentity', { callId, requestKey: this.#nextKey(), number, proof, digits });

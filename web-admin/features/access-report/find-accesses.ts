@@ -1,6 +1,6 @@
 /** Collects the audit entries that concern one patient. */
 import type { AuditFilter, FoundEntry } from '../../../cluster/audit/audit-port.js';
-import { normaliseNumber } from '../../../cluster/base/telephone-number.js';
+import { normaliseTypedNumber } from '../../../cluster/base/written-text.js';
 import type { PatientCard } from '../../../cluster/contracts/business.js';
 import type { Statement } from '../../../cluster/store/store-port.js';
 import type { RouteParts } from '../../http/route-registry.js';
@@ -26,7 +26,7 @@ async function planSubjectSearches(
   const [refs, contacts] = [refsOf(card), JSON.stringify(contactIds)];
   const { numberPlan } = parts.live.directory;
   const hashes = (card.patient.phones ?? []).flatMap((phone) =>
-    dataKey.hashes((numberPlan && normaliseNumber(phone, numberPlan)) ?? phone),
+    dataKey.hashes((numberPlan && normaliseTypedNumber(phone, numberPlan)) ?? phone),
   );
   const tickets = `SELECT number AS id FROM tickets WHERE patient_ref IN ${LISTED}
     OR (patient_ref IS NULL AND contact_id IN ${LISTED})`;

@@ -19,7 +19,7 @@ const callFilter = {
   to: wallMs,
   number: Type.Optional(
     Type.String({
-      pattern: '^\\+?[\\d ()./-]{1,32}$',
+      pattern: '^[+＋]?[\\d０-９ ()（）./－-]{1,32}$',
       description: 'Enter the phone number, or at least its last four digits.',
     }),
   ),

@@ -1,12 +1,14 @@
 /** Prepares a search by phone number, for CDRs and recordings. */
 import { commonDigits } from '../../../cluster/base/telephone-number.js';
+import { plainText } from '../../../cluster/base/written-text.js';
 import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
 import { panelErrors } from '../../errors.js';
 import type { RouteParts } from '../../http/route-registry.js';
 import { maskNumber, searchKindOf, seesFullNumbers } from './model/mask-numbers.js';
 
 /** Normalises a number with the number plan. Until call control has supplied the plan, the number is used as it is. */
-export function digitsOfNumber({ live }: RouteParts, number: string): string {
+export function digitsOfNumber({ live }: RouteParts, typed: string): string {
+  const number = plainText(typed);
   const { numberPlan } = live.directory;
   return numberPlan === undefined ? number : commonDigits(number, numberPlan);
 }

@@ -12,6 +12,7 @@ import {
   type Endpoint,
 } from '../../http/endpoint.js';
 import { FULL_MESSAGE_READERS, INTERFACE_VIEWERS, MASKED_MESSAGE_READERS } from './model/roles.js';
+import { HIS_REVIEW_API } from './review-api.js';
 
 const Interfaces = frozen(
   Type.Object({
@@ -102,6 +103,7 @@ const MessageParams = Type.Object({ id: Type.Integer({ minimum: 0 }) });
 const WriteParams = Type.Object({ id: Type.String({ minLength: 1, maxLength: 64 }) });
 
 export const HIS_API = {
+  ...HIS_REVIEW_API,
   'GET /api/his/interfaces': {
     summary: 'List the HIS interfaces, without their secrets',
     access: INTERFACE_VIEWERS,

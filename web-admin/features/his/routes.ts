@@ -6,6 +6,7 @@ import { BusinessMonitor } from './business-monitor.js';
 import { askEveryNode } from './business-nodes.js';
 import { destinationOf } from './model/destination.js';
 import { maskMessage } from './model/mask-message.js';
+import { addReviewRoutes } from './review-routes.js';
 
 const PAGE_SIZE = 200;
 
@@ -100,6 +101,7 @@ export function addHisRoutes(routes: RouteRegistry, parts: RouteParts): Business
   const { commands, live, schedule, settings } = parts;
   addInterfaceRoutes(routes, parts);
   addMessageRoutes(routes, parts);
+  addReviewRoutes(routes, parts);
   addOutboxRoutes(routes, parts);
   const monitor = new BusinessMonitor(settings.node, () => commands.ask('business', 'status'));
   live.addAlarms(() => monitor.alarms());

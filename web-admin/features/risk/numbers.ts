@@ -1,9 +1,6 @@
 /** The block, watch and allow lists, and the warning that an agent sees. */
-import {
-  normaliseNumber,
-  normalisePattern,
-  type NumberPlan,
-} from '../../../cluster/base/telephone-number.js';
+import { normalisePattern, type NumberPlan } from '../../../cluster/base/telephone-number.js';
+import { normaliseTypedNumber, plainText } from '../../../cluster/base/written-text.js';
 import {
   IS_IN_FORCE,
   matchingKeys,
@@ -73,9 +70,12 @@ export function showTo({ roles }: AccountRecord, number: string): string {
 }
 
 /** A prefix needs its country code, because a few digits could be the start of a local or of a mobile number. */
-function findPattern(written: string, plan: NumberPlan): string | undefined {
+function findPattern(typed: string, plan: NumberPlan): string | undefined {
+  const written = plainText(typed);
   if (written.endsWith('*') && !written.startsWith('+')) return undefined;
-  const pattern = normalisePattern(written, plan);
+  const pattern = written.endsWith('*')
+    ? normalisePattern(written, plan)
+    : (normaliseTypedNumber(written, plan) ?? '');
   return PUBLIC_PATTERN.test(pattern) ? pattern : undefined;
 }
 
@@ -172,7 +172,7 @@ export async function findRiskWarning(parts: RouteParts, written: string): Promi
   const query = (statement: Statement): Promise<readonly Row[]> =>
     parts.store.query(statement, 'none', WARNING_TIMEOUT_MS);
   try {
-    const number = normaliseNumber(written, getNumberPlan(parts));
+    const number = normaliseTypedNumber(written, getNumberPlan(parts));
     if (number === undefined) return undefined;
     const keys = matchingKeys(parts.dataKey, number);
     const sql = `SELECT rule FROM risk_events WHERE ${IS_IN_FORCE} AND number_key IN (SELECT value FROM json_each(?2))`;

@@ -18,14 +18,18 @@ const PatientSummary = Type.Object({
   patientId: Type.String({ description: "The hospital's patient ID, masked." }),
   idNumber: Type.String({ description: 'Masked; empty if unknown.' }),
   phones: Type.Array(Type.String({ description: 'Masked.' })),
+  isDeceased: Type.Optional(Type.Literal(true)),
+  deathDate: Type.Optional(Type.String({ description: 'YYYY-MM-DD, YYYY-MM or YYYY.' })),
   isVerified: Type.Boolean({ description: 'The patient proved this identity in the IVR or the chat.' }),
 });
 export type PatientSummary = Frozen<Static<typeof PatientSummary>>;
 
+const date = Type.Optional(Type.String({ description: 'Present if the HIS gave no time of day.' }));
 const report = {
   ref: Type.String(),
   title: Type.String(),
-  status: Type.String({ description: 'pending, preliminary, final or cancelled' }),
+  status: Type.String({ description: 'pending, preliminary, final, corrected, withdrawn or cancelled' }),
+  date,
   wallMs: Type.Number(),
 };
 
@@ -194,6 +198,7 @@ export const SCREEN_POP_API = {
           name: Type.String(),
           instructions: Type.String(),
           status: Type.String({ description: 'active or stopped' }),
+          date,
           wallMs: Type.Number(),
         }),
       ),

@@ -6,6 +6,9 @@ export const en: Record<keyof typeof zh, string> = {
   'patient.idle': 'The patient appears here when your phone rings.',
   'patient.age': 'age {age}',
   'patient.noName': 'Name unknown',
+  'patient.deceased': 'Deceased',
+  'patient.deceasedHint':
+    'The HIS has recorded the death of this patient. You may be speaking to a relative.',
   'patient.verified': 'Identity verified',
   'patient.notVerified': 'Identity not verified',
   'patient.id': 'Patient ID',
@@ -52,6 +55,8 @@ export const en: Record<keyof typeof zh, string> = {
   'reportStatus.pending': 'Not ready',
   'reportStatus.preliminary': 'Preliminary',
   'reportStatus.final': 'Ready',
+  'reportStatus.corrected': 'Corrected',
+  'reportStatus.withdrawn': 'Withdrawn',
   'reportStatus.cancelled': 'Cancelled',
   'medicationStatus.active': 'Active',
   'medicationStatus.stopped': 'Stopped',

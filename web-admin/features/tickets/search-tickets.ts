@@ -1,5 +1,5 @@
 /** Finds tickets by their metadata. The text is encrypted and cannot be searched. */
-import { normaliseNumber } from '../../../cluster/base/telephone-number.js';
+import { normaliseTypedNumber } from '../../../cluster/base/written-text.js';
 import type { PatientCard } from '../../../cluster/contracts/business.js';
 import { partyHashes } from '../../../cluster/store/cdr/call-numbers.js';
 import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
@@ -19,7 +19,7 @@ const ORDERS = { newest: 'created_wall_ms DESC', due: `${DUE} NULLS LAST, create
 /** Converts a typed number to the form in which callers' numbers are stored. */
 export function normalisePhone({ live }: RouteParts, typed: string): string {
   const { numberPlan } = live.directory;
-  return (numberPlan && normaliseNumber(typed, numberPlan)) ?? typed;
+  return (numberPlan && normaliseTypedNumber(typed, numberPlan)) ?? typed;
 }
 
 /** Returns the SQL condition for the tickets of these patients or this phone number. */

@@ -146,6 +146,10 @@ const FIXES: Readonly<Record<string, string>> = {
   'Enter a URL that starts with https:// or http://, without a user name.':
     '请填写以 https:// 或 http:// 开头的地址，不含用户名。',
   'Use "utf-8" or "gb18030".': '请选择 UTF-8 或 GB18030。',
+  'Enter the identifier type as it appears in PID-3.5, such as MR.':
+    '请按 PID-3.5 中的写法填写标识类型，例如 MR。',
+  "Enter the hospital's ID of the right patient.": '请填写正确患者的院内患者 ID。',
+  'Choose a decision.': '请选择处理方式。',
   'Enter the assigning authority as it appears in PID-3.4.': '请按 PID-3.4 中的写法填写分配机构。',
   'Enter a port from 2575 to 2584.': '请填写 2575 至 2584 之间的端口。',
   'Enter an IPv4 address or a network such as 10.20.0.0/24.': '请填写 IPv4 地址或网段，例如 10.20.0.0/24。',

@@ -102,8 +102,10 @@ function groupResults(
     const obx = result.get('OBX');
     if (NOT_RESULTS.includes(obx.get(11).toUpperCase())) continue;
     if (obx.get(2) === 'ED') tally?.('attachment');
+    // Senders are not consistent about numbering an observation that occurs once.
+    const subId = obx.get(4) === '1' ? '' : obx.get(4);
     const id = shorten(
-      [obx.get(3) || obx.get(3, 2), obx.get(3, 1, 2), isNarrative(obx) ? '' : obx.get(4)].join('^'),
+      [obx.get(3) || obx.get(3, 2), obx.get(3, 1, 2), isNarrative(obx) ? '' : subId].join('^'),
     );
     const group = groups.get(id);
     if (group === undefined) groups.set(id, [result]);

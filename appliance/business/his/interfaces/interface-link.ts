@@ -147,7 +147,9 @@ export class InterfaceLink {
         refuse: (message) => {
           const { type, text, problem } = message;
           this.#counts.refused += 1;
-          this.#lastRefusalMs = this.#options.clock.monotonicMs();
+          // A doubt about the patient has its own alarm, which ends with the review.
+          if (['invalid', 'unsupported'].includes(message.review?.reason ?? 'invalid'))
+            this.#lastRefusalMs = this.#options.clock.monotonicMs();
           this.#log({ direction: 'in', type, outcome: 'refused', content: { request: text, problem } });
           return this.#options.hold(message);
         },

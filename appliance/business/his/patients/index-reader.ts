@@ -51,6 +51,10 @@ const survivorsOf = (refs: string): string => `SELECT ${PATIENT_COLUMNS},
   ORDER BY changed_wall_ms DESC LIMIT ${String(PATIENTS_MAX)}`;
 const BY_KEY = survivorsOf('SELECT ref FROM his_lookup WHERE key = ?');
 const BY_REF = survivorsOf('?');
+const BY_REFS = `SELECT asked, ${PATIENT_COLUMNS}, '[]' AS merged_refs FROM his_patients p
+  JOIN (SELECT ref AS asked, COALESCE(merged_into, ref) AS root FROM his_patients
+    WHERE ref IN (SELECT value FROM json_each(?))) ON p.ref = root`;
+const REFS_PER_QUERY = 500;
 /** The filter is a column, so that the time of a query does not depend on how few patients match. */
 const SCAN = `SELECT ${PATIENT_COLUMNS}, '[]' AS merged_refs,
     merged_into IS NULL AND (? IS NULL OR EXISTS (SELECT 1 FROM his_items WHERE day >= ?
@@ -77,6 +81,18 @@ export class IndexReader {
   async find(ref: string): Promise<IndexedPatient | undefined> {
     const [row] = await this.#read([BY_REF, ref]);
     return row && this.#patientOf(row);
+  }
+
+  /** Returns the known patients, keyed by the ref that was asked for. Follows merges. */
+  async findEach(refs: readonly string[]): Promise<ReadonlyMap<string, Patient>> {
+    const patients = new Map<string, Patient>();
+    for (let start = 0; start < refs.length; start += REFS_PER_QUERY)
+      for (const row of await this.#read([
+        BY_REFS,
+        JSON.stringify(refs.slice(start, start + REFS_PER_QUERY)),
+      ]))
+        patients.set(String(row['asked']), this.#patientOf(row).patient);
+    return patients;
   }
 
   /**

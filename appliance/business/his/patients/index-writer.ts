@@ -216,8 +216,15 @@ export class IndexWriter {
   /** A message under the ID of a merged record may describe the patient as that record or as its survivor does. */
   #check(event: EventOf<'patient'>, record: PatientRecord, survivorRow: Row | undefined): void {
     const { patient, isSecondary = false, corrects = isSecondary ? 'none' : 'all' } = event;
-    const rules: IdentityRules = { corrects, hospitalAuthorities: this.#listAuthorities() };
-    const own = identityOf(record);
+    // If only a laboratory has described this patient, another name may mean that its reports are another person's.
+    const isRegistered = (record.statedWallMs.id ?? 0) > 0;
+    const rules: IdentityRules = {
+      corrects: corrects === 'all' && !isRegistered ? 'one' : corrects,
+      hospitalAuthorities: this.#listAuthorities(),
+    };
+    // The first registration names the authority of a record that has nothing but its ID.
+    const isBare = !isSecondary && Object.keys(record.values).length === 1;
+    const own = { ...(isBare ? present({ authority: patient.authority }) : {}), ...identityOf(record) };
     const survivor = survivorRow && identityOf(readPatientRecord(this.#context.dataKey, survivorRow));
     if (survivor !== undefined && findContradiction(patient, { ...own, ...survivor }, rules) === undefined)
       return;

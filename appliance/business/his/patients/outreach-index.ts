@@ -1,5 +1,5 @@
 /** The patient index and the outbox as campaigns use them. */
-import type { Appointment } from '../../../../cluster/contracts/patient.js';
+import type { Appointment, Patient } from '../../../../cluster/contracts/patient.js';
 import { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { WriteOutbox } from '../outbox/write-outbox.js';
@@ -78,6 +78,10 @@ export class OutreachIndex {
       known.wallMs,
     ]);
     return rows.map((row) => String(row['patient_ref']));
+  }
+
+  findEach(refs: readonly string[]): Promise<ReadonlyMap<string, Patient>> {
+    return this.#parts.directory.latest.findEach(refs);
   }
 
   /** See `IndexReader.scan`. It asks the leader, because a broadcast would never reach a patient that a replica lacks. */

@@ -1,4 +1,5 @@
 /** Keeps the messages that were put on no card, and carries out a reviewer's decision about them. */
+import { isDeepStrictEqual } from 'node:util';
 import type { Handlers, ParamsOf } from '../../../../cluster/contracts/contract.js';
 import type { HisReviewContract } from '../../../../cluster/contracts/his-review.js';
 import { Hl7Error } from '../../../../cluster/hl7/message.js';
@@ -124,7 +125,7 @@ export class ReviewList {
     // The authority may just have been chosen on the other node.
     await configs.readAtLeader();
     try {
-      const change = await this.#decide(held, decision);
+      const { verdict, ...change } = await this.#decide(held, decision);
       const entry = {
         interfaceId,
         direction: 'in',
@@ -132,18 +133,20 @@ export class ReviewList {
         outcome: 'ok',
         content: { request: text },
       } as const;
-      await ingest.submit({
-        ...change,
-        interfaceId,
-        digest,
-        statements: [messages.planInsert(digest, entry)],
+      const submission = { ...change, interfaceId, digest, statements: [messages.planInsert(digest, entry)] };
+      await ingest.submit(submission).catch((error: unknown) => {
+        // A verdict covers only the card that the reviewer saw. The card or the settings may have changed since.
+        const isAsSeen =
+          error instanceof IdentityError && isDeepStrictEqual(error.patients?.stored, held.content.stored);
+        if (verdict === undefined || !isAsSeen) throw error;
+        return ingest.submit({ ...submission, verdict });
       });
       return { patientRefs: [...new Set(change.events.map((event) => keys.patientRef(patientIdOf(event))))] };
     } catch (error) {
       if (!(error instanceof IdentityError || error instanceof Hl7Error)) throw error;
       const { reason, patients, error: located } = describeRefusal(error);
       const problem = (held.source !== undefined && 'hl7' in held.source ? located : error).message;
-      if (decision.action === 'replay')
+      if (decision.action !== 'assign')
         await this.#put({ ...held, reason, problem, content: { text, ...patients } });
       throw stillRefused(problem);
     }
@@ -159,11 +162,7 @@ export class ReviewList {
       (isMerge && action === 'confirm' ? 2 : 1)
     )
       throw stillRefused('it names several patients; correct the index or the settings, and replay it');
-    if (action !== 'assign') {
-      if (held.content.stored === undefined)
-        throw stillRefused('it has not been compared with a patient; replay it first');
-      return { ...change, verdict: action };
-    }
+    if (action !== 'assign') return { ...change, verdict: action };
     const ref = this.#parts.keys.patientRef(patientId);
     if (
       (await this.#context.store.read(['SELECT 1 AS found FROM his_patients WHERE ref = ?', ref])).length ===

@@ -1,4 +1,5 @@
 import {
+  ageRangeOf,
   findDate,
   findPhones,
   findResidentId,
@@ -68,6 +69,15 @@ spec('written text', (test) => {
     ]);
     for (const written of ['19800230', '1980-13', '02/03/1980', '00010101', '1980023', '不详'])
       assert.is(findDate(written), undefined, written);
+  });
+
+  test('leaves an age open as far as the date of birth does', () => {
+    assert.equal(
+      ['1980-06-15', '1980-06-16', '1980-05', '1980-06', '1980'].map((born) =>
+        ageRangeOf(born, '2020-06-15').join(),
+      ),
+      ['40,40', '39,39', '40,40', '39,40', '39,40'],
+    );
   });
 
   test('gives all spellings of a resident ID one form', () => {

@@ -67,6 +67,23 @@ spec('MLLP', (it) => {
     assert.is(readAll('\x0b', 'x'.repeat(FRAME_BYTES_MAX), '\x1c\r')[0]?.length, FRAME_BYTES_MAX);
   });
 
+  it('reads one large frame at a time, and small ones meanwhile', async (t) => {
+    const waiting: (() => void)[] = [];
+    const { dial, echo } = await startEcho(t, {
+      onFrame: async ({ bytes }) => {
+        if (bytes.length > 100) await new Promise<void>((resolve) => waiting.push(resolve));
+        return Buffer.from(String(waiting.length));
+      },
+    });
+    const replies = [1, 2, 3].map(() => repliesOf(dial().end(frame(Buffer.alloc(2 ** 21, 'A')))));
+    for (const count of [1, 2, 3]) {
+      await waitFor('the next large frame is read', () => waiting.length >= count);
+      assert.is(await echo(), String(count));
+      waiting.at(-1)!();
+    }
+    assert.equal((await Promise.all(replies)).flat().toSorted(), ['1', '2', '3']);
+  });
+
   it('answers in order, also after the sender has closed its side', async (t) => {
     const { dial, problems } = await startEcho(t);
     const socket = dial().end('MSH|unframed\x0bone\x1c\r\x0btwo\x1c\r\x0bthr');

@@ -1,6 +1,7 @@
 /** Chinese translations of the validation hints of campaigns (http/model/fixes-zh.ts). */
 export const CAMPAIGN_FIXES: Readonly<Record<string, string>> = {
   'Enter a whole number between * and *.': '请填写 $1 至 $2 之间的整数。',
+  'Check the patient ID and the name in the HIS.': '患者 ID 与姓名不符，请在 HIS 中核对。',
   'Write it as 09:30.': '请按 09:30 的格式填写时间。',
   'Write it as 2027-03-15.': '请按 2027-03-15 的格式填写日期。',
   'Choose at least one channel. A broadcast uses SMS and automated calls.':

@@ -8,7 +8,7 @@ export const INTERFACE_VIEWERS = [
   'auditor',
 ] as const;
 
-/** May open a message with its values masked. */
+/** May open a message with its values masked, and replay or discard one in the review list. */
 export const MASKED_MESSAGE_READERS = [...OPERATOR_ROLES, 'complianceOfficer'] as const;
 
 /** A message may contain a report, so the roles that run the system cannot see its values. */

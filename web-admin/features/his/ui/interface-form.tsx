@@ -51,6 +51,7 @@ function Hl7Fields(): ReactNode {
       <div className="form-grid">
         <CharsetField />
         <Field name="assigningAuthority" />
+        <Field name="patientIdType" />
       </div>
       <Section name="inbound">
         <Field name="inbound.port">

@@ -15,6 +15,7 @@ import type { NodeStatus, NodeTest, SavedInterface } from '../api.ts';
 import { destinationOf } from '../model/destination.ts';
 import { InterfaceForm, type Editing } from './interface-form.tsx';
 import { Diagnosis, TestResults } from './parts.tsx';
+import { ReceivedInputs } from './received-inputs.tsx';
 
 type Status = NonNullable<NodeStatus['result']>['interfaces'][number];
 interface Row {
@@ -105,10 +106,9 @@ function InterfaceCard(props: {
     setResults([]);
     send(() => callApi('POST /api/his/test', { body: { config } }), setResults);
   };
-  const toggle = (): void => {
-    const body = { config: { ...config, isEnabled: !config.isEnabled }, version };
-    send(() => callApi('POST /api/his/interfaces', { body }), reload);
-  };
+  const save = (changed: object): void =>
+    send(() => callApi('POST /api/his/interfaces', { body: { config: changed, version } }), reload);
+  const toggle = (): void => save({ ...config, isEnabled: !config.isEnabled });
   const remove = (): void =>
     send(
       () => callApi('DELETE /api/his/interfaces/:interfaceId', { params: { interfaceId: config.id } }),
@@ -152,6 +152,7 @@ function InterfaceCard(props: {
         <span className={dead > 0 ? 'bad-text' : 'hint'}>{t('interfaces.backlog', { waiting, dead })}</span>
       </Space>
       {config.isEnabled && rows.length > 0 ? <NodeTable rows={rows} /> : null}
+      <ReceivedInputs config={config} save={mayEdit ? save : undefined} />
       {notice}
       <TestResults results={results} />
     </Card>

@@ -8,6 +8,7 @@ import { InterfaceList } from './interface-list.tsx';
 import { MessageLog } from './message-log.tsx';
 import { Outbox } from './outbox.tsx';
 import { REFRESH_MS } from './parts.tsx';
+import { ReviewList } from './review-list.tsx';
 
 export default function InterfacesPage(): ReactNode {
   const t = useTexts();
@@ -19,6 +20,11 @@ export default function InterfacesPage(): ReactNode {
   const { data: nodes = [] } = useQuery({
     queryKey: ['his-status'],
     queryFn: () => callApi('GET /api/his/status'),
+    refetchInterval: REFRESH_MS,
+  });
+  const reviews = useQuery({
+    queryKey: ['his-reviews'],
+    queryFn: () => callApi('GET /api/his/reviews'),
     refetchInterval: REFRESH_MS,
   });
   const names = new Map(list.data?.interfaces.map(({ config }) => [config.id, config.name]));
@@ -37,6 +43,15 @@ export default function InterfacesPage(): ReactNode {
             key: 'list',
             label: t('interfaces.list'),
             children: <InterfaceList query={list} nodes={nodes} />,
+          },
+          {
+            key: 'review',
+            label: (
+              <>
+                {t('hisReview.title')} <Badge count={reviews.data?.count ?? 0} />
+              </>
+            ),
+            children: <ReviewList query={reviews} names={names} />,
           },
           {
             key: 'outbox',

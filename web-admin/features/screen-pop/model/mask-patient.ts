@@ -1,4 +1,5 @@
 /** Reduces a patient to what an agent sees without a grant. Pure. */
+import { ageRangeOf } from '../../../../cluster/base/written-text.js';
 import type { PatientCard } from '../../../../cluster/contracts/business.js';
 import { maskNumber } from '../../calls/model/mask-numbers.js';
 import type { PatientSummary } from '../api.js';
@@ -18,24 +19,33 @@ export function maskName(name: string): string {
   return name.replace(/(?<=^.).*/u, '**');
 }
 
-/** @param today `YYYY-MM-DD`, like the date of birth. */
+/** Null if a year or a month of birth leaves the age open. */
 function ageOf(birthDate: string, today: string): number | null {
-  const hadBirthday = today.slice(5) >= birthDate.slice(5);
-  const age = Number(today.slice(0, 4)) - Number(birthDate.slice(0, 4)) - Number(!hadBirthday);
-  return age >= 0 ? age : null;
+  const [lowest, highest] = ageRangeOf(birthDate, today);
+  return lowest === highest && lowest >= 0 ? lowest : null;
 }
 
 /** The date of birth and the ID number's last digits are what the IVR accepts as proof of identity, so neither is sent. */
 export function summaryOf({ ref, patient, isVerified }: PatientCard, today: string): PatientSummary {
-  const { id, name = '', sex = null, birthDate, idNumber = '', phones = [] } = patient;
+  const {
+    id,
+    name = '',
+    sex = null,
+    birthDate,
+    idNumber = '',
+    phones = [],
+    isDeceased = false,
+    deathDate,
+  } = patient;
   return {
     ref,
     name,
     sex,
-    age: birthDate === undefined ? null : ageOf(birthDate, today),
+    age: birthDate === undefined || isDeceased ? null : ageOf(birthDate, today),
     patientId: maskIdentifier(id),
     idNumber: maskIdentifier(idNumber),
     phones: phones.map(maskNumber),
+    ...(isDeceased && { isDeceased, ...(deathDate !== undefined && { deathDate }) }),
     isVerified,
   };
 }

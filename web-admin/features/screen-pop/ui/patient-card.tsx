@@ -1,5 +1,5 @@
 /** The patient card. It only displays what it is given, so any page can use it. */
-import { Button, Tag } from 'antd';
+import { Alert, Button, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { timeText, useTimeOfDay } from '../../../ui/clock.ts';
 import { codeText, useTexts } from '../../../ui/i18n.tsx';
@@ -13,6 +13,8 @@ const COLOURS: Readonly<Record<string, string>> = {
   booked: 'cyan',
   confirmed: 'green',
   final: 'green',
+  corrected: 'orange',
+  withdrawn: 'red',
   pending: 'gold',
   preliminary: 'gold',
 };
@@ -26,12 +28,17 @@ export function useMinuteText(): (wallMs: number) => string {
 /** The name, sex and age, and whether the caller has proved this identity. */
 export function PatientName({ patient }: { readonly patient: PatientSummary }): ReactNode {
   const t = useTexts();
-  const { name, sex, age, isVerified } = patient;
+  const { name, sex, age, isVerified, isDeceased, deathDate } = patient;
   const facts = [sex === null ? [] : t(`patientSex.${sex}`), age === null ? [] : t('patient.age', { age })];
   return (
     <>
       <b className="patient-name">{name === '' ? t('patient.noName') : name}</b>
       <span>{facts.flat().join(' · ')}</span>
+      {isDeceased && (
+        <Tag color="red">
+          {t('patient.deceased')} {deathDate}
+        </Tag>
+      )}
       {isVerified ? <Tag color="green">{t('patient.verified')}</Tag> : null}
     </>
   );
@@ -108,6 +115,9 @@ export function PatientCard({ card, openReport, children }: PatientCardProps): R
         <PatientName patient={patient} />
         {patient.isVerified ? null : <Tag color="gold">{t('patient.notVerified')}</Tag>}
       </h2>
+      {patient.isDeceased && (
+        <Alert className="gap-below" type="warning" showIcon title={t('patient.deceasedHint')} />
+      )}
       <p className="patient-facts hint">
         {identifiers.map((pair) => (
           <span key={pair[0]}>{pair.join(' ')}</span>
@@ -130,11 +140,11 @@ export function PatientCard({ card, openReport, children }: PatientCardProps): R
       />
       <PatientSection
         title={t('patient.reports')}
-        rows={reports.map(({ ref, wallMs, title, status }) => (
+        rows={reports.map(({ ref, wallMs, date, title, status }) => (
           <li key={ref}>
-            <time>{at(wallMs)}</time>
+            <time>{date ?? at(wallMs)}</time>
             <span>{title}</span>
-            {openReport === undefined || status === 'pending' || status === 'cancelled' ? null : (
+            {openReport === undefined || ['pending', 'cancelled', 'withdrawn'].includes(status) ? null : (
               <Button
                 size="small"
                 aria-label={`${t('patient.open')} ${title}`}

@@ -85,10 +85,10 @@ export function ReportDialog({
   return (
     <Modal open title={query.data?.title ?? t('patient.reports')} footer={null} onCancel={close} width={640}>
       <QueryResult query={query}>
-        {({ wallMs, status, text }) => (
+        {({ wallMs, date, status, text }) => (
           <>
             <p className="hint">
-              {at(wallMs)} · {codeText(t, 'reportStatus', status)} · {t('recordAccess.audited')}
+              {date ?? at(wallMs)} · {codeText(t, 'reportStatus', status)} · {t('recordAccess.audited')}
             </p>
             <p className="patient-text">{text === '' ? t('patient.noFindings') : text}</p>
           </>
@@ -116,9 +116,9 @@ export function RecordDialog({ params, close }: DialogProps): ReactNode {
           <section className="patient-section">
             <p className="hint">{t('recordAccess.audited')}</p>
             <ul>
-              {medication.map(({ ref, wallMs, name, instructions, status }) => (
+              {medication.map(({ ref, wallMs, date, name, instructions, status }) => (
                 <li key={ref}>
-                  <time>{at(wallMs)}</time>
+                  <time>{date ?? at(wallMs)}</time>
                   <span>
                     <b>{name}</b> {instructions}
                   </span>

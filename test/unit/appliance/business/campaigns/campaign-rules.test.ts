@@ -1,5 +1,5 @@
 import {
-  findPublicNumber,
+  findPatientNumber,
   isInAudience,
   untilQuietMs,
 } from '../../../../../appliance/business/campaigns/campaign-rules.js';
@@ -35,7 +35,7 @@ spec('campaign rules', (it) => {
   it('accept only whole subscriber numbers', () => {
     const written = ['138 0013 8000', '65123456', '120', '1380013800', '1.38E+10', '*11#'];
     assert.equal(
-      written.map((number) => findPublicNumber(number, exampleRouting.numberPlan)),
+      written.map((number) => findPatientNumber({ phones: [number] }, exampleRouting.numberPlan)),
       ['+8613800138000', '+861065123456', undefined, undefined, undefined, undefined],
     );
   });

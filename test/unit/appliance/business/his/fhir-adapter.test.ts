@@ -1,5 +1,6 @@
 /** Tests the FHIR adapter against servers that misbehave. test/interop/his-fhir.test.ts uses a real one. */
 import { FhirAdapter } from '../../../../../appliance/business/his/fhir/fhir-adapter.js';
+import { readPatient } from '../../../../../appliance/business/his/fhir/read-resources.js';
 import {
   createContext,
   createExchange,
@@ -85,12 +86,53 @@ spec('FHIR adapter', (it) => {
     const cases = [
       [{ participant: [{ actor: { reference: 'Patient/p11' }, status: 'accepted' }] }, /ignored.*"patient"/],
       [{ start: '2027-03-02T09:30:00' }, /Appointment.start.*offset/],
+      [{ start: '2027-03-02' }, /Appointment.start/],
       [{ status: { name: '王芳' } }, /Appointment.status in the response is missing or invalid$/],
     ] as const;
     for (const [changes, expected] of cases) {
       const { adapter } = await open(t, () => bundle([appointment(changes)]));
       assert.match(await outcomeOf(adapter.listAppointments(PATIENT, createExchange())), expected);
     }
+  });
+
+  it('refuses a reference to another server, patient ID or name, and an ID that is not unique', async (t) => {
+    const mrn = (value: string) => ({ system: PATIENT_ID_SYSTEM, value });
+    const own = { resourceType: 'Patient', id: 'p1', identifier: [mrn('7')] };
+    const cases = [
+      [[own], { display: '王芳', identifier: mrn('7') }, /^ok$/],
+      [[own], { reference: 'https://east.example/fhir/Patient/p1' }, /^refused.*another server/],
+      [[own], { identifier: mrn('8') }, /^refused.*another patient/],
+      [[own], { display: '李娜' }, /^refused.*name/],
+      [[{ ...own, gender: 'male' }], {}, /^refused.*sex/],
+      [[{ ...own, identifier: [mrn('7'), mrn('8')] }], {}, /^refused.*several values/],
+      [[own, { ...own, id: 'p2' }], {}, /^refused.*several patients/],
+    ] as const;
+    for (const [patients, actor, expected] of cases) {
+      const participant = [{ actor: { reference: 'Patient/p1', ...actor }, status: 'accepted' }];
+      const { adapter } = await open(t, () => bundle([...patients, appointment({ participant })]), {
+        patientIdSystem: PATIENT_ID_SYSTEM,
+      });
+      assert.match(
+        await outcomeOf(adapter.listAppointments({ id: '7', name: '王芳', sex: 'female' }, createExchange())),
+        expected,
+      );
+    }
+  });
+
+  it('states only what a Patient has', () => {
+    const read = (fields: object) =>
+      readPatient({ resourceType: 'Patient', id: 'p1', ...fields }, { idNumberSystem: 'id' });
+    assert.equal(read({ telecom: [{ system: 'email', value: 'a@b.example' }], gender: 'unknown' }), {
+      id: 'p1',
+    });
+    assert.equal(read({ telecom: [{ system: 'phone', value: NUMBER, use: 'old' }] }), {
+      id: 'p1',
+      phones: [],
+    });
+    assert.equal(
+      read({ identifier: [{ system: 'id', value: '110105491231002' }], deceasedDateTime: '2025-02' }),
+      { id: 'p1', idNumber: '11010519491231002X', isDeceased: true, deathDate: '2025-02' },
+    );
   });
 
   it('takes the doctor of a slot from the included schedule, and offers only free slots', async (t) => {

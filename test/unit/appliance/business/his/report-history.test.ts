@@ -69,6 +69,7 @@ spec('the versions of a report', (it) => {
       ['final K: 2', potassium('F', '2', 'F', '0900'), potassium('C', '1', 'W', '0800')],
       ['final K: 1', potassium('F', '', 'U'), potassium('P', '1')],
       ['withdrawn K: [withdrawn]', potassium('C', '1', 'W', '0800'), potassium('F', '', 'U', '0900')],
+      ['withdrawn K: [withdrawn]', [obr('F'), obx('K', '1', 'F', { 4: '1' })], potassium('C', '', 'W')],
       ['cancelled', [obr('X')], potassium('F', '1')],
       ['preliminary K: 2 [preliminary]', potassium('F', '1'), potassium('M', '2', 'C')],
       ['final K: 3', potassium('M', '2', 'C'), potassium('F', '3')],

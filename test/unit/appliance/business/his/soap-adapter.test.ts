@@ -108,6 +108,44 @@ spec('SOAP adapter', (it) => {
     }
   });
 
+  it('tells absent from empty, reads text as it is written, and never picks a patient', async (t) => {
+    const fields = {
+      id: 'id',
+      phones: 'tel',
+      name: 'name',
+      birthDate: 'born',
+      idNumber: 'card',
+      deceased: 'dead',
+    };
+    const operations: SoapOperation[] = [
+      { ...LIST, name: 'findPatients', fields },
+      { ...LIST, fields: { ...LIST.fields, patientId: 'id', patientName: 'name' } },
+    ];
+    let content =
+      '<id>P1</id><tel>65123456/13800138000(女儿)</tel><born>１９８０年５月</born><card/><dead>是</dead>';
+    const { adapter } = await open(t, () => ({ body: result('AA', `<row status="9">${content}</row>`) }), {
+      operations,
+    });
+    const find = () => adapter.findPatients!('13800138000', createExchange());
+    const list = (id: string, name: string) =>
+      outcomeOf(adapter.listAppointments!({ id, name }, createExchange()));
+    assert.equal(await find(), [
+      {
+        id: 'P1',
+        phones: ['65123456/13800138000(女儿)'],
+        birthDate: '1980-05',
+        idNumber: '',
+        isDeceased: true,
+      },
+    ]);
+    content += '<name>王芳</name>';
+    assert.is(await list('P1', '王芳'), 'ok');
+    assert.match(await list('P2', '王芳'), /^refused.*another patient/);
+    assert.match(await list('P1', '李娜'), /^refused.*name/);
+    content += '<id>L9</id>';
+    assert.match(await outcomeOf(find()), /^refused.*"id" has several values/);
+  });
+
   it('reports a write as done only for a success code, and refuses DTDs and entities', async (t) => {
     let reply: Reply = {};
     const { adapter } = await open(t, () => reply);

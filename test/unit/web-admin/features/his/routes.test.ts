@@ -48,6 +48,21 @@ spec('HIS interface routes', (it, before) => {
     assert.equal(response.json<{ error: { fields: unknown } }>().error.fields, problems);
   });
 
+  it('lets only a compliance officer open and resolve a held message, and audits the decision', async () => {
+    panel.answers.set('resolveReview', { patientRefs: ['ref'] });
+    const decision = { action: 'assign', reason: 'checked' };
+    const resolve = (role: string, body: object) => send(role, '/api/his/reviews/7/resolve', body);
+    assert.is((await send('operations', '/api/his/reviews/7/reveal', { reason: 'curious' })).statusCode, 403);
+    assert.is((await resolve('operations', { ...decision, patientId: 'P1' })).statusCode, 403);
+    assert.match((await resolve('complianceOfficer', decision)).body, '"path":"patientId"');
+    assert.is((await resolve('complianceOfficer', { ...decision, patientId: 'P1' })).statusCode, 200);
+    assert.equal(lastAudit(), {
+      action: 'hisReviewAssigned',
+      subject: '7',
+      detail: { patient: 'ref', reason: 'checked' },
+    });
+  });
+
   it('shows the values of a message only to a compliance officer with a reason, and audits both views', async () => {
     panel.answers.set('messageContent', { request: REPORT });
     assert.not.match((await send('operations', '/api/his/messages/7')).body, /Wang|HIV/);
