@@ -596,7 +596,8 @@ async function main(): Promise<void> {
   const admin = await serveRpc(socket, methods, 0o660);
   void keepReporting(context, readiness, failure, monitors);
   void observeDr(context, dr, health);
-  void reportMediaFlows(`${node.paths.run}/calls/admin.sock`, clock, log);
+  if (node.loopbackAddress === undefined)
+    void reportMediaFlows(`${node.paths.run}/calls/admin.sock`, clock, log);
   if (ownership !== null) void guardReplica(context, ownership);
   if (ownership === null && own.serviceAddress !== undefined)
     void keepSoleAddress(context, own.serviceAddress);

@@ -48,6 +48,21 @@ export const opsErrors = defineErrors({
     action: 'Stop it with "npm run lab -- stop --box {box}", or give the new one another id with --box.',
     retryable: false,
   },
+  LAB_PORT_BUSY: {
+    message: 'single mode needs {port}, which another program is using',
+    action: 'Stop that program ("ss -tulpn" names it) and start again.',
+    retryable: true,
+  },
+  LAB_DISK_FULL: {
+    message: 'the disk of {folder} is more than 95% full',
+    action: 'Free some space and start again.',
+    retryable: true,
+  },
+  LAB_NEEDS_NAMESPACES: {
+    message: '{what} is not available in single mode',
+    action: 'Start without --single on a machine, a VM or a container with --privileged.',
+    retryable: false,
+  },
   LAB_NO_BOX: {
     message: 'no box is running',
     action: 'Start one with: npm start',

@@ -370,6 +370,7 @@ async function panelOptions({ site, node, own }: Parts, tls: PanelOptions['tls']
   const about = JSON.parse(await readFile(`${wardline}/package.json`, 'utf8')) as { version: string };
   return {
     node: own,
+    listenAddress: node.loopbackAddress,
     homeNodeIds,
     ...(tls === undefined ? {} : { tls }),
     settings: {
@@ -513,7 +514,7 @@ async function main(): Promise<void> {
     );
 
   const { panel: port } = site.ports;
-  await server.listen({ host: EVERY_ADDRESS, port }).catch((error: unknown) => {
+  await server.listen({ host: node.loopbackAddress ?? EVERY_ADDRESS, port }).catch((error: unknown) => {
     const problem = error instanceof Error ? error.message : String(error);
     throw panelErrors.PANEL_CANNOT_LISTEN({ port, problem }, error);
   });
@@ -522,7 +523,7 @@ async function main(): Promise<void> {
   notify.ready(`panel on port ${String(port)}`);
   machine.start();
   void host.run(stop.signal);
-  notify.startWatchdog(() => answersHealthz(port));
+  notify.startWatchdog(() => answersHealthz(port, node.loopbackAddress));
 
   process.once('SIGTERM', () => {
     notify.stop();

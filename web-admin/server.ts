@@ -85,6 +85,8 @@ export interface PanelOptions {
   /** Home node IDs of the whole site, keyed by service address. */
   readonly homeNodeIds: ReadonlyMap<string, string>;
   readonly settings: SettingsView;
+  /** Where the partner API listens. Default: every address. */
+  readonly listenAddress?: string | undefined;
   /** Without it the server uses plain HTTP, over which users cannot log in. */
   readonly tls?: { readonly key: string; readonly cert: string };
   /** The build output of web-admin/ui. Without it, / serves only the node status page. */
@@ -279,7 +281,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
       done(null, body);
     });
     const routes = new RouteRegistry(scope);
-    const parts = { ...deps, settings: options.settings, readStatus };
+    const parts = { ...deps, settings: options.settings, listenAddress: options.listenAddress, readStatus };
     addSessionRoutes(routes, parts);
     addAccountRoutes(routes, parts);
     addApprovalRoutes(routes, parts);

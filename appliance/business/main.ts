@@ -54,7 +54,14 @@ async function main(): Promise<void> {
       clock,
       log,
     },
-    { his: { createAdapter, breakerOpenMs: BREAKER_OPEN_MS }, signal },
+    {
+      his: {
+        createAdapter: (config, context) =>
+          createAdapter(config, { ...context, listenAddress: node.loopbackAddress }),
+        breakerOpenMs: BREAKER_OPEN_MS,
+      },
+      signal,
+    },
   );
 
   const tick = (): Promise<void> =>

@@ -39,7 +39,7 @@ async function main(): Promise<void> {
     log,
   });
   // The service addresses come and go, and the packet filter admits this port only on them.
-  await once(listener.server.listen(site.ports.public, '0.0.0.0'), 'listening');
+  await once(listener.server.listen(site.ports.public, node.loopbackAddress ?? '0.0.0.0'), 'listening');
   listener.server.on('error', (error) => {
     log.warn({ err: error }, 'failed to accept a connection');
   });

@@ -17,6 +17,8 @@ export interface HostServiceStatus {
 }
 
 export interface FirewallStatus {
+  /** Set on a node that listens only on loopback, and so has no firewall. */
+  readonly isUnused?: boolean;
   /** Why the rendered rules cannot be loaded; null if they are. */
   readonly problem: string | null;
   /** When the rules were last found missing or changed, and loaded again. */

@@ -111,6 +111,8 @@ export class LinuxServiceAddress implements ServiceAddressPort {
   }
 
   has(address: string): boolean {
+    // The loopback interface answers for its whole network, but lists only 127.0.0.1.
+    if (this.#options.interface === 'lo' && address.startsWith('127.')) return true;
     const nowMs = this.#options.clock.monotonicMs();
     if (nowMs - this.#readAtMs >= ADDRESS_CACHE_MS) {
       this.#entries = networkInterfaces()[this.#options.interface] ?? [];

@@ -96,18 +96,20 @@ function makeAgent(name: string, index: number) {
 
 const TRUNK = {
   kind: 'static',
-  host: '10.77.0.20',
   transport: 'udp',
-  allowedSources: ['10.77.0.20'],
-  mediaNetworks: ['10.77.0.20'],
   callsMax: 200,
   isEmergencyTrunk: true,
   callerId: '+861065129000',
   drWay: 'overflow',
 } as const;
 
-/** Returns a telephony config as input for `parseTelephony`. It matches `exampleRouting` and `exampleSite`. */
-export function exampleTelephony(layout: Layout = 'pair+dr'): unknown {
+/**
+ * Returns a telephony config as input for `parseTelephony`. It matches `exampleRouting` and `exampleSite`.
+ * @param lan The first three octets of the site's LAN.
+ */
+export function exampleTelephony(layout: Layout = 'pair+dr', lan = '10.77.0'): unknown {
+  const host = `${lan}.20`;
+  const trunk = { ...TRUNK, host, allowedSources: [host], mediaNetworks: [host] };
   return structuredClone({
     version: 1,
     realm: REALM,
@@ -115,7 +117,7 @@ export function exampleTelephony(layout: Layout = 'pair+dr'): unknown {
     sharedSecret: createHash('sha256').update(REALM).digest('hex'),
     seats: Object.keys(SEATS).map((extension, index) => makeSeat(extension, index, layout)),
     // The simulated phones, and real phones on an attached LAN. The HIS host, 10.77.0.30, is in neither network.
-    phoneNetworks: ['10.77.0.96/27', '10.77.0.128/26'],
+    phoneNetworks: [`${lan}.96/27`, `${lan}.128/26`],
     agents: NAMES.map(makeAgent),
     notReadyReasons: [
       { code: '1', names: { zh: '休息', en: 'Break' } },
@@ -142,8 +144,8 @@ export function exampleTelephony(layout: Layout = 'pair+dr'): unknown {
       { departmentId: 'fever-clinic', overflowTo: 'reception', maxWaitMs: 180_000, announceEveryMs: 30_000 },
     ],
     trunks: [
-      { id: 'main', port: 5060, ...TRUNK },
-      { id: 'backup', port: 5070, backupFor: 'main', ...TRUNK },
+      { id: 'main', port: 5060, ...trunk },
+      { id: 'backup', port: 5070, backupFor: 'main', ...trunk },
     ],
     emergencyExternal: { trunkIds: ['main', 'backup'], number: '120' },
   });

@@ -1,7 +1,7 @@
 /** Schema of the node config: the settings that differ between the machines of a site. Unknown keys are rejected. */
 import Type, { type Static } from 'typebox';
 import { DEFAULTS } from '../defaults/defaults.js';
-import { path, port, strict, version } from './fields.js';
+import { address, path, port, strict, version } from './fields.js';
 
 export const NodeConfigSchema = Type.Object(
   {
@@ -15,6 +15,11 @@ export const NodeConfigSchema = Type.Object(
       default: DEFAULTS.interface,
       description: 'Enter the name of the network interface on the service LAN, such as eth0.',
     }),
+    /**
+     * Set only by the lab's single mode, in which the node shares the host's network. The services that otherwise listen
+     * on every address listen on this one, and the node leaves the host's firewall alone.
+     */
+    loopbackAddress: Type.Optional(address("the node's fixed address")),
     /** The port of the host's SSH server, which the packet filter opens. */
     sshPort: port(DEFAULTS.sshPort),
     logLevel: Type.Enum(['debug', 'info', 'warn', 'error'], {

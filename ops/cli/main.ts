@@ -32,6 +32,16 @@ addVaultCommands(program);
 addSpeechCommands(program);
 addRiskCommands(program);
 
+/** Moves the default paths of a command's options below `root`, where a node in the lab's single mode has its files. */
+function moveDefaultPaths(command: Command, root: string): void {
+  for (const [name, value] of Object.entries(command.opts()))
+    if (typeof value === 'string' && value.startsWith('/')) command.setOptionValue(name, root + value);
+  for (const child of command.commands) moveDefaultPaths(child, root);
+}
+
+const { WARDLINE_LAB_ROOT } = process.env;
+if (WARDLINE_LAB_ROOT !== undefined) moveDefaultPaths(program, WARDLINE_LAB_ROOT);
+
 try {
   await program.parseAsync();
 } catch (error) {

@@ -36,6 +36,7 @@ export function startGuards(context: HostContext): () => Pick<HostStatus, 'firew
     clock,
     log,
   });
+  const isUnused = node.loopbackAddress !== undefined;
   const freezes = new FreezeGuard({ restart: (service) => manager.control(service, 'restart'), clock, log });
   const check = async (): Promise<void> => {
     // The firewall is checked even if the service manager does not answer.
@@ -43,7 +44,7 @@ export function startGuards(context: HostContext): () => Pick<HostStatus, 'firew
       .status([FIREWALL_UNIT, ...services.filter((name) => DAEMONS.includes(name))])
       .catch(() => []);
     const hasUnitFailed = unit?.state === 'failed';
-    await firewall.check(hasUnitFailed);
+    if (!isUnused) await firewall.check(hasUnitFailed);
     if (hasUnitFailed && firewall.status.problem === null) await manager.control(FIREWALL_UNIT, 'restart');
     await freezes.check((await Promise.all(daemons.map((one) => findWatched(context, one)))).flat());
   };
@@ -56,5 +57,5 @@ export function startGuards(context: HostContext): () => Pick<HostStatus, 'firew
     }
   };
   void repeat();
-  return () => ({ firewall: firewall.status, frozen: freezes.restarts });
+  return () => ({ firewall: { ...firewall.status, isUnused }, frozen: freezes.restarts });
 }

@@ -17,7 +17,7 @@ export function mediaNetworks({
   let last: Promise<unknown> = Promise.resolve();
   const apply = async (networks: readonly string[]): Promise<null> => {
     const commands = renderMediaSources(networks);
-    if (commands === applied) return null;
+    if (commands === applied || node.loopbackAddress !== undefined) return null;
     applied = undefined;
     // The firewall includes the file, so save only what nft has accepted, and never a part of it.
     await runCommand(['nft', '-f', '-'], { clock, input: commands });

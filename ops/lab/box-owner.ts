@@ -17,7 +17,7 @@ export interface BoxOwner {
 const ownerFile = (folder: string): string => `${folder}/owner.json`;
 
 /** Returns the start time of a process, or undefined if it does not exist or is a zombie. */
-async function findStartTicks(pid: number): Promise<string | undefined> {
+export async function findStartTicks(pid: number): Promise<string | undefined> {
   const stat = await readFile(`/proc/${String(pid)}/stat`, 'utf8').catch(() => '');
   // The command name in parentheses may contain spaces, so count from its end: the state is field 3.
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');

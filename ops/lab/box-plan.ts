@@ -11,6 +11,7 @@
  */
 import { hostsOf } from '../../firmware-config/derive/site-nodes.js';
 import type { SiteConfig } from '../../firmware-config/schema/site.js';
+import { HOST_NAMESPACE } from './shell.js';
 
 export const BOX_PREFIX = 'wl';
 export const BOX_ID_PATTERN = /^[a-z0-9]{1,8}$/;
@@ -64,6 +65,8 @@ export interface WanPlan {
 
 export interface BoxPlan {
   readonly boxId: string;
+  /** Single mode (single-mode.ts): nothing is created, and every namespace is the host's. */
+  readonly isLoopback: boolean;
   readonly hub: LocationPlan;
   readonly remoteLocations: readonly LocationPlan[];
   readonly spaces: readonly SpacePlan[];
@@ -150,6 +153,12 @@ function planClients(boxId: string, site: LocationPlan): SpacePlan[] {
   }));
 }
 
+/** Returns the first three octets of the primary site's LAN, such as `10.77.0`. */
+export function lanOf(site: Pick<SiteConfig, 'locations'>): string {
+  const subnet = site.locations.find(({ id }) => id === 'site')?.subnet ?? '';
+  return subnet.slice(0, subnet.lastIndexOf('.'));
+}
+
 /** Plans the network for a site configuration. The same configuration and ID always give the same plan. */
 export function planBox(boxId: string, site: SiteConfig): BoxPlan {
   const locations = site.locations.map((location) => planLocation(boxId, location));
@@ -157,14 +166,17 @@ export function planBox(boxId: string, site: SiteConfig): BoxPlan {
   if (hub === undefined)
     throw new Error('a site configuration always has the location "site" (checked by parseSite)');
   const remoteLocations = locations.filter((location) => location !== hub);
+  const isLoopback = lanOf(site).startsWith('127.');
+  const shared = isLoopback ? { namespace: HOST_NAMESPACE } : {};
   return {
     boxId,
-    hub,
+    isLoopback,
+    hub: { ...hub, ...shared },
     remoteLocations,
     spaces: [
       ...planNodes(boxId, site, new Map(locations.map((location) => [location.id, location]))),
       ...planClients(boxId, hub),
-    ],
+    ].map((space) => ({ ...space, ...shared })),
     wans: remoteLocations.map((location, index) => planWan(location.id, index)),
   };
 }
@@ -182,6 +194,13 @@ export function getSpace(plan: BoxPlan, id: string): SpacePlan {
   const space = plan.spaces.find((candidate) => candidate.id === id);
   if (space === undefined) throw new Error(`no space "${id}" in box ${plan.boxId}`);
   return space;
+}
+
+/** Returns the address from which a node sees the connections of a client, or of the hub, that binds no address. */
+export function sourceAddressOf(plan: BoxPlan, spaceId: string): string {
+  if (plan.isLoopback) return '127.0.0.1';
+  const address = spaceId === 'hub' ? plan.hub.gateway : getSpace(plan, spaceId).addresses[0];
+  return address?.split('/')[0] ?? '';
 }
 
 /** Returns the hub (bridge and router) that a node or client is connected to. */

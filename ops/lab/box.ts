@@ -9,6 +9,7 @@ import { cp, readdir } from 'node:fs/promises';
 import { fileURLToPath } from 'node:url';
 import type { Clock } from '../../cluster/base/clock.js';
 import type { OwnershipStatus } from '../../cluster/ownership/ownership.js';
+import { DEFAULTS } from '../../firmware-config/defaults/defaults.js';
 import { exampleRouting } from '../../firmware-config/defaults/example-routing.js';
 import { exampleTelephony } from '../../firmware-config/defaults/example-telephony.js';
 import { parseNode } from '../../firmware-config/load/parse-node.js';
@@ -16,7 +17,7 @@ import { parseRouting } from '../../firmware-config/load/parse-routing.js';
 import { parseTelephony } from '../../firmware-config/load/parse-telephony.js';
 import type { CallConfigs } from '../../firmware-config/render/render-node.js';
 import { renderPki } from '../../firmware-config/render/render-pki.js';
-import { findPartner, hostsOf, type Site } from '../../firmware-config/derive/site-nodes.js';
+import { findPartner, getHost, hostsOf, type Site } from '../../firmware-config/derive/site-nodes.js';
 import { pkiFolder } from '../../firmware-config/paths/recording-files.js';
 import { createClusterCa } from '../../firmware-config/secrets/cluster-ca.js';
 import type { DerivedCertificate } from '../../firmware-config/secrets/deterministic-certificate.js';
@@ -29,7 +30,7 @@ import type { NodeServiceContract, NodeServiceStatus } from '../../cluster/contr
 import type { SipEngineContract } from '../../cluster/contracts/sip-engine.js';
 import { opsErrors } from '../errors.js';
 import { BoxNetwork } from './box-network.js';
-import { getSpace, planBox, type BoxPlan } from './box-plan.js';
+import { getSpace, lanOf, planBox, type BoxPlan } from './box-plan.js';
 import { linkDemoAgent } from './demo-login.js';
 import { claimBox, releaseBox } from './leftovers.js';
 import type { MachineInspection } from './machine/inspection.js';
@@ -38,6 +39,8 @@ import { Machine, type MachineStatus } from './machine/machine.js';
 import type { ServiceReport } from './machine/supervisor.js';
 import { NetworkFaults, type NetworkFaultStatus, type PartitionOptions } from './network-faults.js';
 import { diesWithParent, inNamespace, run } from './shell.js';
+import { checkDisk, checkPorts } from './single-mode.js';
+import { Staging } from './staging.js';
 import { stateFolderOf } from './state-folder.js';
 import type { Impairment } from './wan/impairment.js';
 import { createDataKeyFile } from '../../cluster/base/data-key-file.js';
@@ -90,7 +93,7 @@ function demonstrationHospital({ site, hasDemoLogin = false, guestNetwork }: Box
   // The simulated carrier answers this number.
   const departments = exampleRouting.departments.map((one) => ({ ...one, onCallNumber: '13900001200' }));
   const routing = parseRouting({ ...exampleRouting, departments });
-  const example = parseTelephony(exampleTelephony(site.layout), { routing, site });
+  const example = parseTelephony(exampleTelephony(site.layout, lanOf(site)), { routing, site });
   const telephony =
     guestNetwork === undefined
       ? example
@@ -115,6 +118,7 @@ export class Box {
   readonly #duplicates: Machine[] = [];
   readonly #calls: CallConfigs;
   readonly #faults: NetworkFaults;
+  readonly #staging: Staging;
   #isClaimed = false;
 
   constructor(options: BoxOptions) {
@@ -122,6 +126,7 @@ export class Box {
     this.site = options.site;
     this.plan = planBox(options.boxId, options.site);
     this.stateFolder = stateFolderOf(options.boxId);
+    this.#staging = new Staging(`${this.stateFolder}/programs`);
     this.network = new BoxNetwork({
       plan: this.plan,
       clock: options.clock,
@@ -154,10 +159,12 @@ export class Box {
       return `box "${boxId}"${left}`;
     });
     await step(async () => {
-      await this.network.open();
+      await (this.plan.isLoopback ? checkPorts(this.site) : this.network.open());
       return `network: ${describeNetwork(this.plan)}`;
     });
     await step(async () => {
+      await this.#staging.copy(clock);
+      if (this.plan.isLoopback) await checkDisk(this.stateFolder);
       await Promise.all(machines.map((machine) => machine.makeDisk()));
       return `disks of ${names}`;
     });
@@ -194,6 +201,7 @@ export class Box {
   /** Simulates a power cut: takes the link down and kills all processes of the node at once. */
   async kill(nodeId: string): Promise<void> {
     const machine = this.#getOn(nodeId);
+    if (this.plan.isLoopback) return machine.powerOff();
     await this.network.setPort(nodeId, 'down');
     await machine.powerOff();
     await this.network.unplug(nodeId);
@@ -208,7 +216,7 @@ export class Box {
   async powerOn(nodeId: string): Promise<boolean> {
     const machine = this.#get(nodeId);
     if (machine.isOn) throw opsErrors.LAB_NODE_ON({ node: nodeId });
-    await this.network.plug(nodeId);
+    if (!this.plan.isLoopback) await this.network.plug(nodeId);
     await machine.powerOn();
     return this.failBackAll();
   }
@@ -369,22 +377,25 @@ export class Box {
 
   /** Blocks traffic between two nodes or clients, in addition to existing partitions. */
   partition(one: string, other: string, options?: PartitionOptions): Promise<void> {
+    this.#requireNamespaces('a partition');
     return this.#faults.partition(one, other, options);
   }
 
   /** Removes all partitions, reconnects cables and resets the WAN links. */
   heal(): Promise<void> {
-    return this.#faults.heal();
+    return this.plan.isLoopback ? Promise.resolve() : this.#faults.heal();
   }
 
   /** Disconnects the network cable of a node. Its processes keep running. */
   async unplug(nodeId: string): Promise<void> {
     this.#getOn(nodeId);
+    this.#requireNamespaces('a network cable');
     await this.#faults.unplug(nodeId);
   }
 
   async plug(nodeId: string): Promise<void> {
     this.#getOn(nodeId);
+    this.#requireNamespaces('a network cable');
     await this.#faults.plug(nodeId);
   }
 
@@ -406,6 +417,7 @@ export class Box {
    * @returns The number of bytes allocated.
    */
   fillDisk(nodeId: string): Promise<number> {
+    this.#requireNamespaces('filling the disk');
     return this.#getOn(nodeId).fillDisk();
   }
 
@@ -502,6 +514,10 @@ export class Box {
     }
   }
 
+  #requireNamespaces(what: string): void {
+    if (this.plan.isLoopback) throw opsErrors.LAB_NEEDS_NAMESPACES({ what });
+  }
+
   #get(nodeId: string): Machine {
     const machine = this.#machines.get(nodeId);
     if (machine === undefined) {
@@ -517,10 +533,30 @@ export class Box {
   }
 
   #makeMachine(nodeId: string, spaceId: string): Machine {
-    const { clock, rqlited, rqlitedMajor, nodeProgram, projectRoot, site, report: print } = this.#options;
+    const {
+      clock,
+      rqlited,
+      rqlitedMajor,
+      nodeProgram,
+      projectRoot,
+      site,
+      speech,
+      report: print,
+    } = this.#options;
     const major = rqlitedMajor === undefined ? {} : { rqlitedMajor };
-    const paths = { rqlited, node: nodeProgram, wardline: this.#options.releaseOf?.(nodeId) ?? projectRoot };
-    const node = parseNode({ version: 1, nodeId, paths, ...major, ...this.#options.node });
+    const staging = this.#staging;
+    const { isLoopback } = this.plan;
+    const root = isLoopback ? `${this.stateFolder}/${spaceId}-root` : '';
+    const paths = {
+      rqlited: staging.add('rqlited', rqlited),
+      node: staging.add('node', nodeProgram),
+      wardline: this.#options.releaseOf?.(nodeId) ?? staging.addRelease(projectRoot),
+      config: root + DEFAULTS.paths.config,
+      data: root + DEFAULTS.paths.data,
+      run: root + DEFAULTS.paths.run,
+    };
+    const network = isLoopback ? { interface: 'lo', loopbackAddress: getHost(site, nodeId).address } : {};
+    const node = parseNode({ version: 1, nodeId, paths, ...network, ...major, ...this.#options.node });
     return new Machine({
       id: spaceId,
       namespace: getSpace(this.plan, spaceId).namespace,
@@ -528,6 +564,7 @@ export class Box {
       supervisorProgram: program('./machine/machine-main.js'),
       nodeProgram,
       configs: {
+        root,
         site,
         node,
         pki: renderPki({
@@ -541,7 +578,8 @@ export class Box {
         calls: this.#calls,
         hasDemoLogin: this.#options.hasDemoLogin ?? false,
         hasPublicListener: this.#options.hasPublicListener ?? false,
-        speech: this.#options.speech,
+        speech:
+          speech?.engine === 'local' ? { ...speech, folder: staging.add('speech', speech.folder) } : speech,
       },
       clock,
       onReport: (machine, report) => {

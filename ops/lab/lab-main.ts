@@ -45,7 +45,7 @@ async function prepareSpeech(model: string): Promise<RecogniserSetting> {
 }
 
 async function start(argv: readonly string[]): Promise<void> {
-  const args = parseStartArguments(argv);
+  const args = parseStartArguments(argv, process.env['WARDLINE_SINGLE'] === '1');
   if (args.isHelp) {
     process.stdout.write(START_HELP);
     return;
@@ -57,6 +57,7 @@ async function start(argv: readonly string[]): Promise<void> {
   const { labSite } = await import('../../firmware-config/defaults/example-site.js');
   const { parseSite } = await import('../../firmware-config/load/parse-site.js');
   const { findRqlited, readRqlitedMajor } = await import('./find-rqlited.js');
+  const { chooseSingleSite } = await import('./single-mode.js');
   const { runStart } = await import('./command/run-start.js');
   const { RQLITED, WARDLINE_LOG_ARCHIVE } = process.env;
   const isNamed = RQLITED !== undefined && RQLITED !== '';
@@ -65,7 +66,7 @@ async function start(argv: readonly string[]): Promise<void> {
   if (warning !== undefined) print(`Warning: ${warning}`);
   await runStart({
     boxId: args.box ?? `x${systemRng().integer(0, 99_999).toString(36)}`,
-    site: parseSite(labSite(args.layout)),
+    site: args.isSingle ? await chooseSingleSite() : parseSite(labSite(args.layout)),
     args,
     speech,
     rqlited,

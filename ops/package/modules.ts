@@ -53,7 +53,8 @@ function findPath(installed: ReadonlyMap<string, LockEntry>, from: string, name:
   return findPath(installed, from.slice(0, Math.max(0, from.lastIndexOf('/node_modules/'))), name);
 }
 
-export async function addModules(project: string, release: string): Promise<void> {
+/** Lists the folders, relative to the project, of the packages that the programs load at run time. */
+export async function listModules(project: string): Promise<readonly string[]> {
   const installed = await readInstalled(project);
   const paths = new Set(EXTERNAL.map((name) => `node_modules/${name}`));
   // The loop also visits the paths that it adds.
@@ -63,6 +64,12 @@ export async function addModules(project: string, release: string): Promise<void
       const found = findPath(installed, path, name);
       if (found !== undefined) paths.add(found);
     }
+  }
+  return [...paths];
+}
+
+export async function addModules(project: string, release: string): Promise<void> {
+  for (const path of await listModules(project)) {
     await cp(join(project, path), join(release, path), {
       recursive: true,
       filter: (file) => !UNUSED.test(file),

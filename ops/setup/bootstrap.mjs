@@ -13,7 +13,14 @@ import { fileURLToPath } from 'node:url';
 import { planBuild, runBuild } from './build.mjs';
 import { planCommand } from './command-plan.mjs';
 import { findMissingPackages, installDebianPackages, wantedPackages } from './debian-packages.mjs';
-import { findHostProblem, findResourceProblem, readHostFacts, readResources } from './host.mjs';
+import {
+  completePath,
+  findHostProblem,
+  findResourceProblem,
+  hasNamespaces,
+  readHostFacts,
+  readResources,
+} from './host.mjs';
 import { findMissingNpmPackages, installNpmPackages } from './npm-packages.mjs';
 import { findNpmWatch } from './npm-parent.mjs';
 import { listNames, SetupProblem } from './problem.mjs';
@@ -24,9 +31,13 @@ import { createRun, runProgram } from './runner.mjs';
 import { makePages } from './pages.mjs';
 import { LOCK_PATH, SetupLock } from './setup-lock.mjs';
 import { Signals, Stopped } from './signals.mjs';
+import { findSudoUser, returnFiles, runThroughSudo, stopWithSudoCaller } from './sudo.mjs';
 
 const FOLDER = resolve(dirname(fileURLToPath(import.meta.url)), '../..');
 const NPM_CHECK_MS = 500;
+/** Precedes the command when root runs this script as the user who called sudo, to install npm packages and build. */
+const CHECKOUT_ONLY = '--checkout-only';
+const DISK_FULL = 'The disk is full: free some space and start again.';
 
 /** @typedef {import('./command-plan.mjs').CommandPlan} CommandPlan */
 /** @typedef {import('./runner.mjs').Run} Run */
@@ -62,14 +73,14 @@ function logFile(what) {
  * @param {Run} run
  * @param {CommandPlan} command
  */
-async function ensureInstalled(run, command) {
+async function prepareHost(run, command) {
   const services = openServiceHost();
   await finishKilledInstall({ run, services, logPath: logFile('debian') });
   const debian = await findMissingPackages(run, wantedPackages(command));
   const npm = findMissingNpmPackages(FOLDER);
   const isFirstInstall = debian.length + npm.length > 0;
   if (command.startsBox || isFirstInstall) {
-    const problem = findResourceProblem({ ...readResources(['/', FOLDER]), isFirstInstall });
+    const problem = findResourceProblem({ ...readResources(['/', '/var/tmp', FOLDER]), isFirstInstall });
     if (problem !== undefined) throw new SetupProblem(problem);
   }
   await step(command, async () => {
@@ -80,11 +91,29 @@ async function ensureInstalled(run, command) {
       hasWorked: true,
     };
   });
+  if (!command.startsBox || (await hasNamespaces(run))) return;
+  if (!['start', 'test'].includes(command.name)) {
+    throw new SetupProblem(
+      `"npm run ${command.name}" needs network namespaces, which are not available here: use a machine, a VM or a container with --privileged.`,
+    );
+  }
+  process.env['WARDLINE_SINGLE'] = '1';
+}
+
+/**
+ * @param {Run} run
+ * @param {CommandPlan} command
+ */
+async function prepareCheckout(run, command) {
   await step(command, async () => {
+    const npm = findMissingNpmPackages(FOLDER);
     if (npm.length === 0) return { line: 'npm packages: all present', hasWorked: false };
     await installNpmPackages({ run, folder: FOLDER, missing: npm, logPath: logFile('npm') });
     return { line: 'npm packages: installed from package-lock.json', hasWorked: true };
   });
+  await ensureBuilt(run, command);
+  await ensurePrompts(run, command);
+  await ensurePages(run, command);
 }
 
 /**
@@ -147,8 +176,11 @@ function stopWithNpm(signals) {
 async function main() {
   // Services run under their own users and must be able to read what is installed and built here.
   process.umask(0o022);
-  const command = planCommand(process.argv.slice(2));
-  const problem = findHostProblem(readHostFacts(process, FOLDER), command);
+  process.env['PATH'] = completePath(process.env['PATH'] ?? '', process.execPath);
+  const argv = process.argv.slice(2);
+  const isCheckoutOnly = argv[0] === CHECKOUT_ONLY;
+  const command = planCommand(argv.slice(isCheckoutOnly ? 1 : 0));
+  const problem = findHostProblem(readHostFacts(process));
   if (problem !== undefined) throw new SetupProblem(problem);
   const signals = new Signals(() => performance.now());
   signals.listen(process);
@@ -160,21 +192,40 @@ async function main() {
   stopWithNpm(signals);
   const lock = new SetupLock(LOCK_PATH);
   const run = createRun({ signals, folder: FOLDER, env: process.env, lockFd: () => lock.fd, report });
-  await lock.take(run, report);
-  await ensureInstalled(run, command);
-  await ensureBuilt(run, command);
-  await ensurePrompts(run, command);
-  await ensurePages(run, command);
-  lock.release();
-  signals.throwIfStopped();
-  return runProgram({ signals, folder: FOLDER, main: command.main, args: command.args });
+  if (isCheckoutOnly) return prepareCheckout(run, command).then(() => 0);
+  if (process.getuid?.() !== 0) return runThroughSudo(signals, report);
+  stopWithSudoCaller(signals);
+  const user = findSudoUser(FOLDER);
+  try {
+    await lock.take(run, report);
+    await prepareHost(run, command);
+    if (user === undefined) await prepareCheckout(run, command);
+    else {
+      returnFiles(FOLDER, user);
+      const args = [CHECKOUT_ONLY, ...argv];
+      const code = await runProgram({
+        signals,
+        folder: FOLDER,
+        main: fileURLToPath(import.meta.url),
+        args,
+        user,
+      });
+      if (code !== 0) return code;
+    }
+    lock.release();
+    signals.throwIfStopped();
+    return await runProgram({ signals, folder: FOLDER, main: command.main, args: command.args });
+  } finally {
+    if (user !== undefined) returnFiles(FOLDER, user);
+  }
 }
 
 main().then(
   (code) => {
     process.exitCode = code;
   },
-  (/** @type {unknown} */ error) => {
+  (/** @type {unknown} */ thrown) => {
+    const error = String(thrown).includes('ENOSPC') ? new SetupProblem(DISK_FULL) : thrown;
     const isExpected = error instanceof SetupProblem || error instanceof Stopped;
     if (!(error instanceof Stopped))
       report(isExpected ? error.message : String(error instanceof Error ? error.stack : error));

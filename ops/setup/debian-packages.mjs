@@ -30,6 +30,8 @@ const ALWAYS = [
   'util-linux',
   'mount',
   'e2fsprogs',
+  // Gives single mode its service users without adding them to the host.
+  'libnss-wrapper',
   'build-essential',
   'python3',
   // For the prompts.
@@ -37,7 +39,7 @@ const ALWAYS = [
   'espeak-ng',
   'sox',
 ];
-/** An HTTP client, a call generator, a third-party softphone, a browser, an LDAP server and a builder of container images. */
+/** An HTTP client, a call generator, a third-party softphone, a browser, an LDAP server, a builder of container images, and sudo. */
 const FOR_TESTS = [
   'curl',
   'sip-tester',
@@ -47,6 +49,7 @@ const FOR_TESTS = [
   'gnupg',
   'strace',
   'mmdebstrap',
+  'sudo',
 ];
 
 /** @typedef {import('./runner.mjs').Run} Run */

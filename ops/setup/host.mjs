@@ -13,29 +13,33 @@ const MEGABYTE = 1_000_000;
  * they are installed.
  */
 export const FIRST_INSTALL_BYTES = 2000 * MEGABYTE;
-export const WARM_START_BYTES = 300 * MEGABYTE;
+/** Half of it is for the copy of the programs that a checkout in a private folder needs. */
+export const WARM_START_BYTES = 600 * MEGABYTE;
 /** Enough for three nodes with their daemons or for the compiler, whichever needs more. */
 export const MEMORY_BYTES = 1000 * MEGABYTE;
-/** capabilities(7): network namespaces need both. */
-const CAP_NET_ADMIN = 12n;
-const CAP_SYS_ADMIN = 21n;
+/** Tries what a lab site needs. Capabilities do not tell: a container may have them and lack the devices. */
+const NAMESPACE_PROBE = [
+  'mount -t proc proc /proc',
+  'ip link add lan type bridge',
+  'ip link add one type veth peer name other',
+  'ip tuntap add wan mode tun',
+  'nft add table inet probe',
+  'losetup --find',
+].join(' && ');
 
 /**
  * @typedef {object} HostFacts
  * @property {string} platform
  * @property {boolean} hasApt
  * @property {string} nodeVersion such as 20.19.0
- * @property {number} uid
- * @property {bigint} capabilities the effective set
- * @property {string | undefined} closedFolder a folder on the project's path that other users cannot enter
+ * @property {string} arch
  */
 
 /**
  * @param {HostFacts} facts
- * @param {{ readonly name: string, readonly startsBox: boolean }} command
  * @returns {string | undefined} a message about the first unmet requirement
  */
-export function findHostProblem(facts, command) {
+export function findHostProblem(facts) {
   if (facts.platform !== 'linux' || !facts.hasApt) {
     return 'Wardline requires Debian 12 or 13, and this system has no apt-get: use a Debian machine.';
   }
@@ -43,18 +47,8 @@ export function findHostProblem(facts, command) {
   if (major <= 22 && minor < (NODE_MINORS.get(major) ?? Infinity)) {
     return `Wardline needs Node 22.12 or later (or 20.x from 20.19), and this is Node ${facts.nodeVersion}: install a supported version and start again.`;
   }
-  if (facts.uid !== 0) {
-    return 'Only root may install packages and create network namespaces: run the same command as root, for instance with sudo.';
-  }
-  const mayMakeNamespaces = [CAP_NET_ADMIN, CAP_SYS_ADMIN].every(
-    (bit) => ((facts.capabilities >> bit) & 1n) === 1n,
-  );
-  // "npm test -- unit" works without namespaces, and the system tests report their own requirements.
-  if (command.startsBox && command.name !== 'test' && !mayMakeNamespaces) {
-    return 'Root cannot create network namespaces here, as in an unprivileged container: start the container with --privileged, or use a dedicated machine.';
-  }
-  if (command.startsBox && command.name !== 'test' && facts.closedFolder !== undefined) {
-    return `The lab services run as separate users that cannot access ${facts.closedFolder}: clone into another folder such as /opt, or run "chmod o+x ${facts.closedFolder}".`;
+  if (facts.arch !== 'x64') {
+    return `Wardline requires an x86-64 processor, and this one is ${facts.arch}: use an x86-64 machine.`;
   }
   return undefined;
 }
@@ -81,41 +75,37 @@ function megabytes(bytes) {
 }
 
 /**
- * Finds a folder that service users cannot enter, such as root's home on Debian. A service that cannot read its program
- * would exit with only a stack trace.
- * @param {string} folder
- * @returns {string | undefined} the nearest such folder at or above `folder`
+ * Checks whether a lab site with several nodes can run here. It leaves nothing behind.
+ * @param {import('./runner.mjs').Run} run
  */
-export function findClosedFolder(folder) {
-  if ((fs.statSync(folder).mode & 0o001) === 0) return folder;
-  const above = dirname(folder);
-  return above === folder ? undefined : findClosedFolder(above);
+export async function hasNamespaces(run) {
+  const { code } = await run('unshare', ['--net', '--mount', '--pid', '--fork', 'sh', '-c', NAMESPACE_PROBE]);
+  return code === 0;
+}
+
+/**
+ * Adds what sudo and su leave out of PATH: the folder of this Node and its npm, and the administrator's programs.
+ * @param {string} path
+ * @param {string} nodeProgram
+ */
+export function completePath(path, nodeProgram) {
+  const folders = path.split(delimiter).filter((folder) => folder !== '');
+  const node = folders.includes(dirname(nodeProgram)) ? [] : [dirname(nodeProgram)];
+  return [...new Set([...node, ...folders, '/usr/sbin', '/sbin'])].join(delimiter);
 }
 
 /**
  * @param {NodeJS.Process} host
- * @param {string} project the project folder
  * @returns {HostFacts}
  */
-export function readHostFacts(host, project) {
+export function readHostFacts(host) {
   const folders = (host.env['PATH'] ?? '').split(delimiter);
   return {
     platform: host.platform,
     hasApt: folders.some((folder) => fs.existsSync(join(folder, 'apt-get'))),
     nodeVersion: host.versions.node,
-    uid: host.getuid?.() ?? -1,
-    closedFolder: findClosedFolder(project),
-    capabilities:
-      host.platform === 'linux' ? parseCapabilities(fs.readFileSync('/proc/self/status', 'utf8')) : 0n,
+    arch: host.arch,
   };
-}
-
-/**
- * @param {string} status text of /proc/self/status
- * @returns {bigint}
- */
-export function parseCapabilities(status) {
-  return BigInt(`0x${/^CapEff:\s*([0-9a-f]+)$/m.exec(status)?.[1] ?? '0'}`);
 }
 
 /**

@@ -137,7 +137,7 @@ function killGroup(child, signal) {
  * @param {ChildProcess} child
  * @returns {Promise<number>}
  */
-function ended(child) {
+export function ended(child) {
   return new Promise((resolve) => {
     child.on('error', () => {
       resolve(127);
@@ -151,13 +151,17 @@ function ended(child) {
 /**
  * Runs a compiled program in the foreground until it exits. It gets its own session (signals.mjs), and the kernel sends
  * it SIGTERM if the set-up is killed before it can forward a signal.
- * @param {{ readonly signals: Signals, readonly folder: string, readonly main: string, readonly args: readonly string[] }} program
+ * @param {{ readonly signals: Signals, readonly folder: string, readonly main: string, readonly args: readonly string[], readonly user?: import('./sudo.mjs').SudoUser }} program
  * @returns {Promise<number>} the exit code
  */
-export function runProgram({ signals, folder, main, args }) {
+export function runProgram({ signals, folder, main, args, user }) {
+  const identity =
+    user === undefined
+      ? []
+      : ['--reuid', user.uid, '--regid', user.gid, '--init-groups', 'env', `HOME=${user.home}`];
   const child = spawn(
     'setpriv',
-    ['--pdeathsig', 'TERM', process.execPath, '--enable-source-maps', main, ...args],
+    ['--pdeathsig', 'TERM', ...identity, process.execPath, '--enable-source-maps', main, ...args],
     { cwd: folder, detached: true, stdio: 'inherit' },
   );
   signals.onSignal = (signal) => child.kill(signal);

@@ -19,6 +19,7 @@ import { sipEngineFiles } from '../../firmware-config/paths/sip-engine-files.js'
 import { diesWithParent, run } from '../../ops/lab/shell.js';
 import { parseExampleCalls } from '../support/example-calls.js';
 import { projectRoot } from '../support/project-files.js';
+import { skipWithoutNamespaces } from '../support/single-mode.js';
 import { assert, assertRejects, spec, type TestContext } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
 
@@ -96,7 +97,9 @@ async function checkKeepalived(t: TestContext, change: (text: string) => string)
   return run(['unshare', '--net', 'sh', '-c', script, file], { clock });
 }
 
-spec('rendered daemon configs', { deadlineMs: 30_000 }, (it) => {
+spec('rendered daemon configs', { deadlineMs: 30_000 }, (it, before) => {
+  before(skipWithoutNamespaces);
+
   it('keepalived accepts its config without warnings', async (t) => {
     assert.is((await checkKeepalived(t, (text) => text)).trim(), '');
   });

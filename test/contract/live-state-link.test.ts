@@ -19,6 +19,7 @@ import { writeRendered } from '../../firmware-config/render/write-rendered.js';
 import { makeLiveStatePassword } from '../../firmware-config/secrets/telephony-secrets.js';
 import { diesWithParent, inNamespace, run } from '../../ops/lab/shell.js';
 import { parseExampleCalls } from '../support/example-calls.js';
+import { skipWithoutNamespaces } from '../support/single-mode.js';
 import { assert, assertRejects, spec, type TestContext } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
 import { archiveOutput } from '../support/daemon-logs.js';
@@ -89,6 +90,7 @@ async function openPair(t: Pick<TestContext, 'defer'>): Promise<void> {
 }
 
 spec('live state of a pair', { deadlineMs: 20_000 }, (it, before) => {
+  before(skipWithoutNamespaces);
   before(openPair);
 
   it('replicates to the partner over TLS', async () => {

@@ -9,6 +9,7 @@ import { parseNode } from '../../firmware-config/load/parse-node.js';
 import { parseSite } from '../../firmware-config/load/parse-site.js';
 import { renderNftables } from '../../firmware-config/render/nftables.js';
 import { diesWithParent, inNamespace, run } from '../../ops/lab/shell.js';
+import { skipWithoutNamespaces } from '../support/single-mode.js';
 import { assert, assertRejects, spec, type TestContext } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
 import { parseExampleCalls } from '../support/example-calls.js';
@@ -145,7 +146,9 @@ async function sendUdp(t: TestContext, address: string, port: number, bytes: num
   return received().length;
 }
 
-spec('packet filter syntax', (it) => {
+spec('packet filter syntax', (it, before) => {
+  before(skipWithoutNamespaces);
+
   for (const [of, nodeId] of [
     [site, 'a'],
     [site, 'd'],
@@ -168,6 +171,7 @@ spec('packet filter syntax', (it) => {
 });
 
 spec('a node behind its packet filter', { deadlineMs: 20_000 }, (it, before) => {
+  before(skipWithoutNamespaces);
   before(async (t) => {
     t.defer(closeNamespaces);
     await openNamespaces();

@@ -5,6 +5,7 @@ import { parseRouting } from '../../firmware-config/load/parse-routing.js';
 import { parseTelephony } from '../../firmware-config/load/parse-telephony.js';
 import type { CallConfigs } from '../../firmware-config/render/render-node.js';
 import type { Site } from '../../firmware-config/derive/site-nodes.js';
+import { lanOf } from '../../ops/lab/box-plan.js';
 
 /**
  * @param isAllDay Removes the business hours, so that every department is always open.
@@ -19,7 +20,8 @@ export function parseExampleCalls(site: Site, isAllDay = false, hasRecordingPoli
     ...(hasRecordingPolicy ? { recording } : {}),
   }));
   const routing = parseRouting({ ...exampleRouting, departments });
+  const lan = site.layout === 'single' ? lanOf(site) : undefined;
   // Disable periodic test calls, which would interfere with the test.
-  const calm = { ...(exampleTelephony(site.layout) as object), testCallsEverySeconds: 0 };
+  const calm = { ...(exampleTelephony(site.layout, lan) as object), testCallsEverySeconds: 0 };
   return { routing, telephony: parseTelephony(calm, { routing, site }) };
 }

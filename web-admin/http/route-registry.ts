@@ -78,6 +78,7 @@ export interface PanelDependencies {
 /** The dependencies of route handlers. */
 export interface RouteParts extends PanelDependencies {
   readonly settings: SettingsView;
+  readonly listenAddress?: string | undefined;
   readonly readStatus: (request: FastifyRequest) => Promise<PanelStatus>;
 }
 

@@ -212,6 +212,8 @@ export interface InboundSink {
 }
 
 export interface AdapterContext {
+  /** Where an inbound interface listens. Default: every address. */
+  readonly listenAddress?: string | undefined;
   /** The hospital's IANA time zone, for times that have no offset. */
   readonly timeZone: string;
   readonly clock: Clock;

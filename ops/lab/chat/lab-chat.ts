@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import type { Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Clock } from '../../../cluster/base/clock.js';
+import { sourceAddressOf } from '../box-plan.js';
 import type { Box } from '../box.js';
 import { demoPatient } from '../his/demo-patients.js';
 import type { LabHis } from '../his/lab-his.js';
@@ -67,7 +68,7 @@ export class LabChat {
     const nodeId = site.nodes[0]?.id ?? '';
     const enable = async (): Promise<void> => {
       const { settings, version } = await this.#box.requestBusiness(nodeId, 'chatSettings');
-      const trustedProxies = [plan.hub.gateway.split('/')[0]];
+      const trustedProxies = [sourceAddressOf(plan, 'hub')];
       await this.#box.requestBusiness(nodeId, 'putChatSettings', {
         settings: { ...settings, isEnabled: true, publicUrl, trustedProxies },
         version,

@@ -8,8 +8,10 @@ import { get } from 'node:https';
 import type { Clock } from '../../../cluster/base/clock.js';
 import { describeErrorChain } from '../../../cluster/base/errors.js';
 import { serveRpc, type RpcServer } from '../../../cluster/base/local-rpc.js';
+import { DEFAULTS } from '../../../firmware-config/defaults/defaults.js';
 import type { Site } from '../../../firmware-config/derive/site-nodes.js';
 import type { RecogniserSetting } from '../../../firmware-config/speech/recogniser-setting.js';
+import { opsErrors } from '../../errors.js';
 import { applyAttach, checkAttach, planAttach, undoAttach } from '../attach.js';
 import { inspectBox, type BoxStatus } from '../box-status.js';
 import { Box } from '../box.js';
@@ -23,7 +25,7 @@ import { saveDemoSurgePlan } from '../traffic/demo-surge.js';
 import { enableDemoSurveys } from '../surveys/demo-surveys.js';
 import { enableDemoConsents } from '../chat/demo-consents.js';
 import { EVERY_ADDRESS, LOOPBACK, PanelForwarder, type PanelListen } from '../panel/panel-forwarder.js';
-import { commandSocketOf, panelSocketOf } from '../state-folder.js';
+import { commandSocketOf, panelSocketOf, STATE_ROOT } from '../state-folder.js';
 import { renderStatus } from '../status-table.js';
 import { systemRng } from '../../../cluster/base/rng.js';
 import { prepareDemoSpeech } from '../traffic/demo-speech.js';
@@ -63,6 +65,8 @@ const TALK_MS_MEAN = 14_000;
 /** The site looks up the other patients when they call. */
 const FED_PATIENTS = 20;
 const SAMPLE_PAGE_PORT = 8080;
+const SINGLE_MODE_HINT =
+  'one node, no failover and no DR: for those, start without --single on a machine, a VM or a container with --privileged';
 const IVR_NUMBER = '01065129100';
 
 /** Returns the host addresses that the panel listens on. Pure. */
@@ -139,7 +143,7 @@ class BoxStart {
     this.#panel = new PanelForwarder({
       hubNamespace: this.#box.plan.hub.namespace,
       hub: { socket: panelSocketOf(boxId), addresses, port },
-      listen: planPanelListen(args, port),
+      listen: planPanelListen(args, DEFAULTS.ports.panel),
       nodeProgram,
       clock,
     });
@@ -406,7 +410,9 @@ class BoxStart {
       ],
       ['faults', 'npm run lab -- kill a          all of them: npm run lab -- --help'],
       ['status', 'npm run lab -- status'],
-      ['inside', `ip netns exec wl-${boxId}-phones bash`],
+      args.isSingle
+        ? (['single', SINGLE_MODE_HINT] as const)
+        : (['inside', `ip netns exec wl-${boxId}-phones bash`] as const),
       ['logs', `${this.#box.stateFolder}/a/log`],
     ] as const;
     const lines = rows.map(([what, how]) => `  ${what.padEnd(8)}${how}`);
@@ -427,6 +433,8 @@ export async function runStart(options: StartOptions): Promise<void> {
     if (stop.isRequested) await start.abandon(isUp);
     await stop.whenRequested;
   } catch (error) {
+    if (/no space left on device/i.test(describeErrorChain(error)))
+      throw opsErrors.LAB_DISK_FULL({ folder: STATE_ROOT });
     if (!(error instanceof StopRequestedError)) throw error;
   } finally {
     await start.takeDown();

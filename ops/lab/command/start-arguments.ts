@@ -2,6 +2,7 @@
 import { LAYOUT_NAMES } from '../../../cluster/base/site-layout.js';
 import { isIPv4 } from 'node:net';
 import type { SiteConfig } from '../../../firmware-config/schema/site.js';
+import { opsErrors } from '../../errors.js';
 import { DEFAULT_MODEL } from '../../speech/download-model.js';
 import type { AttachOptions } from '../attach.js';
 import { badArgument, boxOption, choiceOption, parseCommandLine, textOption } from './parse-command-line.js';
@@ -9,6 +10,8 @@ import { badArgument, boxOption, choiceOption, parseCommandLine, textOption } fr
 export interface StartArguments {
   readonly box?: string;
   readonly layout: SiteConfig['layout'];
+  /** One node on loopback, without namespaces. */
+  readonly isSingle?: true;
   readonly attach?: AttachOptions;
   readonly panelListen?: { readonly address: string; readonly port?: number };
   /** Ordinary calls per minute; 0 disables simulated traffic. */
@@ -23,12 +26,14 @@ export interface StartArguments {
 const CALLS_PER_MINUTE = 6;
 
 const USAGE =
-  'npm start -- [--box ID] [--layout LAYOUT] [--calls N] [--speech [MODEL]] [--attach INTERFACE] [--panel-listen ADDRESS[:PORT]]';
+  'npm start -- [--single] [--box ID] [--layout LAYOUT] [--calls N] [--speech [MODEL]] [--attach INTERFACE] [--panel-listen ADDRESS[:PORT]]';
 
 export const START_HELP = `Starts a lab site (a "box") in the foreground. Ctrl-C stops it.
 
   ${USAGE}
 
+  --single                  one node on loopback, without failover and DR; the default where network
+                            namespaces are not available, or with WARDLINE_SINGLE=1
   --box ID                  id of the box, 1 to 8 of a-z and 0-9; default: one that is free
   --layout LAYOUT           pair+dr (default): nodes a, b and the DR node d
                             two-two-one: nodes a, b, two DR nodes d, e and the witness w
@@ -52,6 +57,7 @@ export const START_HELP = `Starts a lab site (a "box") in the foreground. Ctrl-C
 `;
 
 const OPTIONS = {
+  single: 'boolean',
   box: 'string',
   layout: 'string',
   calls: 'string',
@@ -103,9 +109,10 @@ function parseCalls(text: string | undefined): number {
 
 /**
  * Parses and validates the options of `npm start`.
- * @throws LAB_BAD_ARGUMENT
+ * @param isSingleForced Whether single mode applies even without --single.
+ * @throws LAB_BAD_ARGUMENT, LAB_NEEDS_NAMESPACES
  */
-export function parseStartArguments(args: readonly string[]): StartArguments {
+export function parseStartArguments(args: readonly string[], isSingleForced = false): StartArguments {
   const completed = args.map((word, at) =>
     word === '--speech' && (args[at + 1] ?? '--').startsWith('--') ? `--speech=${DEFAULT_MODEL}` : word,
   );
@@ -119,10 +126,15 @@ export function parseStartArguments(args: readonly string[]): StartArguments {
     throw badArgument('--attach-address', 'it requires --attach', 'Name the interface with --attach.');
   const panelListen = textOption(values, 'panel-listen');
   const speech = textOption(values, 'speech');
+  const isSingle = isSingleForced || values['single'] === true;
+  const layout = choiceOption(values, 'layout', LAYOUT_NAMES) ?? (isSingle ? 'single' : 'pair+dr');
+  if (isSingle && layout !== 'single') throw opsErrors.LAB_NEEDS_NAMESPACES({ what: `--layout ${layout}` });
+  if (isSingle && attach !== undefined) throw opsErrors.LAB_NEEDS_NAMESPACES({ what: '--attach' });
   return {
+    ...(isSingle ? { isSingle } : {}),
     ...(speech === undefined ? {} : { speech }),
     ...(box === undefined ? {} : { box }),
-    layout: choiceOption(values, 'layout', LAYOUT_NAMES) ?? 'pair+dr',
+    layout,
     ...(attach === undefined ? {} : { attach: parseAttach(attach, attachAddress) }),
     ...(panelListen === undefined ? {} : { panelListen: parsePanelListen(panelListen) }),
     callsPerMinute: parseCalls(textOption(values, 'calls')),

@@ -6,7 +6,7 @@ import type { Clock } from '../../../cluster/base/clock.js';
 import { socketClient, type Client } from '../../../cluster/contracts/contract.js';
 import { HL7_PORTS } from '../../../firmware-config/defaults/hl7-ports.js';
 import { opsErrors } from '../../errors.js';
-import { getSpace } from '../box-plan.js';
+import { getSpace, sourceAddressOf } from '../box-plan.js';
 import type { Box } from '../box.js';
 import { diesWithParent, inNamespace } from '../shell.js';
 import { DEMO_SMS_LOGIN, DEMO_SMS_PORT, type SmsCentreContract } from '../sms/sms-centre-contract.js';
@@ -19,14 +19,14 @@ const RETRY_MS = 250;
 const REQUEST_DEADLINE_MS = 120_000;
 
 /** Returns the configuration of an interface to the demo HIS, before defaults are applied. Pure. */
-export function demoInterface(host: string): object {
+export function demoInterface(host: string, source = host): object {
   return {
     kind: 'hl7',
     id: 'demo-his',
     name: '示范医院 HIS (demo)',
     uses: ['patients', 'appointments', 'slots', 'booking', 'callNotes', 'consents'],
     charset: 'gb18030',
-    inbound: { port: HL7_PORTS.min, isTls: false, sources: [host] },
+    inbound: { port: HL7_PORTS.min, isTls: false, sources: [source] },
     outbound: { host, port: HL7_PORTS.min, isTls: false, receivingApplication: 'DEMO-HIS' },
   };
 }
@@ -69,7 +69,7 @@ export class LabHis {
     await Promise.race([once(child.stdout, 'data'), once(child, 'exit')]);
     if (child.exitCode !== null || child.signalCode !== null)
       throw opsErrors.LAB_FAULT_FAILED({ what: 'the demo HIS', problem: 'it ended before it was ready' });
-    await this.#configure(site.nodes[0]?.id ?? '', demoInterface(host));
+    await this.#configure(site.nodes[0]?.id ?? '', demoInterface(host, sourceAddressOf(plan, 'his')));
   }
 
   /** Makes the demo SMS centre the site's gateway. Call it after `start`. */

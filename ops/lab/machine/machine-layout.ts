@@ -9,6 +9,8 @@ import type { RecogniserSetting } from '../../../firmware-config/speech/recognis
 
 /** A machine's configuration, already validated on the host. */
 export interface MachineConfigs {
+  /** In single mode, the folder that holds the machine's /etc, /run and /var. Empty if it has its own mounts. */
+  readonly root: string;
   readonly site: Site;
   readonly node: NodeConfig;
   readonly calls: CallConfigs;

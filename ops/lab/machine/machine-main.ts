@@ -4,7 +4,7 @@
  * comes up, crashes or is given up, and {"event":"ready"} once every service has been tried.
  */
 import { existsSync, readdirSync } from 'node:fs';
-import { appendFile, mkdir, readFile, rm } from 'node:fs/promises';
+import { appendFile, cp, mkdir, readFile, rm } from 'node:fs/promises';
 import { RealClock } from '../../../cluster/base/clock.js';
 import { callRpc, serveRpc, type RpcParams } from '../../../cluster/base/local-rpc.js';
 import { businessFiles } from '../../../firmware-config/paths/business-files.js';
@@ -48,16 +48,33 @@ function asPlaceholder({ watchdogSeconds: _unused, ...service }: ServiceSpec): S
 }
 
 const configs = JSON.parse(await readFile(layout.configs, 'utf8')) as MachineConfigs;
-const { site, node, calls, pki, speech, hasDemoLogin = false, hasPublicListener = false } = configs;
+const { root, site, node, calls, pki, speech, hasDemoLogin = false, hasPublicListener = false } = configs;
 const planned = skipKeyCeremony(planServices(site, node))
   .map((service) => (service.name === 'public' && !hasPublicListener ? asPlaceholder(service) : service))
   .map((service) =>
     service.name === 'host' ? { ...service, environment: { WARDLINE_LAB_MACHINE: stateFolder } } : service,
   );
 const services = hasDemoLogin ? enableDemoLogin(planned) : planned;
+const isIsolated = root === '';
+
+/** Lets the commands that prepare a service find its user, which the host's /etc/passwd does not have. */
+function withOwnUsers(service: ServiceSpec): ServiceSpec {
+  const environment = [
+    'LD_PRELOAD=libnss_wrapper.so',
+    `NSS_WRAPPER_PASSWD=${root}/etc/passwd`,
+    `NSS_WRAPPER_GROUP=${root}/etc/group`,
+  ];
+  return { ...service, prepare: service.prepare.map((command) => ['env', ...environment, ...command]) };
+}
+
+if (!isIsolated) {
+  // As after the boot script, only the data folder survives a power cut.
+  for (const folder of ['/etc', '/run']) await rm(root + folder, { recursive: true, force: true });
+  for (const file of ['/etc/passwd', '/etc/group']) await cp(file, root + file, { dereference: true });
+}
 
 const users = await openUserTable(
-  (path, text) => appendFile(path, text),
+  (path, text) => appendFile(root + path, text),
   [
     ...services.flatMap((service) => [
       service,
@@ -66,19 +83,21 @@ const users = await openUserTable(
   ],
 );
 await writeRendered([...renderNode(site, node, calls), ...pki]);
-const settings = Object.entries(renderNetworkSysctl(site, node)).map(([name, value]) => `${name}=${value}`);
-if (settings.length > 0) await run(['sysctl', '-qw', ...settings], { clock });
-await writeRendered([{ path: nftablesPath(node), content: renderNftables(site, node, calls.telephony) }]);
-await run(['nft', '-f', nftablesPath(node)], { clock });
+if (isIsolated) {
+  const settings = Object.entries(renderNetworkSysctl(site, node)).map(([name, value]) => `${name}=${value}`);
+  if (settings.length > 0) await run(['sysctl', '-qw', ...settings], { clock });
+  await writeRendered([{ path: nftablesPath(node), content: renderNftables(site, node, calls.telephony) }]);
+  await run(['nft', '-f', nftablesPath(node)], { clock });
+}
 if (speech !== undefined && !existsSync(speechFiles(node).folder))
   await writeSetting(speechFiles(node).setting, speech);
 await mkdir(layout.logs, { recursive: true });
-await mkdir('/run/notify', { recursive: true });
+await mkdir(`${root}/run/notify`, { recursive: true });
 
-const supervisor = new Supervisor(services, {
+const supervisor = new Supervisor(isIsolated ? services : services.map(withOwnUsers), {
   clock,
   logs: layout.logs,
-  sockets: '/run/notify',
+  sockets: `${root}/run/notify`,
   openFilesHardMax: await findOpenFilesHardMax(),
   findIds: (user, group) => users.findIds(user, group),
   onReport: (report) => {

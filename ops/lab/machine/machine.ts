@@ -16,6 +16,7 @@ import type { SipEngineContract } from '../../../cluster/contracts/sip-engine.js
 import { opsErrors } from '../../errors.js';
 import { diesWithParent, inNamespace, run } from '../shell.js';
 import { BOOT_SCRIPT, machineLayout, type MachineConfigs, type MachineLayout } from './machine-layout.js';
+import { descendants, killTree } from './process-tree.js';
 import { sendSignal } from './send-signal.js';
 import type { MachineInspection } from './inspection.js';
 import type { ServiceReport, ServiceStatus } from './supervisor.js';
@@ -61,11 +62,17 @@ export class Machine {
     return this.#process !== undefined;
   }
 
+  /** False in single mode, where the machine is a process tree and a folder on the host. */
+  get #isIsolated(): boolean {
+    return this.#options.configs.root === '';
+  }
+
   /** Creates an empty disk, which survives power cuts. Replaces the existing disk of a powered-off machine. */
   async makeDisk(): Promise<void> {
     const { clock, stateFolder } = this.#options;
     await mkdir(stateFolder, { recursive: true, mode: 0o700 });
     await mkdir(this.#layout.logs, { recursive: true });
+    if (!this.#isIsolated) return rm(this.#options.configs.root, { recursive: true, force: true });
     await rm(this.#layout.disk, { force: true });
     await run(['truncate', '--size', DISK_SIZE, this.#layout.disk], { clock });
     const lazily = 'lazy_itable_init=1,lazy_journal_init=1';
@@ -92,7 +99,9 @@ export class Machine {
       '--',
       ...boot,
     ];
-    const [program, ...args] = diesWithParent(inNamespace(namespace, isolate));
+    const [program, ...args] = diesWithParent(
+      inNamespace(namespace, this.#isIsolated ? isolate : supervisor),
+    );
     const errors = await open(`${this.#layout.logs}/supervisor.log`, 'a');
     const child = spawn(program, args, { stdio: ['ignore', 'pipe', errors.fd], detached: true });
     await errors.close();
@@ -113,7 +122,10 @@ export class Machine {
     this.#process = undefined;
     const ended = once(child, 'exit');
     const init = await this.#findInit(child);
-    if (init !== undefined) sendSignal(init, 'SIGKILL');
+    if (init !== undefined) {
+      if (this.#isIsolated) sendSignal(init, 'SIGKILL');
+      else await killTree(init, this.#options.clock);
+    }
     child.kill('SIGKILL');
     await ended;
   }
@@ -174,18 +186,24 @@ export class Machine {
   async signalAll(signal: 'SIGSTOP' | 'SIGCONT'): Promise<number> {
     const init = this.#process === undefined ? undefined : await this.#findInit(this.#process);
     if (init === undefined) return 0;
-    const pids = await processesIn(await readlink(`/proc/${String(init)}/ns/pid`));
+    const pids = this.#isIsolated
+      ? await processesIn(await readlink(`/proc/${String(init)}/ns/pid`))
+      : await descendants(init);
     for (const pid of pids) sendSignal(pid, signal);
     return pids.length;
   }
 
   /** Returns the command that runs `command` in the machine's mount and network namespaces. */
   async enter(command: readonly string[]): Promise<readonly string[]> {
+    const { namespace, configs } = this.#options;
+    if (!this.#isIsolated)
+      return inNamespace(namespace, ['env', `WARDLINE_LAB_ROOT=${configs.root}`, ...command]);
     return ['nsenter', '--target', String(await this.#getInit()), '--mount', '--net', '--', ...command];
   }
 
   /** Returns the host's path to the machine's root folder. */
   async getRoot(): Promise<string> {
+    if (!this.#isIsolated) return this.#options.configs.root;
     return `/proc/${String(await this.#getInit())}/root`;
   }
 
@@ -195,8 +213,9 @@ export class Machine {
     return init;
   }
 
-  /** Returns the host PID of the machine's init process, which is the child of unshare. */
+  /** Returns the host PID of the machine's init process, which is the child of unshare, or else of its supervisor. */
   async #findInit(child: ChildProcess): Promise<number | undefined> {
+    if (!this.#isIsolated) return child.pid;
     const pid = String(child.pid ?? 0);
     const children = await readFile(`/proc/${pid}/task/${pid}/children`, 'utf8').catch(() => '');
     const first = Number(children.trim().split(' ')[0]);

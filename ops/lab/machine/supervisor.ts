@@ -9,8 +9,9 @@ import { dirname } from 'node:path';
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { Command, ServiceSpec } from '../../../firmware-config/services/service-spec.js';
 import type { ServiceAction } from '../../host/service-manager-port.js';
-import { run, withNiceness } from '../shell.js';
+import { diesWithParent, hasCapability, run, withNiceness } from '../shell.js';
 import { openNotifyReceiver, type NotifyReceiver } from './notify-receiver.js';
+import { descendants } from './process-tree.js';
 import { sendSignal } from './send-signal.js';
 import {
   nextServiceState,
@@ -209,6 +210,7 @@ class SupervisedService {
     const child = spawn(program, args, {
       stdio: ['ignore', log.fd, log.fd],
       detached: true,
+      cwd: '/',
       env: { PATH, ...environment, ...watchdog, NOTIFY_SOCKET: notifySocket },
     });
     this.#child = child;
@@ -269,14 +271,18 @@ class SupervisedService {
     const files = openFilesMax === undefined ? [] : ['prlimit', `--nofile=${String(openFiles)}`];
     const network = this.spec.needs.includes('privateNetwork') ? PRIVATE_NETWORK : [];
     const limits = withNiceness(niceness, [...network, ...files]);
-    if (user === 'root') return [...limits, ...command];
-    const caps = capabilities.map((name) => `+${name}`).join(',');
+    if (user === 'root') return [...limits, ...diesWithParent(command)];
+    const caps = capabilities
+      .filter(hasCapability)
+      .map((name) => `+${name}`)
+      .join(',');
     const keep = caps === '' ? [] : ['--inh-caps', caps, '--ambient-caps', caps];
     const { uid, gid } = this.#options.findIds(user, group);
     const more = moreGroups.map((name) => String(this.#options.findIds(user, name).gid));
-    const groups = more.length === 0 ? ['--init-groups'] : ['--groups', more.join(',')];
+    const groups = more.length === 0 ? ['--clear-groups'] : ['--groups', more.join(',')];
     const identity = ['--reuid', String(uid), '--regid', String(gid), ...groups];
-    return [...limits, 'setpriv', ...identity, ...keep, ...command];
+    // In single mode no PID namespace ends the services with their supervisor.
+    return [...limits, 'setpriv', ...identity, ...keep, '--pdeathsig', 'KILL', ...command];
   }
 
   async #report(what: ServiceReport['what']): Promise<void> {
@@ -344,11 +350,4 @@ export class Supervisor {
   #enabled(): readonly SupervisedService[] {
     return [...this.#services.values()].filter(({ isEnabled }) => isEnabled);
   }
-}
-
-async function descendants(pid: number): Promise<number[]> {
-  const text = await readFile(`/proc/${String(pid)}/task/${String(pid)}/children`, 'utf8').catch(() => '');
-  const children = text.split(' ').filter((word) => word !== '');
-  const below = await Promise.all(children.map((child) => descendants(Number(child))));
-  return [pid, ...below.flat()];
 }

@@ -1,6 +1,6 @@
 /**
  * Unix users of a machine. Some exist on the host, created by packages. The others are added only to the machine's own
- * overlay of /etc, so the lab leaves no users behind.
+ * copy of /etc, so the lab leaves no users behind.
  */
 import { readFile } from 'node:fs/promises';
 

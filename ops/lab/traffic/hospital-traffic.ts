@@ -7,7 +7,7 @@ import type { Rng } from '../../../cluster/base/rng.js';
 import type { ControlSeat } from '../../../cluster/contracts/call-control-status.js';
 import { examplePassword, examplePin } from '../../../firmware-config/defaults/example-telephony.js';
 import type { Box } from '../box.js';
-import { getSpace } from '../box-plan.js';
+import { getSpace, lanOf } from '../box-plan.js';
 import type { HostPort } from '../../softphone/sip-wire.js';
 import type { CallReport } from '../../softphone/ua-call.js';
 import { UaFarm } from '../../softphone/ua-farm.js';
@@ -51,7 +51,7 @@ const CARRIER_HZ = 900;
 /** Phone tones lie above the carrier's tone; prompts and music on hold lie below it. */
 const PHONE_HZ_BASE = 1000;
 const PHONES_FIRST_HOST = 100;
-const CARRIER_ADDRESS = '10.77.0.20';
+const CARRIER_HOST = 20;
 /** Prefix of the demonstration hospital's numbers. */
 const HOSPITAL_PREFIX = '+861065129';
 const ANSWER_MS = { min: 1200, max: 3500 };
@@ -102,7 +102,7 @@ export class HospitalTraffic {
     for (const [index, [node, address]] of carriers.entries()) {
       await this.#trunk.open({
         agent: `carrier-${node}`,
-        address: CARRIER_ADDRESS,
+        address: `${lanOf(box.site)}.${String(CARRIER_HOST)}`,
         port: SIP_PORT + index * 10,
         hz: CARRIER_HZ,
         // An emergency call from the hospital keeps ringing at the carrier until a seat answers it.
@@ -157,7 +157,7 @@ export class HospitalTraffic {
   }
 
   async #startPhone({ extension, dispatchNode = '' }: ControlSeat): Promise<void> {
-    const { addresses, rng } = this.#options;
+    const { box, addresses, rng } = this.#options;
     const phones = this.#phones;
     const server = addresses[dispatchNode];
     if (phones === undefined || server === undefined) return;
@@ -166,7 +166,7 @@ export class HospitalTraffic {
       agent: extension,
       user: extension,
       password: examplePassword(extension),
-      address: `10.77.0.${String(PHONES_FIRST_HOST + index)}`,
+      address: `${lanOf(box.site)}.${String(PHONES_FIRST_HOST + index)}`,
       server: { address: server, port: SIP_PORT },
       fallbacks: this.#fallbacksOf(server),
       hz: PHONE_HZ_BASE + index * 100,

@@ -12,7 +12,7 @@ story(
     const { page } = browser;
     await page.goto(`https://${SERVICE_ADDRESSES.b}:8443/`);
     await page.getByRole('button', { name: '使用一次性初始化码创建账号' }).click();
-    await browser.createFirstAccount(await readFirstCode(site.box, 'b'));
+    await browser.createFirstAccount(await readFirstCode(site.box, site.otherNode));
 
     await site.dial(MAIN_NUMBER, '13800130501');
     const waiting = page.locator('.queue', { hasText: '总机' }).locator('.queue-waiting');

@@ -2,7 +2,7 @@ import { isOver } from '../../support/box/call-lab.js';
 import { MAIN_NUMBER, story } from '../../support/site/story.js';
 import { assert } from '../../support/spec.js';
 
-story('calls that arrived while a node was off move to it on failback', async (site) => {
+story('calls that arrived while a node was off move to it on failback', { needs: 'pair' }, async (site) => {
   const { box, lab } = site;
   await box.kill('a');
   const phone = await site.logInAgent('8005');

@@ -2,7 +2,7 @@ import { isOver } from '../../support/box/call-lab.js';
 import { MAIN_NUMBER, story } from '../../support/site/story.js';
 import { assert } from '../../support/spec.js';
 
-story('connected, held and queued calls survive a node failure', async (site) => {
+story('connected, held and queued calls survive a node failure', { needs: 'pair' }, async (site) => {
   const { box, lab } = site;
   const phone = await site.logInAgent('8005');
   const connected = await site.answer(phone, await site.dial(MAIN_NUMBER, '13800130301'));

@@ -10,7 +10,7 @@ import type { TestContext } from '../spec-case.js';
 import { notYet, waitFor } from '../wait.js';
 import { CARRIER_HZ, type Sound, untilHeard } from './hearing.js';
 import { findClosedRecords, queryStore, type Rows } from './store-query.js';
-import { clock, isEverythingInSync, SERVICE_ADDRESSES, type SiteNodeId } from './test-box.js';
+import { clock, isEverythingInSync, LAN, SERVICE_ADDRESSES, type SiteNodeId } from './test-box.js';
 
 export { CARRIER_HZ };
 
@@ -76,7 +76,7 @@ export class CallLab {
       user: extension,
       password: examplePassword(extension),
       hz,
-      address: `10.77.0.${String(100 + (Number(extension) % 100))}`,
+      address: `${LAN}.${String(100 + (Number(extension) % 100))}`,
       server: { address: SERVICE_ADDRESSES[node], port: 5060 },
       ...more,
     });
@@ -105,7 +105,7 @@ export class CallLab {
     await this.trunk.open({
       agent: 'carrier',
       user: 'carrier',
-      address: '10.77.0.20',
+      address: `${LAN}.20`,
       port: 5060,
       hz: CARRIER_HZ,
       server: { address: SERVICE_ADDRESSES[node], port: 5060 },

@@ -7,24 +7,35 @@ import type { StoreUser } from '../../../firmware-config/paths/store-files.js';
 import type { CallConfigs } from '../../../firmware-config/render/render-node.js';
 import { makeLiveStatePassword } from '../../../firmware-config/secrets/telephony-secrets.js';
 import type { RecogniserSetting } from '../../../firmware-config/speech/recogniser-setting.js';
+import { lanOf } from '../../../ops/lab/box-plan.js';
 import { Box } from '../../../ops/lab/box.js';
 import { RQLITED } from '../store/test-rqlited.js';
 import type { MachineInspection } from '../../../ops/lab/machine/inspection.js';
 import { diesWithParent, run } from '../../../ops/lab/shell.js';
+import { singleSite, TEST_SLOT } from '../../../ops/lab/single-mode.js';
 import { logArchive } from '../daemon-logs.js';
 import { parseExampleCalls } from '../example-calls.js';
 import { projectRoot } from '../project-files.js';
+import { isSingleMode } from '../single-mode.js';
 
 export const clock = new RealClock();
 export const SITE_NODES = ['a', 'b'] as const;
 export type SiteNodeId = (typeof SITE_NODES)[number];
-export const SERVICE_ADDRESSES: Readonly<Record<SiteNodeId, string>> = { a: '10.77.0.11', b: '10.77.0.12' };
-export const DR_ADDRESSES = { d: '10.78.0.11' } as const;
-export const NODE_ADDRESSES: Readonly<Record<string, string>> = {
-  a: '10.77.0.1',
-  b: '10.77.0.2',
-  d: '10.78.0.1',
+/** The tests connect to these ports by number. */
+const singleModeSite = isSingleMode
+  ? singleSite(TEST_SLOT, ['panel', 'public', 'partner', 'rqliteHttp'])
+  : undefined;
+/** The first three octets of the site's LAN. */
+export const LAN = singleModeSite === undefined ? '10.77.0' : lanOf(singleModeSite);
+/** In single mode, both lead to the only node. */
+export const SERVICE_ADDRESSES: Readonly<Record<SiteNodeId, string>> = {
+  a: `${LAN}.11`,
+  b: isSingleMode ? `${LAN}.11` : `${LAN}.12`,
 };
+export const DR_ADDRESSES = { d: '10.78.0.11' } as const;
+export const NODE_ADDRESSES: Readonly<Record<string, string>> = isSingleMode
+  ? { a: SERVICE_ADDRESSES.a }
+  : { a: '10.77.0.1', b: '10.77.0.2', d: '10.78.0.1' };
 
 export interface TestBox {
   readonly box: Box;
@@ -68,7 +79,7 @@ export function makeTestBox(options: TestBoxOptions = {}): TestBox {
   const { isAllDay = false, calls, node = {}, mediaTimeoutSeconds, rqlited } = options;
   const warnings: string[] = [];
   const media = mediaTimeoutSeconds === undefined ? {} : { timeoutSeconds: mediaTimeoutSeconds };
-  const site = parseSite({ ...labSite(), media, ...options.site });
+  const site = parseSite({ ...(singleModeSite ?? labSite()), media, ...options.site });
   const box = new Box({
     boxId: `t${String(systemRng().integer(0, 999_999))}`,
     site,
@@ -89,7 +100,7 @@ export function makeTestBox(options: TestBoxOptions = {}): TestBox {
 }
 
 /** Source addresses for SIP requests: the carrier configured in the trunks, and an unknown phone. */
-const SIP_SOURCES = { trunk: '10.77.0.20', phones: '10.77.0.100' } as const;
+const SIP_SOURCES = { trunk: `${LAN}.20`, phones: `${LAN}.100` } as const;
 
 /** Sends one out-of-dialog SIP request and returns the status line of the final response. */
 export async function sendSipRequest(
@@ -148,7 +159,7 @@ function areAddressesOnHomeNode(id: string, { serviceAddresses = [] }: MachineIn
 }
 
 function isInSync(id: string, seen: MachineInspection): boolean {
-  const hasPartner = (SITE_NODES as readonly string[]).includes(id);
+  const hasPartner = !isSingleMode && (SITE_NODES as readonly string[]).includes(id);
   return (
     (seen.raft?.leaderId ?? '') !== '' &&
     seen.services.every(({ state }) => state === 'Up') &&
@@ -191,7 +202,7 @@ export async function requestStore(
 ): Promise<string> {
   const { path, body, user = 'operator', seconds = 5, address = NODE_ADDRESSES[nodeId] ?? '' } = request;
   const script =
-    `cd /etc/wardline/pki && exec curl -sS -m ${String(seconds)} --noproxy "*" --cacert ca.pem --cert $0.pem --key $0-key.pem ` +
+    `cd $WARDLINE_LAB_ROOT/etc/wardline/pki && exec curl -sS -m ${String(seconds)} --noproxy "*" --cacert ca.pem --cert $0.pem --key $0-key.pem ` +
     '-u "$0:$(cat $0-store-password)" "$@"';
   const json = body === undefined ? [] : ['-H', 'Content-Type: application/json', '--data-binary', '@-'];
   const target = ['--connect-to', `::${address}:`, `https://store.${nodeId}:4001/${path}`];

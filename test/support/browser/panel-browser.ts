@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { chromium, type Browser, type Page, type Response } from 'playwright-core';
 import type { Box } from '../../../ops/lab/box.js';
 import { getSpace } from '../../../ops/lab/box-plan.js';
+import { inNamespace } from '../../../ops/lab/shell.js';
 import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/auth/totp.js';
 import { findEndpoint, findSchemaMismatches } from '../panel/find-schema-mismatches.js';
 import { logArchive } from '../daemon-logs.js';
@@ -94,7 +95,7 @@ export class PanelBrowser {
     // The bind mount is in a mount namespace that ends with the browser.
     const mount = resolver === undefined ? '' : `mount --bind ${resolver} /etc/resolv.conf && `;
     const start = `sh -c '${mount}exec ${CHROMIUM} "$@"' sh "$@"`;
-    await writeFile(wrapper, `#!/bin/sh\nexec ip netns exec ${namespace} ${start}\n`);
+    await writeFile(wrapper, `#!/bin/sh\nexec ${inNamespace(namespace, [start]).join(' ')}\n`);
     await chmod(wrapper, 0o755);
     const args = named === undefined ? [] : await trustSite(box, named);
     return PanelBrowser.#openContext(await chromium.launch({ executablePath: wrapper, args }));

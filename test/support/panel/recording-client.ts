@@ -13,6 +13,8 @@ import { createApprover } from '../vault/test-approver.js';
 import { notYet, waitFor } from '../wait.js';
 import { standingGrantOf } from '../../../web-admin/features/voicemail/model/standing-grant.js';
 
+type Host = Pick<Box, 'site' | 'stateFolder' | 'runIn'>;
+
 const DEADLINE_MS = 120_000;
 const WAV_HEADER_BYTES = 44;
 
@@ -39,19 +41,19 @@ export function mainToneOf(samples: Int16Array): number | undefined {
 
 /** Every method throws an error with the response body if the panel reports a failure. */
 export class RecordingClient {
-  readonly #box: Box;
+  readonly #box: Host;
   readonly #url: string;
   readonly #id = randomUUID();
   readonly #approver = createApprover('demo-dutyManager');
 
-  private constructor(box: Box, address: string) {
+  private constructor(box: Host, address: string) {
     this.#box = box;
-    this.#url = `https://${address}:8443/api`;
+    this.#url = `https://${address.includes(':') ? address : `${address}:8443`}/api`;
   }
 
   /** Logs in without enrolling an approval key, which needs a quorum. */
   static async logIn(
-    box: Box,
+    box: Host,
     address: string,
     roles: readonly DemoRole[] = ['complianceOfficer', 'dutyManager'],
   ): Promise<RecordingClient> {
@@ -60,8 +62,8 @@ export class RecordingClient {
     return client;
   }
 
-  /** @param address The address or service address of any node. */
-  static async open(box: Box, address: string): Promise<RecordingClient> {
+  /** @param address The address or service address of any node, with an optional port. */
+  static async open(box: Host, address: string): Promise<RecordingClient> {
     const client = await RecordingClient.logIn(box, address);
     const key = client.#approver.credential.publicKey;
     await client.call('dutyManager', 'approval-keys', { kind: 'browserKey', key, label: 'test' });

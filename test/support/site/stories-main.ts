@@ -23,12 +23,13 @@ const { box, warnings: serviceFailures } = makeTestBox({
   hasDemoLogin: true,
   site: RELAXED_TIMERS,
 });
+const nodes = SITE_NODES.filter((id) => id in NODE_ADDRESSES);
 /** Number of characters already checked, by log path. */
 const checkedLengths = new Map<string, number>();
 
 /** Powers on every node and waits until the site is healthy. */
 async function restoreNodes(): Promise<void> {
-  for (const node of SITE_NODES) if (!box.isOn(node)) await box.powerOn(node);
+  for (const node of nodes) if (!box.isOn(node)) await box.powerOn(node);
   await box.failBackAll();
   await waitFor('all nodes are in sync', () => isEverythingInSync(box), {
     deadlineMs: 30_000,
@@ -38,12 +39,12 @@ async function restoreNodes(): Promise<void> {
 
 /** Ends all calls, logs out the agents and unregisters the phones. */
 async function clearCalls({ lab, phones }: StorySite): Promise<void> {
-  for (const node of SITE_NODES) await lab.reset([], node);
+  for (const node of nodes) await lab.reset([], node);
   for (const phone of phones) {
     await lab.dialCode(phone, '*12');
     await lab.phones.register(phone.extension, 0);
   }
-  for (const node of SITE_NODES) await lab.waitUntilIdle(node);
+  for (const node of nodes) await lab.waitUntilIdle(node);
 }
 
 async function takeNewLogErrors(): Promise<string[]> {

@@ -23,7 +23,8 @@ const MachineView = frozen(
     bootWallMs: wallMs,
     wallMs,
     isClockSynchronised: nullable(Type.Boolean()),
-    isFirewallLoaded: Type.Boolean(),
+    /** Absent on a node that listens only on loopback, and so has no firewall. */
+    isFirewallLoaded: Type.Optional(Type.Boolean()),
     capacity: nullable(Capacity),
     services: Type.Array(Type.String()),
     certificates: Type.Array(

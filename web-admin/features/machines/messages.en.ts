@@ -17,6 +17,7 @@ export const en: Record<keyof typeof zh, string> = {
   'machine.clock.unknown': 'synchronisation unknown',
   'machine.firewall': 'Firewall',
   'machine.firewall.loaded': 'Loaded',
+  'machine.firewall.unused': 'Not used: loopback only',
   'machine.firewall.failed': 'Cannot be loaded; see the alarm',
   'machine.certificate.panel': 'Panel certificate',
   'machine.certificate.phones': 'SIP certificate',

@@ -15,6 +15,7 @@ export const zh = {
   'machine.clock.unknown': '同步状态未知',
   'machine.firewall': '防火墙',
   'machine.firewall.loaded': '已加载',
+  'machine.firewall.unused': '未启用（仅监听回环地址）',
   'machine.firewall.failed': '无法加载，请查看告警',
   'machine.certificate.panel': '管理面板证书',
   'machine.certificate.phones': 'SIP 证书',

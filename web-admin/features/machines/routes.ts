@@ -43,7 +43,7 @@ async function readMachine(site: DrillSite, node: string): Promise<MachineView> 
     bootWallMs,
     wallMs,
     isClockSynchronised,
-    isFirewallLoaded: status.firewall.problem === null,
+    ...(status.firewall.isUnused === true ? {} : { isFirewallLoaded: status.firewall.problem === null }),
     capacity: status.capacity,
     services: services.map(({ name }) => name),
     certificates: [

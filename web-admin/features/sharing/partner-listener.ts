@@ -145,7 +145,8 @@ export class PartnerListener {
     server.on('error', () => undefined);
     this.#server = server;
     try {
-      await once(server.listen(this.#parts.settings.ports['partner'], EVERY_ADDRESS), 'listening');
+      const { settings, listenAddress = EVERY_ADDRESS } = this.#parts;
+      await once(server.listen(settings.ports['partner'], listenAddress), 'listening');
       this.#problem = undefined;
     } catch (error) {
       this.#server = undefined;

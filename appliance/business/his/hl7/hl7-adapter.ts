@@ -169,13 +169,14 @@ function createListener(
   config: Hl7Config,
   inbound: NonNullable<Hl7Config['inbound']>,
   dialect: Dialect,
-  { clock, log }: AdapterContext,
+  { listenAddress = '0.0.0.0', clock, log }: AdapterContext,
 ): HisAdapter {
   let server: MllpServer | undefined;
   let lastProblemMs = -Infinity;
   return {
     listen: async (sink) => {
       server = await listenMllp({
+        host: listenAddress,
         port: inbound.port,
         allowedSources: inbound.sources,
         tls: getListenerTls(config),

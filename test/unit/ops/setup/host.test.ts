@@ -1,15 +1,11 @@
-import { chmod, mkdir, mkdtemp, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { assert, spec } from '../../../support/spec.js';
 import {
-  findClosedFolder,
+  completePath,
   findHostProblem,
   findResourceProblem,
   FIRST_INSTALL_BYTES,
   MEMORY_BYTES,
   parseAvailableMemory,
-  parseCapabilities,
   readResources,
   WARM_START_BYTES,
 } from '../../../../ops/setup/host.mjs';
@@ -18,19 +14,15 @@ const GOOD = {
   platform: 'linux',
   hasApt: true,
   nodeVersion: '20.19.0',
-  uid: 0,
-  capabilities: (1n << 41n) - 1n,
-  closedFolder: undefined as string | undefined,
+  arch: 'x64',
 };
-const START = { name: 'start', startsBox: true };
-const WITHOUT_SYS_ADMIN = GOOD.capabilities & ~(1n << 21n);
 
-function problemWith(facts: Partial<typeof GOOD>, command = START): string {
-  return findHostProblem({ ...GOOD, ...facts }, command) ?? 'no problem';
+function problemWith(facts: Partial<typeof GOOD>): string {
+  return findHostProblem({ ...GOOD, ...facts }) ?? 'no problem';
 }
 
 spec('host check', (it) => {
-  it('accepts Debian with Node 20.19 as root', () => {
+  it('accepts Debian with Node 20.19', () => {
     assert.is(problemWith({}), 'no problem');
   });
 
@@ -48,32 +40,13 @@ spec('host check', (it) => {
     }
   });
 
-  it('rejects a user other than root', () => {
-    assert.match(problemWith({ uid: 1000 }), /as root/);
+  it('rejects a processor for which there is no rqlited', () => {
+    assert.match(problemWith({ arch: 'arm64' }), /this one is arm64: use an x86-64 machine/);
   });
 
-  it('rejects root without namespace capabilities, except for tests and lab commands', () => {
-    const capabilities = WITHOUT_SYS_ADMIN;
-    assert.match(problemWith({ capabilities }), /--privileged/);
-    assert.is(problemWith({ capabilities }, { name: 'test', startsBox: true }), 'no problem');
-    assert.is(problemWith({ capabilities }, { name: 'lab', startsBox: false }), 'no problem');
-  });
-
-  it("rejects a start from a folder that services cannot enter, such as root's home", async (t) => {
-    const closedFolder = '/root';
-    assert.match(problemWith({ closedFolder }), /cannot access \/root: clone into another folder/);
-    assert.is(problemWith({ closedFolder }, { name: 'test', startsBox: true }), 'no problem');
-    const folder = await mkdtemp(join(tmpdir(), 'wardline-closed-'));
-    t.defer(() => rm(folder, { recursive: true }));
-    await mkdir(join(folder, 'project'), { mode: 0o755 });
-    assert.is(findClosedFolder(join(folder, 'project')), folder);
-    await chmod(folder, 0o711);
-    assert.is.not(findClosedFolder(join(folder, 'project')), folder);
-  });
-
-  it("parses the capabilities in the kernel's format", () => {
-    assert.is(parseCapabilities('CapPrm:\t0\nCapEff:\t000001ffffdfffff\nCapBnd:\tff\n'), WITHOUT_SYS_ADMIN);
-    assert.is(parseCapabilities('nothing of the kind'), 0n);
+  it("adds this Node and the administrator's programs to PATH, and keeps its order", () => {
+    assert.is(completePath('/usr/bin', '/nvm/bin/node'), '/nvm/bin:/usr/bin:/usr/sbin:/sbin');
+    assert.is(completePath('/sbin:/usr/bin', '/usr/bin/node'), '/sbin:/usr/bin:/usr/sbin');
   });
 });
 
@@ -102,11 +75,11 @@ spec('disk and memory check', (it) => {
     assert.is(findResourceProblem({ ...room, freeBytes, isFirstInstall: false }), undefined);
   });
 
-  it('fails below 300 MB of disk or 1000 MB of memory', () => {
+  it('fails below 600 MB of disk or 1000 MB of memory', () => {
     const warm = { ...room, isFirstInstall: false };
     assert.match(
       findResourceProblem({ ...warm, freeBytes: WARM_START_BYTES - 1 }) ?? '',
-      /a start needs 300 MB/,
+      /a start needs 600 MB/,
     );
     assert.match(
       findResourceProblem({ ...warm, memoryBytes: MEMORY_BYTES - 1 }) ?? '',

@@ -54,7 +54,10 @@ function Facts({ node, machine, reload }: MachineProps & { readonly reload: () =
     },
     {
       label: t('machine.firewall'),
-      children: t(machine.isFirewallLoaded ? 'machine.firewall.loaded' : 'machine.firewall.failed'),
+      children:
+        machine.isFirewallLoaded === undefined
+          ? t('machine.firewall.unused')
+          : t(machine.isFirewallLoaded ? 'machine.firewall.loaded' : 'machine.firewall.failed'),
     },
     ...certificates.map(({ of, expiresWallMs }) => ({
       label: t(`machine.certificate.${of}`),

@@ -1,0 +1,11 @@
+import { PrivateClone } from '../../support/private-clone.js';
+import { assert, spec } from '../../support/spec.js';
+
+spec('npm test below a home folder of mode 700', { deadlineMs: 1_500_000 }, (it) => {
+  it('passes as root', async (t) => {
+    const clone = await PrivateClone.create(t, 'root');
+    const { code, output } = await (await clone.run(t, 'npm test -- --fail-on-skip')).ended();
+    assert.is(code, 0, output.slice(-20_000));
+    assert.match(output, /[1-9]\d* passed, 0 failed, 0 skipped/);
+  });
+});
