@@ -24,9 +24,9 @@ export function enableDemoLogin(services: readonly ServiceSpec[]): readonly Serv
 }
 
 /** Links the demo account of the agent role to an agent of the demo hospital. */
-export function linkDemoAgent(telephony: Telephony): Telephony {
+export function linkDemoAgent(telephony: Telephony, agentId: string = DEMO_AGENT.id): Telephony {
   const agents = telephony.agents.map((agent) =>
-    agent.id === DEMO_AGENT.id ? { ...agent, account: DEMO_AGENT.account } : agent,
+    agent.id === agentId ? { ...agent, account: DEMO_AGENT.account } : agent,
   );
   return { ...telephony, agents };
 }

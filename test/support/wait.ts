@@ -131,3 +131,8 @@ export async function waitFor<T>(
     clearTimeout(timer);
   }
 }
+
+/** Waits for the background work of a lab site, which may take several 5 s ticks of the business process. */
+export function eventually<T>(description: string, probe: () => T | Promise<T>): Promise<Arrived<T>> {
+  return waitFor(description, probe, { deadlineMs: 20_000, intervalMs: 250 });
+}

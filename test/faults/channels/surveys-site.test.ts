@@ -1,20 +1,16 @@
-/** An SMS survey link through the public listener, and a keypad survey across a node failure, on a lab site. */
-import { LabChat } from '../../../ops/lab/chat/lab-chat.js';
-import { LabHis } from '../../../ops/lab/his/lab-his.js';
+/** A keypad survey across a node failure, on a lab site. */
 import { enableDemoSurveys } from '../../../ops/lab/surveys/demo-surveys.js';
 import { CallLab, isOver } from '../../support/box/call-lab.js';
 import { clock, makeTestBox, RELAXED_TIMERS } from '../../support/box/test-box.js';
 import { assert, spec } from '../../support/spec.js';
 import { notYet, waitFor } from '../../support/wait.js';
 
-const { box } = makeTestBox({ isAllDay: true, hasPublicListener: true, site: RELAXED_TIMERS });
+const { box } = makeTestBox({ isAllDay: true, site: RELAXED_TIMERS });
 const SLOW = { deadlineMs: 45_000, intervalMs: 1000 };
-const APPOINTMENTS = '01065129114';
 const COMPLAINTS = '01065129315';
 const PAUSE_MS = 1500;
 
 spec('surveys in the lab', { deadlineMs: 120_000 }, (it, before) => {
-  const his = new LabHis(box, clock);
   let lab: CallLab;
 
   const until = (sql: string, wanted: string): Promise<unknown> =>
@@ -49,29 +45,8 @@ spec('surveys in the lab', { deadlineMs: 120_000 }, (it, before) => {
 
   before({ deadlineMs: 180_000 }, async (t) => {
     lab = await CallLab.start(t, box);
-    const chat = new LabChat(box, clock);
-    t.defer(() => Promise.all([chat.stop(), his.stop()]));
-    await his.start();
-    await his.connectSms();
-    await enableDemoSurveys(box, await chat.start());
+    await enableDemoSurveys(box, 'https://survey.hospital.example/');
     await lab.openCarrier();
-  });
-
-  it('sends a link after a call, whose form accepts one answer', async () => {
-    await serve('8007', APPOINTMENTS, '13800138000');
-    const link = await waitFor(
-      'the SMS arrives',
-      async () => /http\S+/.exec((await his.ask('smsReceived'))[0]?.text ?? '')?.[0] ?? notYet('no SMS'),
-      SLOW,
-    );
-    const submit = async (): Promise<string> =>
-      (await fetch(`${link}?lang=en`, { method: 'POST', body: new URLSearchParams({ q0: '5' }) })).text();
-    assert.match(await submit(), 'have been submitted');
-    assert.match(await submit(), 'already been submitted');
-    await until(
-      "SELECT concat_ws(' ', channel, department, score) FROM survey_responses",
-      'sms appointments 5',
-    );
   });
 
   it('continues a keypad survey after a node failure, and opens a ticket for the low score', async () => {

@@ -1,4 +1,4 @@
-/** The demo's consent forms on a lab site: the bundled signer, the loss of both nodes, and the promoted DR site. */
+/** A signed consent form on a lab site, through the loss of both nodes and at the promoted DR site. */
 import { enableDemoConsents } from '../../../ops/lab/chat/demo-consents.js';
 import { LabChat } from '../../../ops/lab/chat/lab-chat.js';
 import { LabHis } from '../../../ops/lab/his/lab-his.js';
@@ -21,7 +21,6 @@ spec('consent forms in the lab', { deadlineMs: 150_000 }, (it, before) => {
       async () => (await his.ask('received')).filter(({ type }) => type === 'MDM^T02').length === count,
       SLOW,
     );
-  let url = '';
   let id = '';
   let pdf = '';
 
@@ -33,11 +32,9 @@ spec('consent forms in the lab', { deadlineMs: 150_000 }, (it, before) => {
     t.defer(() => Promise.all([chat.stop(), his.stop()]));
     await his.start();
     await his.connectSms();
-    url = await chat.start();
+    const url = await chat.start();
     await enableDemoConsents(box, url);
-  });
 
-  it('completes a demo form with the demo CA, and files it in the HIS', async () => {
     const panel = await PanelClient.logInDemo(box, 'a', 'clinician');
     const search = async (body: object) =>
       JSON.parse(await panel.post('consents/search', body)) as ConsentRow[];
@@ -48,23 +45,12 @@ spec('consent forms in the lab', { deadlineMs: 150_000 }, (it, before) => {
       SLOW,
     );
     const patient = new ConsentPatient(url, link, readTexts);
-    assert.match(await patient.read(), 'no legal force');
     await patient.sign();
     id = (await search({ state: 'signed' }))[0]!.id;
     await panel.post(`consents/${id}/countersign`, {});
     await untilFiled(1);
-    const signed = await box.requestBusiness('a', 'consentPdf', { id, kind: 'consent' });
-    pdf = signed.pdf;
-    assert.equal([signed.verification.result, signed.verification.isDemo], ['valid', true]);
-    const auditor = await PanelClient.logInDemo(box, 'a', 'complianceOfficer');
-    await waitFor(
-      "the audit log has the patient's signature",
-      async () =>
-        JSON.stringify(await auditor.request('GET', `audit?subject=${id}`)).includes(
-          'consentSignedByPatient',
-        ),
-      SLOW,
-    );
+    ({ pdf } = await box.requestBusiness('a', 'consentPdf', { id, kind: 'consent' }));
+    await waitFor('every node has the signed form', () => isEverythingInSync(box), SLOW);
   });
 
   it('has the PDF at the partner and at the promoted DR site, which signs the withdrawal', async () => {

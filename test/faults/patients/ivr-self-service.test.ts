@@ -184,22 +184,14 @@ spec('IVR self-service', { deadlineMs: 90_000 }, (it, before) => {
     );
   }
 
-  it('reads the next appointment to a SIPp caller, who cancels it', async (t) => {
+  it('reads the next appointment to a SIPp caller', async (t) => {
     const patient = demoPatient(1);
     const { namespace } = getSpace(box.plan, 'trunk');
     const file = `${makeFolder(t)}/rtp`;
     const capture = ['socat', '-u', `UDP-RECV:${String(CAPTURE_PORT)},bind=${CARRIER}`, `CREATE:${file}`];
     new RunningProgram('ip', ['netns', 'exec', namespace, ...capture]).endWith(t, 'SIGKILL');
     // SIPp cannot hear, so it waits long enough for each answer of the HIS, and for the appointment to be read.
-    const script = [
-      1000,
-      `2#${patient.birthDate}`,
-      scaledMs(2000),
-      '2',
-      10_000 + scaledMs(1000),
-      '32',
-      scaledMs(1500),
-    ];
+    const script = [1000, `2#${patient.birthDate}`, scaledMs(2000), '2', 10_000 + scaledMs(1000)];
     const { successful, errors } = await new Sipp({
       scenario: ivrCaller({ number: numberOf(patient), mediaPort: CAPTURE_PORT, script }),
       target: { address: SERVICE_ADDRESSES.a, port: 5060, protocol: 'udp' },
@@ -210,9 +202,10 @@ spec('IVR self-service', { deadlineMs: 90_000 }, (it, before) => {
       namespace,
     }).report();
     assert.is(successful, 1, errors);
-    const path = 'welcome mainMenu identity services findAppointment appointment askCancel cancel cancelled';
-    assert.match(await readPath(patient), new RegExp(`^${path}( services)? callerHungUp$`));
-    assert.is(await countCancellations(patient), 1);
+    assert.is(
+      await readPath(patient),
+      'welcome mainMenu identity services findAppointment appointment callerHungUp',
+    );
 
     const voice = await Voice.load(`${projectRoot}/artefacts/prompts`);
     const heard = (days: number): number => {

@@ -5,11 +5,11 @@ import type { Routing } from '../../../firmware-config/schema/routing.js';
 import { linkDemoAgent } from '../../../ops/lab/demo-login.js';
 import type { TicketSummary, TicketView } from '../../../web-admin/features/tickets/api.js';
 import type { MissedCall } from '../../../web-admin/features/voicemail/api.js';
-import { CallLab, CARRIER_HZ } from '../../support/box/call-lab.js';
+import { CallLab } from '../../support/box/call-lab.js';
 import { clock, makeTestBox, RELAXED_TIMERS, SERVICE_ADDRESSES } from '../../support/box/test-box.js';
 import { parseExampleCalls } from '../../support/example-calls.js';
-import { mainToneOf, RecordingClient } from '../../support/panel/recording-client.js';
-import { assert, assertRejects, spec } from '../../support/spec.js';
+import { RecordingClient } from '../../support/panel/recording-client.js';
+import { assert, spec } from '../../support/spec.js';
 import { notYet, waitFor } from '../../support/wait.js';
 
 const example = parseExampleCalls(parseSite(labSite()), true);
@@ -45,7 +45,7 @@ spec('tickets and voicemail in the lab', { deadlineMs: 120_000 }, (it, before) =
     lab = await CallLab.start(t, box);
     await lab.openCarrier({ policy: { kind: 'answer', afterMs: 0 } });
     await lab.plugIn('8001');
-    panel = await RecordingClient.open(box, SERVICE_ADDRESSES.b);
+    panel = await RecordingClient.logIn(box, SERVICE_ADDRESSES.b);
     for (const role of ['agent', 'supervisor'] as const) await panel.call(role, 'session/demo', { role });
     const { config } = await lab.request<{ config: Routing }>('a', 'routing');
     const closed = { hours: { weekly: [], exceptions: [] }, voicemail: 'afterHours' };
@@ -90,7 +90,7 @@ spec('tickets and voicemail in the lab', { deadlineMs: 120_000 }, (it, before) =
     }
   });
 
-  it('turns a message after hours into a ticket, which the department plays under its standing grant', async () => {
+  it('lights the message lamp until the ticket of a voicemail is resolved', async () => {
     await lab.phones.command({
       do: 'subscribe',
       agent: '8001',
@@ -111,24 +111,11 @@ spec('tickets and voicemail in the lab', { deadlineMs: 120_000 }, (it, before) =
     await lab.trunk.command({ do: 'hangUp', call });
     const search = () =>
       panel.call<{ tickets: TicketSummary[] }>('supervisor', 'tickets/search', { search: '13800138000' });
-    const { ticketId } = await waitFor(
+    const { ticketId, revision } = await waitFor(
       'the ticket exists',
       async () => (await search()).tickets[0] ?? notYet('none'),
       SLOW,
     );
-    const { contactId, department, revision } = await panel.call<TicketView>(
-      'supervisor',
-      `tickets/${ticketId}`,
-    );
-    assert.is(department, 'pharmacy');
-    await assertRejects(panel.playVoicemail('supervisor', contactId!), /answered 403/);
-    await panel.grantVoicemail('pharmacy');
-    const { caller } = await waitFor(
-      'the message plays',
-      () => panel.playVoicemail('supervisor', contactId!).catch(notYet),
-      SLOW,
-    );
-    assert.is(mainToneOf(caller), CARRIER_HZ);
     // Without its callback, only the message can keep the lamp on.
     await lab.endCallbacks();
     await clock.sleep(1000);

@@ -9,6 +9,7 @@ import { makeLiveStatePassword } from '../../../firmware-config/secrets/telephon
 import type { RecogniserSetting } from '../../../firmware-config/speech/recogniser-setting.js';
 import { lanOf } from '../../../ops/lab/box-plan.js';
 import { Box } from '../../../ops/lab/box.js';
+import { linkDemoAgent } from '../../../ops/lab/demo-login.js';
 import { RQLITED } from '../store/test-rqlited.js';
 import type { MachineInspection } from '../../../ops/lab/machine/inspection.js';
 import { diesWithParent, run } from '../../../ops/lab/shell.js';
@@ -57,6 +58,8 @@ export interface TestBoxOptions {
   readonly rqlited?: string;
   /** Enables the demo accounts, whose approval keys the vaults pin at once. */
   readonly hasDemoLogin?: boolean;
+  /** The agent of the example hospital whose account is the demo account of the agent role. */
+  readonly demoAgentId?: string;
   /** Runs the public listener, which web chat and survey links need. */
   readonly hasPublicListener?: boolean;
   /** Overrides for the site configuration, such as relaxed timers. */
@@ -74,16 +77,26 @@ export const RELAXED_TIMERS = {
   callLink: { heartbeatIntervalMs: 500 },
 };
 
+function exampleCallsOf(
+  site: Box['site'],
+  { isAllDay, hasRecordingPolicy, demoAgentId }: TestBoxOptions,
+): CallConfigs {
+  const calls = parseExampleCalls(site, isAllDay, hasRecordingPolicy);
+  return demoAgentId === undefined
+    ? calls
+    : { ...calls, telephony: linkDemoAgent(calls.telephony, demoAgentId) };
+}
+
 /** Creates a lab site without starting it. The caller must stop it. With `isAllDay`, no department is ever closed. */
 export function makeTestBox(options: TestBoxOptions = {}): TestBox {
-  const { isAllDay = false, calls, node = {}, mediaTimeoutSeconds, rqlited } = options;
+  const { calls, node = {}, mediaTimeoutSeconds, rqlited } = options;
   const warnings: string[] = [];
   const media = mediaTimeoutSeconds === undefined ? {} : { timeoutSeconds: mediaTimeoutSeconds };
   const site = parseSite({ ...(singleModeSite ?? labSite()), media, ...options.site });
   const box = new Box({
     boxId: `t${String(systemRng().integer(0, 999_999))}`,
     site,
-    calls: calls ?? parseExampleCalls(site, isAllDay, options.hasRecordingPolicy),
+    calls: calls ?? exampleCallsOf(site, options),
     node,
     hasDemoLogin: options.hasDemoLogin ?? false,
     hasPublicListener: options.hasPublicListener ?? false,

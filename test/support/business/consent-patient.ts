@@ -62,9 +62,9 @@ export class ConsentPatient {
   }
 
   /** Identifies and signs, and returns the holder of the receipt link. */
-  async sign(): Promise<ConsentPatient> {
+  async sign(name = '王珅'): Promise<ConsentPatient> {
     await this.identify();
-    const fields = { do: 'sign', relation: 'self', name: '王珅', agree: 'on' };
+    const fields = { do: 'sign', relation: 'self', name, agree: 'on' };
     const path = await catchSms(this.#readTexts, RECEIPT_LINK, () => this.read(fields));
     return new ConsentPatient(this.origin, path, this.#readTexts);
   }

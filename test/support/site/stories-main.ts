@@ -15,17 +15,21 @@ import {
 } from '../box/test-box.js';
 import { assert, spec } from '../spec.js';
 import { waitFor } from '../wait.js';
+import { Hospital } from './hospital.js';
 import { findLogErrors, OWN_LOGS } from './log-errors.js';
-import { NEEDS, stories, StorySite } from './story.js';
+import { HospitalSite, NEEDS, PANEL_AGENT, stories, type StorySite } from './story.js';
 
 const { box, warnings: serviceFailures } = makeTestBox({
   isAllDay: true,
   hasDemoLogin: true,
+  demoAgentId: PANEL_AGENT.id,
+  hasPublicListener: true,
   site: RELAXED_TIMERS,
 });
 const nodes = SITE_NODES.filter((id) => id in NODE_ADDRESSES);
 /** Number of characters already checked, by log path. */
 const checkedLengths = new Map<string, number>();
+const hospital = new Hospital(box);
 
 /** Powers on every node and waits until the site is healthy. */
 async function restoreNodes(): Promise<void> {
@@ -78,8 +82,10 @@ for (const path of paths) await import(pathToFileURL(path).href);
 spec('the shared lab site', { deadlineMs: 90_000 }, (it, before) => {
   before(async (t) => {
     t.defer(() => box.stop());
+    t.defer(() => hospital.stop());
     await box.start();
     await restoreNodes();
+    await hospital.connect();
   });
 
   for (const { title, needs, run } of stories) {
@@ -88,7 +94,7 @@ spec('the shared lab site', { deadlineMs: 90_000 }, (it, before) => {
         t.skip(`needs ${NEEDS[needs]}, which the lab has only with network namespaces`);
       const lab = await CallLab.open(box);
       t.defer(() => lab.close());
-      const site = new StorySite(box, lab);
+      const site = new HospitalSite(box, lab, hospital);
       await lab.openCarrier();
       // The reset can take longer than a deferred clean-up may. It must not hide the failure of the story itself.
       const failures: unknown[] = [];

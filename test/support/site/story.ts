@@ -1,15 +1,21 @@
 /** The API of a story: a short end-to-end test that runs on the lab site shared by all of `test/stories`. */
+import type { ControlCall } from '../../../cluster/contracts/call-control-status.js';
 import type { Box } from '../../../ops/lab/box.js';
 import type { OpenUaCommand } from '../../../ops/softphone/ua-commands.js';
 import type { DemoRole } from '../../../web-admin/auth/model/roles.js';
+import { isConnectedAt } from '../../../web-admin/features/conference/model/conference-rules.js';
+import type { SiteSnapshot } from '../../../web-admin/site-state/site-snapshot.js';
 import { CARRIER_HZ, rings, type CallLab, type Party, type Phone } from '../box/call-lab.js';
 import { SITE_NODES, type SiteNodeId } from '../box/test-box.js';
 import type { TestContext } from '../spec.js';
-import { notYet, waitFor } from '../wait.js';
+import { eventually, notYet, waitFor } from '../wait.js';
+import type { Hospital } from './hospital.js';
 import { PanelSession } from './panel-session.js';
 
 export const MAIN_NUMBER = '01065129000';
 export const EMERGENCY_NUMBER = '01065129120';
+/** The agent behind `site.panel('agent')`. The seat is not part of the emergency reserve, so it takes ordinary calls. */
+export const PANEL_AGENT = { id: '1005', extension: '8005', seatId: 'seat-8005' };
 
 /** An inbound call that an agent has answered. */
 export interface ConnectedCall {
@@ -95,6 +101,21 @@ export class StorySite {
     return this.lab.hears(this.lab.trunk, 'carrier', callerLeg, 'music');
   }
 
+  /** Waits until node A has a call from this number that satisfies `fits`. */
+  untilCall(
+    callerNumber: string,
+    description: string,
+    fits: (call: ControlCall) => boolean,
+  ): Promise<ControlCall> {
+    return eventually(`the call of ${callerNumber} ${description}`, async () => {
+      const calls = await this.box.requestCallControl('a', 'calls');
+      return (
+        calls.find((call) => JSON.stringify(call.caller).includes(callerNumber) && fits(call)) ??
+        notYet(calls)
+      );
+    });
+  }
+
   /** Waits until `node` handles exactly `count` calls. */
   async untilCallCount(node: SiteNodeId, count: number): Promise<void> {
     await waitFor(`node ${node} handles ${String(count)} calls`, async () => {
@@ -117,6 +138,37 @@ export class StorySite {
   }
 }
 
+/** The shared site together with the hospital's other systems. */
+export class HospitalSite extends StorySite {
+  readonly hospital: Hospital;
+
+  constructor(box: Box, lab: CallLab, hospital: Hospital) {
+    super(box, lab);
+    this.hospital = hospital;
+  }
+
+  /** Logs in `PANEL_AGENT`, who answers a call from this number. Returns when the panel shows the call. */
+  async serveCall(
+    callerNumber: string,
+    dialled = MAIN_NUMBER,
+  ): Promise<ConnectedCall & { readonly callId: string }> {
+    const [phone, panel] = await Promise.all([
+      this.logInAgent(PANEL_AGENT.extension),
+      this.panel('supervisor'),
+    ]);
+    const call = await this.answer(phone, await this.dial(dialled, callerNumber));
+    const { callId } = await this.untilCall(callerNumber, 'exists', () => true);
+    await eventually('the panel shows the connected call', async () => {
+      const { calls } = await panel.get<SiteSnapshot>('live');
+      return (
+        calls.some((one) => one.callId === callId && isConnectedAt(one, PANEL_AGENT.seatId)) || notYet(calls)
+      );
+    });
+    this.hospital.answeredContacts.push(callId);
+    return { ...call, callId };
+  }
+}
+
 /** What single mode lacks, as worded in the reason for a skip. */
 export const NEEDS = { pair: 'a second node', dr: 'the DR site', firewall: "the node's firewall" } as const;
 
@@ -127,7 +179,7 @@ interface StoryOptions {
 
 export interface Story extends StoryOptions {
   readonly title: string;
-  readonly run: (site: StorySite, t: TestContext) => Promise<void>;
+  readonly run: (site: HospitalSite, t: TestContext) => Promise<void>;
 }
 
 /** Filled while stories-main.ts imports the story files. */

@@ -1,0 +1,30 @@
+import type { SurveyResponse } from '../../../web-admin/features/surveys/api.js';
+import { clock } from '../../support/box/test-box.js';
+import { PANEL_AGENT, story } from '../../support/site/story.js';
+import { assert } from '../../support/spec.js';
+import { eventually, notYet } from '../../support/wait.js';
+
+/** The demo sends a survey link after every call to this department, at any hour. */
+const APPOINTMENTS_NUMBER = '01065129114';
+const CALLER = '13800131601';
+
+story('a survey link follows a call, accepts one answer, and the supervisor sees the score', async (site) => {
+  const from = Math.floor(clock.wallMs());
+  const { callId, callerLeg } = await site.serveCall(CALLER, APPOINTMENTS_NUMBER);
+  await site.lab.trunk.command({ do: 'hangUp', call: callerLeg });
+
+  const link = await site.hospital.untilSms(CALLER, /http\S+/);
+  const submit = async (score: string): Promise<string> =>
+    (await fetch(`${link}?lang=en`, { method: 'POST', body: new URLSearchParams({ q0: score }) })).text();
+  assert.match(await submit('4'), 'have been submitted');
+  assert.match(await submit('1'), 'already been submitted');
+
+  const supervisor = await site.panel('supervisor');
+  const { channel, department, agent, score } = await eventually('the response is listed', async () => {
+    const responses = await supervisor.get<SurveyResponse[]>(
+      `surveys/responses?from=${String(from)}&to=${String(Math.ceil(clock.wallMs()))}`,
+    );
+    return responses.find(({ contactId }) => contactId === callId) ?? notYet(responses);
+  });
+  assert.equal([channel, department, agent, score], ['sms', 'appointments', PANEL_AGENT.id, 4]);
+});
