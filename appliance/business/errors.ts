@@ -52,6 +52,11 @@ export const businessErrors = defineErrors({
     action: 'Reload the page; another user may have changed it.',
     retryable: false,
   },
+  HIS_BAD_FILE: {
+    message: 'the file cannot be loaded: {problem}',
+    action: 'Correct this and load the file again.',
+    retryable: false,
+  },
   HIS_CONFIG_CHANGED: {
     message: 'the interfaces were changed by another user',
     action: 'Reload them and make your change again.',

@@ -15,6 +15,7 @@ import { CAMPAIGNS_CONTRACT } from './campaigns.js';
 import { CONSENTS_CONTRACT } from './consents.js';
 import { method } from './contract.js';
 import { CONVERSATIONS_CONTRACT } from './conversations.js';
+import { HIS_BULK_CONTRACT } from './his-bulk.js';
 import { HIS_REVIEW_CONTRACT } from './his-review.js';
 import { anyValue, array, boolean, integer, object, oneOf, optional, string, text } from './params.js';
 import type { Appointment, Medication, Patient, Report, Slot } from './patient.js';
@@ -265,6 +266,7 @@ interface Done {
 
 /** The panel checks roles and writes the audit entries. Any method but `status` may throw the errors of the store. */
 export const BUSINESS_CONTRACT = {
+  ...HIS_BULK_CONTRACT,
   ...HIS_REVIEW_CONTRACT,
   ...SMS_CONTRACT,
   ...CHAT_CONTRACT,

@@ -64,8 +64,11 @@ export function readEnvelope(bytes: Buffer, fallback: Charset): Envelope {
  * Decodes and parses a message.
  * @throws Hl7Error, also for invalid bytes, so that a damaged name is never stored.
  */
-export function decodeMessage(bytes: Buffer, fallback: Charset): Message {
-  const { charset, head } = readEnvelope(bytes, fallback);
+export function decodeMessage(
+  bytes: Buffer,
+  fallback: Charset,
+  { charset, head } = readEnvelope(bytes, fallback),
+): Message {
   const text = decodeText(bytes, charset);
   if (head !== undefined && !isAscii(bytes)) {
     const label = head.header.get(18);

@@ -82,6 +82,17 @@ function unescape(text: string, encoding: Encoding): string {
     .join('');
 }
 
+/** Equals `text.split(separator)[position - 1] ?? ''` without the array. A bulk load calls this millions of times. */
+function partOf(text: string, separator: string, position: number): string {
+  let start = 0;
+  for (let skipped = 1; skipped < position; skipped += 1) {
+    start = text.indexOf(separator, start) + 1;
+    if (start === 0) return '';
+  }
+  const end = text.indexOf(separator, start);
+  return text.slice(start, end < 0 ? undefined : end);
+}
+
 /** One repetition of a field. Positions count from 1, as in the standard. */
 export class Field {
   readonly #raw: string;
@@ -95,8 +106,8 @@ export class Field {
   /** Returns the unescaped value, or an empty string if it is absent or null. */
   get(component = 1, subcomponent = 1): string {
     const encoding = this.#encoding;
-    const raw = this.#raw.split(encoding.component, component)[component - 1] ?? '';
-    const value = raw.split(encoding.subcomponent, subcomponent)[subcomponent - 1] ?? '';
+    const raw = partOf(this.#raw, encoding.component, component);
+    const value = partOf(raw, encoding.subcomponent, subcomponent);
     return value === NULL ? '' : unescape(value, encoding).trim();
   }
 
@@ -146,7 +157,7 @@ export class Segment {
 
   /** Returns the first repetition of a field, which is empty if the field is absent. */
   field(field: number): Field {
-    const [raw = ''] = (this.#fields[field - 1] ?? '').split(this.#encoding.repetition, 1);
+    const raw = partOf(this.#fields[field - 1] ?? '', this.#encoding.repetition, 1);
     return new Field(raw, this.#encoding);
   }
 

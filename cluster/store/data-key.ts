@@ -22,6 +22,8 @@ import type { StorePort } from './store-port.js';
 
 const CIPHER = 'aes-256-gcm';
 const NONCE_BYTES = 12;
+/** A call to the generator for each nonce took over a third of the time of encrypting a field (measured). */
+const NONCES_AT_ONCE = 64;
 const TAG_BYTES = 16;
 const HASH_CHARACTERS = 8;
 const ENCRYPTED = /^enc:([0-9a-f]{8}):(sm4:)?([\w-]{38,})$/;
@@ -65,6 +67,7 @@ export class DataKey implements DataKeyPort {
   /** Why no key is loaded. */
   readonly problem: string | undefined;
   profile: CryptoProfile | undefined;
+  #nonces = Buffer.alloc(0);
 
   /** @throws Error if the text is not the content of a key file. */
   static parse(text: string): DataKey {
@@ -106,7 +109,9 @@ export class DataKey implements DataKeyPort {
       const sealed = encryptSm4(getSm4Keys(), sm4ContextOf(id, field), Buffer.from(text));
       return `enc:${id}:sm4:${sealed.toString('base64url')}`;
     }
-    const nonce = randomBytes(NONCE_BYTES);
+    if (this.#nonces.length === 0) this.#nonces = randomBytes(NONCE_BYTES * NONCES_AT_ONCE);
+    const nonce = this.#nonces.subarray(0, NONCE_BYTES);
+    this.#nonces = this.#nonces.subarray(NONCE_BYTES);
     const cipher = createCipheriv(CIPHER, key, nonce).setAAD(Buffer.from(`${id}:${field}`));
     const sealed = Buffer.concat([nonce, cipher.update(text, 'utf8'), cipher.final(), cipher.getAuthTag()]);
     return `enc:${id}:${sealed.toString('base64url')}`;

@@ -1,20 +1,25 @@
 /**
- * Fills the patient index through the HL7 feed of the demo HIS, then measures the feed's rate, the screen pop, and
+ * Fills the patient index with a bulk load in the panel, then measures the rate of the HL7 feed, the screen pop, and
  * call setup while the HIS is hung.
  */
+import { writeFile } from 'node:fs/promises';
+import { encodeText } from '../../cluster/hl7/charset.js';
 import { getSpace } from '../../ops/lab/box-plan.js';
 import type { Box } from '../../ops/lab/box.js';
 import { linkDemoAgent } from '../../ops/lab/demo-login.js';
 import { demoPatient } from '../../ops/lab/his/demo-patients.js';
 import { LabHis } from '../../ops/lab/his/lab-his.js';
 import type { UaFarm } from '../../ops/softphone/ua-farm.js';
+import { DEMO_ROLES } from '../../web-admin/auth/model/roles.js';
 import { openCarriers, staffSeat, withBenchBox } from '../support/box/bench-box.js';
 import { BenchHospital } from '../support/box/bench-hospital.js';
 import { rings } from '../support/box/call-lab.js';
 import { largeHospital, largeSeats } from '../support/box/large-hospital.js';
 import { readRssMiB } from '../support/box/node-usage.js';
 import { clock, RELAXED_TIMERS, SERVICE_ADDRESSES, SITE_NODES } from '../support/box/test-box.js';
+import { startBulkLoad } from '../support/browser/bulk-load-form.js';
 import { PanelBrowser } from '../support/browser/panel-browser.js';
+import { adtMessages, batchOf } from '../support/his/batch-file.js';
 import { waitFor } from '../support/wait.js';
 import type { Metrics } from './figures.js';
 import type { BenchContext } from './frame.js';
@@ -27,15 +32,20 @@ export const metrics: Metrics = {
   },
   hl7PerSecond: {
     unit: 'messages/s',
-    help: 'ADT messages stored and acknowledged one after the other on one connection, with a full index',
+    help: 'new patients stored and acknowledged one after the other on one connection, with a full index',
   },
-  hl7ParallelPerSecond: { unit: 'messages/s', help: 'the same on 30 connections, while the index is filled' },
+  hl7ParallelPerSecond: { unit: 'messages/s', help: 'the same on 30 connections' },
+  hl7UpdatesPerSecond: { unit: 'messages/s', help: 'the same for known patients on one connection' },
+  bulkPatientsPerSecond: { unit: 'patients/s', help: 'an HL7 batch file loaded on the interfaces page' },
   ringDelayWithHungHisMs: {
     unit: 'ms',
     help: 'time from the trunk INVITE to the INVITE at a seat at 5 calls/s, while lookups wait for a hung HIS',
   },
   ringDelayMs: { unit: 'ms', help: 'the same with a working HIS' },
-  businessRssMiB: { unit: 'MiB', help: 'memory of the largest business process, after each phase' },
+  businessRssMiB: {
+    unit: 'MiB',
+    help: 'memory of the largest business process, during the load and after each phase',
+  },
 };
 /** Number of screen pops. */
 export const trials = { full: 40, quick: 10 };
@@ -43,9 +53,10 @@ export const deadlineMs = 60 * 60_000;
 
 const FULL = { patients: 200_000, batches: 10, callSeconds: 40 };
 const QUICK = { patients: 5000, batches: 2, callSeconds: 8 };
-const FILL_BATCH = 5000;
-const FILL_CONNECTIONS = 30;
-const SERIAL_BATCH = 300;
+const PARALLEL_BATCH = 900;
+const CONNECTIONS = 30;
+const SERIAL_BATCH = 150;
+const MEMORY_INTERVAL_MS = 2000;
 const SEATS = 30;
 const CALLS_PER_SECOND = 5;
 
@@ -61,29 +72,64 @@ function sampleMemory(context: BenchContext, box: Box): void {
   context.add('businessRssMiB', Math.max(...sizes));
 }
 
+async function logIn({ page }: PanelBrowser, role: (typeof DEMO_ROLES)[number]): Promise<void> {
+  await page.goto(`https://${SERVICE_ADDRESSES.a}:8443`);
+  await page.locator('.demo-accounts button').nth(DEMO_ROLES.indexOf(role)).click();
+  await page.locator('.demo-accounts').waitFor({ state: 'detached' });
+}
+
+/** A card is read from the node's own replica, and a follower applies a write only after it was acknowledged. */
+async function untilIndexed(box: Box, index: number): Promise<void> {
+  const query = { number: demoPatient(index).phones[0] ?? '', refresh: false };
+  await waitFor(
+    'node b has the last patient',
+    async () => (await box.requestBusiness('b', 'patientCards', query)).cards.length,
+  );
+}
+
+async function measureBulkLoad(context: BenchContext, { box }: Site): Promise<void> {
+  const { patients } = context.quick ? QUICK : FULL;
+  const path = `${box.stateFolder}/patients.hl7`;
+  await writeFile(path, encodeText(batchOf(adtMessages(0, patients)), 'gb18030'));
+  const browser = await PanelBrowser.open(box);
+  try {
+    await logIn(browser, 'operations');
+    await browser.goTo('interfaces');
+    await startBulkLoad(browser.page, path);
+    const startMs = clock.monotonicMs();
+    const ended = browser.page
+      .locator('[role=tabpanel]:has(#bulk) .ant-alert:not(.ant-alert-info)')
+      .first()
+      .innerText({ timeout: 0 });
+    while ((await Promise.race([ended, clock.sleep(MEMORY_INTERVAL_MS, context.signal)])) === undefined)
+      sampleMemory(context, box);
+    const shown = await ended;
+    if (!shown.replaceAll(',', '').includes(String(patients)))
+      throw new Error(`the load ended with: ${shown}`);
+    context.add('bulkPatientsPerSecond', (patients * 1000) / (clock.monotonicMs() - startMs));
+    context.log(`${String(patients)} patients loaded`);
+  } finally {
+    await browser.close();
+  }
+  await untilIndexed(box, patients - 1);
+}
+
 async function measureFeed(context: BenchContext, { box, his }: Site): Promise<void> {
   const { patients, batches } = context.quick ? QUICK : FULL;
-  let from = 0;
-  const register = async (metric: string, count: number, connections: number): Promise<void> => {
+  const register = async (metric: string, from: number, count: number, connections = 1): Promise<void> => {
     context.signal.throwIfAborted();
     const startMs = clock.monotonicMs();
     await his.ask('register', { from, count, connections });
     context.add(metric, (count * 1000) / (clock.monotonicMs() - startMs));
     sampleMemory(context, box);
-    from += count;
+    await untilIndexed(box, from + count - 1);
   };
   // The first message waits until the listener is up.
   await his.ask('feed', { patients: 1 });
-  while (from < patients) {
-    await register('hl7ParallelPerSecond', FILL_BATCH, FILL_CONNECTIONS);
-    context.log(`${String(from)} patients`);
-  }
-  for (let batch = 0; batch < batches; batch += 1) await register('hl7PerSecond', SERIAL_BATCH, 1);
-  const { cards } = await box.requestBusiness('b', 'patientCards', {
-    number: demoPatient(from - 1).phones[0] ?? '',
-    refresh: false,
-  });
-  if (cards.length === 0) throw new Error('the last patient was acknowledged, but is not in the index');
+  await register('hl7ParallelPerSecond', patients, PARALLEL_BATCH, CONNECTIONS);
+  for (let batch = 0; batch < batches; batch += 1)
+    await register('hl7PerSecond', patients + PARALLEL_BATCH + batch * SERIAL_BATCH, SERIAL_BATCH);
+  await register('hl7UpdatesPerSecond', 0, SERIAL_BATCH);
 }
 
 /** The demo agent's seat must be the only one that is staffed. The browser shares the host's clock. */
@@ -91,12 +137,7 @@ async function measurePop(context: BenchContext, { box, phones, trunk }: Site): 
   const browser = await PanelBrowser.open(box);
   const { page } = browser;
   try {
-    await page.goto(`https://${SERVICE_ADDRESSES.a}:8443`);
-    await page
-      .locator('.demo-accounts button')
-      .filter({ hasText: /^(坐 ?席|Agent)$/ })
-      .click();
-    await page.locator('h1').first().waitFor();
+    await logIn(browser, 'agent');
     await browser.goTo('seat');
     // The first call loads the page's code, and is not counted.
     for (let trial = 0; trial <= context.trials && !context.signal.aborted; trial += 1) {
@@ -162,6 +203,7 @@ export async function run(context: BenchContext): Promise<void> {
     const [first, ...others] = largeSeats(SEATS);
     try {
       await site.his.start();
+      await measureBulkLoad(context, site);
       await measureFeed(context, site);
       await openCarriers(trunk);
       if (first !== undefined) await staffSeat(phones, first, { policy: { kind: 'ring' } });

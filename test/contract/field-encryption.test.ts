@@ -216,6 +216,8 @@ spec('field encryption', { deadlineMs: 30_000 }, (it, before) => {
     const stored = dataKey.encrypt('calls.caller', '');
     assert.is(dataKey.decrypt('calls.caller', stored), '');
     assert.is.not(dataKey.encrypt('calls.caller', ''), stored);
+    const many = Array.from({ length: 200 }, () => dataKey.encrypt('calls.caller', ''));
+    assert.is(new Set(many).size, 200, 'no nonce repeats');
     assert.throws(() => dataKey.decrypt('accounts.totpKey', stored), /integrity check/);
     const path = `${makeFolder(t)}/data-key`;
     for (const text of ['', createDataKeyFile().slice(0, -3)]) {

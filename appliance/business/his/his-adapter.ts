@@ -193,6 +193,8 @@ export interface RefusedMessage extends Pick<InboundMessage, 'type' | 'text'> {
     readonly patients?: IdentityError['patients'];
     /** The HL7 message as it arrived, if it is complete. */
     readonly bytes?: Buffer | undefined;
+    /** For a message from a file, which a replay must not date later. */
+    readonly exportedWallMs?: number;
   };
 }
 

@@ -19,6 +19,7 @@ import { BackgroundTask } from '../base/background-task.js';
 import type { Feature, FeatureContext } from '../base/feature.js';
 import { NumberPlanSource } from '../base/number-plan-source.js';
 import { businessErrors } from '../errors.js';
+import type { BulkParts } from './bulk/bulk-load.js';
 import type { InboundMessage } from './his-adapter.js';
 import { decideAlarms, describeInterface } from './his-status.js';
 import { InterfaceConfigs } from './interfaces/interface-configs.js';
@@ -52,6 +53,7 @@ export class HisFeature implements Feature {
   readonly #ingest: IndexIngest;
   readonly #reviews: ReviewList;
   readonly #counts: InputCounts;
+  readonly #bulk: BulkParts;
   readonly #messages: MessageLog;
   readonly #links: InterfaceLinks;
   readonly #table: OutboxStore;
@@ -103,6 +105,7 @@ export class HisFeature implements Feature {
     this.#ingest = ingest;
     this.#reviews = reviews;
     this.#counts = counts;
+    this.#bulk = { configs: this.#configs, keys, ingest, reviews, counts, directory };
     this.#messages = messages;
     this.#links = links;
     this.#table = table;
@@ -160,6 +163,8 @@ export class HisFeature implements Feature {
     return {
       ...this.#reviews.handlers,
       inputCounts: async () => ({ counts: await this.#counts.list() }),
+      loadSlice: async (request) =>
+        (await import('./bulk/bulk-load.js')).loadSlice(this.#context, this.#bulk, request),
       interfaces: async () => {
         await configs.readAtLeader().catch(() => configs.poll());
         return configs.list();

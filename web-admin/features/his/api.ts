@@ -1,5 +1,6 @@
 /** API contract for the interfaces to hospital systems. The business process does the work. */
 import Type, { type Static } from 'typebox';
+import { SLICE_BASE64_LENGTH } from '../../../cluster/contracts/his-bulk.js';
 import { INTERFACE_USES, InterfaceSchema } from '../../../firmware-config/schema/interfaces.js';
 import { OPERATOR_ROLES } from '../../auth/model/roles.js';
 import {
@@ -102,6 +103,16 @@ const interfaceId = text(32, 'Use the ID of an interface.');
 const MessageParams = Type.Object({ id: Type.Integer({ minimum: 0 }) });
 const WriteParams = Type.Object({ id: Type.String({ minLength: 1, maxLength: 64 }) });
 
+const FilePosition = Type.Object(
+  {
+    offset: Type.Integer({ minimum: 0 }),
+    line: Type.Integer({ minimum: 1 }),
+    isSkipping: Type.Optional(Type.Boolean()),
+    batchMessages: Type.Optional(Type.Integer({ minimum: 0 })),
+  },
+  { ...strict, description: 'Give offset 0 and line 1 at first, and then "next" of the previous response.' },
+);
+
 export const HIS_API = {
   ...HIS_REVIEW_API,
   'GET /api/his/interfaces': {
@@ -131,6 +142,33 @@ export const HIS_API = {
     access: OPERATOR_ROLES,
     params: Type.Object({ interfaceId }),
     response: Done,
+  },
+  'POST /api/his/interfaces/:interfaceId/load': {
+    summary: 'Load the next slice of an HL7 batch file or of FHIR NDJSON; safe to repeat, on any active node',
+    access: OPERATOR_ROLES,
+    params: Type.Object({ interfaceId }),
+    bodyBytesMax: SLICE_BASE64_LENGTH + 1000,
+    body: Type.Object(
+      {
+        exportedWallMs: Type.Integer({ minimum: 1, description: 'Give the time at which the export began.' }),
+        position: FilePosition,
+        base64: text(
+          SLICE_BASE64_LENGTH,
+          'Give 1 MiB of the file from the offset, or all the rest, in base64.',
+        ),
+        isLast: Type.Boolean({ description: 'Say whether the slice reaches the end of the file.' }),
+      },
+      strict,
+    ),
+    response: frozen(
+      Type.Object({
+        next: FilePosition,
+        stored: Type.Integer(),
+        problems: Type.Array(
+          Type.Object({ line: Type.Integer(), isHeld: Type.Boolean(), problem: Type.String() }),
+        ),
+      }),
+    ),
   },
   'POST /api/his/test': {
     summary: 'Test an interface from every node; it need not be saved',

@@ -211,6 +211,33 @@ export const en: Record<keyof typeof zh, string> = {
   'soapStatus.stopped': 'stopped',
   'soapStatus.ignored': 'ignore the record',
 
+  'bulk.title': 'Bulk load',
+  'bulk.help':
+    'Load an HL7 batch file through an HL7 interface, or Patient resources in NDJSON through a FHIR interface. The rules for live messages apply. Keep this page open until the load ends; loading a file again is safe.',
+  'bulk.noInterface': 'Add an HL7 or FHIR interface first. Its settings say how a file is read.',
+  'bulk.exported': 'Start of the export ({zone})',
+  'bulk.exportedHelp':
+    'The file overwrites no change made after this time. If in doubt, enter an earlier time.',
+  'bulk.choose': 'Choose a file',
+  'bulk.empty': 'This file is empty.',
+  'bulk.start': 'Load',
+  'bulk.continue': 'Continue',
+  'bulk.pause': 'Pause',
+  'bulk.running': 'Loading. Records stored: {stored}. Problems: {problems}.',
+  'bulk.paused':
+    'Paused before the end of the file. Records stored: {stored}. Problems: {problems}. Check them before you continue.',
+  'bulk.done': 'Finished. Records stored: {stored}. Problems: {problems}.',
+  'bulk.line': 'Line',
+  'bulk.outcome': 'Outcome',
+  'bulk.problem': 'Problem',
+  'bulk.held': 'Patient in doubt: in the review list',
+  'bulk.refused': 'Not loaded',
+  'bulk.download': 'Download the problems',
+  'error.HIS_BAD_FILE': '{message}. {action}',
+  'audit.hisFileLoaded': 'Loaded part of a patient file',
+  'auditDetail.fromLine': 'From line {value}',
+  'auditDetail.recordsStored': 'Stored: {value}',
+  'auditDetail.recordsRefused': 'Problems: {value}',
   'outbox.title': 'Backlog and dead letters',
   'outbox.help':
     'Writes that the HIS has not confirmed. Call notes are retried for 24 hours. A write with an unknown outcome is never repeated automatically.',

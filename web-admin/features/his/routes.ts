@@ -35,6 +35,24 @@ function addInterfaceRoutes(routes: RouteRegistry, parts: RouteParts): void {
     return { done: true };
   });
 
+  routes.add('POST /api/his/interfaces/:interfaceId/load', async ({ params, body, session: { account } }) => {
+    const audit = (outcome: 'done' | 'failed', counts = {}): void => {
+      identity.audit(account.accountId, 'hisFileLoaded', params.interfaceId, outcome, {
+        fromLine: String(body.position.line),
+        ...counts,
+      });
+    };
+    const result = await commands
+      .ask('business', 'loadSlice', { ...body, interfaceId: params.interfaceId })
+      .catch((error: unknown) => {
+        // A part of the slice may have been stored.
+        audit('failed');
+        throw error;
+      });
+    audit('done', { recordsStored: String(result.stored), recordsRefused: String(result.problems.length) });
+    return result;
+  });
+
   // A firewall may let only some nodes through, and the DR site has its own route to the HIS.
   routes.add('POST /api/his/test', async ({ body, session: { account } }) => {
     const errors: unknown[] = [];

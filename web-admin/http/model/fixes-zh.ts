@@ -151,6 +151,12 @@ const FIXES: Readonly<Record<string, string>> = {
   "Enter the hospital's ID of the right patient.": '请填写正确患者的院内患者 ID。',
   'Choose a decision.': '请选择处理方式。',
   'Enter the assigning authority as it appears in PID-3.4.': '请按 PID-3.4 中的写法填写分配机构。',
+  'Give offset 0 and line 1 at first, and then "next" of the previous response.':
+    '首次请填写 offset 0 和 line 1，之后填写上一个响应中的 next。',
+  'Give the time at which the export began.': '请填写导出开始时间。',
+  'Give 1 MiB of the file from the offset, or all the rest, in base64.':
+    '请以 base64 提供从 offset 起的 1 MiB 内容，或剩余的全部内容。',
+  'Say whether the slice reaches the end of the file.': '请说明该分段是否到达文件末尾。',
   'Enter a port from 2575 to 2584.': '请填写 2575 至 2584 之间的端口。',
   'Enter an IPv4 address or a network such as 10.20.0.0/24.': '请填写 IPv4 地址或网段，例如 10.20.0.0/24。',
   'List the addresses that may send messages.': '请填写允许发送消息的地址。',

@@ -36,7 +36,7 @@ function nameOf(concept: Concept | undefined): string | undefined {
 }
 
 /** A time without an offset is invalid in FHIR. Reading it in any zone could announce the wrong hour. */
-function parseTime(element: string, value: string | undefined): number {
+export function parseTime(element: string, value: string | undefined): number {
   const isValid = /^\d{4}(-\d\d(-\d\d(T[\d:.]+(Z|[+-]\d\d:\d\d))?)?)?$/.test(value ?? '');
   const wallMs = isValid ? Date.parse(value ?? '') : NaN;
   if (Number.isNaN(wallMs))

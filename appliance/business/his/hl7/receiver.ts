@@ -32,6 +32,10 @@ const DEFECTS = {
   unterminated: 'the MLLP frame does not end with the bytes 1C 0D',
 };
 
+export function messageIdOf({ head }: Envelope): string {
+  return [3, 4, 10].map((field) => head?.header.get(field)).join('|');
+}
+
 function parseFrame({ bytes, defect }: Frame, charset: Charset): Message {
   if (defect !== undefined) throw new Hl7Error(100, '', DEFECTS[defect]);
   return decodeMessage(bytes, charset);
@@ -46,7 +50,7 @@ async function store(
   const { sink, charset, dialect, clock } = options;
   const text = decodeText(frame.bytes, envelope.charset);
   const type = describeType(envelope.head);
-  const messageId = [3, 4, 10].map((field) => envelope.head?.header.get(field)).join('|');
+  const messageId = messageIdOf(envelope);
   const askAgain = async (): Promise<Refusal> => {
     const error = new Hl7Error(207, '', 'the message could not be stored; send it again');
     await sink.refuse({ type, text, problem: error.message });

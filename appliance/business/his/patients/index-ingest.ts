@@ -45,12 +45,17 @@ const READ = `${READ_ROWS}
   UNION ALL SELECT 'logged ' || digest, NULL, NULL, NULL, NULL FROM his_messages WHERE digest IN (SELECT value FROM json_each(?))
   UNION ALL SELECT 'held ' || id, NULL, NULL, NULL, NULL FROM his_reviews
     WHERE id IN (SELECT value FROM json_each(?)) AND sealed IS NOT NULL`;
+/** Violates NOT NULL, and so fails the transaction, if `READ` would have returned a row. */
+const ASSERT_UNKNOWN = `INSERT INTO his_lookup (key, ref) SELECT NULL, ref FROM (${READ})`;
+/** After so many commits in a row with only new patients, the HIS is taken to be sending its whole register. */
+const NEW_STREAK_MIN = 8;
 
 export class IndexIngest {
   readonly #context: FeatureContext;
   readonly #parts: Parts;
   readonly #pending: Pending[] = [];
   readonly #task: BackgroundTask;
+  #newStreak = 0;
 
   constructor(context: FeatureContext, parts: Parts) {
     this.#context = context;
@@ -106,9 +111,13 @@ export class IndexIngest {
     const { store } = this.#context;
     const refs = JSON.stringify(batch.flatMap((one) => one.refs));
     const digests = JSON.stringify(batch.flatMap(({ submission }) => submission.digest ?? []));
-    const found = await store.read([READ, refs, refs, refs, digests, digests]);
+    const values = [refs, refs, refs, digests, digests];
+    // The write then checks that there was nothing to read, which saves a round trip.
+    const skipsRead = attempt === 1 && this.#newStreak >= NEW_STREAK_MIN;
+    const found = skipsRead ? [] : await store.read([READ, ...values]);
+    this.#newStreak = found.length === 0 ? this.#newStreak + 1 : 0;
     const rows = new Map(found.map((row) => [String(row['ref']), row]));
-    const statements: Statement[] = [];
+    const statements: Statement[] = skipsRead ? [[ASSERT_UNKNOWN, ...values]] : [];
     const answers: (() => void)[] = [];
     let bytes = 0;
     for (const { submission, resolve, reject } of batch) {

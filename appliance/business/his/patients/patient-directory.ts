@@ -154,15 +154,19 @@ export class PatientDirectory {
   /**
    * Where there is a feed, only the feed corrects an identity or revokes a death: the queried system may be another
    * one, with its own numbers or an old copy.
-   * @returns The patient's ref, or nothing if the answer went to the review list.
    */
-  async #storePatient({ config }: InterfaceLink, stated: StatedPatient): Promise<readonly string[]> {
-    const { keys, reviews } = this.#parts;
+  eventOf(stated: StatedPatient): HisEvent {
     const { isDeceased, deathDate, ...rest } = stated;
     const patient = this.hasFeed && isDeceased === false ? rest : stated;
-    const events = [{ kind: 'patient', patient, corrects: this.hasFeed ? 'none' : 'one' }] as const;
+    return { kind: 'patient', patient, corrects: this.hasFeed ? 'none' : 'one' };
+  }
+
+  /** @returns The patient's ref, or nothing if the answer went to the review list. */
+  async #storePatient({ config }: InterfaceLink, stated: StatedPatient): Promise<readonly string[]> {
+    const { keys, reviews } = this.#parts;
+    const events = [this.eventOf(stated)];
     const doubt = await reviews.submitOrHold('Patient', { interfaceId: config.id, events, isCurrent: true });
-    return doubt === undefined ? [keys.patientRef(patient.id)] : [];
+    return doubt === undefined ? [keys.patientRef(stated.id)] : [];
   }
 
   get #feeds(): readonly InterfaceLink[] {

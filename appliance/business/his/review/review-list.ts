@@ -69,7 +69,7 @@ export class ReviewList {
       problem,
       wallMs: this.#context.clock.wallMs(),
       content: { text, ...patients },
-      source: bytes && { hl7: bytes.toString('base64') },
+      source: bytes && { hl7: bytes.toString('base64'), exportedWallMs: review.exportedWallMs },
     });
   }
 
@@ -184,7 +184,7 @@ export class ReviewList {
     const { readAgain } = await import('../hl7/receiver.js');
     return readAgain(Buffer.from(source.hl7, 'base64'), config, {
       timeZone: this.#context.timeZone,
-      wallMs,
+      wallMs: source.exportedWallMs ?? wallMs,
       patientId,
     });
   }

@@ -10,7 +10,7 @@ export interface HeldMessage extends Omit<ReviewEntry, 'canReplay'> {
   readonly content: ReviewContent;
   /** What a replay starts from: an HL7 message in base64, or else the events that were read. */
   readonly source?:
-    | { readonly hl7: string }
+    | { readonly hl7: string; readonly exportedWallMs?: number | undefined }
     | { readonly events: readonly HisEvent[]; readonly eventWallMs?: number | undefined }
     | undefined;
 }

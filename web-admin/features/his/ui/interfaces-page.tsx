@@ -2,8 +2,11 @@
 import { useQuery } from '@tanstack/react-query';
 import { Badge, Tabs } from 'antd';
 import type { ReactNode } from 'react';
+import { OPERATOR_ROLES } from '../../../auth/model/roles.ts';
 import { callApi } from '../../../ui/api.ts';
 import { useTexts } from '../../../ui/i18n.tsx';
+import { hasRole, useSite } from '../../../ui/site-context.ts';
+import { BulkLoad } from './bulk-load.tsx';
 import { InterfaceList } from './interface-list.tsx';
 import { MessageLog } from './message-log.tsx';
 import { Outbox } from './outbox.tsx';
@@ -12,6 +15,7 @@ import { ReviewList } from './review-list.tsx';
 
 export default function InterfacesPage(): ReactNode {
   const t = useTexts();
+  const { account } = useSite();
   const list = useQuery({
     queryKey: ['his-interfaces'],
     queryFn: () => callApi('GET /api/his/interfaces'),
@@ -37,7 +41,6 @@ export default function InterfacesPage(): ReactNode {
         {t('interfaces.help')} {site && t('interfaces.patients', { count: site.patientCount })}
       </p>
       <Tabs
-        destroyOnHidden
         items={[
           {
             key: 'list',
@@ -63,7 +66,18 @@ export default function InterfacesPage(): ReactNode {
             children: <Outbox names={names} />,
           },
           { key: 'log', label: t('messageLog.title'), children: <MessageLog names={names} /> },
-        ]}
+          ...(hasRole(account, ...OPERATOR_ROLES)
+            ? [
+                {
+                  key: 'bulk',
+                  label: t('bulk.title'),
+                  // A load continues while the operator looks at another tab.
+                  destroyOnHidden: false,
+                  children: <BulkLoad interfaces={list.data?.interfaces ?? []} />,
+                },
+              ]
+            : []),
+        ].map((tab) => ({ destroyOnHidden: true, ...tab }))}
       />
     </>
   );
