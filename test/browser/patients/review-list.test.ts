@@ -81,6 +81,9 @@ spec('hospital inputs in the panel', { deadlineMs: 120_000 }, (it, before) => {
     await click('Replay all');
     await page.getByText('Stored: 1. Still refused: 1.').waitFor();
     await reveal();
+    await page.getByLabel('Patient ID', { exact: true }).fill('P404');
+    await click('Store the message');
+    await page.getByText('the index has no patient with this ID').first().waitFor();
     await page.getByLabel('Patient ID', { exact: true }).fill(demoPatient(1).id);
     await click('Store the message');
     await page.getByText('PID-5').waitFor({ state: 'detached' });

@@ -370,7 +370,7 @@ export const en: Record<keyof typeof zh, string> = {
     'These HIS interfaces worked before the upgrade and fail now: {interfaces}. After the rollback, test them again; if they still fail, the cause is not the release.',
   'error.HIS_CONFIG_CHANGED':
     'Another user has changed the interfaces. Close this dialog and make your change again.',
-  'error.HIS_STILL_REFUSED': 'The message is still refused: {problem}.',
+  'error.HIS_STILL_REFUSED': 'The message is still refused, and is on no card.',
   'error.HIS_NO_SUCH_INTERFACE': 'This interface no longer exists.',
   'error.HIS_NOT_FOUND': 'This record has changed or expired. Reload the page.',
 

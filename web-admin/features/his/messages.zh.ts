@@ -336,7 +336,7 @@ export const zh = {
   'error.UPGRADE_INTERFACES_FAILED':
     '以下 HIS 接口升级前正常，升级后故障：{interfaces}。请在回滚后重新测试；若仍然故障，则与新版本无关。',
   'error.HIS_CONFIG_CHANGED': '接口已被其他用户修改。请关闭对话框后重新修改。',
-  'error.HIS_STILL_REFUSED': '消息仍被拒绝，未写入任何卡片：{problem}。',
+  'error.HIS_STILL_REFUSED': '消息仍被拒绝，未写入任何卡片。',
   'error.HIS_NO_SUCH_INTERFACE': '该接口已不存在。',
   'error.HIS_NOT_FOUND': '该记录已变更或过期，请刷新页面。',
 

@@ -149,6 +149,10 @@ const FIXES: Readonly<Record<string, string>> = {
   'Enter the identifier type as it appears in PID-3.5, such as MR.':
     '请按 PID-3.5 中的写法填写标识类型，例如 MR。',
   "Enter the hospital's ID of the right patient.": '请填写正确患者的院内患者 ID。',
+  'Discard the message, and have it sent again.': '请丢弃此消息，并让对方系统重新发送。',
+  'Correct the cause that the list shows, or open the message again to resolve it.':
+    '请排除列表中显示的原因，或重新打开消息进行核对。',
+  'A message with several patients can only be replayed.': '涉及多位患者的消息只能重新处理。',
   'Choose a decision.': '请选择处理方式。',
   'Enter the assigning authority as it appears in PID-3.4.': '请按 PID-3.4 中的写法填写分配机构。',
   'Give offset 0 and line 1 at first, and then "next" of the previous response.':

@@ -23,7 +23,17 @@ interface Parts {
   readonly configs: InterfaceConfigs;
 }
 
-const stillRefused = (problem: string): Error => businessErrors.HIS_STILL_REFUSED({ problem });
+const FIXES = {
+  patientId: "Enter the hospital's ID of the right patient.",
+  resend: 'Discard the message, and have it sent again.',
+  cause: 'Correct the cause that the list shows, or open the message again to resolve it.',
+  replay: 'A message with several patients can only be replayed.',
+};
+
+function stillRefused(problem: string, fix: keyof typeof FIXES): Error {
+  const path = fix === 'patientId' ? fix : '';
+  return businessErrors.HIS_STILL_REFUSED({ problem, problems: [{ path, problem, fix: FIXES[fix] }] });
+}
 
 /** The message may correct nothing, so that a mistyped ID is noticed. */
 function reassign(event: HisEvent, patientId: string): HisEvent {
@@ -148,7 +158,10 @@ export class ReviewList {
       const problem = (held.source !== undefined && 'hl7' in held.source ? located : error).message;
       if (decision.action !== 'assign')
         await this.#put({ ...held, reason, problem, content: { text, ...patients } });
-      throw stillRefused(problem);
+      throw stillRefused(
+        problem,
+        decision.action === 'assign' && error instanceof IdentityError ? 'patientId' : 'cause',
+      );
     }
   }
 
@@ -161,14 +174,14 @@ export class ReviewList {
       change.events.filter(({ kind }) => kind === 'patient').length >
       (isMerge && action === 'confirm' ? 2 : 1)
     )
-      throw stillRefused('it names several patients; correct the index or the settings, and replay it');
+      throw stillRefused('it names several patients', 'replay');
     if (action !== 'assign') return { ...change, verdict: action };
     const ref = this.#parts.keys.patientRef(patientId);
     if (
       (await this.#context.store.read(['SELECT 1 AS found FROM his_patients WHERE ref = ?', ref])).length ===
       0
     )
-      throw stillRefused('patientId: the index has no patient with this ID');
+      throw stillRefused('the index has no patient with this ID', 'patientId');
     return { ...change, events: change.events.map((event) => reassign(event, patientId)) };
   }
 
@@ -177,10 +190,10 @@ export class ReviewList {
     { source, interfaceId, wallMs }: HeldMessage,
     patientId: string | undefined,
   ): Promise<IndexChange> {
-    if (source === undefined) throw stillRefused('it was not kept whole');
+    if (source === undefined) throw stillRefused('it was not kept whole', 'resend');
     if ('events' in source) return { eventWallMs: wallMs, ...source };
     const config = this.#parts.configs.active?.interfaces.find(({ id }) => id === interfaceId);
-    if (config?.kind !== 'hl7') throw stillRefused('its interface has been deleted');
+    if (config?.kind !== 'hl7') throw stillRefused('its interface has been deleted', 'resend');
     const { readAgain } = await import('../hl7/receiver.js');
     return readAgain(Buffer.from(source.hl7, 'base64'), config, {
       timeZone: this.#context.timeZone,
