@@ -68,7 +68,7 @@ const PANEL_IMPORTS = [
   '^cluster/pki/(credentials|signature)[.]ts$',
   '^cluster/store/(cdr/call-numbers|retry-during-election)[.]ts$',
   '^cluster/(conversations|pdf|qualifications|risk|tickets)/',
-  '^cluster/dr/(errors|preconditions)[.]ts$',
+  '^cluster/dr/(errors|held-work|preconditions)[.]ts$',
   '^cluster/sm/(profile|reencrypt-fields|sm4)[.]ts$',
 ];
 const NPM = ['npm', 'npm-dev', 'npm-optional', 'npm-peer', 'npm-bundled', 'npm-no-pkg', 'npm-unknown'];

@@ -14,6 +14,7 @@ import type { InvalidParam } from '../../cluster/contracts/params.js';
 import { LOAD_CONTRACT } from '../../cluster/contracts/surge.js';
 import { CALL_SURVEY_CONTRACT } from '../../cluster/contracts/surveys.js';
 import type { Feature, FeatureContext } from './base/feature.js';
+import type { SendCheck } from './base/send-check.js';
 import { ChatFeature } from './chat/chat-feature.js';
 import type { DocumentKey } from './consents/consent-documents.js';
 import { ConsentsFeature } from './consents/consents-feature.js';
@@ -51,7 +52,8 @@ export function composeBusiness(
   options: { readonly his: HisOptions; readonly signal?: ChangeSignal },
 ): Business {
   const { nodeId, clock, log } = context;
-  const sms = new SmsFeature(context);
+  const check: SendCheck = (entries) => campaigns.check.ofOutbox(entries);
+  const sms = new SmsFeature(context, check);
   const readConsentPdf = async (key: DocumentKey): Promise<string> =>
     (await consents.documents.read(key)).pdf;
   const his = new HisFeature(context, options.his, sms.sendReportLink.bind(sms), readConsentPdf);
@@ -59,7 +61,7 @@ export function composeBusiness(
   const surveys = new SurveysFeature(context, sms);
   const conversations = new Conversations(context, options.signal);
   const inbox = new InboxFeature(context, conversations, sms);
-  const dialer = new DialerFeature(context);
+  const dialer = new DialerFeature(context, check);
   const chat = new ChatFeature(context, {
     conversations,
     sms,

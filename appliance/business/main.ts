@@ -10,7 +10,7 @@ import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.
 import { serveRpc } from '../../cluster/base/local-rpc.js';
 import { openLog } from '../../cluster/base/log.js';
 import { openServiceNotify } from '../../cluster/base/service-notify.js';
-import { findSiteRole, isDrDrill, isDrServing } from '../../cluster/site-role/site-role-monitor.js';
+import { findSiteRole, isDrSending } from '../../cluster/site-role/site-role-monitor.js';
 import { DataKey } from '../../cluster/store/data-key.js';
 import { openStore } from '../../cluster/store/open-store.js';
 import { readConfigs } from '../../firmware-config/load/read-config.js';
@@ -33,7 +33,7 @@ async function main(): Promise<void> {
   const files = businessFiles(node);
   const roleFile = siteRoleFile(node);
   const isServing = (): boolean =>
-    own.location === 'dr' ? isDrServing(roleFile) && !isDrDrill(roleFile) : findSiteRole(roleFile) === 'full';
+    own.location === 'dr' ? isDrSending(roleFile) : findSiteRole(roleFile) === 'full';
   const isClosed = (): Promise<boolean> => Promise.resolve(findSiteRole(roleFile) !== 'full');
   // The signal uses the number of the node link's TCP port, over UDP.
   const endpointOf = ({ address }: { address: string }) => ({ address, port: site.ports.nodeLink });

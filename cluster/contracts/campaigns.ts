@@ -7,6 +7,7 @@ import {
   RECIPIENT_STATES,
   type CampaignChannel,
   type CampaignState,
+  type ContactBar,
   type RecipientResult,
   type RecipientState,
 } from '../../firmware-config/schema/campaign-states.js';
@@ -115,6 +116,8 @@ export interface CallTask {
   readonly script: string;
   readonly asksAnswer: boolean;
   readonly attempts: number;
+  /** Why the patient must no longer be called. */
+  readonly bar: ContactBar | null;
 }
 
 interface Done {

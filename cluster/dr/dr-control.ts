@@ -74,11 +74,12 @@ export class DrControl {
 
   async #decideRole(): Promise<string> {
     const { file, readOtherSite } = this.#options;
-    const { phase, isDrill } = file.state;
+    const { phase, isDrill, mustHoldWork } = file.state;
     if (phase === 'waiting' || phase === 'promoting') return phase;
     // A drill becomes a real promotion when the primary site stops responding.
     const isSiteRunning = isDrill === true && (await readOtherSite()).some(({ report }) => report !== null);
-    return isSiteRunning ? 'drill' : 'serving';
+    if (isSiteRunning) return 'drill';
+    return mustHoldWork === true ? 'recovering' : 'serving';
   }
 
   async status(): Promise<DrStatus> {
@@ -137,6 +138,7 @@ export class DrControl {
         replicatedWallMs: Math.min(status.newestCallWallMs ?? 0, status.own.wallMs),
         promotionId,
         isDrill,
+        mustHoldWork: true,
       };
     });
     await this.publishRole();

@@ -10,6 +10,7 @@ import type { Log } from '../base/log.js';
 import type { RqliteClient } from '../store/rqlite-client.js';
 import type { EpochFile } from './epoch-file.js';
 import { decideAfterReport, raftIdOf, type EpochReport, type StoreTopology } from './epoch-state.js';
+import { HOLD_UNFINISHED, planEndMerge } from './held-work.js';
 import { salvageRecords } from './salvage.js';
 
 type Peer = StoreTopology['peers'][number];
@@ -49,6 +50,8 @@ const WORK_INTERVAL_MS = 500;
 /** Longer than rqlited may take to stop. */
 const RESTART_INTERVAL_MS = 15_000;
 const STORE_TIMEOUT_MS = 1500;
+/** Holding a large broadcast changes a row for each recipient. */
+const WRITE_TIMEOUT_MS = 120_000;
 
 export class EpochKeeper {
   readonly #options: EpochKeeperOptions;
@@ -145,10 +148,27 @@ export class EpochKeeper {
     const suffrage = state.storeMode === 'replica' ? 'Nonvoter' : 'Voter';
     const isMember =
       isReady && (await store.isMember(raftIdOf(topology.own.id, state), suffrage, STORE_TIMEOUT_MS));
+    if (isMember && state.storeMode === 'sole' && state.mustHoldWork === true) await this.#takeOver(store);
     this.#readyLaunch = isMember && !isSalvage ? launch : undefined;
     if (!isMember) return;
     if (isSalvage) await this.#salvage();
     this.#problem = undefined;
+  }
+
+  /** Notes which nodes have records to merge, and holds the work that they may have done. */
+  async #takeOver(store: RqliteClient): Promise<void> {
+    const { file, topology, clock } = this.#options;
+    const { epoch, isDrill } = file.state;
+    if (this.#readyLaunch !== file.launch) {
+      const sql = 'INSERT OR IGNORE INTO site_merges (epoch, node_id, promoted_wall_ms) VALUES (?, ?, ?)';
+      await store.execute(
+        topology.peers.map(({ id }) => [sql, epoch, id, Math.floor(clock.wallMs())]),
+        WRITE_TIMEOUT_MS,
+      );
+    }
+    if (isDrill === true && (await this.peers()).some(({ report }) => report !== null)) return;
+    await store.execute(HOLD_UNFINISHED, WRITE_TIMEOUT_MS);
+    await file.update((state) => (state.epoch === epoch ? { ...state, mustHoldWork: false } : state));
   }
 
   /** Restarts rqlited if it was started from another line. Returns whether it runs from the current one. */
@@ -165,14 +185,16 @@ export class EpochKeeper {
   }
 
   async #salvage(): Promise<void> {
-    const { file, storeOf, outdatedStore, log } = this.#options;
+    const { file, topology, storeOf, outdatedStore, log } = this.#options;
     const { epoch, replicatedWallMs } = file.state;
     const target = (await this.peers()).find(
       ({ report }) => report?.epoch === epoch && report.isStoreReady && report.storeMode !== 'replica',
     );
     if (target === undefined) return;
     const stores = { outdated: outdatedStore, current: storeOf(target.nodeId) };
-    const salvage = await salvageRecords(stores, replicatedWallMs);
+    const isDrill = target.report?.storeMode === 'sole' && target.report.mustHoldWork === true;
+    const salvage = await salvageRecords(stores, replicatedWallMs, isDrill);
+    await stores.current.execute([planEndMerge(topology.own.id, 'merged')], WRITE_TIMEOUT_MS);
     log.info(salvage, 'merged the outdated replica into the store');
     await file.update((state) =>
       state.epoch === epoch ? { ...state, storeMode: 'replica', folderEpoch: epoch, salvage } : state,

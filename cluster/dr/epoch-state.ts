@@ -58,6 +58,11 @@ export interface EpochState {
   readonly promotionId?: string;
   /** That promotion is a drill, so the primary site keeps its calls and callbacks. */
   readonly isDrill?: boolean;
+  /**
+   * The unfinished work that this node has inherited is not held yet (held-work.ts), so the node must send nothing. In a
+   * drill this lasts until the failback, unless the primary site stops responding.
+   */
+  readonly mustHoldWork?: boolean;
   readonly salvage?: SalvageReport;
 }
 

@@ -1,15 +1,29 @@
 /**
  * Copies the records that exist only in an outdated replica into the current store, and lists the other differences.
- * Safe to repeat. Settings, accounts and legal holds are only listed, because a person must decide which version applies.
+ * Safe to repeat. What protects a person or a recording is merged first and wins. Settings, and changes that end a
+ * protection, are only listed, because a person must decide which version applies.
  */
 import type { Row, SqlValue, Statement, StorePort } from '../store/store-port.js';
 import type { SalvageReport, UnmergedRows } from './epoch-state.js';
+import { HOLD_UNFINISHED, OUTBOX_RANK, RECIPIENT_RANK } from './held-work.js';
+import { dropErased, planDisabledAccount, planVitalState } from './merge-protections.js';
 
 export interface MergeRule {
   /** Selects the rows since a time, which is the parameter. */
   readonly since: string;
   /** The columns that order the versions of a row (continuity rule 15). Without them a row is only inserted. */
   readonly version?: readonly string[];
+  /** An SQL expression that orders the versions in a merge, instead of `version`. A restore does not use it. */
+  readonly rank?: string;
+  /** Replaces the usual statements for a row in a merge. */
+  readonly plan?: (
+    row: Row,
+    known: Row | undefined,
+    usual: readonly Statement[],
+    replicatedWallMs: number,
+  ) => readonly Statement[];
+  /** Selects the rows of a merged table that still need a review. */
+  readonly isListed?: (row: Row, known: Row | undefined) => boolean;
   /** Columns that are written independently of the others. The first is the time of their last change. */
   readonly separate?: readonly [string, ...string[]];
   /** For a table without a primary key. */
@@ -21,8 +35,76 @@ export interface MergeRule {
 const OF_RECENT_PART = 'part_id IN (SELECT part_id FROM recording_parts WHERE started_wall_ms >= ?)';
 const ALWAYS = '? IS NOT NULL';
 
-/** In the order of merging. */
+const OUTBOX = { since: 'MAX(created_wall_ms, expires_wall_ms) >= ?', rank: OUTBOX_RANK };
+
+/** Stops what this site has queued for a recipient whom the other site has contacted, and keeps the revision rising. */
+function planRecipient(row: Row, known: Row | undefined, usual: readonly Statement[]): readonly Statement[] {
+  if (known === undefined || usual.length === 0) return usual;
+  const cancel = (outbox: string): Statement => [
+    `UPDATE ${outbox} SET state = 'cancelled' WHERE +state = 'waiting' AND id IS NOT ?
+      AND id = (SELECT delivery_id FROM campaign_recipients WHERE id = ? AND (${RECIPIENT_RANK}) < ?)`,
+    ...valuesOf(row, ['delivery_id', 'id', 'merge_rank']),
+  ];
+  const raise = 'UPDATE campaign_recipients SET revision = MAX(revision, ?) + 1 WHERE id = ?';
+  return [
+    cancel('sms_messages'),
+    cancel('outbound_calls'),
+    ...usual,
+    [raise, ...valuesOf(known, ['revision', 'id'])],
+  ];
+}
+
+/** In the order of merging: protections, then what may have been sent, then the history. */
 export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
+  legal_holds: {
+    since: ALWAYS,
+    isListed: (row, known) =>
+      known !== undefined && row['released_wall_ms'] !== null && known['released_wall_ms'] === null,
+  },
+  raised_classes: { since: ALWAYS },
+  sms_opt_outs: { since: ALWAYS, version: ['wall_ms', 'is_opted_out'] },
+  accounts: {
+    since: ALWAYS,
+    plan: (row, known, _usual, replicatedWallMs) => planDisabledAccount(row, known, replicatedWallMs),
+    isListed: isUnmerged,
+  },
+  approval_keys: { since: ALWAYS, version: ['revoked_wall_ms'] },
+  approvals: { since: ALWAYS, rank: "iif(json ->> 'state' IN ('refused', 'withdrawn'), 1000, 0) + revision" },
+  sharing_partners: { since: ALWAYS, version: ['removed_wall_ms', 'changed_wall_ms'] },
+  session_revocations: { since: ALWAYS, version: ['before_wall_ms'] },
+  voicemail_grants: { since: ALWAYS, version: ['revoked_wall_ms'] },
+  sharing_agreements: { since: ALWAYS, version: ['revoked_wall_ms', 'changed_wall_ms'] },
+  sharing_consents: { since: ALWAYS, version: ['withdrawn_wall_ms'] },
+  consent_templates: { since: ALWAYS },
+  consents: { since: 'changed_wall_ms >= ?', version: ['stage', 'changed_wall_ms'], pageRows: 100 },
+  ticket_attachments: { since: ALWAYS, version: ['removed_wall_ms'] },
+  // A destruction that was only planned is not merged, because this site may have placed a hold since.
+  expired_recordings: { since: 'erased_wall_ms >= ?', version: ['erased_wall_ms'] },
+  key_destructions: { since: 'destroyed_wall_ms >= ?', version: ['destroyed_wall_ms'] },
+  key_destruction_calls: {
+    since: 'fingerprint IN (SELECT fingerprint FROM key_destructions WHERE destroyed_wall_ms >= ?)',
+  },
+  his_patients: {
+    since: 'changed_wall_ms >= ?',
+    version: ['event_wall_ms', 'merged_wall_ms'],
+    plan: (row, known, usual) => [...usual, ...planVitalState(row, known, usual.length > 0)],
+  },
+
+  his_outbox: { since: 'MAX(created_wall_ms, due_wall_ms) >= ?', rank: OUTBOX_RANK },
+  // The recipients come first. A campaign that only the old site has started would otherwise contact them again.
+  campaign_recipients: {
+    since: "(changed_wall_ms >= ? OR result = 'held')",
+    version: ['changed_wall_ms'],
+    rank: RECIPIENT_RANK,
+    plan: planRecipient,
+  },
+  campaigns: { since: ALWAYS, version: ['changed_wall_ms'] },
+  sms_messages: OUTBOX,
+  sms_submissions: { since: 'wall_ms >= ?', rank: 'status IS NOT NULL' },
+  sms_unmatched_receipts: { since: 'wall_ms >= ?' },
+  outbound_calls: OUTBOX,
+  survey_links: { since: ALWAYS, rank: "state = 'sent'" },
+
   calls: {
     since: 'MAX(opened_wall_ms, COALESCE(disposition_wall_ms, 0)) >= ?',
     version: ['generation', 'revision'],
@@ -44,53 +126,38 @@ export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
   audit_heads: { since: ALWAYS, key: ['log_id', 'size', 'root_hash'] },
   audit_entries: { since: 'wall_ms >= ?' },
   audit_inbox: { since: ALWAYS },
-  his_patients: { since: 'changed_wall_ms >= ?', version: ['event_wall_ms', 'merged_wall_ms'] },
   his_reviews: { since: 'changed_wall_ms >= ?', version: ['changed_wall_ms'], pageRows: 10 },
   his_input_counts: { since: 'wall_ms >= ?', version: ['count'] },
   his_items: { since: 'changed_wall_ms >= ?', version: ['event_wall_ms'] },
-  his_outbox: { since: 'created_wall_ms >= ?' },
   tickets: {
     since: 'MAX(changed_wall_ms, COALESCE(escalated_wall_ms, 0)) >= ?',
     version: ['changed_wall_ms'],
     separate: ['escalated_wall_ms', 'escalation'],
   },
   ticket_events: { since: 'wall_ms >= ?' },
-  ticket_attachments: { since: ALWAYS, version: ['removed_wall_ms'] },
   licences: { since: ALWAYS, version: ['changed_wall_ms'] },
   courses: { since: ALWAYS, version: ['changed_wall_ms'] },
   course_attempts: { since: ALWAYS, version: ['changed_wall_ms'] },
   qualification_overrides: { since: ALWAYS, version: ['changed_wall_ms'] },
-  voicemail_grants: { since: ALWAYS, version: ['revoked_wall_ms'] },
   conversations: { since: 'changed_wall_ms >= ?', version: ['changed_wall_ms'] },
   conversation_messages: { since: 'wall_ms >= ?' },
-  sms_messages: { since: 'created_wall_ms >= ?' },
-  outbound_calls: { since: 'created_wall_ms >= ?' },
-  campaigns: { since: ALWAYS, version: ['changed_wall_ms'] },
-  campaign_recipients: { since: 'changed_wall_ms >= ?', version: ['changed_wall_ms'] },
-  sharing_partners: { since: ALWAYS, version: ['changed_wall_ms'] },
-  sharing_agreements: { since: ALWAYS, version: ['revoked_wall_ms', 'changed_wall_ms'] },
-  sharing_consents: { since: ALWAYS, version: ['withdrawn_wall_ms'] },
-  sms_opt_outs: { since: ALWAYS, version: ['wall_ms'] },
   survey_responses: { since: 'offered_wall_ms >= ?', version: ['answered_wall_ms'] },
-  survey_links: { since: ALWAYS },
   risk_numbers: { since: 'changed_wall_ms >= ?', version: ['changed_wall_ms'] },
   risk_events: { since: 'changed_wall_ms >= ?', version: ['changed_wall_ms'] },
   risk_packs: { since: ALWAYS, version: ['changed_wall_ms'] },
   risk_settings: { since: ALWAYS, version: ['changed_wall_ms'] },
-  consent_templates: { since: ALWAYS },
-  consents: { since: 'changed_wall_ms >= ?', version: ['stage', 'changed_wall_ms'], pageRows: 100 },
   consent_documents: {
     since: 'COALESCE(signed_wall_ms, created_wall_ms) >= ?',
     version: ['signed_wall_ms'],
     pageRows: 20,
   },
-  session_revocations: { since: ALWAYS, version: ['before_wall_ms'] },
 };
 
 /** These tables describe the present or are derived from others, so their outdated rows are of no use. */
 const IGNORED = [
   'schema_version',
   'site_lease',
+  'site_merges',
   'panel_nodes',
   'seat_logins',
   'replica_samples',
@@ -163,7 +230,8 @@ export async function* comparePages(
   { name, columns, key }: Table,
   sinceWallMs?: number,
 ): AsyncGenerator<readonly (readonly [Row, Row | undefined])[]> {
-  const select = `SELECT ${listOf(columns)} FROM "${name}"`;
+  const rank = sinceWallMs === undefined ? undefined : MERGE_RULES[name]?.rank;
+  const select = `SELECT ${listOf(columns)}${rank === undefined ? '' : `, ${rank} AS merge_rank`} FROM "${name}"`;
   const idOf = (row: Row): string => JSON.stringify(valuesOf(row, key));
   const since = sinceWallMs === undefined ? ALWAYS : (MERGE_RULES[name]?.since ?? ALWAYS);
   let last: Row | undefined;
@@ -200,13 +268,18 @@ export function planMerge(
   known: Row | undefined,
 ): readonly Statement[] {
   const { name, columns, key } = table;
-  const { version = [], separate = [] } = rule;
+  const { rank, separate = [] } = rule;
+  const version = 'merge_rank' in row ? ['merge_rank'] : (rule.version ?? []);
   const update = (changed: readonly string[], order: readonly string[]): Statement[] => {
     if (order.length === 0 || (known !== undefined && !isLater(row, known, order))) return [];
-    const stored = order.map((column) => `COALESCE("${column}", -1)`).join(', ');
+    const stored = order
+      .map((column) => (column === 'merge_rank' ? rank : `COALESCE("${column}", -1)`))
+      .join(', ');
     const sql = `UPDATE "${name}" SET (${listOf(changed)}) = ${marksOf(changed)}
       WHERE (${listOf(key)}) = ${marksOf(key)} AND (${stored}) < ${marksOf(order)}`;
-    return [[sql, ...valuesOf(row, [...changed, ...key, ...order])]];
+    return [
+      [sql, ...valuesOf(row, [...changed, ...key]), ...valuesOf(row, order).map((value) => value ?? -1)],
+    ];
   };
   const insert = `INSERT INTO "${name}" (${listOf(columns)}) VALUES ${marksOf(columns)} ON CONFLICT DO NOTHING`;
   const fixed: readonly string[] = [...key, ...separate];
@@ -220,32 +293,51 @@ export function planMerge(
   ];
 }
 
-function isUnmerged({ columns }: Table, row: Row, known: Row | undefined): boolean {
+function isUnmerged(row: Row, known: Row | undefined): boolean {
   if (known === undefined) return true;
-  return !isLater(known, row, ['revision']) && columns.some((column) => row[column] !== known[column]);
+  return (
+    !isLater(known, row, ['revision']) && Object.keys(row).some((column) => row[column] !== known[column])
+  );
 }
 
 /**
  * @param replicatedWallMs The start of the newest call that the DR replica had at the promotion.
+ * @param isDrill Neither site has sent anything since the promotion, so unfinished work continues.
  * @throws The errors of `StorePort`.
  */
-export async function salvageRecords(stores: Stores, replicatedWallMs: number): Promise<SalvageReport> {
+export async function salvageRecords(
+  stores: Stores,
+  replicatedWallMs: number,
+  isDrill = false,
+): Promise<SalvageReport> {
+  const { outdated, current } = stores;
+  const sinceWallMs = replicatedWallMs - MARGIN_MS;
+  const tables = await readTables(outdated);
+  // A node with a new disk has no tables.
+  if (tables.some(({ name }) => name === 'campaign_recipients')) {
+    if (!isDrill) await outdated.execute(HOLD_UNFINISHED, DEADLINE_MS);
+    await dropErased(current, outdated, sinceWallMs);
+    await dropErased(outdated, current, sinceWallMs);
+  }
   let mergedRows = 0;
   const unmerged: UnmergedRows[] = [];
-  for (const table of await readTables(stores.outdated)) {
+  for (const table of tables) {
     if (IGNORED.includes(table.name)) continue;
     const rule = MERGE_RULES[table.name];
     const keys: string[] = [];
-    for await (const page of comparePages(stores, table, replicatedWallMs - MARGIN_MS)) {
-      if (rule === undefined) {
-        const rows = page.filter(([row, known]) => isUnmerged(table, row, known));
-        keys.push(...rows.map(([row]) => valuesOf(row, table.key).join('/').slice(0, 80)));
-        continue;
-      }
+    for await (const page of comparePages(stores, table, sinceWallMs)) {
+      const listed = page.filter((pair) =>
+        rule === undefined ? isUnmerged(...pair) : rule.isListed?.(...pair) === true,
+      );
+      keys.push(...listed.map(([row]) => valuesOf(row, table.key).join('/').slice(0, 80)));
+      if (rule === undefined) continue;
       const plans = page
-        .map(([row, known]) => planMerge(table, rule, row, known))
+        .map(([row, known]) => {
+          const usual = planMerge(table, rule, row, known);
+          return rule.plan?.(row, known, usual, replicatedWallMs) ?? usual;
+        })
         .filter((plan) => plan.length > 0);
-      if (plans.length > 0) await stores.current.execute(plans.flat(), DEADLINE_MS);
+      if (plans.length > 0) await current.execute(plans.flat(), DEADLINE_MS);
       mergedRows += plans.length;
     }
     if (keys.length > 0)

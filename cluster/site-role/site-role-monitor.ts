@@ -51,7 +51,7 @@ const LOG_MESSAGES: Readonly<Record<SiteRole, string>> = {
 export function findSiteRole(file: string): SiteRole | undefined {
   try {
     const text = readFileSync(file, 'utf8');
-    if (text === 'serving' || text === 'drill' || text === 'waiting') return 'full';
+    if (['serving', 'recovering', 'drill', 'waiting'].includes(text)) return 'full';
     return text === 'full' || text === 'fenced' ? text : 'isolated';
   } catch {
     return undefined;
@@ -63,12 +63,17 @@ export function findSiteRole(file: string): SiteRole | undefined {
  * its phase. It changes while processes run, in both directions, so read it each time.
  */
 export function isDrServing(file: string): boolean {
-  return ['serving', 'drill'].includes(readRoleText(file));
+  return ['serving', 'recovering', 'drill'].includes(readRoleText(file));
 }
 
 /** Returns whether this DR node serves in a drill, during which the primary site keeps its calls and callbacks. */
 export function isDrDrill(file: string): boolean {
   return readRoleText(file) === 'drill';
+}
+
+/** Returns whether this DR node may send messages. It may accept calls earlier, while its store is being recovered. */
+export function isDrSending(file: string): boolean {
+  return readRoleText(file) === 'serving';
 }
 
 function readRoleText(file: string): string {

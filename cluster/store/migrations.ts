@@ -18,7 +18,7 @@ import { QUALIFICATION_TABLES } from './qualification-tables.js';
 import { RISK_TABLES } from './risk-tables.js';
 import { ROSTER_TABLES } from './roster-tables.js';
 import { SHARING_TABLES } from './sharing-tables.js';
-import { SMS_TABLES } from './sms-tables.js';
+import { SMS_RECEIPT_TABLES, SMS_TABLES } from './sms-tables.js';
 import type { Statement, StorePort } from './store-port.js';
 import { SUPERVISION_TABLES } from './supervision-tables.js';
 import { SURGE_TABLES } from './surge-tables.js';
@@ -424,6 +424,18 @@ const NOTE_DRAFTS = [
   'CREATE INDEX call_notes_open ON call_notes (author, wall_ms) WHERE is_open = 1',
 ];
 
+/** One row for each promotion and old node (cluster/dr). `state` is `pending`, `merged` or `lost`. */
+const SITE_MERGES = [
+  `CREATE TABLE site_merges (
+  epoch INTEGER NOT NULL,
+  node_id TEXT NOT NULL,
+  promoted_wall_ms INTEGER NOT NULL,
+  state TEXT NOT NULL DEFAULT 'pending',
+  PRIMARY KEY (epoch, node_id)
+)`,
+  "CREATE INDEX campaign_recipients_held ON campaign_recipients (result) WHERE result = 'held'",
+];
+
 export const MIGRATIONS: readonly Migration[] = [
   {
     version: 1,
@@ -503,6 +515,8 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 34, statements: CONSENT_TABLES },
   { version: 35, statements: [CRYPTO_PROFILE] },
   { version: 36, statements: HIS_REVIEW_TABLES },
+  { version: 37, statements: SMS_RECEIPT_TABLES },
+  { version: 38, statements: SITE_MERGES },
 ];
 
 const SCHEMA_VERSION =

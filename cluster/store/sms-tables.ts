@@ -42,3 +42,37 @@ export const SMS_TABLES: readonly string[] = [
   wall_ms INTEGER NOT NULL,
   sealed TEXT NOT NULL)`,
 ];
+
+const submissionOf = (row: string): string =>
+  `INSERT INTO sms_submissions (message_id, gateway_id, status, wall_ms)
+  SELECT id, ltrim(${row}.gateway_id, '0'), ${row}.status, claimed_wall_ms`;
+const FORWARD = `BEGIN
+  ${submissionOf('NEW')} FROM sms_messages WHERE id = NEW.message_id ON CONFLICT DO UPDATE SET status = excluded.status;
+  INSERT INTO sms_unmatched_receipts (id, gateway_id, status, wall_ms)
+    SELECT NEW.gateway_id, ltrim(NEW.gateway_id, '0'), NEW.status, NEW.wall_ms WHERE NEW.message_id IS NULL
+    ON CONFLICT DO NOTHING; END`;
+
+/** These replace sms_receipts, whose key allowed only one message for each ID of the gateway. */
+export const SMS_RECEIPT_TABLES: readonly string[] = [
+  `CREATE TABLE sms_submissions (
+  message_id TEXT NOT NULL,
+  gateway_id TEXT NOT NULL,
+  status TEXT,
+  spelling TEXT,
+  wall_ms INTEGER NOT NULL,
+  PRIMARY KEY (message_id, gateway_id))`,
+  'CREATE INDEX sms_submissions_gateway ON sms_submissions (gateway_id)',
+  'CREATE INDEX sms_submissions_time ON sms_submissions (wall_ms)',
+  `CREATE TABLE sms_unmatched_receipts (
+  id TEXT NOT NULL PRIMARY KEY,
+  gateway_id TEXT NOT NULL,
+  status TEXT NOT NULL,
+  number_hashes TEXT NOT NULL DEFAULT '[]',
+  wall_ms INTEGER NOT NULL,
+  due_wall_ms INTEGER NOT NULL DEFAULT 0)`,
+  'CREATE INDEX sms_unmatched_receipts_due ON sms_unmatched_receipts (due_wall_ms)',
+  `${submissionOf('r')} FROM sms_receipts r JOIN sms_messages ON id = r.message_id WHERE state = 'sent'`,
+  // Nodes that have not been upgraded yet still write to the old table.
+  `CREATE TRIGGER sms_receipts_added AFTER INSERT ON sms_receipts ${FORWARD}`,
+  `CREATE TRIGGER sms_receipts_changed AFTER UPDATE ON sms_receipts ${FORWARD}`,
+];

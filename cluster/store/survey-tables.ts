@@ -21,7 +21,7 @@ export const SURVEY_TABLES: readonly string[] = [
   'CREATE INDEX survey_responses_phone ON survey_responses (phone_hash, offered_wall_ms) WHERE phone_hash IS NOT NULL',
   "CREATE INDEX survey_responses_due ON survey_responses (contact_id) WHERE ticket = 'due'",
   'CREATE INDEX survey_responses_personal ON survey_responses (offered_wall_ms) WHERE sealed IS NOT NULL',
-  // `state` is `new` until the link has been handed to the patient, and then `sent`.
+  // `state` is `new` until the link has been handed to the patient, and then `sent`. A DR promotion makes `new` `unknown`.
   `CREATE TABLE survey_links (
   contact_id TEXT NOT NULL PRIMARY KEY,
   token_hash TEXT NOT NULL,

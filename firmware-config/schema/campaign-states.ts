@@ -44,6 +44,10 @@ export const AGENT_RESULTS = [
 ] as const;
 export type AgentResult = (typeof AGENT_RESULTS)[number];
 
+/** Why a patient must not be contacted. It is also the `problem` of an SMS or a call that was cancelled for it. */
+export const CONTACT_BARS = ['deceased', 'doNotContact', 'appointmentChanged'] as const;
+export type ContactBar = (typeof CONTACT_BARS)[number];
+
 /** The reason for a recipient's state. An `Unwritten` answer could not be passed to the HIS. */
 export const RECIPIENT_RESULTS = [
   ...AGENT_RESULTS,
@@ -54,12 +58,15 @@ export const RECIPIENT_RESULTS = [
   'undelivered',
   'noReceipt',
   'noOutcome',
+  // Inherited at a DR promotion. An operator may release it.
+  'held',
   'noNumber',
   'notMobile',
   'invalidMessage',
   'limited',
   'expired',
   'appointmentChanged',
+  'deceased',
   'stopped',
 ] as const;
 export type RecipientResult = (typeof RECIPIENT_RESULTS)[number];

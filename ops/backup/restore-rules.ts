@@ -33,8 +33,11 @@ export const NOT_COPIED: readonly string[] = [
   'seat_logins',
   'sip_login_failures',
   'site_lease',
+  'site_merges',
   'sms_parts',
   'sms_receipts',
+  'sms_submissions',
+  'sms_unmatched_receipts',
   'survey_links',
 ];
 
@@ -59,7 +62,6 @@ export const PROTECTIONS: readonly string[] = [
 
 /** Orders the versions of a row, in addition to the rules of cluster/dr/salvage.ts. The later version stays. */
 export const VERSIONS: Readonly<Record<string, Omit<MergeRule, 'since'>>> = {
-  approval_keys: { version: ['revoked_wall_ms'] },
   approvals: { version: ['revision'] },
   legal_holds: { version: ['released_wall_ms'] },
 };
@@ -85,21 +87,10 @@ export const DROP_UNFINISHED: readonly string[] = [
   'UPDATE report_schedules SET due_wall_ms = 0',
   "UPDATE surges SET ended_wall_ms = COALESCE(ended_wall_ms, started_wall_ms), notified = 'end'",
   `UPDATE campaign_recipients SET news = NULL, delivery_id = NULL, state = 'unknown', result = 'noOutcome',
-    problem = 'restored from a backup' WHERE state IN ('waiting', 'queued', 'sent')`,
+    problem = 'restored from a backup' WHERE state IN ('waiting', 'queued', 'sent') OR result = 'held'`,
   `UPDATE campaigns SET state = iif(kind IN ('list', 'broadcast'), 'stopped', iif(state = 'running', 'paused', state))
     WHERE state NOT IN ('stopped', 'finished')`,
   "DELETE FROM retention_changes WHERE state = 'pending'",
   "DELETE FROM backup_settings WHERE name <> 'schedule'",
   "UPDATE alerts SET body = json_set(body, '$.clearedWallMs', raised_wall_ms) WHERE json_extract(body, '$.clearedWallMs') IS NULL",
-];
-
-const LISTED = '(SELECT value FROM json_each(?))';
-const OF_LISTED_CALLS = `part_id IN (SELECT part_id FROM recording_parts WHERE call_id IN ${LISTED})`;
-
-/** Removes the recordings that have been erased since from the copy. The parameter is a JSON array of call IDs. */
-export const DROP_ERASED: readonly string[] = [
-  `DELETE FROM recording_copies WHERE ${OF_LISTED_CALLS}`,
-  `DELETE FROM recording_keys WHERE ${OF_LISTED_CALLS}`,
-  `DELETE FROM recording_parts WHERE call_id IN ${LISTED}`,
-  `DELETE FROM rewrapped_calls WHERE call_id IN ${LISTED}`,
 ];

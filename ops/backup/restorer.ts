@@ -4,6 +4,7 @@
  */
 import type { Clock } from '../../cluster/base/clock.js';
 import { isOperatingError } from '../../cluster/base/errors.js';
+import { dropErased } from '../../cluster/dr/merge-protections.js';
 import { comparePages, MERGE_RULES, planMerge, readTables, type Table } from '../../cluster/dr/salvage.js';
 import { RESTART_REENCRYPTION } from '../../cluster/sm/profile.js';
 import { encryptCallNumbers } from '../../cluster/store/cdr/call-numbers.js';
@@ -17,14 +18,7 @@ import type { AccountRecord } from '../../cluster/store/identity/identity-port.j
 import { retryDuringElection } from '../../cluster/store/retry-during-election.js';
 import type { Row, SqlValue, Statement, StorePort } from '../../cluster/store/store-port.js';
 import type { Findings } from '../runner/plan.js';
-import {
-  DROP_ERASED,
-  DROP_UNFINISHED,
-  NOT_COPIED,
-  PROTECTIONS,
-  SETTINGS,
-  VERSIONS,
-} from './restore-rules.js';
+import { DROP_UNFINISHED, NOT_COPIED, PROTECTIONS, SETTINGS, VERSIONS } from './restore-rules.js';
 
 export interface RestorerOptions {
   /** The temporary copy, which is changed. */
@@ -41,7 +35,6 @@ export interface RestorerOptions {
 const DEADLINE_MS = 600_000;
 /** A write blocks all others, and a large Raft entry delays the heartbeats. */
 const BATCH_BYTES = 256 * 1024;
-const PAGE_ROWS = 1000;
 const CLOCK_MARGIN_MS = 86_400_000;
 const NAME_LENGTH_KEPT = 24;
 
@@ -200,7 +193,7 @@ export class Restorer {
   async restoreRecords(): Promise<Findings> {
     const { backup, createdWallMs } = this.#options;
     await this.#dropUnfinished();
-    await this.#dropErased();
+    await dropErased(this.#store, backup, createdWallMs - CLOCK_MARGIN_MS);
     // A callback that was waiting at the time of the backup must not ring the patient days later.
     const open = "queue_entries WHERE state IN ('waiting', 'calling')";
     const waiting = await backup.query([`SELECT entry_id FROM ${open}`], 'weak', DEADLINE_MS);
@@ -241,23 +234,6 @@ export class Restorer {
       DROP_UNFINISHED.map((sql) => [sql]),
       DEADLINE_MS,
     );
-  }
-
-  async #dropErased(): Promise<void> {
-    const { backup, createdWallMs } = this.#options;
-    const sql =
-      'SELECT call_id FROM expired_recordings WHERE erased_wall_ms >= ? AND call_id > ? ORDER BY call_id LIMIT ?';
-    for (let after: string | undefined = ''; after !== undefined;) {
-      const statement: Statement = [sql, createdWallMs - CLOCK_MARGIN_MS, after, PAGE_ROWS];
-      const callIds = (await this.#store.query(statement, 'weak', DEADLINE_MS)).map((row) =>
-        String(row['call_id']),
-      );
-      await backup.execute(
-        DROP_ERASED.map((drop) => [drop, JSON.stringify(callIds)]),
-        DEADLINE_MS,
-      );
-      after = callIds[PAGE_ROWS - 1];
-    }
   }
 
   /** @returns The number of rows that were added or changed. */

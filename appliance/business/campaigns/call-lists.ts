@@ -8,6 +8,7 @@ import { writeText } from './campaign-messages.js';
 import type { CampaignParts } from './campaign-parts.js';
 import { decideRetry, MINUTE_MS } from './campaign-rules.js';
 import type { StoredCampaign } from './campaign-store.js';
+import type { ContactCheck } from './contact-check.js';
 import type { Recipient } from './recipient-store.js';
 
 type Params<Name extends keyof CampaignsContract> = ParamsOf<CampaignsContract[Name]>;
@@ -24,11 +25,18 @@ export class CallLists {
   readonly #parts: CampaignParts;
   readonly #dispatcher: CampaignDispatcher;
   readonly #reminders: AppointmentReminders;
+  readonly #check: ContactCheck;
 
-  constructor(parts: CampaignParts, dispatcher: CampaignDispatcher, reminders: AppointmentReminders) {
+  constructor(
+    parts: CampaignParts,
+    dispatcher: CampaignDispatcher,
+    reminders: AppointmentReminders,
+    check: ContactCheck,
+  ) {
     this.#parts = parts;
     this.#dispatcher = dispatcher;
     this.#reminders = reminders;
+    this.#check = check;
   }
 
   async list(agent: Agent): Promise<ResultOf<CampaignsContract['callLists']>> {
@@ -71,7 +79,9 @@ export class CallLists {
     const recipient = await this.#getReserved(request);
     const campaign = await campaigns.get(recipient.campaignId);
     const isOpen = campaign.state === 'running' && !this.#dispatcher.isQuiet(campaign.settings);
-    if (!isOpen || (await this.#dispatcher.screen(campaign, [recipient])).length === 0)
+    // The task stays reserved, so that the agent sees the reason and can record the result of an earlier call.
+    const isBarred = (await this.#check.ofRecipients([recipient])).size > 0;
+    if (!isOpen || isBarred || (await this.#dispatcher.screen(campaign, [recipient])).length === 0)
       throw businessErrors.CAMPAIGN_TASK_WITHDRAWN();
     await recipients.save([{ ...recipient, result: 'dialled', dueWallMs: nowWallMs() + RESERVATION_MS }]);
     return recipient.content.number;
@@ -82,7 +92,10 @@ export class CallLists {
     const { result, agent } = request;
     const recipient = await this.#getReserved(request);
     const { settings } = await campaigns.get(recipient.campaignId);
+    const bar =
+      result === undefined ? (await this.#check.ofRecipients([recipient])).get(recipient.id) : undefined;
     const decide = (): Recipient => {
+      if (bar !== undefined) return { ...recipient, state: 'cancelled', result: bar };
       // A returned recipient goes to the end of the list.
       if (result === undefined)
         return { ...recipient, state: 'waiting', result: null, agent: null, dueWallMs: nowWallMs() };
@@ -130,6 +143,7 @@ export class CallLists {
       script: writeText(callText, content.values),
       asksAnswer,
       attempts,
+      bar: (await this.#check.ofRecipients([recipient])).get(id) ?? null,
     };
   }
 }

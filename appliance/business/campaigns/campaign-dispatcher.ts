@@ -1,12 +1,12 @@
 /** Hands due recipients to the SMS outbox and the dialer, and records what became of them. */
 import { isOperatingError } from '../../../cluster/base/errors.js';
 import type { CampaignSettings } from '../../../cluster/contracts/campaigns.js';
-import type { RecipientResult } from '../../../firmware-config/schema/campaign-states.js';
 import type { AppointmentReminders } from './appointment-reminders.js';
 import { findSpeech, planSms } from './campaign-messages.js';
 import type { CampaignParts } from './campaign-parts.js';
 import { decideOutcome, untilQuietMs } from './campaign-rules.js';
 import type { StoredCampaign } from './campaign-store.js';
+import type { ContactCheck } from './contact-check.js';
 import type { Recipient } from './recipient-store.js';
 
 /** The most entries that a campaign has in an outbox. They last from one tick to the next at the highest usual rate. */
@@ -17,10 +17,12 @@ const NEWS_AT_ONCE = 1000;
 export class CampaignDispatcher {
   readonly #parts: CampaignParts;
   readonly #reminders: AppointmentReminders;
+  readonly #check: ContactCheck;
 
-  constructor(parts: CampaignParts, reminders: AppointmentReminders) {
+  constructor(parts: CampaignParts, reminders: AppointmentReminders, check: ContactCheck) {
     this.#parts = parts;
     this.#reminders = reminders;
+    this.#check = check;
   }
 
   /** Processes the new states of messages and calls. @returns Whether there were any. */
@@ -58,19 +60,14 @@ export class CampaignDispatcher {
     return untilQuietMs(settings, this.#parts.nowWallMs(), this.#parts.timestamps) === 0;
   }
 
-  /** The last check before a contact. Closes the recipients that must not be contacted, and returns the others. */
-  async screen(
-    { settings, endsWallMs }: StoredCampaign,
-    due: readonly Recipient[],
-  ): Promise<readonly Recipient[]> {
+  /** Closes the recipients that must not be contacted, and returns the others. */
+  async screen({ endsWallMs }: StoredCampaign, due: readonly Recipient[]): Promise<readonly Recipient[]> {
     const { recipients, nowWallMs } = this.#parts;
-    const barred = await recipients.filterDoNotContact(due.map(({ content }) => content.number));
+    const bars = await this.#check.ofRecipients(due);
     const [passed, closed]: [Recipient[], Recipient[]] = [[], []];
     for (const recipient of due) {
-      const cancel = (result: RecipientResult): number =>
-        closed.push({ ...recipient, state: 'cancelled', result });
-      if (barred.has(recipient.content.number)) cancel('doNotContact');
-      else if (!(await this.#reminders.isCurrent(recipient, settings))) cancel('appointmentChanged');
+      const result = bars.get(recipient.id);
+      if (result !== undefined) closed.push({ ...recipient, state: 'cancelled', result });
       else if ((recipient.expiresWallMs ?? endsWallMs ?? Infinity) > nowWallMs()) passed.push(recipient);
       else closed.push({ ...recipient, state: 'failed', result: 'expired' });
     }

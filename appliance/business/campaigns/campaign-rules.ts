@@ -6,6 +6,7 @@ import type { Patient } from '../../../cluster/contracts/patient.js';
 import type { Timestamps } from '../../../cluster/hl7/timestamp.js';
 import {
   CAMPAIGN_VARIABLES,
+  CONTACT_BARS,
   type CampaignVariable,
   type RecipientResult,
   type RecipientState,
@@ -100,6 +101,7 @@ export function isInAudience(patient: Patient, settings: CampaignSettings, today
   const [lowest, highest] =
     patient.birthDate === undefined ? [NaN, NaN] : ageRangeOf(patient.birthDate, today);
   return (
+    patient.isDeceased !== true &&
     regions.some((prefix) => region.startsWith(prefix)) &&
     (sex === undefined || patient.sex === sex) &&
     (ageMin === undefined || lowest >= ageMin) &&
@@ -131,6 +133,13 @@ export function decideOutcome(
   settings: CampaignSettings,
   nowWallMs: number,
 ): Recipient {
+  if (recipient.result === 'held') {
+    const outcome = decideOutcome({ ...recipient, state: 'queued', result: null }, settings, nowWallMs);
+    // The other site may have made the next attempt.
+    return outcome.state === 'waiting'
+      ? { ...recipient, attempts: outcome.attempts, dueWallMs: outcome.dueWallMs }
+      : outcome;
+  }
   const { news, channel, problem, pressedKey } = recipient;
   // A message reports several states for one attempt.
   const attempts = recipient.attempts - Number(recipient.state !== 'queued');
@@ -162,9 +171,13 @@ export function decideOutcome(
       return { ...recipient, state: 'failed', result: 'limited' };
     case 'expired':
     case 'cancelled':
-      // Nothing was sent. Only a cancellation by a user of the SMS page is final.
+      // Nothing was sent. A cancellation by the contact check or by a user of the SMS page is final.
       if (news === 'expired' || problem === WITHDRAWN) return { ...recipient, attempts, state: 'waiting' };
-      return { ...recipient, state: 'cancelled', result: 'stopped' };
+      return {
+        ...recipient,
+        state: 'cancelled',
+        result: CONTACT_BARS.find((bar) => bar === problem) ?? 'stopped',
+      };
     case 'unknown':
     case null:
       return counted('unknown', 'noOutcome');

@@ -20,6 +20,7 @@ import { callTemplateOf, findSpeech, planSms, sampleValues, writeText } from './
 import type { CampaignParts, CampaignServices } from './campaign-parts.js';
 import { checkSettings, findPatientNumber, followsHis, invalid } from './campaign-rules.js';
 import { CampaignStore, type StoredCampaign } from './campaign-store.js';
+import { ContactCheck } from './contact-check.js';
 import { keepHouse } from './housekeeping.js';
 import { readList } from './read-list.js';
 import { planWithdrawal, RecipientStore } from './recipient-store.js';
@@ -52,6 +53,7 @@ const SURVEY = `SELECT EXISTS (SELECT 1 FROM campaigns) AS is_used,
     OR EXISTS (SELECT 1 FROM campaign_recipients WHERE news IS NOT NULL) AS is_active`;
 
 export class CampaignsFeature implements Feature {
+  readonly check: ContactCheck;
   readonly #parts: CampaignParts;
   readonly #reminders: AppointmentReminders;
   readonly #dispatcher: CampaignDispatcher;
@@ -80,8 +82,9 @@ export class CampaignsFeature implements Feature {
     };
     this.#parts = parts;
     this.#reminders = new AppointmentReminders(parts);
-    this.#dispatcher = new CampaignDispatcher(parts, this.#reminders);
-    this.#callLists = new CallLists(parts, this.#dispatcher, this.#reminders);
+    this.check = new ContactCheck(parts, this.#reminders);
+    this.#dispatcher = new CampaignDispatcher(parts, this.#reminders, this.check);
+    this.#callLists = new CallLists(parts, this.#dispatcher, this.#reminders, this.check);
     this.#sender = new BackgroundTask('run the campaigns', context.log, () => this.#send());
     this.#selector = new BackgroundTask('select the recipients of campaigns', context.log, async () => {
       await numberPlan.poll();

@@ -49,9 +49,15 @@ function listRules(nowWallMs: number): readonly Rule[] {
     ),
     recipients(`state = 'waiting' AND expires_wall_ms <= ${now}`, 'failed', "'expired'"),
     recipients(`state = 'waiting' AND +expires_wall_ms IS NULL AND ${hasEnded}`, 'failed', "'expired'"),
+    recipients(
+      `result = 'held' AND news IS NULL AND (IFNULL(expires_wall_ms <= ${now}, ${hasEnded})
+        OR +${ofCampaigns("state IN ('stopped', 'finished')")})`,
+      'unknown',
+      "'noOutcome'",
+    ),
     campaigns(
       `state IN ('running', 'paused') AND ends_wall_ms IS NOT NULL
-        AND NOT ${hasCount} AND n.state IN ('waiting', 'queued', 'sent'))`,
+        AND NOT ${hasCount} AND (n.state IN ('waiting', 'queued', 'sent') OR n.result = 'held'))`,
       'finished',
     ),
     campaigns(

@@ -45,6 +45,8 @@ export interface Recipient {
   readonly result: RecipientResult | null;
   readonly attempts: number;
   readonly patientRef: string | null;
+  /** The ID of its SMS or automated call. */
+  readonly deliveryId: string | null;
   readonly news: Exclude<SmsState | OutboundState, 'waiting' | 'sending' | 'calling' | 'received'> | null;
   readonly problem: string | null;
   readonly pressedKey: string | null;
@@ -68,9 +70,11 @@ const IS_UNCHANGED = `campaign_recipients.id = ${given('id')} AND revision = ${g
 
 const SELECT = `SELECT id, campaign_id AS campaignId, revision, channel, state, result, attempts, patient_ref AS patientRef,
     news, problem, pressed_key AS pressedKey, call_id AS callId, agent, write_id AS writeId, due_wall_ms AS dueWallMs,
-    expires_wall_ms AS expiresWallMs, sealed FROM campaign_recipients`;
-/** A reminder whose appointment was cancelled and then booked again is due again. */
-const IS_REVIVABLE = "result = 'appointmentChanged' AND attempts = 0";
+    expires_wall_ms AS expiresWallMs, delivery_id AS deliveryId, sealed FROM campaign_recipients`;
+/** A DR merge adds the recipients before their campaign. */
+const HAS_CAMPAIGN = 'EXISTS (SELECT 1 FROM campaigns c WHERE c.id = campaign_id)';
+/** A reminder is due again if its appointment is booked again, or a death was recorded in error. */
+const IS_REVIVABLE = "result IN ('appointmentChanged', 'deceased') AND attempts = 0";
 const ADD = `INSERT INTO campaign_recipients
     (campaign_id, changed_wall_ms, id, channel, state, result, number_hash, patient_ref, due_wall_ms, expires_wall_ms, sealed)
   SELECT ?, ?, ${given('id', 'channel', 'state', 'result', 'hash', 'patientRef', 'due', 'expires', 'sealed')}
@@ -125,7 +129,10 @@ export class RecipientStore {
 
   /** Reads from the leader. @param condition What follows WHERE, with its parameters. */
   async list(...[condition, ...values]: Statement): Promise<readonly Recipient[]> {
-    const rows = await this.#context.store.read([`${SELECT} WHERE ${condition}`, ...values]);
+    const rows = await this.#context.store.read([
+      `${SELECT} WHERE ${HAS_CAMPAIGN} AND ${condition}`,
+      ...values,
+    ]);
     return rows.map(({ sealed, ...row }) => ({ ...row, content: this.#open(sealed) }) as Recipient);
   }
 

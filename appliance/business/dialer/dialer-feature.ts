@@ -8,6 +8,7 @@ import type { Handlers, ParamsOf, ResultOf } from '../../../cluster/contracts/co
 import {
   OUTBOUND_PURPOSES,
   type DialerContract,
+  type OutboundCall,
   type OutboundContent,
   type OutboundPurpose,
   type OutboundState,
@@ -15,6 +16,7 @@ import {
 import type { Statement } from '../../../cluster/store/store-port.js';
 import { valueWords } from '../../../firmware-config/speech/model/value-words.js';
 import type { Feature, FeatureContext } from '../base/feature.js';
+import type { SendCheck } from '../base/send-check.js';
 import { businessErrors } from '../errors.js';
 
 export interface OutboundRequest {
@@ -82,11 +84,13 @@ function checkRequest({ calls }: OutboundRequest): void {
 
 export class DialerFeature implements Feature {
   readonly #context: FeatureContext;
+  readonly #check: SendCheck;
   /** The priority of the most urgent waiting call, as of the last tick. Lets an idle node answer from memory. */
   #waitingPriority = Infinity;
 
-  constructor(context: FeatureContext) {
+  constructor(context: FeatureContext, check: SendCheck) {
     this.#context = context;
+    this.#check = check;
   }
 
   get callMethods(): Handlers<DialerContract> {
@@ -106,7 +110,7 @@ export class DialerFeature implements Feature {
 
   /**
    * Stores up to 500 calls, each of which is placed at most once. A key that was used before has no further effect. A
-   * number that cannot be dialled ends as `failed`. Quiet hours and opt-outs are the caller's responsibility.
+   * number that cannot be dialled ends as `failed`. Quiet hours are the caller's responsibility.
    * @param planRest Given the call IDs, returns statements that run afterwards in the same transaction.
    * @returns The call IDs.
    * @throws BUSINESS_BAD_PARAM, and then stores none of them.
@@ -203,7 +207,24 @@ export class DialerFeature implements Feature {
       purpose: purpose as OutboundPurpose,
     }));
     if (calls.length < wanted) this.#waitingPriority = Infinity;
-    return { calls, hasMore: calls.length >= wanted };
+    return { calls: await this.#screen(calls), hasMore: calls.length >= wanted };
+  }
+
+  /** Cancels the calls that must not be placed, and returns the others. Surge calls go to staff, and always pass. */
+  async #screen(calls: readonly OutboundCall[]): Promise<readonly OutboundCall[]> {
+    const { store, log } = this.#context;
+    const toPatients = calls.filter(({ purpose }) => purpose !== 'surge');
+    const bars = await this.#check(toPatients).catch((error: unknown) => {
+      log.warn({ err: error }, 'cannot check the recipients of automated calls; the calls wait');
+      return undefined;
+    });
+    const stopped = toPatients.filter(({ id }) => bars?.has(id) ?? true);
+    const state = bars === undefined ? 'waiting' : 'cancelled';
+    if (stopped.length > 0)
+      await store.write(
+        stopped.map(({ id, claim }) => [END, state, null, null, bars?.get(id) ?? null, id, claim]),
+      );
+    return calls.filter((call) => !stopped.includes(call));
   }
 
   #nowWallMs(): number {

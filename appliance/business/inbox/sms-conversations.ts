@@ -8,9 +8,9 @@ import { partyHashes } from '../../../cluster/store/cdr/call-numbers.js';
 import type { Row, Statement } from '../../../cluster/store/store-port.js';
 import { isOperatingError } from '../../../cluster/base/errors.js';
 import type { Routing } from '../../../firmware-config/schema/routing.js';
-import { findOptOut } from '../../../firmware-config/sms/model/sms-text.js';
 import type { FeatureContext } from '../base/feature.js';
 import type { Conversations } from '../conversations/conversations.js';
+import { findOptOut } from '../sms/opt-out-replies.js';
 import type { SmsFeature } from '../sms/sms-feature.js';
 import { hideConsentLinks } from '../sms/sms-history.js';
 import { DAY_MS, SEALED } from '../sms/sms-outbox.js';
@@ -104,7 +104,7 @@ export class SmsConversations {
     const { number, text, wallMs } = sms;
     const hashes = partyHashes(dataKey, number);
     // A sender without a whole number is a carrier's service, which cannot be answered.
-    if (findOptOut(text) !== undefined || hashes.length === 0) return [[MARK, sms.id]];
+    if (findOptOut(text)?.saysMore === false || hashes.length === 0) return [[MARK, sms.id]];
     const [row] = await store.read([OPEN, JSON.stringify(hashes)]);
     const openId = opened.get(number) ?? (row && String(row['id']));
     if (openId === undefined && ACKNOWLEDGEMENT.test(text)) return [[MARK, sms.id]];

@@ -18,13 +18,15 @@ import type { SmsSettings } from '../../../firmware-config/schema/sms.js';
 import { BackgroundTask } from '../base/background-task.js';
 import type { Feature, FeatureContext } from '../base/feature.js';
 import { NumberPlanSource } from '../base/number-plan-source.js';
+import type { SendCheck } from '../base/send-check.js';
 import { businessErrors } from '../errors.js';
-import { findFinalStatus } from './gateways/http-gateway.js';
+import { findCallbackStatus } from './gateways/http-gateway.js';
 import type { SmsContent } from './gateways/sms-gateway.js';
 import { makeReportLink } from './report-link.js';
 import { SmsHistory } from './sms-history.js';
 import { idOf, SmsInbox } from './sms-inbox.js';
 import { SmsOutbox, type Backlog } from './sms-outbox.js';
+import { applyReceipts, hasDueReceipts } from './sms-receipts.js';
 import { SmsSender, type Link } from './sms-sender.js';
 import { SmsSettingsStore, TEXT_TEMPLATE } from './sms-settings.js';
 
@@ -34,6 +36,8 @@ const QUEUED_AT_ONCE_MAX = 500;
 const UPKEEP_INTERVAL_MS = 60_000;
 const DOWN_ALARM_MS = 60_000;
 const REPORT_LINK_MINUTES = 30;
+/** Lets the receipts of a broadcast share a commit. */
+const RECEIPT_PAUSE_MS = 100;
 const DONE = { done: true } as const;
 
 function invalid(field: string, fix: string): Error {
@@ -53,19 +57,27 @@ export class SmsFeature implements Feature {
   readonly #history: SmsHistory;
   readonly #sender: SmsSender;
   readonly #connector: BackgroundTask;
+  readonly #matcher: BackgroundTask;
   #backlog: Backlog = { waiting: 0, oldestWallMs: null, hasDue: false, hasExpired: false };
   #upkeepMs = -Infinity;
   #lastWorkedMs: number;
   #isStopped = false;
 
-  constructor(context: FeatureContext) {
+  constructor(context: FeatureContext, check: SendCheck) {
     this.#context = context;
     this.#settings = new SmsSettingsStore(context);
     this.#numberPlan = new NumberPlanSource(context.store);
     this.#outbox = new SmsOutbox(context);
     this.#inbox = new SmsInbox(context, (written) => this.#findNumber(written) ?? written);
     this.#history = new SmsHistory(context);
-    this.#sender = new SmsSender(context, this.#outbox, this.#inbox);
+    this.#sender = new SmsSender(context, this.#outbox, this.#inbox, check);
+    this.#matcher = new BackgroundTask('apply SMS receipts', context.log, async () => {
+      await context.clock.sleep(RECEIPT_PAUSE_MS);
+      await applyReceipts(context);
+    });
+    this.#inbox.onReceipt = this.#sender.onSent = (): void => {
+      this.#matcher.wake();
+    };
     this.#lastWorkedMs = context.clock.monotonicMs();
     this.#connector = new BackgroundTask('connect to the SMS gateway', context.log, async () => {
       await this.#sender.use(context.isServing() && !this.#isStopped ? this.#findLink() : undefined);
@@ -207,16 +219,18 @@ export class SmsFeature implements Feature {
     }
     if (!isServing()) return;
     if (this.#backlog.hasExpired) await this.#outbox.expire();
+    if (await hasDueReceipts(this.#context)) this.#matcher.wake();
     if (clock.monotonicMs() - this.#upkeepMs < UPKEEP_INTERVAL_MS) return;
     this.#upkeepMs = clock.monotonicMs();
     await this.#inbox.joinOverdue();
     await this.#history.deleteOld();
   }
 
-  stop(): Promise<void> {
+  async stop(): Promise<void> {
     this.#isStopped = true;
     this.#connector.wake();
-    return this.#connector.settle();
+    await this.#connector.settle();
+    await this.#matcher.settle();
   }
 
   #findLink(): Link | undefined {
@@ -287,10 +301,11 @@ export class SmsFeature implements Feature {
   }: ParamsOf<SmsContract['sendSmsNow']>): Promise<ResultOf<SmsContract['sendSmsNow']>> {
     const link = await this.#getLink();
     const message = { id: idOf(randomUUID()), content: this.#compose(draft, link.settings) };
+    const startedWallMs = Math.floor(this.#context.clock.wallMs());
     const result = await this.#sender.sendNow(link, message);
     // An alert about the store must not wait for the store.
     if (this.#context.isServing())
-      this.#outbox.addSent(message, purpose, result).catch((error: unknown) => {
+      this.#outbox.addSent(message, purpose, result, startedWallMs).catch((error: unknown) => {
         this.#context.log.warn({ err: error }, 'failed to record a sent SMS');
       });
     if (result.outcome === 'sent') return { state: 'sent', problem: null };
@@ -310,7 +325,7 @@ export class SmsFeature implements Feature {
     if (from !== undefined && text !== undefined) return this.#inbox.receive({ from, text, gatewayId: id });
     if (id === undefined || status === undefined)
       throw invalid('from', 'Give from and text, or id and status.');
-    const final = findFinalStatus(status);
+    const final = findCallbackStatus(status);
     if (final !== undefined) await this.#inbox.noteReceipt(id, final);
   }
 }

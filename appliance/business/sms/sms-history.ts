@@ -66,6 +66,8 @@ export class SmsHistory {
     for (const [table, column, days] of [
       ['sms_messages', 'created_wall_ms', MESSAGE_DAYS],
       ['sms_receipts', 'wall_ms', RECEIPT_DAYS],
+      ['sms_submissions', 'wall_ms', RECEIPT_DAYS],
+      ['sms_unmatched_receipts', 'wall_ms', RECEIPT_DAYS],
     ] as const) {
       const old = `SELECT rowid FROM ${table} WHERE ${column} < ? ORDER BY ${column} LIMIT ?`;
       const beforeWallMs = Math.floor(clock.wallMs()) - days * DAY_MS;

@@ -1,10 +1,12 @@
 /** Stores replies, receipts and opt-outs. */
 import { createHash, randomUUID } from 'node:crypto';
-import { findOptOut } from '../../../firmware-config/sms/model/sms-text.js';
+import { isMobileNumber } from '../../../firmware-config/sms/model/sms-text.js';
 import type { Row, Statement } from '../../../cluster/store/store-port.js';
 import type { FeatureContext } from '../base/feature.js';
 import type { InboundSink, InboundSms } from './gateways/sms-gateway.js';
-import { OPTIONAL_PRIORITY, planReceipts, SEALED, type Receipt } from './sms-outbox.js';
+import { findOptOut } from './opt-out-replies.js';
+import { OPTIONAL_PRIORITY, SEALED } from './sms-outbox.js';
+import { planReceipts, type Receipt } from './sms-receipts.js';
 
 type Reply = Pick<InboundSms, 'from' | 'text'>;
 
@@ -30,6 +32,7 @@ export const idOf = (key: string): string => createHash('sha256').update(key).di
 
 export class SmsInbox implements InboundSink {
   onReceived: (() => void) | undefined;
+  onReceipt: (() => void) | undefined;
   readonly #context: FeatureContext;
   readonly #normalise: (written: string) => string;
   #next: Batch | undefined;
@@ -40,10 +43,13 @@ export class SmsInbox implements InboundSink {
     this.#normalise = normalise;
   }
 
-  noteReceipt(gatewayId: string, status: string): Promise<void> {
+  async noteReceipt(gatewayId: string, status: string, recipient = ''): Promise<void> {
+    const number = this.#normalise(recipient);
+    const numberHashes = isMobileNumber(number) ? this.#context.dataKey.hashes(number) : [];
     const batch = this.#getBatch();
-    batch.receipts.push({ gatewayId, status });
-    return batch.committed;
+    batch.receipts.push({ gatewayId, status, numberHashes });
+    await batch.committed;
+    this.onReceipt?.();
   }
 
   async receive(sms: InboundSms): Promise<void> {
@@ -108,7 +114,7 @@ export class SmsInbox implements InboundSink {
     const { dataKey } = this.#context;
     const number = this.#normalise(from);
     const sealed = dataKey.encrypt(SEALED, JSON.stringify({ number, text }));
-    const isOptedOut = findOptOut(text);
+    const isOptedOut = findOptOut(text)?.isOptedOut;
     return [
       [ADD, id, dataKey.hashes(number)[0] ?? '', this.#nowWallMs(), sealed],
       ...(isOptedOut === undefined ? [] : this.#planOptOut(number, isOptedOut, null)),

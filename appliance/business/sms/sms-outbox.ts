@@ -5,8 +5,10 @@
 import { randomUUID } from 'node:crypto';
 import { SMS_PURPOSES, type SmsPurpose } from '../../../firmware-config/schema/sms-states.js';
 import type { Statement } from '../../../cluster/store/store-port.js';
+import type { ContactBar } from '../../../firmware-config/schema/campaign-states.js';
 import type { FeatureContext } from '../base/feature.js';
-import { DELIVERED, type SmsContent, type SubmitResult } from './gateways/sms-gateway.js';
+import type { SmsContent, SubmitResult } from './gateways/sms-gateway.js';
+import { normaliseId } from './match-receipt.js';
 
 export interface OutgoingSms {
   readonly id: string;
@@ -15,13 +17,11 @@ export interface OutgoingSms {
 
 export interface Claim {
   readonly token: string;
-  readonly messages: readonly OutgoingSms[];
+  /** `isOptional` is false for alerts and for what the patient has asked for. */
+  readonly messages: readonly (OutgoingSms & { readonly isOptional: boolean })[];
 }
 
-export interface Receipt {
-  readonly gatewayId: string;
-  readonly status: string;
-}
+export type SendResult = SubmitResult | { readonly outcome: 'barred'; readonly problem: ContactBar };
 
 export interface Backlog {
   readonly waiting: number;
@@ -38,6 +38,7 @@ export const OPTIONAL_PRIORITY = SMS_PURPOSES.indexOf('notice');
 const UNLIMITED: readonly SmsPurpose[] = ['alert', 'reply', 'test'];
 const CLAIM_MS = 120_000;
 const RETRY_MS = 5000;
+const CLOCK_MARGIN_MS = 100;
 
 const IN_LIST = 'IN (SELECT value FROM json_each(?))';
 const ADD = `INSERT INTO sms_messages (id, number_hash, purpose, priority, created_wall_ms, expires_wall_ms, sealed, state)
@@ -53,7 +54,7 @@ const CLAIM = `UPDATE sms_messages SET state = 'sending', claim = ?, claimed_wal
   WHERE id IN (SELECT id FROM sms_messages WHERE state = 'waiting' AND due_wall_ms <= ? AND expires_wall_ms > ?
     ORDER BY priority, created_wall_ms
     LIMIT MAX(0, MIN(?, ? - (SELECT COUNT(*) FROM sms_messages WHERE claimed_wall_ms BETWEEN ? AND ?))))`;
-// The next four statements take their rows as JSON. Every node parses and compiles each statement, with its triggers, so
+// The next two statements take their rows as JSON. Every node parses and compiles each statement, with its triggers, so
 // one statement for a batch costs much less than one for each message.
 /** The sender knows the outcome better than the expiry of its claim. */
 const END = `UPDATE sms_messages SET problem = given.value ->> 'problem', parts = given.value ->> 'parts',
@@ -63,35 +64,20 @@ const END = `UPDATE sms_messages SET problem = given.value ->> 'problem', parts 
       'optedOut', given.value ->> 'state')
   FROM json_each(?) given
   WHERE sms_messages.id = given.value ->> 'id' AND claim IS ? AND +state IN ('sending', 'unknown')`;
-/** Some SMS centres reuse IDs, so a receipt of an earlier message is forgotten. */
-const LINK = `INSERT INTO sms_receipts (gateway_id, message_id, wall_ms)
-  SELECT value ->> 'gatewayId', value ->> 'id', ? FROM json_each(?) WHERE true ON CONFLICT (gateway_id)
-  DO UPDATE SET status = iif(message_id <> excluded.message_id, NULL, status), message_id = excluded.message_id,
-  wall_ms = excluded.wall_ms`;
-const RECEIPT = `INSERT INTO sms_receipts (gateway_id, status, wall_ms)
-  SELECT value ->> 'gatewayId', value ->> 'status', ? FROM json_each(?) WHERE true
-  ON CONFLICT (gateway_id) DO UPDATE SET status = excluded.status`;
-/** A message has failed if one part has, and is delivered when all parts are. */
-const SETTLE = `UPDATE sms_messages SET state = iif(failure IS NULL, 'delivered', 'failed'), problem = failure
-  FROM (SELECT message_id, COUNT(status) AS count, MAX(NULLIF(status, '${DELIVERED}')) AS failure FROM sms_receipts
-    WHERE message_id IN (SELECT message_id FROM sms_receipts
-      WHERE gateway_id IN (SELECT value ->> 'gatewayId' FROM json_each(?)))
-    GROUP BY message_id)
-  WHERE id = message_id AND +state = 'sent' AND (failure IS NOT NULL OR count >= parts)`;
+const LINK = `INSERT OR IGNORE INTO sms_submissions (message_id, gateway_id, wall_ms)
+  SELECT m.id, given.value ->> 'gatewayId', m.claimed_wall_ms
+  FROM json_each(?) given CROSS JOIN sms_messages m ON m.id = given.value ->> 'id'`;
 const BACKLOG = `SELECT COUNT(*) AS waiting, MIN(created_wall_ms) AS oldest,
     MAX(state = 'waiting' AND due_wall_ms <= ?) AS has_due,
     MAX(iif(state = 'waiting', expires_wall_ms, claimed_wall_ms + ${String(CLAIM_MS)}) <= ?) AS has_expired
   FROM sms_messages WHERE state IN ('waiting', 'sending')`;
-const STATE_AFTER = { sent: 'sent', notSent: 'waiting', refused: 'failed', unknown: 'unknown' } as const;
-
-export function planReceipts(receipts: readonly Receipt[], nowWallMs: number): readonly Statement[] {
-  if (receipts.length === 0) return [];
-  const rows = JSON.stringify(receipts);
-  return [
-    [RECEIPT, nowWallMs, rows],
-    [SETTLE, rows],
-  ];
-}
+const STATE_AFTER = {
+  sent: 'sent',
+  notSent: 'waiting',
+  refused: 'failed',
+  unknown: 'unknown',
+  barred: 'cancelled',
+} as const;
 
 export class SmsOutbox {
   readonly #context: FeatureContext;
@@ -112,10 +98,21 @@ export class SmsOutbox {
   }
 
   /** Records a message that was sent without the queue. It is never retried. */
-  addSent(message: OutgoingSms, purpose: SmsPurpose, result: SubmitResult): Promise<void> {
+  addSent(
+    message: OutgoingSms,
+    purpose: SmsPurpose,
+    result: SubmitResult,
+    startedWallMs: number,
+  ): Promise<void> {
     const final = result.outcome === 'notSent' ? ({ ...result, outcome: 'refused' } as const) : result;
     return this.#context.store.write([
       this.#planAdd(message, { purpose, validMs: 0, limit: null, state: 'sending' }),
+      // The other node may already have stored the receipt, with the time of its own clock.
+      [
+        'UPDATE sms_messages SET claimed_wall_ms = ? WHERE id = ?',
+        startedWallMs - CLOCK_MARGIN_MS,
+        message.id,
+      ],
       ...this.#planEnd(null, new Map([[message.id, final]])),
     ]);
   }
@@ -127,15 +124,16 @@ export class SmsOutbox {
     // The upper bound keeps a clock that was set back from stopping the queue.
     await store.write([[CLAIM, token, now, now, now, countMax, perSecond, now - 999, now + 1000]]);
     const sql =
-      "SELECT id, sealed FROM sms_messages WHERE state = 'sending' AND claim = ? ORDER BY priority, created_wall_ms";
-    const messages = (await store.read([sql, token])).map(({ id, sealed }) => ({
+      "SELECT id, priority, sealed FROM sms_messages WHERE state = 'sending' AND claim = ? ORDER BY priority, created_wall_ms";
+    const messages = (await store.read([sql, token])).map(({ id, priority, sealed }) => ({
       id: String(id),
+      isOptional: Number(priority) >= OPTIONAL_PRIORITY,
       content: JSON.parse(dataKey.decrypt(SEALED, String(sealed))) as SmsContent,
     }));
     return { token, messages };
   }
 
-  end({ token }: Claim, results: ReadonlyMap<string, SubmitResult>): Promise<void> {
+  end({ token }: Claim, results: ReadonlyMap<string, SendResult>): Promise<void> {
     return this.#context.store.write(this.#planEnd(token, results));
   }
 
@@ -194,20 +192,23 @@ export class SmsOutbox {
     return [ADD, ...row, ...optOut, limit, hash, now - DAY_MS, JSON.stringify(UNLIMITED), state];
   }
 
-  #planEnd(token: string | null, results: ReadonlyMap<string, SubmitResult>): readonly Statement[] {
+  #planEnd(token: string | null, results: ReadonlyMap<string, SendResult>): readonly Statement[] {
     const now = this.#nowWallMs();
     const ends = [...results].map(([id, result]) => {
       const gatewayIds = result.outcome === 'sent' ? result.gatewayIds : [];
       const problem = result.outcome === 'sent' ? null : result.problem;
+      if (result.outcome === 'barred' && problem === 'doNotContact')
+        return { id, state: 'optedOut', parts: 0, gatewayIds };
       return { id, state: STATE_AFTER[result.outcome], problem, parts: gatewayIds.length, gatewayIds };
     });
     const links = JSON.stringify(
-      ends.flatMap(({ id, gatewayIds }) => gatewayIds.map((gatewayId) => ({ gatewayId, id }))),
+      ends.flatMap(({ id, gatewayIds }) =>
+        gatewayIds.map((gatewayId) => ({ gatewayId: normaliseId(gatewayId), id })),
+      ),
     );
     return [
       [END, now, JSON.stringify(ends, ['id', 'state', 'problem', 'parts']), token],
-      [LINK, now, links],
-      [SETTLE, links],
+      [LINK, links],
     ];
   }
 

@@ -42,16 +42,6 @@ export function splitSms(text: string): readonly string[] {
   return [...parts, part];
 }
 
-/** Recognises a reply that opts out (true) or in again (false). */
-export function findOptOut(reply: string): boolean | undefined {
-  const word = reply
-    .normalize('NFKC')
-    .replaceAll(/[\s\p{P}]/gu, '')
-    .toUpperCase();
-  if (['TD', 'T', 'R', 'STOP', '退订', '拒收'].includes(word)) return true;
-  return ['DY', 'START', '订阅'].includes(word) ? false : undefined;
-}
-
 /** Whether a normalised number can receive SMS. Only China's landlines are recognised. */
 export function isMobileNumber(number: string): boolean {
   return number.startsWith('+') && !/^\+86(?!1[3-9]\d{9}$)/.test(number);

@@ -101,6 +101,13 @@ spec('campaigns in the panel', { deadlineMs: 200_000 }, (it, before) => {
     await click('Take the next patient');
     await see('王珅您好');
     await inspect('call-list', '+86139****0001');
+    const optOut = (isOptedOut: boolean) =>
+      scene.site.a.panel('setSmsOptOut', { number: '13911110001', isOptedOut, by: 'test' });
+    await optOut(true);
+    await pages.setLanguage('en');
+    await pages.show({});
+    await see('Do not call. The number has opted out.');
+    await optOut(false);
     await click('Informed');
     await scene.until(id, { 'delivered reached': 1, waiting: 1 });
 

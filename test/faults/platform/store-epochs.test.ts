@@ -1,5 +1,5 @@
 /** Promotion, the return of old nodes and failback, with three real rqlited processes on loopback (rule 22). */
-import { decideRejoinState } from '../../../cluster/dr/preconditions.js';
+import { assertMayFailBack, decideRejoinState } from '../../../cluster/dr/preconditions.js';
 import { applyMigrations } from '../../../cluster/store/migrations.js';
 import type { Statement } from '../../../cluster/store/store-port.js';
 import { assertRejects } from '../../support/assert.js';
@@ -15,6 +15,20 @@ function putCall(callId: string, revision = 1): Statement {
   const sql =
     'INSERT OR REPLACE INTO calls (call_id, generation, revision, opened_wall_ms) VALUES (?, 1, ?, ?)';
   return [sql, callId, revision, NOW_WALL_MS];
+}
+
+const putSms = (id: string, state = 'waiting'): Statement => [
+  "INSERT OR REPLACE INTO sms_messages (id, state, number_hash, created_wall_ms, sealed) VALUES (?, ?, '', ?, '')",
+  id,
+  state,
+  NOW_WALL_MS,
+];
+
+/** Returns the states of the messages, and the nodes that have not merged yet. */
+async function readInherited({ store }: EpochNode): Promise<string> {
+  const sql =
+    "SELECT id || ':' || state AS text FROM sms_messages UNION SELECT node_id FROM site_merges WHERE state = 'pending'";
+  return (await store.query([sql], 'weak', TIMEOUT_MS)).map((row) => row['text']).join(' ');
 }
 
 const eventually = (what: string, attempt: () => Promise<unknown>): Promise<unknown> =>
@@ -57,7 +71,7 @@ spec('the store across a promotion', { deadlineMs: 120_000 }, (it, before) => {
     await eventually('the tables exist', () =>
       applyMigrations(a.store, { nowWallMs: 0, deadlineMs: TIMEOUT_MS }),
     );
-    await write(a, putCall('before'), putCall('changed'), putCall('resumed'));
+    await write(a, putCall('before'), putCall('changed'), putCall('resumed'), putSms('m1'));
     await hasCalls(d, 'before:1 changed:1 resumed:1');
   });
 
@@ -71,6 +85,7 @@ spec('the store across a promotion', { deadlineMs: 120_000 }, (it, before) => {
     await write(
       a,
       putCall('unreplicated'),
+      putSms('m1', 'delivered'),
       putCall('changed', 2),
       putCall('resumed', 2),
       ...Array.from({ length: 1200 }, (_, index) => putCall(`bulk${String(index)}`)),
@@ -88,6 +103,9 @@ spec('the store across a promotion', { deadlineMs: 120_000 }, (it, before) => {
     await write(d, putCall('during'), putCall('resumed', 3));
     await d.control.advance('serving');
     assert.is(await callsAt(d), 'before:1 changed:1 during:1 resumed:3');
+    await waitFor('it may send', async () => (await d.readRole()) === 'serving', WAIT);
+    assert.is(await readInherited(d), 'a b m1:unknown');
+    await write(d, putSms('m2'));
   });
 
   it('is not taken back by old nodes that form a quorum without hearing of the promotion', async () => {
@@ -115,6 +133,7 @@ spec('the store across a promotion', { deadlineMs: 120_000 }, (it, before) => {
     ]);
     const { own } = await a.control.status();
     assert.is(own.isFenced, true);
+    assert.is(await readInherited(d), 'm1:delivered m2:waiting');
     assert.equal(own.salvage?.unmerged, [{ table: 'accounts', count: 1, keys: ['late'] }]);
   });
 
@@ -142,9 +161,32 @@ spec('the store across a promotion', { deadlineMs: 120_000 }, (it, before) => {
 
   it('can be promoted a second time', async () => {
     await d.control.promote('second', true);
+    await d.control.advance('serving');
+    assert.is(await d.readRole(), 'recovering');
     await write(d, putCall('z', 2));
     await a.powerOn();
     await peersAre('replica silent');
     await hasCalls(a, `${MERGED} z:2`);
+    assert.is(await readInherited(d), 'b m1:delivered m2:unknown');
+  });
+});
+
+spec('the store in a full-site drill', { deadlineMs: 120_000 }, (it) => {
+  it('holds no work unless the primary site stops responding', async (t) => {
+    const { a, b, d } = await EpochNode.startSite(t);
+    await eventually('the tables exist', () =>
+      applyMigrations(a.store, { nowWallMs: 0, deadlineMs: TIMEOUT_MS }),
+    );
+    await write(a, putSms('m1'), putCall('before'));
+    await hasCalls(d, 'before:1');
+    await d.control.promote('drill', true, true);
+    await d.control.advance('serving');
+    await eventually('the old nodes have rejoined', async () => {
+      assertMayFailBack(await d.control.status(), 'replica');
+    });
+    assert.equal([await d.readRole(), await readInherited(d)], ['drill', 'm1:waiting']);
+    await Promise.all([a.powerOff(), b.powerOff()]);
+    await waitFor('it may send', async () => (await d.readRole()) === 'serving', WAIT);
+    assert.is(await readInherited(d), 'm1:unknown');
   });
 });

@@ -2,6 +2,9 @@
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { planEndMerge } from '../../../cluster/dr/held-work.js';
+import { salvageRecords } from '../../../cluster/dr/salvage.js';
+import { applyMigrations } from '../../../cluster/store/migrations.js';
 import { CERTIFICATE_FILES } from '../../../web-admin/features/retention/model/retention-rules.js';
 import {
   CustodySite,
@@ -12,6 +15,7 @@ import {
 } from '../../support/recording/custody-site.js';
 import { assert, assertRejects, spec } from '../../support/spec.js';
 import { makeFolder } from '../../support/store/make-folder.js';
+import { startRqlited } from '../../support/store/rqlited-group.js';
 import { DAY_MS } from '../../support/vault/vault-scene.js';
 import { notYet, waitFor } from '../../support/wait.js';
 
@@ -230,6 +234,38 @@ spec('the expiry job', { deadlineMs: 240_000 }, (it) => {
     await site.assertPlays(early);
     await assertDestroyed(site, late);
     await officer.ask('POST /api/retention/holds', range);
+  });
+
+  it('waits after a promotion until each old node has merged its holds or is declared lost', async (t) => {
+    const site = await CustodySite.open(t);
+    const [expired, held] = [await site.record('emergency'), await site.record('emergency')];
+    const { client: outdated } = await startRqlited(t);
+    await applyMigrations(outdated, { nowWallMs: 0, deadlineMs: 10_000 });
+    await outdated.execute(
+      [["INSERT INTO legal_holds VALUES ('h', ?, NULL, NULL, '', '', '', 1, NULL)", held.callId]],
+      10_000,
+    );
+    await site.store.execute(
+      [["INSERT INTO site_merges VALUES (1, 'a', 0, 'pending'), (1, 'b', 0, 'pending')"]],
+      10_000,
+    );
+    await site.passDays(EXPIRY_DAYS);
+    await assertRejects(site.runTask('expiry'), /until node a has merged/);
+    await salvageRecords({ outdated, current: site.store }, 0);
+    await site.store.execute([planEndMerge('a', 'merged')], 10_000);
+    const [operator, officer] = [await site.logIn('operations'), await site.logIn('complianceOfficer')];
+    const { approvalId } = await operator.ask('POST /api/approvals', {
+      body: { kind: 'declareLost', subject: 'b', reason: 'fire', hours: 1 },
+    });
+    await assertRejects(site.runTask('expiry'), /until node b has merged/);
+    await assertUntouched(site, expired);
+    await officer.ask('POST /api/approvals/:approvalId/decision', {
+      params: { approvalId },
+      body: { decision: 'approve' },
+    });
+    await site.runTask('expiry');
+    await assertDestroyed(site, expired);
+    await site.assertPlays(held);
   });
 
   it('cancels a planned destruction when the period has been lengthened', async (t) => {

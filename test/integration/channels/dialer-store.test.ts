@@ -35,7 +35,9 @@ function callControlOf({ business }: BusinessNode): Client<DialerContract & Load
 function openDialer({ clock }: BusinessNode): DialerFeature {
   const log = openLog({ name: 'test', level: 'silent' });
   const context = { nodeId: 'c', timeZone: 'UTC', dataKey, clock, log, isServing: () => true };
-  return new DialerFeature({ ...context, store: new BusinessStore(store, clock) });
+  return new DialerFeature({ ...context, store: new BusinessStore(store, clock) }, () =>
+    Promise.resolve(new Map()),
+  );
 }
 
 function requestOf(keys: readonly string[], purpose: 'broadcast' | 'surge' = 'broadcast', text = '停诊通知') {

@@ -47,7 +47,12 @@ spec('SMS', { deadlineMs: 60_000 }, (it, before) => {
     assert.equal(centre.smsReceived().find(({ to }) => to === NUMBER)?.text, LONG_TEXT);
     assert.equal(await scene.readReplies(), [`+86${NUMBER} ${LONG_TEXT}`]);
     assert.is((await scene.b.panel('smsMessages', { number: '13900000404' })).entries[0]?.problem, 'UNDELIV');
-    for (const table of ['sms_messages', 'sms_receipts', 'sms_parts', "config_versions WHERE kind = 'sms'"])
+    for (const table of [
+      'sms_messages',
+      'sms_submissions',
+      'sms_parts',
+      "config_versions WHERE kind = 'sms'",
+    ])
       assert.not.match(
         JSON.stringify(await store.query([`SELECT * FROM ${table}`], 'weak', 5000)),
         /13800138000|复诊|"demo"/,

@@ -44,6 +44,8 @@ export interface DrSiteOptions {
   readonly layout?: 'pair+dr' | 'two-two-one';
   /** The main trunk registers, and the carrier calls only the registered addresses. Otherwise it overflows. */
   readonly isRegistering?: boolean;
+  readonly hasRecordingPolicy?: boolean;
+  readonly hasRelaxedTimers?: boolean;
   readonly extensions?: readonly string[];
 }
 
@@ -69,8 +71,11 @@ export class DrSite {
 
   private constructor(options: Required<DrSiteOptions>, folder: string) {
     // Five nodes overload two cores, which would cause elections.
-    const site = { ...labSite(options.layout), ...(options.layout === 'pair+dr' ? {} : RELAXED_TIMERS) };
-    const { routing } = parseExampleCalls(parseSite(site), true);
+    const site = {
+      ...labSite(options.layout),
+      ...(options.layout === 'pair+dr' && !options.hasRelaxedTimers ? {} : RELAXED_TIMERS),
+    };
+    const { routing } = parseExampleCalls(parseSite(site), true, options.hasRecordingPolicy);
     const example = exampleTelephony() as { readonly trunks: readonly object[] };
     const [main, backup] = example.trunks;
     const passwordFile = `${folder}/carrier.password`;
@@ -88,7 +93,17 @@ export class DrSite {
     const folder = await mkdtemp(`${tmpdir()}/wardline-test-`);
     await chmod(folder, 0o755);
     await writeFile(`${folder}/carrier.password`, `${SUBSCRIBER.password}\n`, { mode: 0o644 });
-    return new DrSite({ layout: 'pair+dr', isRegistering: false, extensions: ['8005'], ...options }, folder);
+    return new DrSite(
+      {
+        layout: 'pair+dr',
+        isRegistering: false,
+        hasRecordingPolicy: false,
+        hasRelaxedTimers: false,
+        extensions: ['8005'],
+        ...options,
+      },
+      folder,
+    );
   }
 
   get lab(): CallLab {

@@ -64,6 +64,8 @@ export async function resetStore(store: StorePort): Promise<void> {
     'sms_opt_outs',
     'sms_parts',
     'sms_receipts',
+    'sms_submissions',
+    'sms_unmatched_receipts',
     'outbound_calls',
     'surges',
     'survey_links',

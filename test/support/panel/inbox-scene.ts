@@ -59,7 +59,11 @@ export async function openInboxScene(t: TestContext, store: StorePort, panel: Op
     log: openLog({ name: 'business', level: 'silent' }),
   };
   const conversations = new Conversations(context);
-  const inbox = new InboxFeature(context, conversations, new SmsFeature(context));
+  const inbox = new InboxFeature(
+    context,
+    conversations,
+    new SmsFeature(context, () => Promise.resolve(new Map())),
+  );
 
   const { show } = await prepareScreenPop(panel);
   const { departments, numberPlan } = routing;

@@ -52,14 +52,14 @@ export class CustodySite {
   archives!: ArchiveSite;
   panel!: OpenedPanel;
   intercept = PASS;
-  #store!: StorePort;
+  store!: StorePort;
 
   /** @param isDemoLogin Makes the vaults pin every key at once. */
   static async open(t: TestContext, isDemoLogin = true): Promise<CustodySite> {
     const site = new CustodySite();
     const { client } = await startRqlited(t);
     await applyMigrations(client, { nowWallMs: 0, deadlineMs: 10_000 });
-    site.#store = client;
+    site.store = client;
     site.archives = await ArchiveSite.open(t, ['a', 'b', 'd'], client);
     for (const [vaultId, id] of [
       ['v', 'w'],
@@ -156,7 +156,7 @@ export class CustodySite {
       'every node has indexed the part',
       async () => {
         const sql = 'SELECT holder FROM recording_copies WHERE part_id = ?';
-        const rows = await this.#store.query([sql, part.ids.partId], 'weak', 10_000);
+        const rows = await this.store.query([sql, part.ids.partId], 'weak', 10_000);
         return rows.length === this.archives.nodes.length || notYet(rows);
       },
       { deadlineMs: 30_000 },

@@ -1,7 +1,7 @@
 /** One node's store on loopback: a real rqlited, started by the production launcher, with its epoch keeper. */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdirSync } from 'node:fs';
+import { mkdirSync, readFileSync } from 'node:fs';
 import { RealClock } from '../../../cluster/base/clock.js';
 import { salvagePorts } from '../../../cluster/base/epoch-ports.js';
 import { openLog } from '../../../cluster/base/log.js';
@@ -58,6 +58,11 @@ export class EpochNode {
   get control(): DrControl {
     if (this.#running === undefined) throw new Error(`node ${this.#own.id} is off`);
     return this.#running.control;
+  }
+
+  async readRole(): Promise<string> {
+    await this.control.publishRole();
+    return readFileSync(`${this.#folder}/role`, 'utf8');
   }
 
   replaceDisk(t: TestContext): void {

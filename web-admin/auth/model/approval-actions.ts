@@ -18,6 +18,10 @@ export interface ApprovalContext {
   readonly isDrNode: (nodeId: string) => boolean;
   /** Starts a promotion, a failback or a full-site drill on the DR node. Rejects if its preconditions are not met. */
   readonly startDrOperation: (action: DrAction, requesterId: string, approverId: string) => Promise<unknown>;
+  readonly oldNodes: {
+    isUnmerged(nodeId: string): Promise<boolean>;
+    declareLost(nodeId: string): Promise<void>;
+  };
   readonly backups: {
     has(backupId: string): Promise<boolean>;
     restore(backupId: string, requesterId: string, approverId: string): Promise<unknown>;
@@ -103,6 +107,15 @@ export const APPROVAL_ACTIONS = {
     'fullSite',
     (node) => `run a full-site drill: promote the DR node ${node} and fail back`,
   ),
+  /** Recordings then expire again, without the legal holds that only this node knew. */
+  declareLost: {
+    requesters: OPERATOR_ROLES,
+    approvers: RETENTION_APPROVER_ROLES,
+    about: 'node',
+    summary: (node) => `declare the unmerged records of node ${node} lost`,
+    isKnown: (node, { oldNodes }) => oldNodes.isUnmerged(node),
+    execute: (node, { oldNodes }) => oldNodes.declareLost(node),
+  },
   restore: {
     requesters: OPERATOR_ROLES,
     approvers: OPERATOR_ROLES,

@@ -22,6 +22,7 @@ import type { Identity, Session } from '../../auth/identity.js';
 import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
 import { hasBackup, startRestore } from '../backups/routes.js';
 import { broadcastsOf } from '../campaigns/routes.js';
+import { oldNodesOf } from '../promotion/held-routes.js';
 import { startDrOperation } from '../promotion/routes.js';
 import { Holds } from '../retention/holds.js';
 import { agreementApprovals } from '../sharing/agreements.js';
@@ -84,6 +85,7 @@ function contextOf(parts: RouteParts): ApprovalContext {
   return {
     broadcasts: broadcastsOf(parts),
     agreements: agreementApprovals(parts),
+    oldNodes: oldNodesOf(parts),
     holds: new Holds(parts),
     backups: { has: (id) => hasBackup(parts, id), restore: (...args) => startRestore(parts, ...args) },
     isNode: (id) => live.siteSnapshot().nodes.some(({ nodeId }) => nodeId === id),

@@ -6,6 +6,7 @@ import {
   CAMPAIGN_CHANNELS,
   CAMPAIGN_KINDS,
   CAMPAIGN_STATES,
+  CONTACT_BARS,
   RECIPIENT_RESULTS,
   RECIPIENT_STATES,
 } from '../../../firmware-config/schema/campaign-states.js';
@@ -111,6 +112,7 @@ const Task = nullable(
     script: Type.String(),
     asksAnswer: Type.Boolean(),
     attempts: Type.Integer(),
+    bar: nullable(Type.Enum(CONTACT_BARS, { description: 'Why the patient must no longer be called.' })),
   }),
 );
 

@@ -1,6 +1,8 @@
 /** API contract for DR promotion and failback. Both are started by approvals (auth/model/approval-actions.ts). */
 import Type, { type Static } from 'typebox';
-import { nullable, type Endpoint } from '../../http/endpoint.js';
+import { HELD_KINDS } from '../../../cluster/dr/held-work.js';
+import { OPERATOR_ROLES } from '../../auth/model/roles.js';
+import { Done, nullable, strict, type Endpoint } from '../../http/endpoint.js';
 import { OPERATION_READERS } from '../operations/model/roles.js';
 
 const PrimaryNodeView = Type.Object({
@@ -42,10 +44,35 @@ const PromotionView = Type.Object({
 });
 export type PromotionView = Static<typeof PromotionView>;
 
+const HeldView = Type.Object({
+  held: Type.Array(Type.Object({ kind: Type.Enum(HELD_KINDS), count: Type.Integer() })),
+  unmergedNodes: Type.Array(Type.String(), {
+    description: 'Recordings do not expire until these nodes have merged their records or are declared lost.',
+  }),
+});
+export type HeldView = Static<typeof HeldView>;
+
 export const PROMOTION_API = {
   'GET /api/promotion': {
     summary: "Get the DR node's evidence for a promotion, or the progress towards a failback",
     access: OPERATION_READERS,
     response: PromotionView,
+  },
+  'GET /api/promotion/held': {
+    summary: 'Count the messages, calls and HIS writes that are held since a promotion',
+    access: OPERATION_READERS,
+    response: HeldView,
+  },
+  'POST /api/promotion/held': {
+    summary: 'Release one kind of held work for sending, or decide not to send it',
+    access: OPERATOR_ROLES,
+    body: Type.Object(
+      {
+        kind: Type.Enum(HELD_KINDS, { description: `Choose one of ${HELD_KINDS.join(', ')}.` }),
+        decision: Type.Enum(['release', 'dismiss'], { description: 'Choose release or dismiss.' }),
+      },
+      strict,
+    ),
+    response: Done,
   },
 } as const satisfies Record<string, Endpoint>;

@@ -18,6 +18,7 @@ import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import { assertHealthy } from '../drills/drill-site.js';
 import { CONSOLE_ACTOR } from '../operations/operations.js';
 import type { PromotionView } from './api.js';
+import { addHeldRoutes } from './held-routes.js';
 
 const KINDS = {
   promote: 'promotion',
@@ -228,4 +229,5 @@ export function addPromotionRoutes(routes: RouteRegistry, parts: RouteParts): vo
     },
   });
   routes.add('GET /api/promotion', () => readPromotion(parts));
+  addHeldRoutes(routes, parts);
 }

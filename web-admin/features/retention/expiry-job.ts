@@ -124,6 +124,11 @@ export class ExpiryJob {
       throw blocked(
         `it is paused until ${new Date(pauseWallMs).toISOString()}, because a restore may lack legal holds`,
       );
+    const [unmerged] = await this.#ledger.listUnmergedNodes();
+    if (unmerged !== undefined)
+      throw blocked(
+        `it is paused since the DR promotion, until node ${unmerged} has merged its legal holds or is declared lost`,
+      );
     const [vaults, archives] = await Promise.all([
       this.#deps.vaults.refresh(),
       this.#deps.archives.refresh(),

@@ -3,6 +3,7 @@
  * own preconditions, and the job's reads go through the Raft log, so it never acts on a stale replica.
  */
 import type { DestructionCertificate, VaultKey } from '../../../cluster/contracts/key-vault.js';
+import { UNMERGED_NODES } from '../../../cluster/dr/held-work.js';
 import type { Statement, StorePort } from '../../../cluster/store/store-port.js';
 import { LISTED, Tables } from '../keys/tables.js';
 import type { DestructionView, ErasureView } from './api.js';
@@ -83,6 +84,12 @@ export class ExpiryLedger {
     const sql = "SELECT value FROM backup_settings WHERE name = 'expiryPausedUntil'";
     const [row] = await this.#tables.read<{ value: string }>('strong', [sql]);
     return Number(row?.value ?? 0);
+  }
+
+  async listUnmergedNodes(): Promise<readonly string[]> {
+    return (await this.#tables.read<{ nodeId: string }>('strong', UNMERGED_NODES)).map(
+      ({ nodeId }) => nodeId,
+    );
   }
 
   /** Returns true if a recording is waiting to be erased, or its hold was released after it expired. */

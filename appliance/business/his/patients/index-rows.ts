@@ -48,13 +48,25 @@ function findState(dataKey: DataKeyPort, field: EncryptedField, row: Row): unkno
 }
 
 export function readPatientRecord(dataKey: DataKeyPort, row: Row): PatientRecord {
-  return (
+  const record =
     (findState(dataKey, 'his_patients.fields', row) as PatientRecord | undefined) ??
     updatePatient(undefined, decryptFields(dataKey, 'his_patients.fields', row) as Patient, {
       eventWallMs: Number(row['event_wall_ms']),
       isCurrent: false,
       isSecondary: false,
-    })
+    });
+  // A DR merge may have brought a later statement about a death, which it cannot add to the encrypted state.
+  const { vitalWallMs = -1 } = JSON.parse(String(row['fields'])) as { readonly vitalWallMs?: number };
+  if (vitalWallMs <= (record.statedWallMs.isDeceased ?? -1)) return record;
+  const {
+    id,
+    isDeceased = false,
+    deathDate = '',
+  } = decryptFields(dataKey, 'his_patients.fields', row) as Patient;
+  return updatePatient(
+    record,
+    { id, isDeceased, deathDate },
+    { eventWallMs: vitalWallMs, isCurrent: false, isSecondary: false },
   );
 }
 

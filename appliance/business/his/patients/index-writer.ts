@@ -262,6 +262,8 @@ export class IndexWriter {
     const fields = {
       ...encryptFields(dataKey, 'his_patients.fields', patient),
       state: encryptState(dataKey, 'his_patients.fields', record, eventWallMs),
+      // Orders two statements about a death for a DR merge, which cannot decrypt them.
+      vitalWallMs: record.statedWallMs.isDeceased,
       phoneKeys: patient.phones?.flatMap((phone) => this.#keys.findPhoneKey(phone) ?? []),
       idKeys: this.#keys.idNumberKeys(patient.idNumber ?? '').slice(0, 1),
     };

@@ -1,4 +1,5 @@
 /** The patient index and the outbox as campaigns use them. */
+import { foldKeyword } from '../../../../cluster/base/written-text.js';
 import type { Appointment, Patient } from '../../../../cluster/contracts/patient.js';
 import { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
@@ -34,6 +35,15 @@ const WITH_APPOINTMENTS = `SELECT DISTINCT patient_ref FROM his_items i INDEXED 
   WHERE kind = 'appointment' AND day BETWEEN ? AND ? AND (day > ? OR changed_wall_ms >= ?
     OR (SELECT changed_wall_ms FROM his_patients WHERE ref = i.patient_ref) >= ?)`;
 
+/** The patients with the given refs or phone keys. A death may have been recorded before a merge, on either record. */
+const VITAL_STATES = `SELECT asked.key, p.fields ->> 'name' AS name,
+    (SELECT json_group_array(m.fields ->> 'isDeceased') FROM his_patients m WHERE m.ref = p.ref OR (m.merged_into = p.ref
+      AND MAX(m.merged_wall_ms, m.fields ->> 'vitalWallMs') >= IFNULL(p.fields ->> 'vitalWallMs', 0))) AS is_deceased
+  FROM (SELECT value AS key, value AS ref FROM json_each(?)
+    UNION SELECT key, ref FROM his_lookup WHERE key IN (SELECT value FROM json_each(?))) asked
+  CROSS JOIN his_patients own ON own.ref = asked.ref
+  CROSS JOIN his_patients p ON p.ref = COALESCE(own.merged_into, own.ref)`;
+
 const dayOf = (wallMs: number): number => Math.floor(wallMs / DAY_MS);
 
 export class OutreachIndex {
@@ -51,6 +61,38 @@ export class OutreachIndex {
   async isReady(): Promise<boolean> {
     if (!this.keys.isReady) await this.#parts.poll();
     return this.keys.isReady;
+  }
+
+  /**
+   * Returns for each addressee whether the HIS has reported the death. Families share numbers, so without a known ref
+   * this is true only if all patients with that number and name have died or, if none has the name, all with the number.
+   */
+  async areDeceased(
+    addressees: readonly {
+      readonly number: string;
+      readonly ref: string | undefined;
+      readonly name: string | undefined;
+    }[],
+  ): Promise<readonly boolean[]> {
+    if (!(await this.isReady())) return addressees.map(() => false);
+    const { store, dataKey } = this.#context;
+    const open = (sealed: unknown): unknown =>
+      typeof sealed === 'string' ? JSON.parse(dataKey.decrypt('his_patients.fields', sealed)) : '';
+    const phoneKeys = addressees.map(({ number }) => this.keys.findPhoneKey(number));
+    const refs = addressees.flatMap(({ ref }) => ref ?? []);
+    const rows = await store.read([VITAL_STATES, JSON.stringify(refs), JSON.stringify(phoneKeys)]);
+    return addressees.map(({ ref, name }, index) => {
+      const holders = rows.filter(({ key }) => key === phoneKeys[index]);
+      const named = holders.filter(
+        (row) => name !== undefined && foldKeyword(String(open(row['name']))) === foldKeyword(name),
+      );
+      const meant = [rows.filter(({ key }) => key === ref), named, holders].find(({ length }) => length > 0);
+      return (
+        meant?.every((row) =>
+          (JSON.parse(String(row['is_deceased'])) as unknown[]).map(open).includes(true),
+        ) ?? false
+      );
+    });
   }
 
   /** Follows merges. */

@@ -7,6 +7,8 @@ import { HisError } from '../../his/his-adapter.js';
 import { failureOf, findJson, sendHttp } from '../../his/http/http-client.js';
 import { planAliyun, planTencent, type PlannedRequest } from './cloud-requests.js';
 import {
+  DELIVERED,
+  findFinalStatus,
   gatewayNumber,
   safeCode,
   type SmsContent,
@@ -28,9 +30,8 @@ const NOT_PROCESSED =
   /^(AuthFailure|RequestLimitExceeded|Throttling|InvalidAccessKeyId|SignatureDoesNotMatch|InvalidTimeStamp)|AMOUNT_NOT_ENOUGH|InsufficientBalance/;
 
 /** Converts the status of a callback to that of a receipt. Undefined if it is not final. The numbers are Kannel's. */
-export function findFinalStatus(status: string): string | undefined {
-  if (/^(1|delivered|DELIVRD)$/i.test(status)) return 'DELIVRD';
-  return /^(4|8|ENROUTE|ACCEPTD)$/i.test(status) ? undefined : safeCode(status);
+export function findCallbackStatus(status: string): string | undefined {
+  return status === '4' || status === '8' ? undefined : findFinalStatus(status === '1' ? DELIVERED : status);
 }
 
 export class HttpGateway implements SmsGateway {

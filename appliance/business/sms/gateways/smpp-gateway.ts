@@ -7,8 +7,8 @@ import type { SmsGatewaySettings } from '../../../../firmware-config/schema/sms.
 import { splitSms } from '../../../../firmware-config/sms/model/sms-text.js';
 import {
   DELIVERED,
+  findFinalStatus,
   gatewayNumber,
-  safeCode,
   type InboundSink,
   type SmsContent,
   type SmsGateway,
@@ -40,15 +40,18 @@ const INVALID_COMMAND = 0x03;
 const TEMPORARY_ERROR = 0x64;
 /** The values of `message_state` (section 5.2.28), as a receipt's text names them. */
 const STATES = ['', 'ENROUTE', DELIVERED, 'EXPIRED', 'DELETED', 'UNDELIV', 'ACCEPTD', 'UNKNOWN', 'REJECTD'];
-const NOT_FINAL = ['', 'ENROUTE', 'ACCEPTD', 'UNKNOWN'];
 
 function describeStatus({ command_status: status }: Pdu): string {
   const name = Object.keys(smpp.errors).find((key) => smpp.errors[key] === status);
   return name ?? `status 0x${status.toString(16)}`;
 }
 
-/** SMS centres differ in case and leading zeros between the response and the receipt. */
-const normaliseId = (id: string): string => id.toLowerCase().replace(/^0+(?=.)/, '');
+/** Appendix B of the specification gives the usual format of a receipt's text. */
+function readField(text: string, name: string): string {
+  // The last field quotes the message, which may contain anything.
+  const [fields = ''] = text.split(/\btext[:=]/i);
+  return new RegExp(`\\b${name} ?[:=] *([^\\s,;\\0]+)`, 'i').exec(fields)?.[1] ?? '';
+}
 
 export class SmppGateway implements SmsGateway {
   readonly #options: SmppOptions;
@@ -106,8 +109,7 @@ export class SmppGateway implements SmsGateway {
   async #submitPart(fields: object, attempts: number): Promise<SubmitResult> {
     const response = await this.#request('submit_sm', fields);
     if (typeof response === 'string') return { outcome: response, problem: 'no response to submit_sm' };
-    if (response.command_status === 0)
-      return { outcome: 'sent', gatewayIds: [normaliseId(response.message_id ?? '')] };
+    if (response.command_status === 0) return { outcome: 'sent', gatewayIds: [response.message_id ?? ''] };
     const isTemporary = TRY_LATER.includes(response.command_status);
     if (!isTemporary || attempts === 1)
       return { outcome: isTemporary ? 'notSent' : 'refused', problem: describeStatus(response) };
@@ -184,7 +186,7 @@ export class SmppGateway implements SmsGateway {
 
   /** @returns The command status. After an error the SMS centre delivers the message again. */
   async #store(pdu: Pdu): Promise<number> {
-    const { sink } = this.#options;
+    const { sink, settings } = this.#options;
     if (sink === undefined || this.#unanswered >= UNANSWERED_MAX) return TEMPORARY_ERROR;
     this.#unanswered += 1;
     try {
@@ -192,10 +194,12 @@ export class SmppGateway implements SmsGateway {
       const type = (pdu.esm_class ?? 0) & MESSAGE_TYPE;
       if (type === 0) await sink.receive({ from: pdu.source_addr ?? '', text, part: findPart(pdu) });
       if (type !== RECEIPT) return 0;
-      // Appendix B of the specification gives the text's usual format.
-      const id = pdu.receipted_message_id ?? /\bid:(\S+)/i.exec(text)?.[1] ?? '';
-      const status = STATES[pdu.message_state ?? -1] ?? /\bstat:(\S+)/i.exec(text)?.[1] ?? '';
-      if (id !== '' && !NOT_FINAL.includes(status)) await sink.noteReceipt(normaliseId(id), safeCode(status));
+      const { receipted_message_id: givenId = '', message_state: state = -1 } = pdu;
+      const id = givenId === '' ? readField(text, 'id') : givenId;
+      const status = findFinalStatus(STATES[state] ?? readField(text, 'stat'));
+      // Some centres do not swap the addresses of the message.
+      const recipient = pdu.source_addr === (settings.sender ?? '') ? pdu.destination_addr : pdu.source_addr;
+      if (id !== '' && status !== undefined) await sink.noteReceipt(id, status, recipient);
       return 0;
     } catch {
       return TEMPORARY_ERROR;

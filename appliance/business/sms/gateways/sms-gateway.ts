@@ -32,8 +32,11 @@ export interface InboundSms {
 /** Each method resolves once the event is stored. Only then may it be acknowledged. */
 export interface InboundSink {
   receive(message: InboundSms): Promise<void>;
-  /** @param status `DELIVRD`, or the reason for a final failure. */
-  noteReceipt(gatewayId: string, status: string): Promise<void>;
+  /**
+   * @param status `DELIVRD`, or the reason for a final failure.
+   * @param recipient The number that the receipt names, as the gateway writes it.
+   */
+  noteReceipt(gatewayId: string, status: string, recipient?: string): Promise<void>;
 }
 
 export interface SmsGateway {
@@ -55,4 +58,13 @@ export function gatewayNumber(number: string, countryCode: string, hasCountryCod
 /** Keeps a code from the other side only if it cannot be a phone number or a text. */
 export function safeCode(code: unknown): string {
   return typeof code === 'string' && /^[\w.:-]{1,80}$/.test(code) && !/\d{7}/.test(code) ? code : 'error';
+}
+
+/** Reads the status word of a receipt. Undefined if it is not final. */
+export function findFinalStatus(status: string): string | undefined {
+  if (/^(DELIVRD|delivered|success)$/i.test(status)) return DELIVERED;
+  const isOpen = /^(ENROUTE|ACCEPTE?D|UNKNOWN|BUFFE?RED|queued|sending|sent|submitted|pending)?$/i.test(
+    status,
+  );
+  return isOpen ? undefined : safeCode(status);
 }

@@ -1,6 +1,6 @@
 /** The page on which an agent works through the call lists of reminder campaigns. */
 import { useQuery } from '@tanstack/react-query';
-import { App, Button, Card, Empty, Popconfirm, Space, Table } from 'antd';
+import { Alert, App, Button, Card, Empty, Popconfirm, Space, Table } from 'antd';
 import type { ReactNode } from 'react';
 import type { CallTask } from '../../../../cluster/contracts/campaigns.ts';
 import type { AgentResult } from '../../../../firmware-config/schema/campaign-states.ts';
@@ -21,7 +21,7 @@ function TaskCard({
 }): ReactNode {
   const t = useTexts();
   const { isBusy, notice, send } = useSubmission();
-  const { id, campaignName, name, number, script, asksAnswer, attempts } = task;
+  const { id, campaignName, name, number, script, asksAnswer, attempts, bar } = task;
   const finish = (result?: AgentResult) => (): void =>
     send(
       () =>
@@ -43,12 +43,22 @@ function TaskCard({
   );
   return (
     <Card size="small" className="gap-below" title={campaignName}>
+      {bar && (
+        <Alert
+          showIcon
+          type="error"
+          className="gap-below"
+          title={t('callList.barred', { reason: t(`sendProblem.${bar}`) })}
+        />
+      )}
       <Space wrap size="middle" className="gap-below">
         <b>{name}</b>
         {number}
         <CallButton
           label={t('callList.call')}
-          dial={() => callApi('POST /api/call-tasks/:id/call', { params: { id } })}
+          dial={() =>
+            callApi('POST /api/call-tasks/:id/call', { params: { id } }).finally(() => void reload())
+          }
         />
         <span className="hint">{t('callList.attempt', { count: attempts + 1 })}</span>
       </Space>
@@ -59,7 +69,7 @@ function TaskCard({
         {(['reached', 'noAnswer', 'busy', 'wrongNumber'] as const).map(plain)}
         {confirmed('doNotContact')}
         <Button type="text" disabled={isBusy} onClick={finish()}>
-          {t('callList.return')}
+          {t(bar ? 'callList.close' : 'callList.return')}
         </Button>
       </Space>
       {notice}

@@ -40,7 +40,7 @@ export function RecipientList({ campaign }: { readonly campaign: CampaignProgres
       {one.result && t(`campaignResult.${one.result}`)}
       {one.writeState && codeText(t, 'campaignWrite', one.writeState)}
       <span className="hint">
-        {one.problem} {one.agent}{' '}
+        {one.problem !== one.result && codeText(t, 'sendProblem', one.problem ?? '')} {one.agent}{' '}
         {one.state === 'waiting' &&
           one.dueWallMs > query.dataUpdatedAt &&
           t('campaign.dueAt', { time: at(one.dueWallMs) })}

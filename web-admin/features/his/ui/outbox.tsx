@@ -53,7 +53,7 @@ export function Outbox({ names }: { readonly names: InterfaceNames }): ReactNode
         status={state === 'dead' || state === 'unknown' ? 'error' : 'default'}
         text={codeText(t, 'outboxState', state, { time: timeText(dueWallMs, settings.zone) })}
       />
-      <Diagnosis problem={problem} />
+      <Diagnosis problem={problem && codeText(t, 'sendProblem', problem)} />
     </>
   );
   return (

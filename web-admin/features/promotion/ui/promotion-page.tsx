@@ -9,6 +9,7 @@ import { QueryResult } from '../../../ui/notice.tsx';
 import { useSite } from '../../../ui/site-context.ts';
 import { OperationPreview, OperationProgress } from '../../operations/ui/operation-progress.tsx';
 import type { PromotionView } from '../api.ts';
+import { HeldWork } from './held-work.tsx';
 import { TwoPeople } from './two-people.tsx';
 
 interface Props {
@@ -129,6 +130,7 @@ function Promotion({ view }: Props): ReactNode {
       )}
       <Row gutter={16}>
         <Col xs={24} lg={12}>
+          {view.epoch > 0 && <HeldWork />}
           <Evidence view={view} />
           <Trunks view={view} />
         </Col>

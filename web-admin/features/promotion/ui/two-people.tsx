@@ -11,8 +11,8 @@ import { hasRole, useSite } from '../../../ui/site-context.ts';
 import { Approval } from '../../accounts/ui/approvals-page.tsx';
 
 interface Props {
-  readonly action: DrAction;
-  /** The DR node. */
+  readonly action: DrAction | 'declareLost';
+  /** The DR node, or the node that is lost. */
   readonly subject: string;
   readonly isRefused?: boolean;
   /** Called when this user has decided on a request. */
@@ -31,12 +31,12 @@ function Request({
 }: Props & { readonly done: () => void }): ReactNode {
   const t = useTexts();
   /** The action that the user chose. It must not change while the form is open. */
-  const [kind, setKind] = useState<DrAction>();
+  const [kind, setKind] = useState<Props['action']>();
   return (
     <>
       <Button
         danger={action === 'promote' || action === 'promoteOverride'}
-        type={action === 'promoteOverride' ? 'default' : 'primary'}
+        type={action === 'promoteOverride' || action === 'declareLost' ? 'default' : 'primary'}
         disabled={isRefused}
         onClick={() => {
           setKind(action);
@@ -70,7 +70,7 @@ function Request({
 }
 
 export function TwoPeople(props: Props): ReactNode {
-  const { action, onDecided } = props;
+  const { action, subject, onDecided } = props;
   const { account } = useSite();
   const approvals = useQuery({
     queryKey: ['promotion-approvals'],
@@ -84,7 +84,11 @@ export function TwoPeople(props: Props): ReactNode {
     onDecided?.();
   };
   const pending =
-    approvals.data?.filter(({ kind, state }) => ACTIONS.includes(kind) && state === 'pending') ?? [];
+    approvals.data?.filter(
+      ({ kind, state, subject: node }) =>
+        state === 'pending' &&
+        (action === 'declareLost' ? kind === action && node === subject : ACTIONS.includes(kind)),
+    ) ?? [];
   return (
     <>
       {pending.map((one) => (

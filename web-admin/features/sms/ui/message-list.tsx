@@ -8,7 +8,7 @@ import type { SmsSettings } from '../../../../firmware-config/schema/sms.ts';
 import { callApi } from '../../../ui/api.ts';
 import { timeText } from '../../../ui/clock.ts';
 import { useSubmission } from '../../../ui/form-frame.tsx';
-import { useTexts } from '../../../ui/i18n.tsx';
+import { codeText, useTexts } from '../../../ui/i18n.tsx';
 import { QueryResult } from '../../../ui/notice.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
 import { SMS_READERS, SMS_SENDERS } from '../model/roles.ts';
@@ -50,7 +50,7 @@ export function MessageList({ settings }: { readonly settings: SmsSettings }): R
     <Space wrap>
       <Badge status={BADGES[current] ?? 'default'} text={t(`smsState.${current}`)} />
       <span className="hint">
-        {problem}{' '}
+        {codeText(t, 'sendProblem', problem ?? '')}{' '}
         {current === 'waiting' && t('sms.expires', { time: timeText(expiresWallMs, site.zone, true) })}
       </span>
       {maySend && current === 'waiting' && (

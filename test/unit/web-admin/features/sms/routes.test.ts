@@ -1,5 +1,5 @@
 /** Tests the panel's SMS routes against prepared answers of the business process. */
-import { findOptOut, splitSms } from '../../../../../firmware-config/sms/model/sms-text.js';
+import { splitSms } from '../../../../../firmware-config/sms/model/sms-text.js';
 import { sendSms } from '../../../../../web-admin/features/alerts/send-sms.js';
 import { commandsOver } from '../../../../../web-admin/site-state/local-commands.js';
 import { openPanel } from '../../../../support/panel/open-panel.js';
@@ -36,17 +36,10 @@ spec('SMS in the panel', (it) => {
     );
   });
 
-  it('splits texts at 70 characters, and takes only a whole reply as an opt-out', () => {
+  it('splits texts at 70 characters', () => {
     assert.equal(
       [70, 71, 134, 135].map((length) => splitSms('好'.repeat(length)).length),
       [1, 2, 2, 3],
     );
-    assert.equal(['td', '退订。', 'DY', '不要退订', ''].map(findOptOut), [
-      true,
-      true,
-      false,
-      undefined,
-      undefined,
-    ]);
   });
 });

@@ -1,0 +1,10 @@
+import type { ContactBar } from '../../../firmware-config/schema/campaign-states.js';
+
+/**
+ * The check that an outbox makes between claiming its entries and sending them (campaigns/contact-check.ts).
+ * @returns The reason for each entry that must not be sent, keyed by ID.
+ * @throws The errors of the store. The entries must then wait.
+ */
+export type SendCheck = (
+  entries: readonly { readonly id: string; readonly number: string }[],
+) => Promise<ReadonlyMap<string, ContactBar>>;

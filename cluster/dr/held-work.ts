@@ -1,0 +1,115 @@
+/**
+ * The unfinished messages, calls and HIS writes that a store inherits from the other site. That site may have sent them,
+ * so they become `unknown` until a merge brings their outcome or an operator releases them. Pure.
+ */
+import type { Statement } from '../store/store-port.js';
+
+/** The `problem` of an entry that was waiting. */
+const HELD = "'heldAtPromotion'";
+/** The same for a campaign's entry. Its recipient is released instead, and then gets a new entry. */
+const HELD_BY_CAMPAIGN = "'heldByCampaign'";
+/** The `problem` of an entry that was being sent, or that an operator has decided not to release. */
+const UNCERTAIN = "'uncertainAtPromotion'";
+
+export const HELD_KINDS = ['sms', 'calls', 'recipients', 'surveys', 'hisWrites'] as const;
+export type HeldKind = (typeof HELD_KINDS)[number];
+
+const holdOutbox = (table: string): string => `UPDATE ${table} SET state = 'unknown', problem = CASE
+    WHEN state <> 'waiting' THEN ${UNCERTAIN}
+    WHEN EXISTS (SELECT 1 FROM campaign_recipients WHERE delivery_id = ${table}.id) THEN ${HELD_BY_CAMPAIGN}
+    ELSE ${HELD} END
+  WHERE state IN ('waiting', 'sending', 'calling')`;
+
+/** Holds all unfinished work. A recipient keeps its `news`, unless that only reports this hold. */
+export const HOLD_UNFINISHED: readonly Statement[] = [
+  [holdOutbox('his_outbox')],
+  [holdOutbox('sms_messages')],
+  [holdOutbox('outbound_calls')],
+  [
+    `UPDATE campaign_recipients SET state = 'unknown', result = iif(result = 'dialled', 'noOutcome', 'held'),
+      news = iif(problem = ${HELD_BY_CAMPAIGN}, NULL, news), problem = NULLIF(problem, ${HELD_BY_CAMPAIGN}), revision = revision + 1
+      WHERE state = 'queued'
+        OR (state = 'waiting' AND campaign_id IN (SELECT id FROM campaigns WHERE state IN ('running', 'paused')))`,
+  ],
+  ["UPDATE survey_links SET state = 'unknown' WHERE state = 'new'"],
+];
+
+/** Orders the versions of an SMS, a call or a HIS write. The version that knows more about the outcome is higher. */
+export const OUTBOX_RANK = `CASE
+  WHEN state = 'unknown' AND problem IN (${HELD}, ${HELD_BY_CAMPAIGN}) THEN 0
+  WHEN state = 'waiting' THEN 1
+  WHEN state IN ('sending', 'calling') THEN 3
+  WHEN state = 'unknown' THEN iif(problem = ${UNCERTAIN}, 2, 4)
+  WHEN state IN ('expired', 'cancelled', 'optedOut', 'limited', 'dead') THEN 3
+  WHEN state = 'sent' THEN 5
+  WHEN state IN ('delivered', 'answered', 'done') THEN 7
+  ELSE 6 END`;
+
+/** The same for a campaign's recipient. One that has only been enrolled knows less than a held one. */
+export const RECIPIENT_RANK = `CASE
+  WHEN state = 'waiting' AND revision = 0 THEN -1
+  WHEN state IN ('waiting', 'queued') OR result = 'held' THEN attempts * 4 + CASE
+    WHEN news NOT IN ('expired', 'cancelled') THEN 3 WHEN state = 'queued' THEN 2 ELSE state = 'waiting' END
+  WHEN state = 'cancelled' OR (state = 'failed' AND attempts = 0) THEN 1000
+  WHEN state = 'unknown' THEN iif(result = 'noReceipt', 1003, 1001)
+  WHEN state = 'sent' THEN 1002
+  WHEN state = 'failed' THEN 1004
+  ELSE 1005 END`;
+
+function describe(
+  kind: HeldKind,
+  nowWallMs: number,
+): Readonly<Record<'table' | 'isHeld' | 'release' | 'dismiss', string>> {
+  const now = String(Math.floor(nowWallMs));
+  const entries = {
+    isHeld: `state = 'unknown' AND problem = ${HELD} AND expires_wall_ms > ${now}`,
+    release: "state = 'waiting', problem = NULL",
+    dismiss: `problem = ${UNCERTAIN}`,
+  };
+  const changed = `revision = revision + 1, changed_wall_ms = ${now}`;
+  return {
+    sms: { ...entries, table: 'sms_messages' },
+    calls: { ...entries, table: 'outbound_calls' },
+    hisWrites: { ...entries, table: 'his_outbox', isHeld: `state = 'unknown' AND problem = ${HELD}` },
+    recipients: {
+      table: 'campaign_recipients',
+      isHeld: "result = 'held' AND news IS NULL",
+      release: `state = 'waiting', result = NULL, delivery_id = NULL, agent = NULL, ${changed}`,
+      dismiss: `result = 'noOutcome', ${changed}`,
+    },
+    surveys: {
+      table: 'survey_links',
+      isHeld: `state = 'unknown' AND expires_wall_ms > ${now}`,
+      release: "state = 'new'",
+      dismiss: "state = 'sent'",
+    },
+  }[kind];
+}
+
+/** Returns a query for one row that counts each kind. */
+export function planCountHeld(nowWallMs: number): Statement {
+  const counts = HELD_KINDS.map((kind) => {
+    const { table, isHeld } = describe(kind, nowWallMs);
+    return `(SELECT COUNT(*) FROM ${table} WHERE ${isHeld}) AS ${kind}`;
+  });
+  return [`SELECT ${counts.join(', ')}`];
+}
+
+/** Released work waits again. Dismissed work stays `unknown`. */
+export function planHeldDecision(
+  kind: HeldKind,
+  decision: 'release' | 'dismiss',
+  nowWallMs: number,
+): Statement {
+  const work = describe(kind, nowWallMs);
+  return [`UPDATE ${work.table} SET ${work[decision]} WHERE ${work.isHeld}`];
+}
+
+/** Lists the nodes whose records from before a promotion are still missing. Recordings do not expire meanwhile. */
+export const UNMERGED_NODES: Statement = [
+  "SELECT DISTINCT node_id AS nodeId FROM site_merges WHERE state = 'pending' ORDER BY node_id",
+];
+
+export function planEndMerge(nodeId: string, state: 'merged' | 'lost'): Statement {
+  return ["UPDATE site_merges SET state = ? WHERE node_id = ? AND state <> 'merged'", state, nodeId];
+}
