@@ -42,12 +42,12 @@ export const metrics: Metrics = {
 };
 export const trials = { full: 1, quick: 1 };
 export const deadlineMs = 40 * 60_000;
-export const quickMs = 20 * 60_000;
+export const quickMs = 12 * 60_000;
 
 /** The time before each event, and after the last. */
-const STEADY_MS = { full: 150_000, quick: 8000 };
+const STEADY_MS = { full: 150_000, quick: 2000 };
 /** The broadcast must outlast the day, which takes less than this. */
-const DAY_SECONDS_MAX = { full: 1800, quick: 1000 };
+const DAY_SECONDS_MAX = { full: 1800, quick: quickMs / 1000 };
 
 type Event = readonly [name: string, run: () => Promise<void>];
 
@@ -57,8 +57,7 @@ async function liveThrough(
   traffic: readonly Traffic[],
   campaigns: Campaigns,
 ) {
-  const { quick, signal } = day.context;
-  const steady = (): Promise<void> => clock.sleep(quick ? STEADY_MS.quick : STEADY_MS.full, signal);
+  const steady = (): Promise<void> => clock.sleep(STEADY_MS[day.length], day.context.signal);
   await steady();
   for (const [event, run] of events) {
     const before = await Promise.all(traffic.map(async (one) => one.count()));
@@ -76,7 +75,7 @@ async function liveThrough(
 }
 
 async function runDay(day: Day, upgrade: LabUpgrade, cleanUps: (() => Promise<void>)[]): Promise<void> {
-  const { box, context } = day;
+  const { box } = day;
   await box.start();
   await untilInSync(day);
   day.log('the site is up');
@@ -88,12 +87,7 @@ async function runDay(day: Day, upgrade: LabUpgrade, cleanUps: (() => Promise<vo
     () => chat.stop(),
     () => his.stop(),
   );
-  const campaigns = await Campaigns.prepare(
-    day,
-    his,
-    calls,
-    context.quick ? DAY_SECONDS_MAX.quick : DAY_SECONDS_MAX.full,
-  );
+  const campaigns = await Campaigns.prepare(day, his, calls, DAY_SECONDS_MAX[day.length]);
   const traffic = [
     calls,
     new Conversations(day, his, await chat.start()),
@@ -105,8 +99,8 @@ async function runDay(day: Day, upgrade: LabUpgrade, cleanUps: (() => Promise<vo
   day.startTraffic();
 
   const events: readonly Event[] = [
-    ['node failure', () => failNode(day)],
-    ['upgrade', () => upgrade.run(day, panel)],
+    ['node failure', () => calls.talkThrough(() => failNode(day))],
+    ['upgrade', () => calls.talkThrough(() => upgrade.run(day, panel))],
     ['WAN outage', () => cutWan(day)],
     ['DR drill', () => runDrill(day, panel)],
   ];

@@ -27,6 +27,11 @@ interface Caller {
   nextEntryMs: number;
 }
 
+interface LongCall {
+  readonly isTalking: () => boolean;
+  readonly hangUp: () => Promise<void>;
+}
+
 export interface TrafficOptions {
   readonly box: Box;
   readonly settings: TrafficSettings;
@@ -136,6 +141,21 @@ export class HospitalTraffic {
   /** Places no more calls. Those in progress continue. */
   stopDialling(): void {
     this.#isDialling = false;
+  }
+
+  /** Places one call besides the random ones. Its caller stays on the line until `hangUp`. */
+  async placeLongCall(node: string, dialled: string): Promise<LongCall> {
+    const { settings, rng } = this.#options;
+    const plan = planOrdinaryCall({ ...settings, ivrShare: 0 }, rng, (this.#made += 1));
+    await this.#placeCall({ ...plan, node, dialled, talkMs: Infinity });
+    const find = () => [...this.#callers.values()].find((one) => one.plan.number === plan.number);
+    return {
+      isTalking: () => find()?.talkingSinceMs !== undefined,
+      hangUp: async () => {
+        const caller = find();
+        if (caller !== undefined) await this.#hangUp(caller, 'ended');
+      },
+    };
   }
 
   async stop(): Promise<void> {

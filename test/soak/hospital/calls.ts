@@ -1,5 +1,5 @@
 /** The demo's callers and agents. The carrier's report of each call is compared with the CDRs. */
-import { systemRng } from '../../../cluster/base/rng.js';
+import { seededRng, systemRng } from '../../../cluster/base/rng.js';
 import { HospitalTraffic } from '../../../ops/lab/traffic/hospital-traffic.js';
 import type { CallReport } from '../../../ops/softphone/ua-call.js';
 import { clock, DR_ADDRESSES, SERVICE_ADDRESSES, SITE_NODES } from '../../support/box/test-box.js';
@@ -20,6 +20,7 @@ interface Cdr {
 export const SAMPLE_MS = 200;
 const SETTINGS = { callsPerMinute: 10, talkMsMean: 14_000, ivrShare: 0.3, nodes: SITE_NODES };
 const [EMERGENCY, IVR] = ['01065129120', '01065129100'];
+const QUEUES = ['01065129000', '01065129114'];
 const AGENT_HZ_MIN = 1100;
 /** A longer silence counts as a lost call. */
 const SILENCE_MS_MAX = 5000;
@@ -66,7 +67,8 @@ export class Calls implements Traffic {
       drAddresses: DR_ADDRESSES,
       hasGuests: false,
       clock,
-      rng: systemRng(),
+      // A quick run is too short for every random sequence to have enough calls of each kind.
+      rng: day.context.quick ? seededRng('hospital') : systemRng(),
       report: (message) => {
         day.log(`  ${message}`);
       },
@@ -90,6 +92,17 @@ export class Calls implements Traffic {
 
   count(): number {
     return this.#traffic.report().waitsMs.length;
+  }
+
+  /** Keeps two calls connected on node a throughout an event. The random calls alone may leave it without any. */
+  async talkThrough(event: () => Promise<void>): Promise<void> {
+    const calls = await Promise.all(QUEUES.map((number) => this.#traffic.placeLongCall('a', number)));
+    try {
+      await waitFor('agents have answered', () => calls.every((call) => call.isTalking()), SLOW);
+      await event();
+    } finally {
+      for (const call of calls) await call.hangUp();
+    }
   }
 
   async finish(): Promise<void> {

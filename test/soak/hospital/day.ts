@@ -37,6 +37,7 @@ export function findRepeated(keys: readonly string[]): readonly string[] {
 export class Day {
   readonly box: Box;
   readonly context: BenchContext;
+  readonly length: 'full' | 'quick';
   /** When each step began and ended, by name. */
   readonly periods = new Map<string, { readonly fromWallMs: number; readonly toWallMs: number }>();
   readonly #failures: string[] = [];
@@ -48,6 +49,7 @@ export class Day {
   constructor(box: Box, context: BenchContext) {
     this.box = box;
     this.context = context;
+    this.length = context.quick ? 'quick' : 'full';
     setMaxListeners(0, this.#trafficEnd.signal);
   }
 

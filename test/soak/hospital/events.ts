@@ -8,7 +8,7 @@ import type { RecordingClient } from '../../support/panel/recording-client.js';
 import { notYet, waitFor } from '../../support/wait.js';
 import { SLOW, type Day } from './day.js';
 
-const OUTAGE_MS = 20_000;
+const OUTAGE_MS = { full: 20_000, quick: 5000 };
 const OPERATION = { deadlineMs: 420_000, intervalMs: 2000 };
 
 export async function untilInSync({ box }: Day): Promise<void> {
@@ -30,20 +30,15 @@ export async function followOperation(day: Day, panel: RecordingClient, operatio
     throw new Error(`${operation.state}: ${failuresOf(operation).join('; ')}`);
 }
 
-/** Cuts the power of node a while agents talk on it, and boots it again. */
+/** Cuts the power of node a, and boots it again. */
 export async function failNode(day: Day): Promise<void> {
   const { box } = day;
-  const isBusy = async () => {
-    const calls = await box.requestCallControl('a', 'calls');
-    return calls.filter(({ caller, other }) => caller.kind === 'trunk' && other?.kind === 'seat').length >= 2;
-  };
-  await waitFor('node a has two connected calls', isBusy, { deadlineMs: 180_000, intervalMs: 1000 });
   // A call may have been answered just now, and its recording should have begun.
   await clock.sleep(2000);
   day.log(`  killing node a; the store's leader is ${(await box.inspect('a')).raft?.leaderId ?? 'unknown'}`);
   await box.kill('a');
   await waitFor('node b has both addresses', async () => (await findHolders(box)).join() === 'b,b', SLOW);
-  await clock.sleep(OUTAGE_MS);
+  await clock.sleep(OUTAGE_MS[day.length]);
   day.log('  booting node a');
   // The lab fails back for only ten seconds, and a busy node may need longer to become ready.
   await box.powerOn('a').catch(() => waitFor('the address fails back', () => box.failBackAll(), SLOW));
@@ -58,7 +53,7 @@ export async function cutWan(day: Day): Promise<void> {
   await box.wan('dr', { cut: true });
   try {
     await waitFor('the DR node has lost the primary site', isCutOff, SLOW);
-    await clock.sleep(OUTAGE_MS);
+    await clock.sleep(OUTAGE_MS[day.length]);
   } finally {
     await box.heal();
   }
