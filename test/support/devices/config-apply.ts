@@ -13,19 +13,21 @@ const SERVERS = Object.values({ ...SERVICE_ADDRESSES, ...DR_ADDRESSES });
 
 /**
  * Adds a phone through the panel, and deletes it afterwards.
- * @returns The milliseconds from sending the request until the phone has registered at both nodes and the DR site.
+ * @param servers Default: both nodes and the DR site.
+ * @returns The milliseconds from sending the request until the phone has registered at every server.
  */
 export async function measureConfigApply(
   phones: UaFarm,
   panel: PhonesApi,
   phoneAddress = '10.77.0.115',
+  servers: readonly string[] = SERVERS,
 ): Promise<number> {
   const startedMs = clock.monotonicMs();
   const added = await panel.add({ extension: '8999', media: 'rtp' });
   const { id, user, password } = added;
   if (typeof password !== 'string') throw new Error(`the phone was not added: ${JSON.stringify(added)}`);
   await Promise.all(
-    SERVERS.map(async (address) => {
+    servers.map(async (address) => {
       const agent = `new phone at ${address}`;
       await phones.open({ agent, user, password, address: phoneAddress, server: { address, port: 5060 } });
       await waitFor(`the ${agent} registers`, async () => {
