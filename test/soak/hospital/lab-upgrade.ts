@@ -15,6 +15,7 @@ import type { NodeConfig } from '../../../firmware-config/schema/node.js';
 import { issueCertificate } from '../../../firmware-config/secrets/cluster-ca.js';
 import { labManager } from '../../../ops/host/lab-manager.js';
 import type { Box } from '../../../ops/lab/box.js';
+import { Staging } from '../../../ops/lab/staging.js';
 import { outcomeFile, stateFile } from '../../../ops/membership/state-files.js';
 import { RELEASE_KEYS_FILE } from '../../../ops/package/release.js';
 import { signPackage } from '../../../ops/package/signature.js';
@@ -57,9 +58,15 @@ export class LabUpgrade {
     const upgrade = new LabUpgrade(folder);
     await chmod(folder, 0o755);
     await writeLaterRelease(`${folder}/new`, { minor: 2, hasSameSettings: true });
+    // The services' users may be unable to read the checkout, to which both releases link.
+    const staging = new Staging(`${folder}/old`);
+    const old = staging.addRelease(projectRoot);
+    await staging.copy(clock);
+    await rm(`${folder}/new/node_modules`);
+    await symlink(`${old}/node_modules`, `${folder}/new/node_modules`);
     for (const link of HOST_IDS.map((id) => upgrade.releaseOf(id))) {
       await mkdir(`${link}-releases`);
-      await symlink(projectRoot, `${link}-releases/${OLD}`);
+      await symlink(old, `${link}-releases/${OLD}`);
       await symlink(`${link}-releases/${OLD}`, link);
     }
     return upgrade;
