@@ -50,6 +50,8 @@ const FOR_TESTS = [
   'strace',
   'mmdebstrap',
   'sudo',
+  // Provides pdfsig, which verifies signed consent forms.
+  'poppler-utils',
 ];
 
 /** @typedef {import('./runner.mjs').Run} Run */
