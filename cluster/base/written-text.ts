@@ -92,7 +92,7 @@ export function splitPhones(written: string): { readonly numbers: string[]; read
 export function findPhones(written: string, plan: NumberPlan): string[] {
   return splitPhones(written)
     .numbers.map((number) => normaliseNumber(number, plan) ?? '')
-    .filter((number) => /^\+(86(1[3-9]\d{9}|10\d{8}|[2-9]\d{9,10})|(?!86)\d{8,15})$/.test(number));
+    .filter((number) => /^\+(86(1[3-9]\d{9}|10\d{8}|[2-9]\d{9,10})|(?!86|0)\d{8,15})$/.test(number));
 }
 
 /** Like `normaliseNumber`, for one number that a person has typed or pasted. */

@@ -11,7 +11,7 @@ import { serveHttp } from '../support/business/web-adapters.js';
 import { Hl7Site } from '../support/his/hl7-site.js';
 import { line, obr, obx, pid } from '../support/his/hl7-text.js';
 import { reorderWithRepeats } from '../support/his/reorder.js';
-import { assert, assertRejects, spec } from '../support/spec.js';
+import { assert, assertRejects, spec, type TestContext } from '../support/spec.js';
 import { startRqlited } from '../support/store/rqlited-group.js';
 import { dataKey } from '../support/store/test-data-key.js';
 import { waitFor } from '../support/wait.js';
@@ -24,6 +24,26 @@ const POTASSIUM = [obr('F'), obx('K', '6.8', 'F')];
 const VISIT = ['SCH||A1', line('TQ1', { 7: '209901020930' })];
 
 let store: StorePort;
+
+/** Returns a function that loads patient 11 from an NDJSON file, and returns the patient's record. */
+async function openFhirFile(t: TestContext, site: Hl7Site) {
+  const { url } = await serveHttp(t, () => ({ status: 503, body: '' }));
+  await site.a.panel('putInterface', {
+    config: { kind: 'fhir', id: 'emr', name: 'EMR', url, uses: ['slots'] },
+    by: 'test',
+  });
+  return async (fields: object) => {
+    const text = JSON.stringify({ resourceType: 'Patient', id: '11', ...fields });
+    await site.a.panel('loadSlice', {
+      interfaceId: 'emr',
+      base64: Buffer.from(text).toString('base64'),
+      position: { offset: 0, line: 1 },
+      isLast: true,
+      exportedWallMs: Math.floor(site.a.clock.wallMs()),
+    });
+    return (await site.card('11')).patient;
+  };
+}
 
 spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
   before({ deadlineMs: 30_000 }, async (t) => {
@@ -252,6 +272,75 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
     }
     await site.store(UPDATE, pid('11', ZHAO, { 13: '""' }));
     assert.equal([await site.idsOf({ number: MOBILE }), await site.idsOf({ number: WORK })], [[], ['11']]);
+  });
+
+  it('keeps a number that an update replaces by a placeholder or masks', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    await site.store(REGISTER, pid('11', ZHAO, { 13: MOBILE }));
+    for (const phone of ['00000000000', '11111111111', '1392222000', `139****0001~${WORK}`]) {
+      await site.store(UPDATE, pid('11', ZHAO, { 13: phone }));
+      assert.equal(await site.idsOf({ number: MOBILE }), ['11'], phone);
+    }
+    await site.store(UPDATE, pid('11', ZHAO, { 13: `138****0002~${WORK}` }));
+    assert.equal((await site.card('11')).patient.phones, [WORK]);
+  });
+
+  it('changes only the kind of phone that a FHIR Patient states', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    await site.store(REGISTER, pid('11', ZHAO, { 13: MOBILE }));
+    const load = await openFhirFile(t, site);
+    const update = async (...phones: readonly (readonly [string, string])[]) =>
+      (await load({ telecom: phones.map(([use, value]) => ({ system: 'phone', use, value })) })).phones;
+    assert.equal(await update(['work', WORK]), [MOBILE, WORK]);
+    assert.equal(await update(['mobile', '13922220002']), ['13922220002', WORK]);
+    assert.equal(await update(['mobile', MOBILE], ['old', WORK]), [MOBILE]);
+  });
+
+  it('records the death of a FHIR Patient whose record has been closed', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    await site.store(REGISTER, pid('11', ZHAO));
+    const load = await openFhirFile(t, site);
+    assert.is((await load({ active: false, deceasedBoolean: true })).isDeceased, true);
+  });
+
+  it('neither identifies a patient by a placeholder nor stores it', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    await site.store(REGISTER, pid('22', ZHAO, { 7: '19491231', 19: RESIDENT_ID }));
+    const { patient } = await site.card('22');
+    for (const fields of [{ 7: '19000101' }, { 7: '18991230' }, { 7: '99991231' }, { 19: '0'.repeat(18) }]) {
+      await site.store(UPDATE, pid('11', ZHAO, fields), pid('22', ZHAO, fields));
+      assert.is(await site.send(RESULT, pid('11', 'QIAN^NAN', fields), ...POTASSIUM), 'AE PID-5');
+      assert.is(await site.send(REGISTER, pid('11', QIAN, fields)), 'AE PID-5');
+      assert.equal((await site.card('22')).patient, patient);
+    }
+  });
+
+  it("does not give a laboratory's earlier report to a patient who only has the same number", async (t) => {
+    const site = await Hl7Site.open(t, store);
+    await site.store(RESULT, pid('11^^^LIS'), ...POTASSIUM, pid('22^^^LIS', QIAN), ...POTASSIUM);
+    assert.is(await site.send(REGISTER, pid('11', ZHAO, { 13: MOBILE })), 'AE PID-3');
+    await site.store(REGISTER, pid('22', QIAN));
+  });
+
+  it('keeps the details of a patient whose ID changes, and checks reports against them', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    await site.store(REGISTER, pid('11', ZHAO, { 7: '19491231', 8: 'F', 13: MOBILE }));
+    const { patient } = await site.card('11');
+    await site.store('ADT^A47', pid('12', '', { 14: WORK }), 'MRG|11');
+    assert.equal((await site.card('12')).patient, { ...patient, id: '12', phones: [MOBILE, WORK] });
+    assert.is(await site.send(RESULT, pid('12', QIAN), ...POTASSIUM), 'AE PID-5');
+  });
+
+  it('closes an appointment that a change cancels without a time, or returns to the waiting list', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    for (const status of ['Waitlist', 'Pending', 'Cancelled']) {
+      const readStatuses = async () => (await site.card(status)).appointments.map((one) => one.status);
+      await site.store('SIU^S12', ...VISIT, pid(status));
+      await site.store('SIU^S14', line('SCH', { 2: 'A1', 25: status }), pid(status));
+      assert.equal(await readStatuses(), ['cancelled'], status);
+      await site.store('SIU^S13', ...VISIT, pid(status));
+      assert.equal(await readStatuses(), ['booked'], status);
+    }
   });
 
   it('tells an absent or unusable value from a cleared one, and counts the unusable', async (t) => {

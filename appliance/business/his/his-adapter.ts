@@ -53,7 +53,7 @@ export class IdentityError extends HisError {
 
 /** What a message says about a patient. An absent field keeps its stored value. An empty string or list clears it. */
 export interface StatedPatient extends Patient, Pick<Identity, 'authority'> {
-  /** The kinds of number that the message states. Without it, `phones` replaces the numbers of every kind. */
+  /** The kinds of number that the message states. Without it, `phones` replaces the home and mobile numbers. */
   readonly phonesByKind?: Readonly<Partial<Record<'home' | 'work', readonly string[]>>>;
   readonly clearsSex?: true;
 }

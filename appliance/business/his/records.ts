@@ -13,7 +13,7 @@ export function shorten(text: string, lengthMax = LABEL_LENGTH_MAX): string {
   return text.length > lengthMax ? `${text.slice(0, lengthMax)}…` : text;
 }
 
-export function isOpen({ status }: Appointment): boolean {
+export function isOpen({ status }: Pick<Appointment, 'status'>): boolean {
   return status === 'booked' || status === 'confirmed';
 }
 
@@ -59,6 +59,13 @@ const SEXES = new Map<string, Patient['sex']>([
 ]);
 const UNKNOWN_SEXES = ['u', 'un', 'n', 'unknown', '0', '9', '未知', '不详'];
 
+/** Many patients share what a database or a clerk writes for "unknown", so it must not identify one. */
+const PLACEHOLDER = /^(1899-12-3[01]|1900-01-01|9999-.*|(\d)\2{5}\d{11}[\dX])$/;
+
+function unlessPlaceholder(value: string | undefined): string | undefined {
+  return PLACEHOLDER.test(value ?? '') ? undefined : value;
+}
+
 /**
  * Normalises the values that every protocol has. Each is undefined if absent, and empty if the sender has cleared it.
  * An unusable value is counted and treated as absent.
@@ -74,7 +81,8 @@ export function readDemographics(
     return value;
   };
   const { name } = written;
-  const [birthDate, idNumber] = [read('birthDate', findDate), read('idNumber', findResidentId)];
+  const birthDate = read('birthDate', (text) => unlessPlaceholder(findDate(text)));
+  const idNumber = read('idNumber', (text) => unlessPlaceholder(findResidentId(text)));
   const isSexUnknown = UNKNOWN_SEXES.includes(foldKeyword(written.sex ?? ''));
   const sex = isSexUnknown ? undefined : read('sex', (text) => SEXES.get(foldKeyword(text)));
   return {

@@ -95,29 +95,41 @@ function findIdNumber(
   return isStated === true ? [...numbers].join() : undefined;
 }
 
+/** A former number has lost its kind, so a list that has one replaces the numbers of both kinds. */
+function readPhones({ telecom = [] }: Resource<'Patient'>): Pick<StatedPatient, 'phones' | 'phonesByKind'> {
+  const entries = telecom.filter(({ system = '' }) => ['phone', 'sms'].includes(system));
+  const numbersOf = (isWanted: (use: string) => boolean): readonly string[] =>
+    entries.flatMap(({ use = '', value }) => (isWanted(use) ? (value ?? []) : []));
+  const home = numbersOf((use) => use !== 'work' && use !== 'old');
+  const work = numbersOf((use) => use === 'work');
+  const hasFormer = numbersOf((use) => use === 'old').length > 0;
+  if (!hasFormer && work.length === 0) return home.length === 0 ? {} : { phones: home };
+  return {
+    phones: [...home, ...work],
+    phonesByKind: hasFormer || home.length > 0 ? { home, work } : { work },
+  };
+}
+
 /** @throws HisError unless the resource has exactly one patient ID. */
 export function readPatient(
   resource: Resource<'Patient'>,
   systems: IdentifierSystems,
   tally?: Tally,
 ): StatedPatient | undefined {
-  const { active, link = [], identifier = [], telecom = [], gender: sex, birthDate } = resource;
-  if (active === false || link.some(({ type }) => type === 'replaced-by')) return undefined;
+  const { active, link = [], identifier = [], gender: sex, birthDate } = resource;
+  const death = readDeath(resource.deceasedBoolean?.toString(), resource.deceasedDateTime, tally);
+  // Many servers close the record of a patient who has died.
+  if ((active === false && death.isDeceased !== true) || link.some(({ type }) => type === 'replaced-by'))
+    return undefined;
   for (const { system } of identifier)
     if (system !== undefined && system !== systems.idNumberSystem) tally?.('authority', system);
-  const phones = telecom.filter(
-    ({ system = '', value }) => ['phone', 'sms'].includes(system) && value !== undefined,
-  );
   const { name } = present({ name: personNameOf(resource) });
   return {
     id: getPatientId(resource, systems),
     ...readDemographics({ name, birthDate, sex, idNumber: findIdNumber(resource, systems) }, tally),
-    ...readDeath(resource.deceasedBoolean?.toString(), resource.deceasedDateTime, tally),
+    ...death,
+    ...readPhones(resource),
     ...present({
-      phones:
-        phones.length === 0
-          ? undefined
-          : phones.flatMap(({ use, value = '' }) => (use === 'old' ? [] : value)),
       regionCode: resource.address?.find(
         ({ use = 'home', district = '' }) => use === 'home' && REGION_CODE.test(district),
       )?.district,

@@ -3,7 +3,7 @@ import { VERSION_PATTERN } from '../../../../cluster/hl7/acknowledgement.js';
 import { Hl7Error, type Message, type Segment } from '../../../../cluster/hl7/message.js';
 import type { HisEvent } from '../his-adapter.js';
 import { isSameAuthority } from '../patients/decide-identity.js';
-import { present } from '../records.js';
+import { isOpen, present } from '../records.js';
 import { readName, readPatient, readPatientId } from './read-patient.js';
 import {
   findAppointmentStatus,
@@ -18,6 +18,8 @@ type Reader = (message: Message, dialect: Dialect, wallMs: number) => HisEvent[]
 
 /** Keeps one message from holding up the store. */
 const EVENTS_MAX = 200;
+
+const eventOf = (message: Message): string => message.header.get(9, 2) || (message.find('EVN')?.get(1) ?? '');
 
 function getGroups(message: Message, name: string): Message[] {
   message.get(name);
@@ -93,14 +95,15 @@ const readBooking =
   (message, dialect) =>
     withPatient(getOnly(message, 'PID'), dialect, (patientId) => {
       const status = findAppointmentStatus(getOnly(message, 'SCH')) ?? implied;
-      if (status === 'requested') return [];
-      return [
-        {
-          kind: 'appointment',
-          patientId,
-          appointment: { ...readSlot(message, dialect), ...present({ status }) },
-        },
-      ];
+      if (status === 'requested') {
+        if (eventOf(message) === 'S12') return [];
+        // The time that was granted before no longer holds. Without such a time, no card shows this entry.
+        const { id } = readSchedule(message, dialect);
+        return [{ kind: 'appointment', patientId, appointment: { id, status: 'cancelled' } }];
+      }
+      const isClosed = status !== undefined && !isOpen({ status });
+      const slot = isClosed ? readSchedule(message, dialect) : readSlot(message, dialect);
+      return [{ kind: 'appointment', patientId, appointment: { ...slot, ...present({ status }) } }];
     });
 
 function readEnd(status: 'cancelled' | 'noShow'): Reader {
@@ -158,7 +161,7 @@ function getReader(message: Message): Reader {
       'MSH-9',
       `${describeType(message)} is not accepted; send only ADT, SIU, ORU and RDE`,
     );
-  const event = header.get(9, 2) || (message.find('EVN')?.get(1) ?? '');
+  const event = eventOf(message);
   const [, , read] = readers.find(([, events]) => events.test(event)) ?? [];
   if (read === undefined)
     throw new Hl7Error(201, 'MSH-9', `the event of ${describeType(message)} is not accepted`);

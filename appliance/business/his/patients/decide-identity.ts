@@ -9,6 +9,8 @@ export interface IdentityRules {
   readonly corrects: 'all' | 'one' | 'none';
   /** The names that the interfaces' settings give the hospital's authority. */
   readonly hospitalAuthorities: readonly string[];
+  /** Only results or orders have named the stored patient, so its authority may not be the hospital's. */
+  readonly isUnregistered?: boolean;
 }
 
 /** `open`: the values neither show that this is the same person, nor that it is another. */
@@ -56,10 +58,11 @@ function matchNames(a: string, b: string, isIdentified: boolean): Match {
 function isAuthorityInDoubt(
   { authority: stated }: Identity,
   { authority: stored }: Identity,
-  { hospitalAuthorities }: IdentityRules,
+  { hospitalAuthorities, isUnregistered = false }: IdentityRules,
   isIdentified: boolean,
 ): boolean {
-  if (stated === undefined) return false;
+  if (stated === undefined)
+    return isUnregistered && stored !== undefined && !isAmong(stored, hospitalAuthorities) && !isIdentified;
   const isHospital = isAmong(stated, hospitalAuthorities);
   // The record came from a source that names no authority, or from release 1.0.
   if (stored === undefined) return !isHospital && !isIdentified;

@@ -13,7 +13,7 @@ import { checkIdentity, findContradiction, isAmong, type IdentityRules } from '.
 import type { IndexKeys } from './index-keys.js';
 import { encryptFields, encryptState, readPatientRecord, readReportHistory } from './index-rows.js';
 import { historyOf, historyOfAnswer, joinHistories, reportOf } from './report-history.js';
-import { patientOf, updatePatient, type PatientRecord } from './update-patient.js';
+import { continueRecord, patientOf, updatePatient, type PatientRecord } from './update-patient.js';
 
 export type ItemKind = 'appointment' | 'report' | 'medication';
 
@@ -39,6 +39,8 @@ interface Draft extends Pick<IndexChange, 'verdict'> {
   readonly isCurrent: boolean;
   readonly nowWallMs: number;
   readonly findRow: (ref: string) => Row | undefined;
+  /** Whether the row did not exist before this change. */
+  readonly isNew: (ref: string) => boolean;
   readonly written: Map<string, Row>;
 }
 
@@ -139,6 +141,7 @@ export class IndexWriter {
       verdict,
       written,
       findRow: (ref) => written.get(ref) ?? rows.get(ref),
+      isNew: (ref) => !rows.has(ref),
     };
     const statements = events.flatMap((event) => this.#plan(event, draft));
     for (const [ref, row] of written) rows.set(ref, row);
@@ -182,6 +185,7 @@ export class IndexWriter {
       return [
         ...added,
         ...this.#planMissing(event.mergedId, draft),
+        ...this.#planChangedId(ref, merged, draft),
         [UNDO_OPPOSITE_MERGE, nowWallMs, ref, merged, eventWallMs],
         [MERGE, eventWallMs, nowWallMs, merged, ref, merged, eventWallMs, merged],
       ];
@@ -206,6 +210,15 @@ export class IndexWriter {
     ];
   }
 
+  /** A merge into an unknown ID only renames the patient, and often states nothing but the two IDs. */
+  #planChangedId(ref: string, formerRef: string, draft: Draft): readonly Statement[] {
+    const [row, former] = [draft.findRow(ref), draft.findRow(formerRef)];
+    if (!draft.isNew(ref) || row === undefined || former === undefined) return [];
+    const { dataKey } = this.#context;
+    const record = continueRecord(readPatientRecord(dataKey, former), readPatientRecord(dataKey, row));
+    return [this.#putPatient(ref, record, draft)];
+  }
+
   #planMissing(id: string, { findRow, nowWallMs }: Draft): readonly Statement[] {
     const ref = this.#keys.patientRef(id);
     if (findRow(ref) !== undefined) return [];
@@ -221,6 +234,7 @@ export class IndexWriter {
     const rules: IdentityRules = {
       corrects: corrects === 'all' && !isRegistered ? 'one' : corrects,
       hospitalAuthorities: this.#listAuthorities(),
+      isUnregistered: !isRegistered && survivorRow === undefined,
     };
     // The first registration names the authority of a record that has nothing but its ID.
     const isBare = !isSecondary && Object.keys(record.values).length === 1;
@@ -236,7 +250,11 @@ export class IndexWriter {
     const { verdict, findRow, nowWallMs } = draft;
     const ref = this.#keys.patientRef(patient.id);
     const row = findRow(ref);
-    const source = { ...draft, isSecondary };
+    const source = {
+      ...draft,
+      isSecondary,
+      isCallable: (number: string) => this.#keys.isUsablePhone(number),
+    };
     if (row === undefined) return [this.#putPatient(ref, updatePatient(undefined, patient, source), draft)];
     if (verdict === 'replace')
       return [

@@ -1,5 +1,5 @@
 /** Applies what a message states to a patient's record. Each field follows its own latest event. Pure. */
-import { splitPhones } from '../../../../cluster/base/written-text.js';
+import { plainText, splitPhones } from '../../../../cluster/base/written-text.js';
 import type { Patient } from '../../../../cluster/contracts/patient.js';
 import type { StatedPatient } from '../his-adapter.js';
 import { present } from '../records.js';
@@ -23,20 +23,34 @@ export interface UpdateSource {
   /** A direct answer of the HIS, which overrides whatever is stored. */
   readonly isCurrent: boolean;
   readonly isSecondary: boolean;
+  readonly isCallable?: (number: string) => boolean;
 }
 
 const PHONES_MAX = 10;
 
-/** A field without a usable number, such as a masked one, does not erase the stored numbers. */
-function readPhones(written: readonly string[] | undefined): readonly string[] | undefined {
+/** An unusable number erases no stored one, and a masked number such as 139****0001 stands for the one that it fits. */
+function readPhones(
+  written: readonly string[] | undefined,
+  stored: readonly string[] = [],
+  isCallable: (number: string) => boolean = () => true,
+): readonly string[] | undefined {
   if (written === undefined || written.length === 0) return written;
-  const numbers = written.flatMap((one) => splitPhones(one).numbers).slice(0, PHONES_MAX);
-  return numbers.length === 0 ? undefined : numbers;
+  const numbers = written.flatMap((one) => splitPhones(one).numbers);
+  if (numbers.length === 0 || (stored.some(isCallable) && !numbers.some(isCallable))) return undefined;
+  const masks = [...plainText(written.join()).matchAll(/(\d{3})[*x]{2,8}(\d*)/gi)];
+  const masked = stored.filter((number) =>
+    masks.some(([, start = '', end = '']) => number.includes(start) && number.endsWith(end)),
+  );
+  return [...new Set([...masked, ...numbers])].slice(0, PHONES_MAX);
 }
 
-function valuesOf({ authority, phones, phonesByKind, clearsSex, ...values }: StatedPatient): Values {
-  const homePhones = readPhones(phonesByKind === undefined ? phones : phonesByKind.home);
-  const workPhones = phonesByKind === undefined ? homePhones && [] : readPhones(phonesByKind.work);
+function valuesOf(
+  { authority, phones, phonesByKind = present({ home: phones }), clearsSex, ...values }: StatedPatient,
+  stored: Values,
+  isCallable: UpdateSource['isCallable'],
+): Values {
+  const homePhones = readPhones(phonesByKind.home, stored.homePhones, isCallable);
+  const workPhones = readPhones(phonesByKind.work, stored.workPhones, isCallable);
   return { ...values, ...present({ homePhones, workPhones }), ...(clearsSex && { sex: '' }) };
 }
 
@@ -48,7 +62,7 @@ function isVaguerDate(name: string, value: unknown, stored: unknown): boolean {
 export function updatePatient(
   record: PatientRecord | undefined,
   stated: StatedPatient,
-  { eventWallMs, isCurrent, isSecondary }: UpdateSource,
+  { eventWallMs, isCurrent, isSecondary, isCallable }: UpdateSource,
 ): PatientRecord {
   const values = { id: stated.id, ...record?.values };
   const statedWallMs = { ...record?.statedWallMs };
@@ -64,10 +78,21 @@ export function updatePatient(
     Object.assign(values, { [name]: value });
     statedWallMs[name] = onlyFills ? 0 : Math.max(eventWallMs, storedWallMs);
   };
-  for (const [name, value] of Object.entries(valuesOf(stated))) update(name as keyof Values, value);
+  for (const [name, value] of Object.entries(valuesOf(stated, values, isCallable)))
+    update(name as keyof Values, value);
   const authority =
     isSecondary && record !== undefined ? record.authority : (record?.authority ?? stated.authority);
   return { values, statedWallMs, ...present({ authority }) };
+}
+
+/** Completes the record of a patient's new ID with what the message that changed the ID has left out. */
+export function continueRecord(former: PatientRecord, record: PatientRecord): PatientRecord {
+  return {
+    ...former,
+    ...record,
+    values: { ...former.values, ...record.values },
+    statedWallMs: { ...former.statedWallMs, ...record.statedWallMs },
+  };
 }
 
 export function patientOf({ values: { homePhones, workPhones, sex, ...values } }: PatientRecord): Patient {

@@ -6,9 +6,18 @@ import { HisError, IdentityError } from '../his-adapter.js';
 import { quoteCode, splitCodes, type SoapOperation } from './soap-client.js';
 import { hasNode, selectText, selectTexts } from './xml.js';
 
+/** A server that formats times for its locale writes `下午 3:30` or `3:30 PM`. */
+function to24Hours(text: string): string {
+  const isAfternoon = /下午|晚|p\.?m/i.test(text);
+  if (!isAfternoon && !/上午|凌晨|a\.?m/i.test(text)) return text;
+  return text.replace(/\d\d?(?= ?(?:[:点时]|[ap]\.?m))/i, (hour) =>
+    Number(hour) > 12 ? hour : String((Number(hour) % 12) + (isAfternoon ? 12 : 0)).padStart(2, '0'),
+  );
+}
+
 /** Converts `2026-12-28 09:30`, ISO 8601 and similar forms to an HL7 timestamp. */
 function toTimestamp(written: string): string {
-  const text = plainText(written);
+  const text = to24Hours(plainText(written));
   const [, local = '', offset = ''] = /^(.*?:.*?|[\dT.]+)(Z|[+-]\d\d:?\d\d)$/.exec(text) ?? ['', text];
   const digits = local
     .replace(/(\d\d)\.\d{3,}$/, '$1')

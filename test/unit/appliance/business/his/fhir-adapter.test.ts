@@ -128,6 +128,7 @@ spec('FHIR adapter', (it) => {
     assert.equal(read({ telecom: [{ system: 'phone', value: NUMBER, use: 'old' }] }), {
       id: 'p1',
       phones: [],
+      phonesByKind: { home: [], work: [] },
     });
     assert.equal(
       read({ identifier: [{ system: 'id', value: '110105491231002' }], deceasedDateTime: '2025-02' }),

@@ -95,6 +95,26 @@ spec('SOAP adapter', (it) => {
     assert.equal(Object.keys(adapter), ['listAppointments', 'cancel']);
   });
 
+  it('reads the 12-hour clock', async (t) => {
+    const times = [
+      '下午 3:30:00',
+      '3:30 PM',
+      '03:30p.m.',
+      '下午15:30',
+      '下午12:30',
+      '12:30 AM',
+      '上午9:30',
+      '晚上7点30分',
+    ];
+    const rows = times.map((time) => `<row id="A1" start="2027/3/2 ${time}" status="1"/>`).join('');
+    const { adapter } = await open(t, () => ({ body: result('AA', rows) }));
+    const found = await adapter.listAppointments!(PATIENT, createExchange());
+    assert.equal(
+      found.map(({ startWallMs }) => (startWallMs - Date.parse('2027-03-02T00:30+08:00')) / 3_600_000),
+      [15, 15, 15, 15, 12, 0, 9, 19],
+    );
+  });
+
   it('rejects a record that would mislead the caller', async (t) => {
     let row = '';
     const { adapter } = await open(t, () => ({ body: result('AA', row) }));

@@ -24,6 +24,23 @@ spec('replies that opt out', (it) => {
     );
   });
 
+  it('may name the messages, or give a reason without punctuation', () => {
+    const replies = [
+      '不要再发预约提醒了|退订体检短信|退订，不要再发门诊通知了|TD 我已经取消预约了|体检做过了，别再发短信了',
+      '人已去世请不要再发了|发错人了别再给我发短信|不需要再发了|请勿打扰|别再骚扰我|不要再打电话了',
+      'TD13922220001|退订谢谢合作|STOP. Wrong number|Wrong number, stop',
+    ];
+    assert.equal(
+      replies.flatMap((line) => line.split('|')).filter((reply) => findOptOut(reply)?.isOptedOut !== true),
+      [],
+    );
+    assertAll(
+      undefined,
+      '退订预约|Td 疫苗|希望不要再发了|这个病千万别再发了|我没说不要再发短信|是不是不用再发短信了|不要再打了|别再发短信了，按错了',
+      'The pain comes, stop, comes again|不要打电话，发短信',
+    );
+  });
+
   it('are not confused with negations, questions, bookings or symptoms', () => {
     assertAll(
       undefined,
