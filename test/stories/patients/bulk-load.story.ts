@@ -1,24 +1,16 @@
 import type { LoadedSlice } from '../../../cluster/contracts/his-bulk.js';
 import { encodeText } from '../../../cluster/hl7/charset.js';
-import { HL7_PORTS } from '../../../firmware-config/defaults/hl7-ports.js';
 import { demoPatient } from '../../../ops/lab/his/demo-patients.js';
 import { adtMessages, batchOf, EXPORTED_WALL_MS } from '../../support/his/batch-file.js';
 import { story } from '../../support/site/story.js';
 import { assert } from '../../support/spec.js';
-import { waitFor } from '../../support/wait.js';
+import { eventually } from '../../support/wait.js';
 
-story('an operator loads a batch file of patients, and is told which record is broken', async (site, t) => {
-  const inbound = { port: HL7_PORTS.max, isTls: false, sources: ['127.0.0.1'] };
-  const config = { kind: 'hl7', id: 'register', name: 'Register', uses: [], charset: 'gb18030', inbound };
-  await site.box.requestBusiness('a', 'putInterface', { config, by: 'story' });
-  t.defer(async () => {
-    await site.box.requestBusiness('a', 'removeInterface', { id: config.id, by: 'story' });
-  });
-
+story('an operator loads a batch file of patients, and is told which record is broken', async (site) => {
   const broken = 'MSH|^~\\&|DEMO-HIS||||20250301080000||ADT^A28|broken|P|2.5.1\r';
   const file = encodeText(batchOf([broken, ...adtMessages(9000, 20)]), 'gb18030');
   const operator = await site.panel('operations', site.otherNode);
-  const { next, stored, problems } = await operator.post<LoadedSlice>('his/interfaces/register/load', {
+  const { next, stored, problems } = await operator.post<LoadedSlice>('his/interfaces/demo-his/load', {
     exportedWallMs: EXPORTED_WALL_MS,
     position: { offset: 0, line: 1 },
     base64: file.toString('base64'),
@@ -29,7 +21,7 @@ story('an operator loads a batch file of patients, and is told which record is b
 
   const { phones, family, given } = demoPatient(9019);
   const query = { number: phones[0]!, refresh: false };
-  const card = await waitFor(
+  const card = await eventually(
     'the index has the last patient',
     async () => (await site.box.requestBusiness('a', 'patientCards', query)).cards[0],
   );
