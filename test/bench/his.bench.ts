@@ -52,8 +52,8 @@ export const trials = { full: 40, quick: 10 };
 export const deadlineMs = 60 * 60_000;
 
 const FULL = { patients: 200_000, batches: 10, callSeconds: 40 };
-const QUICK = { patients: 5000, batches: 2, callSeconds: 8 };
-const PARALLEL_BATCH = 900;
+const QUICK = { patients: 2000, batches: 2, callSeconds: 8 };
+const PARALLEL_BATCH = 600;
 const CONNECTIONS = 30;
 const SERIAL_BATCH = 150;
 const MEMORY_INTERVAL_MS = 2000;
