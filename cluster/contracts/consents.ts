@@ -141,7 +141,7 @@ export const CONSENTS_CONTRACT = {
 
   /**
    * Sends the signing link to a registered mobile number of the patient. `callerNumber` is preferred if it is one.
-   * @throws CONSENT_NOT_SET_UP, CONSENT_NO_MOBILE, HIS_NOT_FOUND, SMS_DISABLED, SMS_INVALID
+   * @throws CONSENT_NOT_SET_UP, CONSENT_DECEASED, CONSENT_NO_MOBILE, HIS_NOT_FOUND, SMS_DISABLED, SMS_INVALID
    */
   sendConsent: method({
     template: object({

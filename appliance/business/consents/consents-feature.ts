@@ -3,6 +3,7 @@ import { randomUUID } from 'node:crypto';
 import type { BusinessStatus } from '../../../cluster/contracts/business.js';
 import type { Consent, ConsentPageContract, ConsentsContract } from '../../../cluster/contracts/consents.js';
 import type { Handlers, ParamsOf, ResultOf } from '../../../cluster/contracts/contract.js';
+import type { Patient } from '../../../cluster/contracts/patient.js';
 import type { ConsentSettings } from '../../../firmware-config/schema/consents.js';
 import type { Feature, FeatureContext } from '../base/feature.js';
 import { OneTimeCodes } from '../chat/one-time-codes.js';
@@ -104,7 +105,7 @@ export class ConsentsFeature implements Feature {
     this.#requireServing();
     const { settings } = await this.#settings.get();
     const { ref, patient } = await this.#his.panel.patientCard({ patientRef, refresh: false });
-    const { id, name = '', birthDate = '', phones = [] } = patient;
+    const { id, name = '', birthDate = '' } = patient;
     const wallMs = Math.floor(this.#context.clock.wallMs());
     const consent: Consent = {
       id: randomUUID(),
@@ -125,7 +126,7 @@ export class ConsentsFeature implements Feature {
       texts: template.texts,
       details,
       patient: { id, name, birthDate },
-      phone: await this.#chooseNumber(phones, callerNumber),
+      phone: await this.#chooseNumber(patient, callerNumber),
       signature: null,
       events: [{ kind: 'sent', wallMs, staff: sender }],
     };
@@ -143,15 +144,16 @@ export class ConsentsFeature implements Feature {
     const [{ settings }, known] = await Promise.all([this.#settings.get(), this.#consents.get(id)]);
     // The number may have been corrected in the HIS.
     const { patient } = await this.#his.panel.patientCard({ patientRef: known.patientRef, refresh: false });
-    const phone = await this.#chooseNumber(patient.phones ?? [], known.phone);
+    const phone = await this.#chooseNumber(patient, known.phone);
     const expiresWallMs = Math.floor(this.#context.clock.wallMs()) + settings.validHours * HOUR_MS;
     const consent = await this.#consents.change(id, change, { phone, expiresWallMs });
     await this.#links.send(consent, settings);
     return consent;
   }
 
-  /** @throws CONSENT_NO_MOBILE */
-  async #chooseNumber(phones: readonly string[], preferred: string): Promise<string> {
+  /** @throws CONSENT_DECEASED, CONSENT_NO_MOBILE */
+  async #chooseNumber({ phones = [], isDeceased }: Patient, preferred: string): Promise<string> {
+    if (isDeceased === true) throw consentErrors.CONSENT_DECEASED();
     const [wanted, ...mobiles] = await Promise.all(
       [preferred, ...phones].map((one) => this.#codes.findMobileNumber(one)),
     );

@@ -12,6 +12,11 @@ export const consentErrors = defineErrors({
     action: 'Try again. If that fails too, check the file with a PDF reader.',
     retryable: true,
   },
+  CONSENT_DECEASED: {
+    message: 'the HIS has recorded the death of this patient',
+    action: 'If a relative must sign, use a paper form. If the record is wrong, correct the HIS.',
+    retryable: false,
+  },
   CONSENT_NO_MOBILE: {
     message: 'the HIS has no mobile number for this patient',
     action: 'Register a mobile number in the HIS, or have the form signed on paper.',

@@ -11,7 +11,7 @@ import type { ErrorBody } from '../../../web-admin/http/endpoint.js';
 import { BusinessNode, resetStore } from '../../support/business/business-node.js';
 import { catchSms, ConsentPatient, SIGNING_LINK } from '../../support/business/consent-patient.js';
 import { nextTotp, openConsentScene, type ConsentScene } from '../../support/business/consent-scene.js';
-import { NUMBER } from '../../support/business/his-scene.js';
+import { NUMBER, PATIENT } from '../../support/business/his-scene.js';
 import { serveHttp } from '../../support/business/web-adapters.js';
 import { openPanel, type OpenedPanel } from '../../support/panel/open-panel.js';
 import { SoftwareAuthenticator } from '../../support/panel/software-authenticator.js';
@@ -91,6 +91,16 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
     store = (await startRqlited(t)).client;
     peers = await SigningPeers.start(makeFolder(t));
     t.defer(() => peers.close());
+  });
+
+  it('sends no form to a patient who has died, and none again', async (t) => {
+    await open(t);
+    const { id } = await send();
+    scene.his.patients = [{ ...PATIENT, isDeceased: true }];
+    scene.skip(HOUR_MS);
+    await scene.a.node.panel('patientCards', { number: NUMBER, refresh: true });
+    assert.is((await api('agent', 'consents', draft())).error?.code, 'CONSENT_DECEASED');
+    assert.is((await api('agent', `consents/${id}/resend`, {})).error?.code, 'CONSENT_DECEASED');
   });
 
   it('shows nothing before the code, and lets a link work once and only until it expires', async (t) => {

@@ -166,6 +166,8 @@ export const en: Record<keyof typeof zh, string> = {
     'The form stays pending and is retried. Test the signing settings on the Consent forms page. After a refused PIN, save them again.',
   'error.CONSENT_BUSY': 'This node is checking other files. Try again in a few seconds.',
   'error.CONSENT_CHECK_FAILED': 'The file could not be checked. Try again, or check it with a PDF reader.',
+  'error.CONSENT_DECEASED':
+    'The HIS has recorded the death of this patient. If a relative must sign, use a paper form. If the record is wrong, correct the HIS.',
   'error.CONSENT_NO_MOBILE':
     'The HIS has no mobile number for this patient. Register one, or have the form signed on paper.',
   'error.CONSENT_NOT_FOUND':

@@ -152,6 +152,8 @@ export const zh = {
     '文书保持未完成状态并自动重试。请在“电子签署”页面测试签章设置；PIN 被拒绝后须重新保存设置。',
   'error.CONSENT_BUSY': '本节点正在检查其他文件，请几秒后重试。',
   'error.CONSENT_CHECK_FAILED': '未能完成检查。请重试，或使用 PDF 阅读器验证。',
+  'error.CONSENT_DECEASED':
+    'HIS 记录该患者已去世。如需家属签署，请改用纸质文书；如记录有误，请在 HIS 中更正。',
   'error.CONSENT_NO_MOBILE': 'HIS 中没有该患者的手机号。请先登记，或改用纸质签署。',
   'error.CONSENT_NOT_FOUND': '文书或其 PDF 不存在。加盖时间戳后才有 PDF。',
   'error.CONSENT_NOT_SERVING': '本节点处于备用或隔离状态，不能修改文书。请使用在用站点的管理面板。',
