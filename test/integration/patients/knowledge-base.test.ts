@@ -98,6 +98,7 @@ spec('knowledge base', { deadlineMs: DEADLINE_MS }, (it, before) => {
     for (const text of [
       '胸痛',
       '胸',
+      '胸痛來電處置',
       'xiongtong',
       'xiong tong',
       'XiongT',
