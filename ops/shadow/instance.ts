@@ -18,6 +18,7 @@ import type { Configs } from '../../firmware-config/load/read-config.js';
 import { openSealed } from '../../firmware-config/load/sealed-config.js';
 import { panelFiles } from '../../firmware-config/paths/panel-files.js';
 import { pkiFiles } from '../../firmware-config/paths/recording-files.js';
+import { restartFolder } from '../../firmware-config/paths/restart-commands.js';
 import { shadowFiles } from '../../firmware-config/paths/shadow-files.js';
 import { storeLogin } from '../../firmware-config/paths/store-files.js';
 import { renderNode } from '../../firmware-config/render/render-node.js';
@@ -264,6 +265,8 @@ export class Instance {
     const findings = await this.#promote('fenceSite');
     await this.#processes.stop('rqlited');
     this.#processes.start('rqlited');
+    // The node service waits until its restart request is picked up, and that wait would count towards the RTO.
+    await rm(`${restartFolder(this.#configs.node)}/rqlited`, { force: true });
     return findings;
   }
 
