@@ -21,7 +21,11 @@ const [ZHAO, QIAN] = ['赵^东', '钱^南'];
 const [MOBILE, WORK] = ['13922220001', '01055550199'];
 const [RESIDENT_ID, OLD_ID] = ['11010519491231002X', '110105491231002'];
 const POTASSIUM = [obr('F'), obx('K', '6.8', 'F')];
-const VISIT = ['SCH||A1', line('TQ1', { 7: '209901020930' })];
+const START = line('TQ1', { 7: '209901020930' });
+const VISIT = ['SCH||A1', START];
+
+const statusesOf = async (site: Hl7Site, id: string) =>
+  (await site.card(id)).appointments.map(({ status }) => status).join();
 
 let store: StorePort;
 
@@ -335,12 +339,91 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
     const site = await Hl7Site.open(t, store);
     for (const status of ['Waitlist', 'Pending', 'Cancelled']) {
       const readStatuses = async () => (await site.card(status)).appointments.map((one) => one.status);
-      await site.store('SIU^S12', ...VISIT, pid(status));
-      await site.store('SIU^S14', line('SCH', { 2: 'A1', 25: status }), pid(status));
+      await site.store('SIU^S12', `SCH||${status}`, START, pid(status));
+      await site.store('SIU^S14', line('SCH', { 2: status, 25: status }), pid(status));
       assert.equal(await readStatuses(), ['cancelled'], status);
-      await site.store('SIU^S13', ...VISIT, pid(status));
+      await site.store('SIU^S13', `SCH||${status}`, START, pid(status));
       assert.equal(await readStatuses(), ['booked'], status);
     }
+  });
+
+  it('holds a message whose ID has the same number but another type', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    await site.store(REGISTER, pid('11^^^HIS^MR', ZHAO));
+    assert.is(await site.send(RESULT, pid('11^^^HIS^IP'), ...POTASSIUM), 'AE PID-3');
+    assert.is(await site.send(UPDATE, pid('11^^^HIS^PI', QIAN)), 'AE PID-3');
+    assert.equal(await site.reports('11'), []);
+    await site.store(RESULT, pid('11^^^HIS^PI', ZHAO), ...POTASSIUM, pid('22^^^HIS^IP'), ...POTASSIUM);
+    await site.store(RESULT, pid('11^^^HIS^MR'), ...POTASSIUM);
+    assert.is(await site.send(REGISTER, pid('22^^^HIS^MR', QIAN)), 'AE PID-3');
+  });
+
+  it('finds an appointment by either of its IDs, and holds a cancellation that is in doubt', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    const cases = [
+      ['1', ['P1|F1'], 'P1', 'AA', 'cancelled'],
+      ['2', ['P2'], 'P2|F2', 'AA', 'cancelled'],
+      ['3', ['|F3'], 'P3', 'AE SCH-2', 'booked'],
+      ['4', ['P4'], '|F4', 'AE SCH-2', 'booked'],
+      ['5', ['P5|F5', 'P5|G5'], 'P5', 'AE SCH-2', 'booked,booked'],
+      ['6', ['P6|F6'], 'F6', 'AE SCH-2', 'booked'],
+    ] as const;
+    for (const [id, bookings, cancelled, ...expected] of cases) {
+      for (const ids of bookings) await site.store('SIU^S12', `SCH|${ids}`, START, pid(id));
+      assert.equal(
+        [await site.send('SIU^S15', `SCH|${cancelled}`, pid(id)), await statusesOf(site, id)],
+        expected,
+        id,
+      );
+    }
+    const late = site.next('SIU^S12', 'SCH|P7|F7', START, pid('7'));
+    await site.store('SIU^S15', 'SCH|P7', pid('7'));
+    await site.deliver(late);
+    assert.is(await statusesOf(site, '7'), 'cancelled');
+  });
+
+  it('leaves an appointment that moves to another patient open on one card', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    const read = () => Promise.all(['1', '2', '3'].map((id) => statusesOf(site, id)));
+    await site.store('SIU^S12', ...VISIT, pid('1'));
+    const late = site.next('SIU^S13', ...VISIT, pid('2'));
+    await site.store('SIU^S14', ...VISIT, pid('3'));
+    await site.deliver(late);
+    assert.equal(await read(), ['cancelled', 'cancelled', 'booked']);
+    assert.is(await site.send('SIU^S12', ...VISIT, pid('2')), 'AE SCH-2');
+    await site.store('SIU^S14', ...VISIT, pid('1'));
+    assert.equal(await read(), ['booked', 'cancelled', 'cancelled']);
+    await site.store(MERGE, pid('4'), 'MRG|1');
+    await site.store('SIU^S14', ...VISIT, pid('4'));
+    assert.is(await statusesOf(site, '4'), 'booked');
+  });
+
+  it('holds a correction that does not say which value of a series it replaces', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    const series = (status: string, ...values: string[]) => [
+      obr(status),
+      ...values.map((value) => obx('GLU', value, 'F')),
+    ];
+    await site.store(RESULT, pid('1'), ...series('F', '5', '9'));
+    await site.store(RESULT, pid('2'), obr('F'), obx('GLU', '9', 'F', { 4: '2' }));
+    for (const id of ['1', '2']) assert.is(await site.send(RESULT, pid(id), ...series('C', '8')), 'AE OBX-4');
+    assert.equal(await site.reports('1'), ['final GLU: 5\n9']);
+    await site.store(RESULT, pid('1'), ...series('C', '5', '8'));
+    assert.equal(await site.reports('1'), ['corrected GLU: 5\n8']);
+    await site.store(RESULT, pid('3'), ...series('C', '8'));
+    assert.is(await site.send(RESULT, pid('3'), ...series('F', '5', '9')), 'AE OBX-4');
+  });
+
+  it('believes a date of death that the indicator denies, and counts the contradiction', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    await site.store(
+      REGISTER,
+      pid('1', ZHAO, { 29: '20250228', 30: 'N' }),
+      pid('2', QIAN, { 29: '19000101', 30: 'N' }),
+    );
+    assert.is((await site.card('1')).patient.isDeceased, true);
+    assert.is((await site.card('2')).patient.isDeceased, false);
+    assert.is((await site.counts())['death'], 1);
   });
 
   it('tells an absent or unusable value from a cleared one, and counts the unusable', async (t) => {

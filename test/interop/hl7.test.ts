@@ -23,7 +23,7 @@ import { notYet, waitFor } from '../support/wait.js';
 
 const PEERS = `${projectRoot}/test/support/interop`;
 const PATIENT = { id: 'P1', name: '葉珅弢', birthDate: '1980-05-17', phones: ['13800138000'] };
-const STATED = { ...PATIENT, authority: 'H', phonesByKind: { home: PATIENT.phones } };
+const STATED = { ...PATIENT, authority: 'H', idType: 'MR', phonesByKind: { home: PATIENT.phones } };
 const SLOT = { id: 'A1', startWallMs: Date.parse('2027-01-06T01:30:00Z') };
 const APPOINTMENT = { ...SLOT, status: 'booked' } as const;
 const NOTE = {
@@ -52,6 +52,7 @@ async function exchangeAll(
   const peer = new LineProcess(describePeer([String(port), String(port + 1)]));
   t.defer(() => peer.stop());
   await peer.line('the peer has sent its messages', (line) => line === 'ack AR', 60_000);
+  const sender = sink.accepted[2]?.messageId.split('|', 2).join('|');
   const report = { id: 'O1^CT', title: 'CT', status: 'final', text: 'a|b^c&d' };
   assert.equal(
     sink.accepted
@@ -62,7 +63,12 @@ async function exchangeAll(
     [
       { kind: 'patient', patient: STATED, corrects: 'one' },
       { kind: 'merge', patientId: 'P1', mergedId: 'P2' },
-      { kind: 'appointment', patientId: 'P1', appointment: APPOINTMENT },
+      {
+        kind: 'appointment',
+        patientId: 'P1',
+        appointment: APPOINTMENT,
+        notice: { sender, isNew: true },
+      },
       { kind: 'report', patientId: 'P1', report: { ...report, wallMs: sink.accepted[3]?.eventWallMs } },
     ],
   );

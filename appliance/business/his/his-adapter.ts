@@ -51,8 +51,20 @@ export class IdentityError extends HisError {
   }
 }
 
+/** It is not certain which of a patient's appointments or values an HL7 message is about. */
+export class UnmatchedError extends IdentityError {
+  readonly location: string;
+
+  constructor(location: string, message: string) {
+    super('invalid', message);
+    this.location = location;
+  }
+}
+
 /** What a message says about a patient. An absent field keeps its stored value. An empty string or list clears it. */
 export interface StatedPatient extends Patient, Pick<Identity, 'authority'> {
+  /** PID-3.5. One authority may number outpatients and inpatients separately. */
+  readonly idType?: string;
   /** The kinds of number that the message states. Without it, `phones` replaces the home and mobile numbers. */
   readonly phonesByKind?: Readonly<Partial<Record<'home' | 'work', readonly string[]>>>;
   readonly clearsSex?: true;
@@ -72,6 +84,8 @@ export interface ResultVersion {
 export interface Observation extends ResultVersion {
   readonly id: string;
   readonly label: string;
+  /** Only for values without OBX-4: how many the message has, and how many of them are not void. */
+  readonly unnumbered?: { readonly count: number; readonly validCount: number };
 }
 
 /** With `observations`, `text` has only the comments on the whole report. */
@@ -166,6 +180,8 @@ export type HisEvent =
       readonly patientId: string;
       /** A cancellation may lack the time. */
       readonly appointment: Pick<Appointment, 'id'> & Partial<Appointment>;
+      /** Only from an SIU message. `placerId` is SCH-1, and equals the appointment's ID if SCH-2 is empty. */
+      readonly notice?: { readonly sender: string; readonly isNew: boolean; readonly placerId?: string };
     }
   | { readonly kind: 'report'; readonly patientId: string; readonly report: StatedReport }
   | { readonly kind: 'medication'; readonly patientId: string; readonly medication: Medication };

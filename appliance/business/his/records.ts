@@ -36,16 +36,20 @@ export function isSameNumber(stored: string, national: string): boolean {
 const DECEASED = ['y', 'yes', 'true', '1', '是', '死亡', '已故', '已死亡'];
 const ALIVE = ['n', 'no', 'false', '0', '否', '存活', '未死亡'];
 
-/** Reads a death indicator and a time of death. The indicator decides if both are given. */
+/** Reads a death indicator and a time of death. A real date decides, because many systems default the indicator to "no". */
 export function readDeath(
   indicator = '',
   time = '',
   tally?: Tally,
 ): Pick<Patient, 'isDeceased' | 'deathDate'> {
-  if (ALIVE.includes(foldKeyword(indicator))) return { isDeceased: false, deathDate: '' };
+  const isAlive = ALIVE.includes(foldKeyword(indicator));
   const date = findDate(time) ?? '';
   // Databases write "no date" as 1900-01-01 or 9999-12-31.
-  if (date > '1901' && date < '2200') return { isDeceased: true, deathDate: date };
+  if (date > '1901' && date < '2200') {
+    if (isAlive) tally?.('death');
+    return { isDeceased: true, deathDate: date };
+  }
+  if (isAlive) return { isDeceased: false, deathDate: '' };
   if (DECEASED.includes(foldKeyword(indicator))) return { isDeceased: true };
   if (indicator + time !== '') tally?.('death');
   return {};

@@ -52,6 +52,7 @@ public class Hl7Peer implements ReceivingApplication<Message> {
   static void fill(PID pid) throws HL7Exception {
     pid.getPatientIdentifierList(0).getIDNumber().setValue("P1");
     pid.getPatientIdentifierList(0).getAssigningAuthority().getNamespaceID().setValue("H");
+    pid.getPatientIdentifierList(0).getIdentifierTypeCode().setValue("MR");
     pid.getPatientName(0).getFamilyName().getSurname().setValue("葉");
     pid.getPatientName(0).getGivenName().setValue("珅弢");
     pid.getDateTimeOfBirth().getTime().setValue("19800517");

@@ -3,7 +3,7 @@ import { VERSION_PATTERN } from '../../../../cluster/hl7/acknowledgement.js';
 import { Hl7Error, type Message, type Segment } from '../../../../cluster/hl7/message.js';
 import type { HisEvent } from '../his-adapter.js';
 import { isSameAuthority } from '../patients/decide-identity.js';
-import { isOpen, present } from '../records.js';
+import { isOpen, present, shorten } from '../records.js';
 import { readName, readPatient, readPatientId } from './read-patient.js';
 import {
   findAppointmentStatus,
@@ -89,6 +89,14 @@ function withPatient(pid: Segment, dialect: Dialect, read: (patientId: string) =
   return [{ kind: 'patient', patient, isSecondary: true }, ...read(patient.id)];
 }
 
+function readNotice(message: Message) {
+  return {
+    sender: [3, 4].map((field) => message.header.get(field)).join('|'),
+    isNew: eventOf(message) === 'S12',
+    ...present({ placerId: shorten(getOnly(message, 'SCH').get(1)) }),
+  };
+}
+
 /** @param implied The status if SCH-25 is empty. Without it, the appointment keeps its status. */
 const readBooking =
   (implied?: 'booked'): Reader =>
@@ -99,17 +107,36 @@ const readBooking =
         if (eventOf(message) === 'S12') return [];
         // The time that was granted before no longer holds. Without such a time, no card shows this entry.
         const { id } = readSchedule(message, dialect);
-        return [{ kind: 'appointment', patientId, appointment: { id, status: 'cancelled' } }];
+        return [
+          {
+            kind: 'appointment',
+            patientId,
+            notice: readNotice(message),
+            appointment: { id, status: 'cancelled' },
+          },
+        ];
       }
       const isClosed = status !== undefined && !isOpen({ status });
       const slot = isClosed ? readSchedule(message, dialect) : readSlot(message, dialect);
-      return [{ kind: 'appointment', patientId, appointment: { ...slot, ...present({ status }) } }];
+      return [
+        {
+          kind: 'appointment',
+          patientId,
+          notice: readNotice(message),
+          appointment: { ...slot, ...present({ status }) },
+        },
+      ];
     });
 
 function readEnd(status: 'cancelled' | 'noShow'): Reader {
   return (message, dialect) =>
     withPatient(getOnly(message, 'PID'), dialect, (patientId) => [
-      { kind: 'appointment', patientId, appointment: { ...readSchedule(message, dialect), status } },
+      {
+        kind: 'appointment',
+        patientId,
+        notice: readNotice(message),
+        appointment: { ...readSchedule(message, dialect), status },
+      },
     ]);
 }
 

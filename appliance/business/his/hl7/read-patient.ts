@@ -1,6 +1,5 @@
 /** Reads a patient from PID or MRG (docs/integrator/hl7.md). Pure. */
 import { findDate, findResidentId, isValidResidentId } from '../../../../cluster/base/written-text.js';
-import type { Identity } from '../../../../cluster/contracts/his-review.js';
 import { Hl7Error, type Field, type Segment } from '../../../../cluster/hl7/message.js';
 import type { StatedPatient } from '../his-adapter.js';
 import { isAmong } from '../patients/decide-identity.js';
@@ -39,7 +38,7 @@ export function readPatientId(
   segment: Segment,
   field: number,
   dialect: Dialect,
-): Pick<Identity, 'id' | 'authority'> {
+): Pick<StatedPatient, 'id' | 'authority' | 'idType'> {
   const { assigningAuthority, patientIdType, patientId, tally } = dialect;
   if (patientId !== undefined) return { id: patientId };
   const location = `${segment.name}-${String(field)}`;
@@ -69,7 +68,10 @@ export function readPatientId(
     throw new Hl7Error(204, location, "IDs of several authorities; choose the hospital's in Wardline");
   if (others.some((id) => id.get() !== first.get()))
     throw new Hl7Error(204, location, 'several patient IDs; send one, or choose its type in Wardline');
-  return { id: getId(location, first.get()), ...present({ authority: authorityOf(first) }) };
+  return {
+    id: getId(location, first.get()),
+    ...present({ authority: authorityOf(first), idType: typeOf(first) }),
+  };
 }
 
 /** Prefers the name in Chinese characters to its pinyin, and the legal name to an alias. */

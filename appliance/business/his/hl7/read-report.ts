@@ -1,7 +1,7 @@
 /** Reads one version of a report from OBR, OBX and NTE (docs/integrator/hl7.md). Pure. */
 import { Hl7Error, type Field, type Message, type Segment } from '../../../../cluster/hl7/message.js';
 import type { Observation, ResultVersion, StatedReport } from '../his-adapter.js';
-import { isVoid } from '../patients/report-history.js';
+import { isNumberedFrom, isVoid } from '../patients/report-history.js';
 import { present, REPORT_LENGTH_MAX, shorten } from '../records.js';
 import { findTime, getId, type Dialect } from './read-records.js';
 
@@ -137,7 +137,8 @@ function readObservations(order: Message, fallback: Status, dialect: Dialect): r
     findStatus(result.get('OBX'), 11, RESULT_STATUSES) ?? fallback;
   const issuedWallMs = findInstant(dialect, obr.get(22));
   let room = REPORT_LENGTH_MAX;
-  const observations = [...groupResults(order, dialect)].map(([id, results]) => {
+  const groups = [...groupResults(order, dialect)];
+  const observations = groups.map(([id, results]) => {
     const obx = results[0].get('OBX');
     const status = combine(results.map(statusOf));
     const findings = results
@@ -150,8 +151,11 @@ function readObservations(order: Message, fallback: Status, dialect: Dialect): r
       status === 'final' &&
       !results.some((one) => one.get('OBX').has(5)) &&
       (text === '' || obx.get(11) === 'U');
+    const isUnnumbered =
+      !isNarrative(obx) && obx.get(4) === '' && !groups.some(([other]) => isNumberedFrom(other, id));
     return {
       id,
+      ...(isUnnumbered && { unnumbered: { count: results.length, validCount: findings.length } }),
       label: shorten(obx.get(3, 2) || obx.get(3)),
       ...rankWithin(obr, status),
       // A withdrawal may repeat the time of an earlier version than the one that it withdraws.

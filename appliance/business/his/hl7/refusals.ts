@@ -1,7 +1,7 @@
 /** Relates the errors of an acknowledgement to the reasons of the review list. Pure. */
 import type { ReviewReason } from '../../../../cluster/contracts/his-review.js';
 import { Hl7Error } from '../../../../cluster/hl7/message.js';
-import type { IdentityError } from '../his-adapter.js';
+import { UnmatchedError, type IdentityError } from '../his-adapter.js';
 
 const LOCATIONS: Readonly<Partial<Record<ReviewReason, string>>> = {
   name: 'PID-5',
@@ -22,5 +22,6 @@ export function describeRefusal(error: Hl7Error | IdentityError): {
 } {
   if (error instanceof Hl7Error) return { error, reason: REASONS[error.condition] ?? 'invalid' };
   const { reason, patients, message } = error;
-  return { error: new Hl7Error(204, LOCATIONS[reason] ?? 'PID-3', message), reason, patients };
+  const location = error instanceof UnmatchedError ? error.location : LOCATIONS[reason];
+  return { error: new Hl7Error(204, location ?? 'PID-3', message), reason, patients };
 }

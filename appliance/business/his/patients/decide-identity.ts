@@ -1,7 +1,7 @@
 /** Decides whether a message is about the patient that the index has under its ID. Pure. */
 import { findResidentId, foldWords } from '../../../../cluster/base/written-text.js';
 import type { Contradiction, Identity } from '../../../../cluster/contracts/his-review.js';
-import { IdentityError } from '../his-adapter.js';
+import { IdentityError, type StatedPatient } from '../his-adapter.js';
 import { present } from '../records.js';
 
 export interface IdentityRules {
@@ -13,13 +13,15 @@ export interface IdentityRules {
   readonly isUnregistered?: boolean;
 }
 
+type TypedIdentity = Identity & Pick<StatedPatient, 'idType'>;
+
 /** `open`: the values neither show that this is the same person, nor that it is another. */
 type Match = 'same' | 'different' | 'open';
 
 const HAN = /\p{Script=Han}/u;
 const FIELDS = ['name', 'birthDate', 'sex', 'idNumber'] as const;
 const LABELS: Readonly<Record<Contradiction, string>> = {
-  authority: 'assigning authority',
+  authority: 'assigning authority or identifier type',
   name: 'name',
   birthDate: 'date of birth',
   sex: 'sex',
@@ -40,6 +42,9 @@ function matchValues(a = '', b = ''): Match {
   if (a === '' || b === '') return 'open';
   return a === b ? 'same' : 'different';
 }
+
+const isOtherType = (a: TypedIdentity, b: TypedIdentity): boolean =>
+  matchValues(a.idType, b.idType) === 'different';
 
 function matchDates(a = '', b = ''): Match {
   if (!a.startsWith(b) && !b.startsWith(a)) return 'different';
@@ -73,8 +78,8 @@ function isAuthorityInDoubt(
 }
 
 export function findContradiction(
-  stated: Identity,
-  stored: Identity,
+  stated: TypedIdentity,
+  stored: TypedIdentity,
   rules: IdentityRules,
 ): Contradiction | undefined {
   const birthDate = matchDates(stated.birthDate, stored.birthDate);
@@ -84,6 +89,7 @@ export function findContradiction(
   const different = FIELDS.filter((field) => matches[field] === 'different');
   const isIdentified = [name, birthDate, idNumber].includes('same') && different.length <= 1;
   if (isAuthorityInDoubt(stated, stored, rules, isIdentified)) return 'authority';
+  if (isOtherType(stated, stored) && !(isIdentified && different.length === 0)) return 'authority';
   return rules.corrects === 'all' || (rules.corrects === 'one' && isIdentified) ? undefined : different[0];
 }
 
@@ -93,15 +99,20 @@ function identityOf({ id, authority, name, sex, birthDate, idNumber }: Identity)
 
 /** @throws IdentityError */
 export function checkIdentity(
-  stated: Identity,
-  stored: Identity,
+  stated: TypedIdentity,
+  stored: TypedIdentity,
   rules: IdentityRules = { corrects: 'none', hospitalAuthorities: [] },
 ): void {
   const field = findContradiction(stated, stored, rules);
   if (field === undefined) return;
+  // The reviewer must see what differs.
+  const show = (one: TypedIdentity): Identity =>
+    identityOf(
+      isOtherType(stated, stored) ? { ...one, authority: [one.authority, one.idType].join('^') } : one,
+    );
   throw new IdentityError(field, `the ${LABELS[field]} is not that of the patient who has this ID`, {
-    stated: identityOf(stated),
-    stored: identityOf(stored),
+    stated: show(stated),
+    stored: show(stored),
   });
 }
 

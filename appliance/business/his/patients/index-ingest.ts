@@ -111,7 +111,7 @@ export class IndexIngest {
     const { store } = this.#context;
     const refs = JSON.stringify(batch.flatMap((one) => one.refs));
     const digests = JSON.stringify(batch.flatMap(({ submission }) => submission.digest ?? []));
-    const values = [refs, refs, refs, digests, digests];
+    const values = [refs, refs, refs, refs, digests, digests];
     // The write then checks that there was nothing to read, which saves a round trip.
     const skipsRead = attempt === 1 && this.#newStreak >= NEW_STREAK_MIN;
     const found = skipsRead ? [] : await store.read([READ, ...values]);

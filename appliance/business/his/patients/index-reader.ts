@@ -5,6 +5,7 @@ import type { Row, Statement } from '../../../../cluster/store/store-port.js';
 import { present } from '../records.js';
 import { decryptFields, readPatientRecord, readReportHistory } from './index-rows.js';
 import type { ItemKind } from './index-writer.js';
+import { fullIdOf, type Booking } from './match-appointment.js';
 import { joinHistories, reportOf } from './report-history.js';
 import { patientOf, type PatientRecord } from './update-patient.js';
 
@@ -121,8 +122,15 @@ export class IndexReader {
     const rows = await this.#read([ITEMS, mergedRefs.length > 0, textRef, refs, kind]);
     // After a merge the HIS continues an item under the survivor's ID, which gives it a second row.
     const byId = new Map<string, { readonly fields: object; readonly rows: readonly [Row, ...Row[]] }>();
-    for (const row of rows.toSorted((a, b) => Number(a['event_wall_ms']) - Number(b['event_wall_ms']))) {
-      const fields = decryptFields(this.#dataKey, 'his_items.fields', row) as Items[Kind];
+    const opened = rows
+      .toSorted((a, b) => Number(a['event_wall_ms']) - Number(b['event_wall_ms']))
+      .map((row) => ({
+        row,
+        own: decryptFields(this.#dataKey, 'his_items.fields', row) as Pick<Booking, 'id' | 'placerId'>,
+      }));
+    const all = opened.map(({ own }) => own);
+    for (const { row, own } of opened) {
+      const fields = { ...own, id: fullIdOf(own, all), placerId: undefined };
       const earlier = byId.get(fields.id);
       byId.set(fields.id, {
         fields: { ...earlier?.fields, ...fields },

@@ -7,12 +7,25 @@ import { randomInt } from 'node:crypto';
 import type { Identity } from '../../../../cluster/contracts/his-review.js';
 import type { Row, Statement } from '../../../../cluster/store/store-port.js';
 import type { FeatureContext } from '../../base/feature.js';
-import type { HisEvent } from '../his-adapter.js';
+import { UnmatchedError, type HisEvent } from '../his-adapter.js';
 import { present } from '../records.js';
 import { checkIdentity, findContradiction, isAmong, type IdentityRules } from './decide-identity.js';
 import type { IndexKeys } from './index-keys.js';
-import { encryptFields, encryptState, readPatientRecord, readReportHistory } from './index-rows.js';
-import { historyOf, historyOfAnswer, joinHistories, reportOf } from './report-history.js';
+import {
+  decryptFields,
+  encryptFields,
+  encryptState,
+  readPatientRecord,
+  readReportHistory,
+} from './index-rows.js';
+import { fullIdOf, isHeld, isInDoubt, isMove, type Booking } from './match-appointment.js';
+import {
+  hasUnclearCorrection,
+  historyOf,
+  historyOfAnswer,
+  joinHistories,
+  reportOf,
+} from './report-history.js';
 import { continueRecord, patientOf, updatePatient, type PatientRecord } from './update-patient.js';
 
 export type ItemKind = 'appointment' | 'report' | 'medication';
@@ -39,22 +52,35 @@ interface Draft extends Pick<IndexChange, 'verdict'> {
   readonly isCurrent: boolean;
   readonly nowWallMs: number;
   readonly findRow: (ref: string) => Row | undefined;
+  readonly listRows: () => readonly Row[];
   /** Whether the row did not exist before this change. */
   readonly isNew: (ref: string) => boolean;
   readonly written: Map<string, Row>;
 }
 
-/** Takes a JSON array of refs three times, and returns the rows that `plan` needs. */
+/**
+ * Takes a JSON array of refs four times, and returns the rows that `plan` needs. A patient's ref after `@` asks for the
+ * appointments. For an item, `merged_into` has its kind and the ref of its surviving patient.
+ */
 export const READ_ROWS = `SELECT ref, fields, event_wall_ms, merged_into, fields ->> 'revision' AS revision FROM his_patients
     WHERE ref IN (SELECT value FROM json_each(?)
       UNION SELECT merged_into FROM his_patients WHERE ref IN (SELECT value FROM json_each(?)))
-  UNION ALL SELECT ref, fields, event_wall_ms, NULL, fields ->> 'revision' FROM his_items
-    WHERE ref IN (SELECT value FROM json_each(?))`;
+  UNION ALL SELECT ref, fields, event_wall_ms,
+      kind || ' ' || (SELECT COALESCE(p.merged_into, p.ref) FROM his_patients p WHERE p.ref = patient_ref),
+      fields ->> 'revision' FROM his_items
+    WHERE ref IN (SELECT value FROM json_each(?) UNION SELECT i.ref FROM json_each(?) asked
+      CROSS JOIN his_patients own ON own.ref = substr(asked.value, 2)
+      CROSS JOIN his_patients p ON p.ref = COALESCE(own.merged_into, own.ref) OR p.merged_into = COALESCE(own.merged_into, own.ref)
+      CROSS JOIN his_items i ON i.patient_ref = p.ref AND +i.kind = 'appointment' WHERE asked.value LIKE '@%')`;
 /** Violates NOT NULL, and so fails the transaction, if the row is not the one that was read. */
 const IF_UNCHANGED = `fields = iif(fields ->> 'revision' IS ?, excluded.fields, NULL),
   event_wall_ms = excluded.event_wall_ms, changed_wall_ms = excluded.changed_wall_ms`;
 const PUT_REPORT = `INSERT INTO his_items (ref, patient_ref, kind, day, fields, event_wall_ms, changed_wall_ms)
   VALUES (?, ?, 'report', ?, ?, ?, ?) ON CONFLICT (ref) DO UPDATE SET day = excluded.day, ${IF_UNCHANGED}`;
+/** Records which patient a sender's appointment ID was last given to. */
+const PUT_HOLDER = `INSERT INTO his_items (ref, patient_ref, kind, day, fields, event_wall_ms, changed_wall_ms)
+  VALUES (?, ?, 'holder', ?, ?, ?, ?) ON CONFLICT (ref) DO UPDATE SET patient_ref = excluded.patient_ref,
+  day = COALESCE(excluded.day, day), ${IF_UNCHANGED}`;
 const REMOVE_ITEMS = 'DELETE FROM his_items WHERE patient_ref = ?';
 const UNMERGE = `UPDATE his_patients SET merged_into = NULL, synced = '{}', merged_wall_ms = ?, changed_wall_ms = ?
   WHERE ref = ? OR merged_into = ?`;
@@ -85,6 +111,9 @@ const NOTE_SYNCED = 'UPDATE his_patients SET synced = json_set(synced, ?, ?) WHE
 type EventOf<Kind> = Extract<HisEvent, { kind: Kind }>;
 type ItemEvent = EventOf<ItemKind>;
 
+const dayOf = (wallMs: number | undefined): number | null =>
+  wallMs === undefined ? null : Math.floor(wallMs / DAY_MS);
+
 function itemOf(event: ItemEvent): {
   readonly item: { readonly id: string };
   readonly wallMs: number | undefined;
@@ -99,7 +128,7 @@ export function patientIdOf(event: HisEvent): string {
 }
 
 function identityOf(record: PatientRecord): Identity {
-  return { ...patientOf(record), ...present({ authority: record.authority }) };
+  return { ...patientOf(record), ...present({ authority: record.authority, idType: record.idType }) };
 }
 
 export class IndexWriter {
@@ -123,6 +152,9 @@ export class IndexWriter {
     return events.flatMap((event) => [
       this.#keys.patientRef(patientIdOf(event)),
       ...(event.kind === 'report' ? [this.#itemRef(event)] : []),
+      ...(event.kind === 'appointment' && event.notice !== undefined
+        ? [this.#holderRef(event), `@${this.#keys.patientRef(event.patientId)}`]
+        : []),
     ]);
   }
 
@@ -141,6 +173,7 @@ export class IndexWriter {
       verdict,
       written,
       findRow: (ref) => written.get(ref) ?? rows.get(ref),
+      listRows: () => [...new Map([...rows, ...written]).values()],
       isNew: (ref) => !rows.has(ref),
     };
     const statements = events.flatMap((event) => this.#plan(event, draft));
@@ -176,7 +209,7 @@ export class IndexWriter {
 
   #plan(event: HisEvent, draft: Draft): readonly Statement[] {
     if (event.kind === 'patient') return this.#planPatient(event, draft);
-    const { eventWallMs, isCurrent, nowWallMs } = draft;
+    const { eventWallMs, nowWallMs } = draft;
     const ref = this.#keys.patientRef(event.patientId);
     const added = this.#planMissing(event.patientId, draft);
     if (event.kind === 'report') return [...added, this.#planReport(event, ref, draft)];
@@ -190,24 +223,95 @@ export class IndexWriter {
         [MERGE, eventWallMs, nowWallMs, merged, ref, merged, eventWallMs, merged],
       ];
     }
+    if (event.kind === 'appointment' && event.notice !== undefined)
+      return [...added, ...this.#planNotice(event, draft)];
+    return [...added, this.#putItem(event, draft)];
+  }
+
+  #rootOf(patientId: string, { findRow }: Draft): string {
+    const ref = this.#keys.patientRef(patientId);
+    return (findRow(ref)?.['merged_into'] as string | null | undefined) ?? ref;
+  }
+
+  #holderRef({ notice, appointment: { id } }: EventOf<'appointment'>): string {
+    return this.#keys.hash('holder', notice?.sender ?? '', notice?.placerId === id ? 'SCH-1' : 'SCH-2', id);
+  }
+
+  #putItem(event: ItemEvent, draft: Draft): Statement {
+    const { eventWallMs, isCurrent, nowWallMs } = draft;
     const { item, wallMs } = itemOf(event);
-    const day = wallMs === undefined ? null : Math.floor(wallMs / DAY_MS);
-    const fields = JSON.stringify(encryptFields(this.#context.dataKey, 'his_items.fields', item));
+    const [ref, patientRef] = [this.#itemRef(event), this.#keys.patientRef(event.patientId)];
+    const fields = encryptFields(this.#context.dataKey, 'his_items.fields', item);
+    const earlier = JSON.parse((draft.findRow(ref)?.['fields'] as string | undefined) ?? '{}') as object;
+    draft.written.set(ref, {
+      fields: JSON.stringify({ ...earlier, ...fields }),
+      merged_into: `${event.kind} ${this.#rootOf(event.patientId, draft)}`,
+    });
     return [
-      ...added,
-      [
-        PUT_ITEM,
-        this.#itemRef(event),
-        ref,
-        event.kind,
-        day,
-        fields,
-        eventWallMs,
-        nowWallMs,
-        isCurrent,
-        isCurrent,
-      ],
+      PUT_ITEM,
+      ref,
+      patientRef,
+      event.kind,
+      dayOf(wallMs),
+      JSON.stringify(fields),
+      eventWallMs,
+      nowWallMs,
+      isCurrent,
+      isCurrent,
     ];
+  }
+
+  #planNotice(event: EventOf<'appointment'>, draft: Draft): readonly Statement[] {
+    const { patientId, notice } = event;
+    const owner = `appointment ${this.#rootOf(patientId, draft)}`;
+    const stored = draft
+      .listRows()
+      .filter((row) => row['merged_into'] === owner)
+      .map((row) => decryptFields(this.#context.dataKey, 'his_items.fields', row) as Booking);
+    const stated = { ...event.appointment, ...present({ placerId: notice?.placerId }) };
+    if (notice?.isNew === false && isInDoubt(stated, stored, draft.eventWallMs))
+      throw new UnmatchedError(
+        'SCH-2',
+        'the appointment is in doubt; send SCH-1 and SCH-2 as in its booking',
+      );
+    const appointment = { ...stated, id: fullIdOf(stated, stored) };
+    const own = stored.find(({ id }) => id === appointment.id);
+    // Patients who each have an appointment under one ID change and cancel only their own.
+    const hasOwn = own !== undefined && (isHeld(own) || !isHeld(stated));
+    return [
+      this.#putItem({ ...event, appointment }, draft),
+      ...this.#planHolder(event, hasOwn || draft.verdict !== undefined, draft),
+    ];
+  }
+
+  /** Of two patients, the one with the later message keeps a moved appointment. */
+  #planHolder(event: EventOf<'appointment'>, mayShare: boolean, draft: Draft): readonly Statement[] {
+    const { dataKey } = this.#context;
+    const { patientId, appointment, notice } = event;
+    const [ref, owner] = [this.#holderRef(event), `holder ${this.#rootOf(patientId, draft)}`];
+    const row = draft.findRow(ref);
+    const put = (): Statement => {
+      const { id, status, startWallMs } = appointment;
+      const fields = encryptFields(dataKey, 'his_items.fields', { id, status, startWallMs, patientId });
+      const values = this.#revise(ref, fields, draft.eventWallMs, draft);
+      draft.written.set(ref, { ...draft.findRow(ref), merged_into: owner });
+      return [PUT_HOLDER, ref, this.#keys.patientRef(patientId), dayOf(startWallMs), ...values];
+    };
+    if (row === undefined) return [put()];
+    const held = decryptFields(dataKey, 'his_items.fields', row) as Booking & { readonly patientId: string };
+    const eventWallMs = Math.max(Number(row['event_wall_ms']), draft.eventWallMs);
+    const isLate = eventWallMs > draft.eventWallMs;
+    if (row['merged_into'] === owner || !isHeld(held)) return isLate ? [] : [put()];
+    if (mayShare) return [];
+    if (!isMove(appointment, held, notice?.isNew === true)) return isLate ? [] : [put()];
+    const set = (id: string, status: Booking['status'] = 'booked'): Statement =>
+      this.#putItem(
+        { kind: 'appointment', patientId: id, appointment: { id: held.id, status } },
+        { ...draft, eventWallMs },
+      );
+    return isLate
+      ? [set(patientId, 'cancelled')]
+      : [set(held.patientId, 'cancelled'), set(patientId, appointment.status), put()];
   }
 
   /** A merge into an unknown ID only renames the patient, and often states nothing but the two IDs. */
@@ -240,7 +344,11 @@ export class IndexWriter {
     const isBare = !isSecondary && Object.keys(record.values).length === 1;
     const own = { ...(isBare ? present({ authority: patient.authority }) : {}), ...identityOf(record) };
     const survivor = survivorRow && identityOf(readPatientRecord(this.#context.dataKey, survivorRow));
-    if (survivor !== undefined && findContradiction(patient, { ...own, ...survivor }, rules) === undefined)
+    if (
+      survivor !== undefined &&
+      findContradiction(patient, { ...own, ...survivor, ...present({ idType: record.idType }) }, rules) ===
+        undefined
+    )
       return;
     checkIdentity(patient, { ...survivor, ...own }, rules);
   }
@@ -295,7 +403,13 @@ export class IndexWriter {
     const stated = draft.isCurrent
       ? historyOfAnswer(event.report, draft.nowWallMs)
       : historyOf(event.report, draft.eventWallMs);
-    const history = row === undefined ? stated : joinHistories(readReportHistory(dataKey, row), stated);
+    const stored = row && readReportHistory(dataKey, row);
+    if (stored !== undefined && draft.verdict === undefined && hasUnclearCorrection(stored, stated))
+      throw new UnmatchedError(
+        'OBX-4',
+        'it is unclear which value is corrected; number the values, or send all',
+      );
+    const history = stored === undefined ? stated : joinHistories(stored, stated);
     const report = reportOf(history);
     // A failback keeps the row with the later time, so a version that arrives late must advance it too.
     const eventWallMs = Math.max(draft.eventWallMs, Number(row?.['event_wall_ms'] ?? 0) + 1);

@@ -40,6 +40,10 @@ const MARKS: Readonly<Record<Status, string>> = {
 };
 
 export const isVoid = (status: Status): boolean => status === 'withdrawn' || status === 'cancelled';
+/** Whether an observation's ID is `baseId` with an OBX-4. */
+export const isNumberedFrom = (id: string, baseId: string): boolean => id !== baseId && id.startsWith(baseId);
+/** A withdrawal without OBX-4 may mean any value of its code, so none of them can be trusted. */
+const voidsAll = (version: ResultVersion): boolean => isVoid(version.status) && 'unnumbered' in version;
 const compareText = (a: string, b: string): number => Number(a > b) - Number(a < b);
 
 /** In order of precedence. The time of sending comes late, because a repeat of an old version may have a new one. */
@@ -70,6 +74,7 @@ function keepLatest<Version extends Sent>(versions: readonly Version[]): readonl
   for (const version of versions) {
     const key = [version.issuedWallMs, version.observedWallMs, version.text]
       .map((one) => one === undefined)
+      .concat(voidsAll(version))
       .join();
     groups.set(key, later(version, groups.get(key) ?? version));
   }
@@ -128,6 +133,35 @@ export function joinHistories(a: ReportHistory, b: ReportHistory): ReportHistory
   };
 }
 
+/** Whether a correction without OBX-4 meets more values than it states, so that joining would lose or keep the wrong one. */
+export function hasUnclearCorrection(a: ReportHistory, b: ReportHistory): boolean {
+  const isUnclear = (one: Sent<Observation>, others: readonly Sent<Observation>[]): boolean => {
+    const { unnumbered, status, ranksAs } = one;
+    if (unnumbered === undefined || (status !== 'corrected' && ranksAs === undefined)) return false;
+    return others.some(
+      (other) =>
+        (other.id === one.id
+          ? (other.unnumbered?.validCount ?? 0) > unnumbered.count
+          : isNumberedFrom(other.id, one.id)) &&
+        !isVoid(other.status) &&
+        later(one, other) === one,
+    );
+  };
+  const [first, second] = [currentLines(a), currentLines(b)];
+  return first.some((one) => isUnclear(one, second)) || second.some((one) => isUnclear(one, first));
+}
+
+function currentLines({ lines }: ReportHistory): readonly Sent<Observation>[] {
+  const withdrawals = lines.flatMap(({ versions }) => versions.filter(voidsAll));
+  return lines
+    .filter(
+      ({ id, versions }) => !(versions.every(voidsAll) && lines.some((one) => isNumberedFrom(one.id, id))),
+    )
+    .map(({ id, versions }) =>
+      currentOf([...versions, ...withdrawals.filter((one) => isNumberedFrom(id, one.id))]),
+    );
+}
+
 function decideStatus(stated: Status, lines: readonly Status[]): Status {
   const valid = lines.filter((status) => !isVoid(status));
   const isChanged = lines.includes('withdrawn') || lines.includes('corrected');
@@ -144,7 +178,7 @@ function formatLine({ label, text = '', status }: Observation): string {
 
 export function reportOf(history: ReportHistory): Report {
   const { id, title, wallMs, date, ...head } = history.heads.reduce(later);
-  const all = history.lines.map(({ versions }) => currentOf(versions));
+  const all = currentLines(history);
   // A whole text or a comment may quote a value that has since been withdrawn or corrected.
   const isOutdated = all.some(
     (line) => RANKS[line.status] > RANKS.final && (head.isWhole || line.sentWallMs > head.sentWallMs),

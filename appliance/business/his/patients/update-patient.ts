@@ -16,6 +16,7 @@ export interface PatientRecord {
   /** The time of the event that last stated each value. 0 for a secondary source. */
   readonly statedWallMs: Readonly<Partial<Record<keyof Values, number>>>;
   readonly authority?: string;
+  readonly idType?: string;
 }
 
 export interface UpdateSource {
@@ -45,7 +46,14 @@ function readPhones(
 }
 
 function valuesOf(
-  { authority, phones, phonesByKind = present({ home: phones }), clearsSex, ...values }: StatedPatient,
+  {
+    authority,
+    idType,
+    phones,
+    phonesByKind = present({ home: phones }),
+    clearsSex,
+    ...values
+  }: StatedPatient,
   stored: Values,
   isCallable: UpdateSource['isCallable'],
 ): Values {
@@ -82,7 +90,22 @@ export function updatePatient(
     update(name as keyof Values, value);
   const authority =
     isSecondary && record !== undefined ? record.authority : (record?.authority ?? stated.authority);
-  return { values, statedWallMs, ...present({ authority }) };
+  return {
+    values,
+    statedWallMs,
+    ...present({ authority, idType: decideIdType(record, stated, isSecondary) }),
+  };
+}
+
+/** The first registration names the type. */
+function decideIdType(
+  record: PatientRecord | undefined,
+  { idType }: StatedPatient,
+  isSecondary: boolean,
+): string | undefined {
+  if (record === undefined) return idType;
+  if (isSecondary) return record.idType;
+  return (record.statedWallMs.id ?? 0) > 0 ? (record.idType ?? idType) : idType;
 }
 
 /** Completes the record of a patient's new ID with what the message that changed the ID has left out. */

@@ -38,7 +38,7 @@ function stillRefused(problem: string, fix: keyof typeof FIXES): Error {
 /** The message may correct nothing, so that a mistyped ID is noticed. */
 function reassign(event: HisEvent, patientId: string): HisEvent {
   if (event.kind !== 'patient') return { ...event, patientId };
-  const { authority, ...patient } = event.patient;
+  const { authority, idType, ...patient } = event.patient;
   return { ...event, patient: { ...patient, id: patientId }, corrects: 'none' };
 }
 

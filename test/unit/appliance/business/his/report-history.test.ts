@@ -79,6 +79,13 @@ spec('the versions of a report', (it) => {
       assert.is(after(...messages).replace(' [corrected]', ''), card, messages.join());
   });
 
+  it('applies a withdrawal without OBX-4 to every value of its code', () => {
+    const second = [obr('F'), obx('K', '6.8', 'F', { 4: '2' })];
+    assert.is(after(second, potassium('C', '', 'W')), 'withdrawn K: [withdrawn]');
+    assert.is(after(potassium('C', '', 'D'), second), 'withdrawn K: [withdrawn]');
+    assert.match(after(second, [obr('C'), obx('K', '', 'W', { 4: '1' })]), /6\.8/);
+  });
+
   it('replaces a narrative as a whole, and drops the comments on a withdrawn value', () => {
     const narrative = (status: string, ...lines: string[]) => [
       obr(status),
@@ -118,6 +125,7 @@ spec('the versions of a report', (it) => {
     const status = (codes: string) => rng.pick(['', ...Array.from(codes)]);
     const result = () =>
       obx(rng.pick(['K', 'Na', 'Cl']), rng.pick(['', '1', '2', '3']), status('ABCDFINOPRSUVWX'), {
+        4: rng.pick(['', '', '1', '2']),
         14: time(),
       });
     const store = (a: ReportHistory, b: ReportHistory) =>

@@ -46,6 +46,7 @@ spec('inbound HL7', (it) => {
       phones: ['13800138000', '+861065123456'],
       phonesByKind: { home: ['13800138000'], work: ['+861065123456'] },
       authority: 'H',
+      idType: 'MR',
     };
     assert.equal(events, [{ kind: 'patient', patient, corrects: 'one' }]);
     assert.is(sink.accepted[0]?.eventWallMs, Date.parse('2027-01-05T01:00:00.999Z'));
@@ -84,13 +85,19 @@ spec('inbound HL7', (it) => {
     };
     assert.equal(old.events, [
       { kind: 'patient', patient: { id: 'P1' }, isSecondary: true },
-      { kind: 'appointment', patientId: 'P1', appointment },
+      {
+        kind: 'appointment',
+        patientId: 'P1',
+        appointment,
+        notice: { sender: 'HIS|葉医院', isNew: true, placerId: '7' },
+      },
     ]);
     const { events } = await receive(frameOf('SIU^S15', 'SCH|7|8', PID));
     assert.equal(events[1], {
       kind: 'appointment',
       patientId: 'P1',
       appointment: { id: '8', status: 'cancelled' },
+      notice: { sender: 'HIS|葉医院', isNew: false, placerId: '7' },
     });
     const waiting = await receive(frameOf('SIU^S12', `SCH|7|8${'|'.repeat(23)}Waitlist`, PID));
     assert.equal([waiting.code, waiting.events.length], ['AA', 1]);
