@@ -58,6 +58,11 @@ export const opsErrors = defineErrors({
     action: 'Free some space and start again.',
     retryable: true,
   },
+  LAB_FOLDER_UNSAFE: {
+    message: '{folder} is not a folder that only root can change',
+    action: 'Remove it and start again.',
+    retryable: false,
+  },
   LAB_NEEDS_NAMESPACES: {
     message: '{what} is not available in single mode',
     action: 'Start without --single on a machine, a VM or a container with --privileged.',

@@ -2,7 +2,7 @@
  * Records the owner of a lab site: the process that started it. The owner is written to the state folder before
  * anything else is created. Other processes never touch a lab site whose owner is running.
  */
-import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { chmod, lstat, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { opsErrors } from '../errors.js';
 import { CLAIM_PREFIX, STATE_ROOT, stateFolderOf } from './state-folder.js';
 
@@ -40,6 +40,22 @@ export async function readOwner(folder: string): Promise<BoxOwner | undefined> {
   } catch {
     return undefined;
   }
+}
+
+/**
+ * Creates the folder that holds the state folders. Any user can create it first, and could then replace the programs
+ * that root runs from it, or redirect what root deletes.
+ * @throws LAB_FOLDER_UNSAFE
+ */
+export async function prepareStateRoot(folder = STATE_ROOT): Promise<void> {
+  await mkdir(folder, { mode: 0o711 }).catch((error: unknown) => {
+    if ((error as NodeJS.ErrnoException).code !== 'EEXIST') throw error;
+  });
+  const stats = await lstat(folder);
+  if (!stats.isDirectory() || stats.uid !== 0 || (stats.mode & 0o022) !== 0)
+    throw opsErrors.LAB_FOLDER_UNSAFE({ folder });
+  // The service users must be able to pass, whatever the umask was.
+  await chmod(folder, 0o711);
 }
 
 /**

@@ -9,7 +9,7 @@ import type { Clock } from '../../cluster/base/clock.js';
 import { opsErrors } from '../errors.js';
 import { removeNamespaces } from './box-network.js';
 import { BOX_PREFIX } from './box-plan.js';
-import { createStateFolder, isAlive, readOwner } from './box-owner.js';
+import { createStateFolder, isAlive, prepareStateRoot, readOwner } from './box-owner.js';
 import { withLabLock } from './lab-lock.js';
 import { run } from './shell.js';
 import { CLAIM_PREFIX, isBoxId, STATE_ROOT, stateFolderOf } from './state-folder.js';
@@ -82,9 +82,14 @@ async function findTrace(id: string, namespaces: readonly string[], clock: Clock
   return { id, owner: 'unknown', namespaces, processCount, ...age };
 }
 
+async function listStateRoot(): Promise<string[]> {
+  await prepareStateRoot();
+  return readdir(STATE_ROOT);
+}
+
 /** Lists all lab sites on this host, running or left over. */
 export async function findTraces(clock: Clock): Promise<readonly BoxTrace[]> {
-  const names = await readdir(STATE_ROOT).catch(() => []);
+  const names = await listStateRoot();
   const groups = groupNamespaces(await run(['ip', 'netns', 'list'], { clock }));
   const ids = [...new Set([...names.filter(isBoxId), ...groups.keys()])].sort();
   return Promise.all(ids.map((id) => findTrace(id, groups.get(id) ?? [], clock)));
@@ -129,7 +134,7 @@ async function removeBox(id: string, clock: Clock): Promise<void> {
 
 /** Removes the claim folders of starts that were killed before they had a state folder. */
 async function removeDeadClaims(clock: Clock): Promise<void> {
-  const names = await readdir(STATE_ROOT).catch(() => []);
+  const names = await listStateRoot();
   for (const name of names.filter((candidate) => candidate.startsWith(CLAIM_PREFIX))) {
     const folder = `${STATE_ROOT}/${name}`;
     const owner = await readOwner(folder);

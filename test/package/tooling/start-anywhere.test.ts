@@ -147,7 +147,11 @@ spec('npm start below a home folder of mode 700', { deadlineMs: 300_000 }, (it) 
 
   it('names the fix for a disk that fills up, and for a user whom sudo refuses', async (t) => {
     const container = await PrivateClone.create(t, 'container');
-    const full = await container.run(t, START, `mount --mkdir -t tmpfs -o size=1m tmpfs ${STATE_ROOT}`);
+    const full = await container.run(
+      t,
+      START,
+      `mount --mkdir -t tmpfs -o size=1m,mode=700 tmpfs ${STATE_ROOT}`,
+    );
     assert.match((await full.ended()).output, /full\. Free some space and start again/);
 
     const user = await PrivateClone.create(t, 'user');
