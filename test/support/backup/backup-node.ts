@@ -1,5 +1,5 @@
 /** One node's backup services with a real rqlited on loopback, its own CA and its own data key. */
-import { mkdir } from 'node:fs/promises';
+import { mkdir, symlink } from 'node:fs/promises';
 import { RealClock } from '../../../cluster/base/clock.js';
 import { createDataKeyFile } from '../../../cluster/base/data-key-file.js';
 import { openLog } from '../../../cluster/base/log.js';
@@ -35,7 +35,9 @@ const clock = new RealClock();
 export async function openBackupNode(t: TestContext): Promise<BackupServices> {
   const root = makeFolder(t);
   const site = parseSite(exampleSite());
-  const paths = { config: root, data: root, rqlited: RQLITED };
+  const paths = { config: root, data: root, rqlited: `${makeFolder(t)}/rqlited` };
+  // The checkout's path may have spaces, which a node's config does not allow.
+  await symlink(RQLITED, paths.rqlited);
   const node = parseNode({ version: 1, nodeId: 'a', paths });
   const keyText = createDataKeyFile();
   const ca = createClusterCa(site.siteId);
