@@ -3,7 +3,6 @@ import { randomUUID } from 'node:crypto';
 import type { BusinessStatus } from '../../../cluster/contracts/business.js';
 import type { Consent, ConsentPageContract, ConsentsContract } from '../../../cluster/contracts/consents.js';
 import type { Handlers, ParamsOf, ResultOf } from '../../../cluster/contracts/contract.js';
-import type { Patient } from '../../../cluster/contracts/patient.js';
 import type { ConsentSettings } from '../../../firmware-config/schema/consents.js';
 import type { Feature, FeatureContext } from '../base/feature.js';
 import { OneTimeCodes } from '../chat/one-time-codes.js';
@@ -152,7 +151,13 @@ export class ConsentsFeature implements Feature {
   }
 
   /** @throws CONSENT_DECEASED, CONSENT_NO_MOBILE */
-  async #chooseNumber({ phones = [], isDeceased }: Patient, preferred: string): Promise<string> {
+  async #chooseNumber(
+    {
+      phones = [],
+      isDeceased,
+    }: { readonly phones?: readonly string[] | undefined; readonly isDeceased?: boolean | undefined },
+    preferred: string,
+  ): Promise<string> {
     if (isDeceased === true) throw consentErrors.CONSENT_DECEASED();
     const [wanted, ...mobiles] = await Promise.all(
       [preferred, ...phones].map((one) => this.#codes.findMobileNumber(one)),
