@@ -153,6 +153,8 @@ const FIXES: Readonly<Record<string, string>> = {
   'Correct the cause that the list shows, or open the message again to resolve it.':
     '请排除列表中显示的原因，或重新打开消息进行核对。',
   'A message with several patients can only be replayed.': '涉及多位患者的消息只能重新处理。',
+  'Choose one of sms, calls, recipients, surveys, hisWrites.': '请选择暂缓任务的类型。',
+  'Choose release or dismiss.': '请选择放行或不再发送。',
   'Choose a decision.': '请选择处理方式。',
   'Enter the assigning authority as it appears in PID-3.4.': '请按 PID-3.4 中的写法填写分配机构。',
   'Give offset 0 and line 1 at first, and then "next" of the previous response.':
