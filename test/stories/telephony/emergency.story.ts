@@ -1,6 +1,6 @@
 import { EMERGENCY_NUMBER, MAIN_NUMBER, story } from '../../support/site/story.js';
 
-story('an emergency call is answered before an ordinary call that has waited longer', async (site) => {
+story('the reserved seat takes an emergency call while an ordinary call keeps waiting', async (site) => {
   const ordinary = await site.dial(MAIN_NUMBER, '13800130101');
   await site.hearsMusic(ordinary);
   // Without an agent on duty, the emergency would be forwarded to the external emergency number.

@@ -11,6 +11,7 @@ import { parseRunArguments, UsageError } from '../../support/run-options.js';
 import { planRun } from '../../support/run-plan.js';
 import { fileLines, runExitCode, summaryLines } from '../../support/run-summary.js';
 import { judgeFile, type FileEnd, type FileVerdict } from '../../support/run-verdict.js';
+import { scaledMs } from '../../support/slowness.js';
 import { assert, spec, type TestContext } from '../../support/spec.js';
 import type { CaseResult, CaseStatus } from '../../support/test-result.js';
 import { waitFor } from '../../support/wait.js';
@@ -231,7 +232,7 @@ async function runOne(t: TestContext, code: string, timeoutMs = 20_000): Promise
   const file = { name: 'one', args: [], compiled: 'dist/test/unit/one.test.js', timeoutMs };
   const stop = new AbortController().signal;
   return judgeFile(
-    await runFile(file, { projectRoot: root, environment: process.env, stop, stopGraceMs: 300 }),
+    await runFile(file, { projectRoot: root, environment: process.env, stop, stopGraceMs: scaledMs(300) }),
   );
 }
 
@@ -269,8 +270,8 @@ spec('the executor', { deadlineMs: 30_000 }, (it, before) => {
   it('kills a file that blocks, with everything it started, and says so', async (t) => {
     const code = `import { spawn } from 'node:child_process';
       const child = spawn('sleep', ['100']); console.log('child', child.pid); for (;;);`;
-    const verdict = await runOne(t, code, 700);
-    assert.match(failuresOf(verdict), 'did not end within 0.7 s');
+    const verdict = await runOne(t, code, scaledMs(1000));
+    assert.match(failuresOf(verdict), 'did not end within');
     const pid = /child (\d+)/.exec(verdict.output)?.[1] ?? '';
     assert.match(pid, /^\d+$/);
     await waitFor('the grandchild to be gone', () => !isAlive(pid));
@@ -279,8 +280,8 @@ spec('the executor', { deadlineMs: 30_000 }, (it, before) => {
   it('lets a file that waits too long clean up before it is killed', async (t) => {
     const code = `spec('s', (it) => { it('waits', { deadlineMs: 60000 }, async (t) => {
       t.defer(() => console.log('cleaned up')); await new Promise(() => {}); }); });`;
-    const verdict = await runOne(t, code, 700);
-    assert.match(failuresOf(verdict), /stopped by SIGTERM[^]*did not end within 0\.7 s/);
+    const verdict = await runOne(t, code, scaledMs(1000));
+    assert.match(failuresOf(verdict), /stopped by SIGTERM[^]*did not end within/);
     assert.match(verdict.output, 'cleaned up');
   });
 
