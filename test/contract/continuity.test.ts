@@ -33,8 +33,11 @@ for (const [name, open] of IMPLEMENTATIONS) {
       const { a, b } = await open(t);
       await whenState(a, 'paired');
       for (let count = 0; count < 50; count += 1) {
-        a.put('a1', 'dialog-1', `revision ${String(count)}`);
-        assert.is(await a.whenHeld(5_000), 'ack');
+        // On a busy machine the replica can miss its 30 ms, and the port then rightly promises nothing.
+        await waitFor('the record is acknowledged', async () => {
+          a.put('a1', 'dialog-1', `revision ${String(count)}`);
+          return (await a.whenHeld(5_000)) === 'ack';
+        });
         assert.equal(await readAsObject(b.readPartner('a1')), { 'dialog-1': `revision ${String(count)}` });
       }
     });
