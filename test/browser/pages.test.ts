@@ -74,7 +74,9 @@ spec('wall board', { deadlineMs: 60_000 }, (it, before) => {
     assert.equal(await findClipped(pages.page, 1280, 720), []);
   });
 
-  it("draws its chart at the screen's resolution", async () => {
+  it("draws its chart at the screen's resolution", async (t) => {
+    // Drawing a 4K page without a GPU would slow down the later tests.
+    t.defer(() => pages.page.setViewportSize({ width: 1280, height: 720 }));
     await pages.page.setViewportSize({ width: 3840, height: 2160 });
     const canvas = pages.page.locator('.chart canvas');
     await waitFor('one canvas pixel maps to one screen pixel', async () => {

@@ -1,6 +1,6 @@
 /**
  * Runs the pages in a real browser against an in-memory panel. Each test supplies the site state that it needs, and
- * start-up takes only seconds. browser-panel.test.ts covers the workflows that need a whole site.
+ * start-up takes only seconds. console/panel.test.ts covers the workflows that need a whole site.
  */
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -8,6 +8,7 @@ import { chromium, type Browser, type Page, type Route } from 'playwright-core';
 import type { SiteSnapshot } from '../../../web-admin/site-state/site-snapshot.js';
 import { openPanel, type OpenedPanel, type PanelSetup } from '../panel/open-panel.js';
 import { projectRoot } from '../project-files.js';
+import { scaledMs } from '../slowness.js';
 import { EXAMPLE_DIRECTORY, exampleSnapshot } from './example-snapshot.js';
 
 const CHROMIUM = '/usr/bin/chromium';
@@ -68,7 +69,7 @@ export class PagesBrowser {
     this.page = page;
     this.panel = panel;
     this.#cookie = cookie;
-    page.setDefaultTimeout(STEP_MS);
+    page.setDefaultTimeout(scaledMs(STEP_MS));
     page.on('console', (message) => {
       if (message.type() === 'error') this.errors.push(message.text());
     });

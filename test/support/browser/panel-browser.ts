@@ -9,6 +9,7 @@ import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/auth/totp
 import { findEndpoint, findSchemaMismatches } from '../panel/find-schema-mismatches.js';
 import { logArchive } from '../daemon-logs.js';
 import { projectRoot } from '../project-files.js';
+import { scaledMs } from '../slowness.js';
 import { findViolations, type Violation } from './find-violations.js';
 import { waitFor } from '../wait.js';
 
@@ -115,7 +116,7 @@ export class PanelBrowser {
       viewport: { width: 1440, height: 900 },
     });
     const page = await context.newPage();
-    page.setDefaultTimeout(STEP_MS);
+    page.setDefaultTimeout(scaledMs(STEP_MS));
     return new PanelBrowser(browser, page);
   }
 

@@ -284,7 +284,7 @@ export class IndexWriter {
     ];
   }
 
-  /** Of two patients, the one with the later message keeps a moved appointment. */
+  /** An appointment that moves between patients stays with the patient of the later message. */
   #planHolder(event: EventOf<'appointment'>, mayShare: boolean, draft: Draft): readonly Statement[] {
     const { dataKey } = this.#context;
     const { patientId, appointment, notice } = event;
