@@ -18,7 +18,7 @@ export interface StreamProxyOptions {
 
 export interface StreamProxyLimits {
   readonly connectMs: number;
-  /** Timeout from a request to the first byte of its response. Needed because a node that lost power sends no FIN. */
+  /** How often a target that has not answered a request is checked. A node that lost power sends no FIN. */
   readonly answerMs: number;
   readonly idleMs: number;
   /** Further concurrent connections are closed immediately. */
@@ -26,6 +26,7 @@ export interface StreamProxyLimits {
 }
 
 const LIMITS: StreamProxyLimits = { connectMs: 500, answerMs: 5000, idleMs: 60_000, connectionsMax: 64 };
+const KEEPALIVE_MS = 2000;
 
 /** Renders a 502 response (RFC 9110 section 15.6.3). Pure. */
 export function renderBadGateway(text: string): string {
@@ -65,31 +66,40 @@ function connect(
   });
 }
 
-async function connectFirst(
-  options: StreamProxyOptions,
+/** @param reconnect Opens another connection to the same target, which tells a slow target from a dead one. */
+function join(
+  [client, target]: readonly [Socket, Socket],
+  reconnect: () => Promise<Socket | undefined>,
+  clock: Clock,
   limits: StreamProxyLimits,
-): Promise<Socket | undefined> {
-  for (const target of options.targets) {
-    const socket = await connect(target, options, limits);
-    if (socket !== undefined) return socket;
-  }
-  return undefined;
-}
-
-function join(client: Socket, target: Socket, clock: Clock, limits: StreamProxyLimits): void {
-  const close = (): void => {
+): void {
+  let waiting: ReturnType<Clock['schedule']> | undefined;
+  const stopWaiting = (): void => {
     waiting?.cancel();
+    waiting = undefined;
+  };
+  const close = (): void => {
+    stopWaiting();
     client.destroy();
     target.destroy();
   };
-  let waiting = undefined as ReturnType<Clock['schedule']> | undefined;
+  const wait = (): void => {
+    waiting = clock.schedule(limits.answerMs, () => void check());
+  };
+  const check = async (): Promise<void> => {
+    const timer = waiting;
+    const probe = await reconnect();
+    probe?.destroy();
+    if (waiting !== timer) return;
+    if (probe === undefined) close();
+    else wait();
+  };
   client.on('data', () => {
-    waiting ??= clock.schedule(limits.answerMs, close);
+    if (waiting === undefined) wait();
   });
-  target.on('data', () => {
-    waiting?.cancel();
-    waiting = undefined;
-  });
+  target.on('data', stopWaiting);
+  // After a takeover the address still accepts connections, but its new owner answers a keepalive with a reset.
+  target.setKeepAlive(true, KEEPALIVE_MS);
   for (const socket of [client, target]) {
     socket.setTimeout(limits.idleMs, close);
     socket.on('close', close);
@@ -100,16 +110,17 @@ function join(client: Socket, target: Socket, clock: Clock, limits: StreamProxyL
 
 async function serve(client: Socket, options: StreamProxyOptions, limits: StreamProxyLimits): Promise<void> {
   client.setTimeout(limits.idleMs, () => client.destroy());
-  const target = await connectFirst(options, limits);
-  if (client.destroyed) {
-    target?.destroy();
-  } else if (target !== undefined) {
-    join(client, target, options.clock, limits);
-  } else {
-    // Drain the request: closing with unread bytes would reset the connection before the response is read.
-    client.resume();
-    client.end(renderBadGateway(options.refusal));
+  for (const address of options.targets) {
+    const open = (): Promise<Socket | undefined> => connect(address, options, limits);
+    const target = await open();
+    if (target === undefined) continue;
+    if (client.destroyed) target.destroy();
+    else join([client, target], open, options.clock, limits);
+    return;
   }
+  // Drain the request: closing with unread bytes would reset the connection before the response is read.
+  client.resume();
+  client.end(renderBadGateway(options.refusal));
 }
 
 /** Creates the proxy server. The caller starts it listening. */

@@ -1,5 +1,5 @@
 import { once } from 'node:events';
-import { createConnection, createServer, type AddressInfo, type Server } from 'node:net';
+import { createConnection, createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { RealClock } from '../../../../../cluster/base/clock.js';
 import {
   createStreamProxy,
@@ -18,13 +18,12 @@ async function listen(t: TestContext, server: Server): Promise<number> {
   return (server.address() as AddressInfo).port;
 }
 
-/** Opens a fake panel that answers every request with its name, or never answers if it has none. */
-function openPanel(t: TestContext, name: string | undefined): Promise<number> {
+/** Opens a fake panel that answers every request with its name. */
+function openPanel(t: TestContext, name: string): Promise<number> {
   const server = createServer((socket) => {
     socket.on('error', () => socket.destroy());
     socket.on('data', () => {
-      if (name !== undefined)
-        socket.end(`HTTP/1.1 200 OK\r\nContent-Length: ${String(name.length)}\r\n\r\n${name}`);
+      socket.end(`HTTP/1.1 200 OK\r\nContent-Length: ${String(name.length)}\r\n\r\n${name}`);
     });
   });
   return listen(t, server);
@@ -57,10 +56,24 @@ spec('panel stream proxy', (it) => {
     assert.match(renderBadGateway('ä'), /Content-Length: 2\r\n/);
   });
 
-  it('closes a connection whose request times out, and keeps listening', async (t) => {
-    const url = await openRelay(t, [await openPanel(t, undefined)], { answerMs: 30 });
+  it('waits for a slow target while it still accepts connections', async (t) => {
+    const sockets: Socket[] = [];
+    const panel = createServer((socket) => {
+      socket.resume();
+      // The request is answered only after the proxy has checked the target twice.
+      if (sockets.push(socket) === 3) sockets[0]?.end('HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\nslow');
+    });
+    assert.is(await ask(await openRelay(t, [await listen(t, panel)], { answerMs: 30 })), '200 slow');
+  });
+
+  it('closes a connection whose target has gone silently, and keeps listening', async (t) => {
+    const panel = createServer((socket) => {
+      socket.resume();
+      panel.close();
+    });
+    const url = await openRelay(t, [await listen(t, panel), await openPanel(t, 'two')], { answerMs: 30 });
     await assertRejects(ask(url), /fetch failed/);
-    await assertRejects(ask(url), /fetch failed/);
+    assert.is(await ask(url), '200 two');
   });
 
   it('limits the number of concurrent connections', async (t) => {
