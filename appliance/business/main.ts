@@ -16,6 +16,7 @@ import { openStore } from '../../cluster/store/open-store.js';
 import { readConfigs } from '../../firmware-config/load/read-config.js';
 import { businessFiles } from '../../firmware-config/paths/business-files.js';
 import { siteRoleFile } from '../../firmware-config/paths/site-role-file.js';
+import { dataKeyFile, storeLogin } from '../../firmware-config/paths/store-files.js';
 import { BusinessStore } from './base/business-store.js';
 import { composeBusiness } from './compose.js';
 import { openChangeSignal } from './conversations/change-signal.js';
@@ -41,8 +42,8 @@ async function main(): Promise<void> {
     ({ id, role, location }) => id !== own.id && role === 'full' && location === own.location,
   );
   const signal = openChangeSignal(endpointOf(own), peers.map(endpointOf), log);
-  const store = openStore(own, { site, login: files.storeLogin, isClosed, clock });
-  const dataKey = await DataKey.read(files.dataKey);
+  const store = openStore(own, { site, login: storeLogin(node, 'business'), isClosed, clock });
+  const dataKey = await DataKey.read(dataKeyFile(node, 'business'));
   dataKey.follow(store, clock);
   const business = composeBusiness(
     {

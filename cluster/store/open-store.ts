@@ -23,13 +23,17 @@ export interface OpenStoreOptions {
   readonly clock: Clock;
 }
 
-/** @throws PKI_UNREADABLE */
+/**
+ * The password file holds the password, or `<user>:<password>` to log in under another name.
+ * @throws PKI_UNREADABLE
+ */
 export async function readLogin(login: StoreLogin): Promise<StoreCredentials> {
   const tls = await readCredentials(login);
-  const password = await readFile(login.password, 'utf8').catch((error: unknown) => {
+  const text = await readFile(login.password, 'utf8').catch((error: unknown) => {
     throw pkiErrors.PKI_UNREADABLE({ path: login.password, problem: (error as Error).message }, error);
   });
-  return { tls, username: login.user, password: password.trim() };
+  const [password = '', username = login.user] = text.trim().split(':').toReversed();
+  return { tls, username, password };
 }
 
 /**

@@ -1,6 +1,10 @@
 /** Paths of the cluster certificates, the recorder and the key vault on a host. Pure. */
 import type { NodeConfig } from '../schema/node.js';
 
+/**
+ * The services whose keys a host generates and the site pins. The business process is not among them: no peer but
+ * rqlited accepts its certificate.
+ */
 export const PKI_SERVICES = [
   'admin',
   'calls',
@@ -21,7 +25,7 @@ export function pkiFolder(node: NodeConfig): string {
 
 export function pkiFiles(
   node: NodeConfig,
-  service: PkiService,
+  service: PkiService | 'business',
 ): Readonly<Record<'ca' | 'cert' | 'key', string>> {
   const folder = pkiFolder(node);
   return { ca: `${folder}/ca.pem`, cert: `${folder}/${service}.pem`, key: `${folder}/${service}-key.pem` };

@@ -3,7 +3,7 @@ import type { NodeConfig } from '../schema/node.js';
 import { pkiFiles, pkiFolder } from './recording-files.js';
 
 /** The clients of the store. `operator` is root on a node. */
-export type StoreUser = 'calls' | 'admin' | 'recorder' | 'node' | 'operator';
+export type StoreUser = 'calls' | 'business' | 'admin' | 'recorder' | 'node' | 'operator';
 
 /** The user name, and the files with which that user opens the store (cluster/store/open-store.ts). */
 export function storeLogin(
@@ -14,7 +14,7 @@ export function storeLogin(
 }
 
 /** Each service that needs the site data key has its own copy. */
-export function dataKeyFile(node: NodeConfig, user: 'calls' | 'admin'): string {
+export function dataKeyFile(node: NodeConfig, user: 'calls' | 'business' | 'admin'): string {
   return `${pkiFolder(node)}/${user}-data-key`;
 }
 

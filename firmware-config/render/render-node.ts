@@ -37,6 +37,8 @@ export interface RenderedFile {
 export interface CallConfigs {
   readonly telephony: Telephony;
   readonly routing: Routing;
+  /** The source of the panel's and the public listener's keys. Default: `sharedSecret`, which call control knows. */
+  readonly panelSecret?: string | undefined;
 }
 
 /** Returns the kernel settings for the node's network namespace, keyed by sysctl(8) name. */
@@ -44,13 +46,15 @@ export function renderNetworkSysctl(site: Site, node: NodeConfig): Readonly<Reco
   return Object.fromEntries(networkSettings(site, node).map(({ name, value }) => [name, value]));
 }
 
-function callFiles(site: Site, node: NodeConfig, { telephony, routing }: CallConfigs): RenderedFile[] {
+function callFiles(site: Site, node: NodeConfig, calls: CallConfigs): RenderedFile[] {
+  const { telephony, routing, panelSecret = telephony.sharedSecret } = calls;
+  const ofPanel = { sharedSecret: panelSecret };
   const { config } = node.paths;
   const files = sipEngineFiles(node);
   const panel = panelFiles(node);
-  const panelCertificate = makePanelCertificate(makePanelSeed(telephony), site);
+  const panelCertificate = makePanelCertificate(makePanelSeed(ofPanel), site);
   const listener = publicFiles(node);
-  const listenerCertificate = makePanelCertificate(makePublicListenerSeed(telephony), site);
+  const listenerCertificate = makePanelCertificate(makePublicListenerSeed(ofPanel), site);
   return [
     {
       path: `${config}/telephony.json`,
@@ -65,7 +69,7 @@ function callFiles(site: Site, node: NodeConfig, { telephony, routing }: CallCon
     { path: files.proxyKey, content: makeProxyKey(telephony), isSecret: true },
     { path: panel.siteTlsCertificate, content: panelCertificate.certificate },
     { path: panel.siteTlsKey, content: panelCertificate.key, isSecret: true },
-    { path: panel.siteFirstCodeKey, content: makeFirstCodeKey(telephony), isSecret: true },
+    { path: panel.siteFirstCodeKey, content: makeFirstCodeKey(ofPanel), isSecret: true },
     { path: listener.siteCertificate, content: listenerCertificate.certificate },
     { path: listener.siteKey, content: listenerCertificate.key, isSecret: true },
   ];

@@ -3,7 +3,7 @@ import { getHost, type Site } from '../derive/site-nodes.js';
 import { findVault } from '../derive/vaults.js';
 import type { PkiService } from '../paths/recording-files.js';
 import type { StoreUser } from '../paths/store-files.js';
-import { certifyKey, deriveRaftCa, issueCertificate, RAFT_NAME } from '../secrets/cluster-ca.js';
+import { certifyKey, deriveKey, deriveRaftCa, issueCertificate, RAFT_NAME } from '../secrets/cluster-ca.js';
 import type { DerivedCertificate } from '../secrets/deterministic-certificate.js';
 import { deriveStorePassword, renderStoreUsers } from '../secrets/store-users.js';
 import type { RenderedFile } from './render-node.js';
@@ -43,11 +43,17 @@ export function renderPki({
     content,
     isSecret: true,
   });
-  const issue = (service: PkiService, issuer = ca, name = `${service}.${hostId}`): RenderedFile[] => {
+  const issue = (
+    service: PkiService | StoreUser,
+    issuer = ca,
+    name = `${service}.${hostId}`,
+  ): RenderedFile[] => {
     const path = `${folder}/${service}.pem`;
-    if (publicKeys !== undefined)
+    if (publicKeys !== undefined && service !== 'business')
       return [{ path, content: certifyKey(issuer, name, publicKeys[service], nowWallMs) }];
-    const { certificate, key } = issueCertificate(issuer, name, nowWallMs);
+    // A member's keys are fixed when it joins, and 1.0 had none for the business process. A renewal must keep the key.
+    const derived = publicKeys && deriveKey({ key: storeKey }, `key of ${name}`);
+    const { certificate, key } = issueCertificate(issuer, name, nowWallMs, derived);
     return [{ path, content: certificate }, secret(`${service}-key.pem`, key)];
   };
   const common = [
@@ -58,13 +64,15 @@ export function renderPki({
   if (role === 'vault') return common;
   const raftCa = deriveRaftCa({ key: storeKey });
   const users: StoreUser[] =
-    role === 'full' ? ['operator', 'calls', 'admin', 'recorder', 'node'] : ['operator'];
+    role === 'full' ? ['operator', 'calls', 'business', 'admin', 'recorder', 'node'] : ['operator'];
   return [
     ...common,
     ...issue('store'),
     { path: `${folder}/raft-ca.pem`, content: raftCa.certificate },
     ...issue('raft', raftCa, RAFT_NAME),
-    ...(role === 'full' ? [secret('calls-data-key', dataKey), secret('admin-data-key', dataKey)] : []),
+    ...(role === 'full'
+      ? ['calls', 'business', 'admin'].map((user) => secret(`${user}-data-key`, dataKey))
+      : []),
     secret('store-users.json', renderStoreUsers({ key: storeKey })),
     ...users.flatMap((user) => [
       ...issue(user),

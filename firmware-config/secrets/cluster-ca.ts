@@ -99,12 +99,9 @@ export function deriveFromCa(ca: Pick<DerivedCertificate, 'key'>, purpose: strin
   return Buffer.from(hkdfSync('sha256', Buffer.from(d, 'base64url'), '', `wardline ${purpose}`, 32));
 }
 
-/**
- * Derives the CA for Raft. rqlited lets every certificate of its CA speak Raft, whatever its name, so the cluster CA
- * itself would admit a recorder or a vault host. Each call returns another certificate for the same name and key.
- */
-export function deriveRaftCa(ca: Pick<DerivedCertificate, 'key'>): DerivedCertificate {
-  const secret = deriveFromCa(ca, 'Raft CA');
+/** Derives a private key that only the holder of the CA's key can compute. */
+export function deriveKey(ca: Pick<DerivedCertificate, 'key'>, purpose: string): KeyObject {
+  const secret = deriveFromCa(ca, purpose);
   const curve = createECDH('prime256v1');
   curve.setPrivateKey(secret);
   const point = curve.getPublicKey();
@@ -115,11 +112,19 @@ export function deriveRaftCa(ca: Pick<DerivedCertificate, 'key'>): DerivedCertif
     x: point.subarray(1, 33).toString('base64url'),
     y: point.subarray(33).toString('base64url'),
   };
+  return createPrivateKey({ key: jwk, format: 'jwk' });
+}
+
+/**
+ * Derives the CA for Raft. rqlited lets every certificate of its CA speak Raft, whatever its name, so the cluster CA
+ * itself would admit a recorder or a vault host. Each call returns another certificate for the same name and key.
+ */
+export function deriveRaftCa(ca: Pick<DerivedCertificate, 'key'>): DerivedCertificate {
   return createCertificate({
     name: 'Wardline Raft CA',
     validity: NO_EXPIRY,
     extensions: CA_EXTENSIONS,
-    key: createPrivateKey({ key: jwk, format: 'jwk' }),
+    key: deriveKey(ca, 'Raft CA'),
   });
 }
 
@@ -148,8 +153,9 @@ export function issueCertificate(
   ca: DerivedCertificate,
   name: string,
   nowWallMs: number,
+  key = createKey(),
 ): DerivedCertificate {
-  return createCertificate(serviceFields(ca, name, nowWallMs));
+  return createCertificate({ ...serviceFields(ca, name, nowWallMs), key });
 }
 
 /** Like `issueCertificate`, for a public key in PEM whose private key stays on its host. */

@@ -12,6 +12,7 @@ export const JOIN_USER = 'join';
 /** rqlite grants permissions per kind of request, not per table. No user may replace the database. */
 const PERMISSIONS: Readonly<Record<StoreUser | typeof JOIN_USER, readonly string[]>> = {
   calls: ['query', 'execute'],
+  business: ['query', 'execute'],
   admin: ['query', 'execute', 'backup'],
   recorder: ['query', 'execute'],
   // The node service merges an outdated replica after a promotion.

@@ -1,38 +1,35 @@
 /** Plans the business process. It has its own user, no folder on disk, and a lower priority than call handling. Pure. */
 import { dirname } from 'node:path';
 import { businessFiles } from '../paths/business-files.js';
-import { dataKeyFile, storeLogin } from '../paths/store-files.js';
 import type { NodeConfig } from '../schema/node.js';
 import { PUBLIC_USER } from './plan-public.js';
 import { CALLS_USER } from './plan-telephony.js';
 import {
   ADMIN_USER,
   COMMON,
+  grantStoreLogin,
   NICENESS,
   ourCommand,
   OUT_OF_MEMORY,
   WATCHDOG_SECONDS,
 } from './service-defaults.js';
-import type { Command, ServiceSpec } from './service-spec.js';
+import type { ServiceSpec } from './service-spec.js';
 
 const BUSINESS_USER = 'wardline-business';
 const BUSINESS_FLAGS = ['--max-semi-space-size=8', '--v8-pool-size=1'];
 
-/** A missing file must not block the start: the process reports it. */
-function copySecrets(node: NodeConfig): Command {
-  const { key, password } = storeLogin(node, 'calls');
-  const script = `for file; do [ ! -e "$file" ] || install -m 0440 -g ${BUSINESS_USER} "$file" "$0" || exit; done`;
-  return ['sh', '-c', script, businessFiles(node).secretsFolder, key, password, dataKeyFile(node, 'calls')];
-}
-
 export function planBusiness(node: NodeConfig): ServiceSpec {
-  const { callsSocket, adminSocket, publicSocket, secretsFolder } = businessFiles(node);
+  const { callsSocket, adminSocket, publicSocket } = businessFiles(node);
   return {
     ...COMMON,
     name: 'business',
     description: 'hospital interfaces, patient index and self-service',
     command: ourCommand(node, 'business', BUSINESS_FLAGS),
-    prepare: [copySecrets(node)],
+    prepare: [
+      // Release 1.0 kept copies of call control's keys here, and an upgrade does not reboot.
+      ['rm', '-rf', `${node.paths.run}/business-secrets`],
+      grantStoreLogin(node, 'business', BUSINESS_USER),
+    ],
     user: BUSINESS_USER,
     group: BUSINESS_USER,
     needs: ['nodejs'],
@@ -49,7 +46,6 @@ export function planBusiness(node: NodeConfig): ServiceSpec {
       { path: dirname(callsSocket), mode: 0o2750, owner: BUSINESS_USER, group: CALLS_USER },
       { path: dirname(adminSocket), mode: 0o2750, owner: BUSINESS_USER, group: ADMIN_USER },
       { path: dirname(publicSocket), mode: 0o2750, owner: BUSINESS_USER, group: PUBLIC_USER },
-      { path: secretsFolder, mode: 0o750, owner: 'root', group: BUSINESS_USER },
     ],
     writablePaths: [dirname(callsSocket), dirname(adminSocket), dirname(publicSocket)],
   };

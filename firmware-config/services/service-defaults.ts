@@ -93,7 +93,8 @@ export function grantSecrets(group: string, ...files: readonly string[]): Comman
 /** Lets a service read its cluster key, its password for the store and, if it has one, its data key. */
 export function grantStoreLogin(node: NodeConfig, user: StoreUser, group: string): Command {
   const { key, password } = storeLogin(node, user);
-  const dataKey = user === 'calls' || user === 'admin' ? [dataKeyFile(node, user)] : [];
+  const dataKey =
+    user === 'calls' || user === 'business' || user === 'admin' ? [dataKeyFile(node, user)] : [];
   return grantSecrets(group, key, password, ...dataKey);
 }
 

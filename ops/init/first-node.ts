@@ -161,6 +161,7 @@ export async function prepareFirstNode(
       ...(recovered ?? { ca: createClusterCa(site.siteId), dataKey: createDataKeyFile() }),
       storeKey: createPrivatePem(),
       sharedSecret,
+      panelSecret: randomBytes(32).toString('hex'),
       joinVerifier,
     };
     const { timeServer, trunk } = answers;
@@ -180,7 +181,7 @@ export async function prepareFirstNode(
       },
     });
     const { serviceAddress = '', publicAddress = serviceAddress } = getNode(site, nodeId);
-    const firstCode = formatCode(Buffer.from(makeFirstCodeKey(telephony), 'hex'));
+    const firstCode = formatCode(Buffer.from(makeFirstCodeKey({ sharedSecret: secrets.panelSecret }), 'hex'));
     return {
       panelUrl: `https://${publicAddress}:${String(site.ports.panel)}/`,
       joinKey,

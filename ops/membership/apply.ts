@@ -14,6 +14,7 @@ import { getHost } from '../../firmware-config/derive/site-nodes.js';
 import { parseSite } from '../../firmware-config/load/parse-site.js';
 import { readCallConfigs } from '../../firmware-config/load/read-config.js';
 import { PKI_SERVICES, pkiFiles, pkiFolder } from '../../firmware-config/paths/recording-files.js';
+import { storeLogin } from '../../firmware-config/paths/store-files.js';
 import { renderNode, type RenderedFile } from '../../firmware-config/render/render-node.js';
 import { renderSystem } from '../../firmware-config/render/render-system.js';
 import { unitName } from '../../firmware-config/render/systemd-unit.js';
@@ -21,6 +22,7 @@ import type { NodeConfig } from '../../firmware-config/schema/node.js';
 import { planServices } from '../../firmware-config/services/plan-services.js';
 import { CALLS_USER } from '../../firmware-config/services/plan-telephony.js';
 import { repairSnapshot } from '../upgrade/repair-snapshot.js';
+import { lacksBusinessUser, mustBorrowFile, withBusinessLogin } from './business-login.js';
 import { planRestarts } from './plan-restarts.js';
 import {
   isRenewalDue,
@@ -63,8 +65,8 @@ async function renderPkiFolder(
     })),
     { path: `${folder}/${MEMBERS_FILE}`, content: `${JSON.stringify(membersOf(state))}\n` },
     // The two files that mark the folder as current are written last.
-    ...issued
-      .filter(({ path }) => isStale || !existsSync(path))
+    ...(await withBusinessLogin(node, issued))
+      .filter(({ path }) => isStale || !existsSync(path) || path === storeLogin(node, 'business').password)
       .toSorted((one, other) => renewedLast(one) - renewedLast(other)),
     { path: `${folder}/stamp`, content: stamp, isSecret: true },
   ];
@@ -78,7 +80,7 @@ async function renderAll(state: SiteState, node: NodeConfig, nowWallMs: number):
   const calls = read && { ...read, telephony: { ...read.telephony, sharedSecret: secrets.sharedSecret } };
   return [
     ...(await renderPkiFolder(state, node, nowWallMs)),
-    ...renderNode(site, node, calls),
+    ...renderNode(site, node, calls && { ...calls, panelSecret: secrets.panelSecret }),
     ...renderSystem(site, node, calls?.telephony),
     ...(timeServer === undefined
       ? []
@@ -107,6 +109,7 @@ export async function listServiceUnits(): Promise<string[]> {
 }
 
 async function applyState(state: SiteState, node: NodeConfig, run: Run, clock: Clock): Promise<void> {
+  if (await lacksBusinessUser(node)) await mustBorrowFile(node).write(true);
   const files = await renderAll(state, node, clock.wallMs());
   const changed: RenderedFile[] = [];
   for (const file of files) if ((await findFileText(file.path)) !== file.content) changed.push(file);

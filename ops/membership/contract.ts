@@ -51,6 +51,8 @@ export const JOIN_CONTRACT = {
 /** For the host services of the site. */
 export const PEER_CONTRACT = {
   ping: method({}).returns<null>(),
+  /** See business-login.ts. Release 1.0 does not have this method. */
+  acceptsBusinessLogin: method({}).returns<boolean>(),
   /**
    * Returns the state for the caller if it is newer than `revision`.
    * @param isRequested The caller was asked to fetch. Otherwise nothing is returned while hosts are updated in turn.

@@ -83,7 +83,9 @@ export async function admitHost(
     secrets: {
       ...state.secrets,
       ...(replacedRole === 'full' || replacedRole === 'witness' ? { storeKey: createPrivatePem() } : {}),
-      ...(replacedRole === 'full' ? { sharedSecret: randomBytes(32).toString('hex') } : {}),
+      ...(replacedRole === 'full'
+        ? { sharedSecret: randomBytes(32).toString('hex'), panelSecret: randomBytes(32).toString('hex') }
+        : {}),
     },
   };
 }

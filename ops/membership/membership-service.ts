@@ -16,6 +16,12 @@ import { getHost, hostsOf } from '../../firmware-config/derive/site-nodes.js';
 import type { NodeConfig } from '../../firmware-config/schema/node.js';
 import { hostErrors } from '../host/errors.js';
 import type { UpgradePeerContract } from '../upgrade/upgrade-service.js';
+import {
+  acceptsBusinessLogin,
+  isLoginBorrowed,
+  lacksBusinessUser,
+  mustBorrowFile,
+} from './business-login.js';
 import { JOIN_CONTRACT, PEER_CONTRACT, type PeerContract, type Versions } from './contract.js';
 import { Invitations } from './invitations.js';
 import {
@@ -129,11 +135,27 @@ export class MembershipService {
     await this.#openFirewall();
     const { site, secrets } = await stateFile(node).get();
     const { problem } = await this.#ensureApplied();
+    if (problem === undefined && (await isLoginBorrowed(node))) await this.#endBorrowedLogin();
     if (clock.monotonicMs() - this.#retriedMs < RETRY_MS) return;
-    const isDue = await isRenewalDue(site, node, clock.wallMs());
+    // A witness still has 1.0's store users if it reached no full node just before its upgrade.
+    const isDue = (await isRenewalDue(site, node, clock.wallMs())) || (await lacksBusinessUser(node));
     if (problem === undefined && !isDue) return;
     this.#retriedMs = clock.monotonicMs();
     if (isDue && secrets === undefined) await this.#fetchFromAll(0);
+    await startApply();
+  }
+
+  async #endBorrowedLogin(): Promise<void> {
+    const { node, startApply, log } = this.#options;
+    const state = await stateFile(node).get();
+    const answers = state.site.nodes.map(({ id }) =>
+      id === node.nodeId
+        ? acceptsBusinessLogin(node)
+        : this.#clientOf(state, id)('acceptsBusinessLogin').catch(() => false),
+    );
+    if ((await Promise.all(answers)).includes(false)) return;
+    log.info('every node is upgraded; restarting the business process with its own store login');
+    await mustBorrowFile(node).write(false);
     await startApply();
   }
 
@@ -163,6 +185,7 @@ export class MembershipService {
       PEER_CONTRACT,
       {
         ping: () => null,
+        acceptsBusinessLogin: () => acceptsBusinessLogin(node),
         fetchState: async ({ revision, isRequested }) => {
           const state = await getFullState(node);
           if (state.revision <= revision) return null;

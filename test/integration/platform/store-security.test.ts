@@ -172,7 +172,7 @@ spec('store security', { deadlineMs: 30_000 }, (it, before) => {
   it('grants each service only its own kinds of request', async () => {
     const allowed = async (user: StoreUser): Promise<string> =>
       findAllowed(await readCredentials(pkiFiles(follower, user)), await authOf(user));
-    for (const user of ['calls', 'recorder'] as const)
+    for (const user of ['calls', 'business', 'recorder'] as const)
       assert.is(await allowed(user), 'query execute request');
     assert.is(await allowed('admin'), 'query execute request backup');
     assert.is(await allowed('node'), 'query execute request status nodes readyz vars cmdline');
