@@ -185,6 +185,11 @@ export const panelErrors = defineErrors({
     action: 'Request the recording and wait for another user to approve it.',
     retryable: false,
   },
+  PANEL_REQUEST_UNSIGNED: {
+    message: 'the requester has not signed the request, and a key vault needs the signatures of two people',
+    action: 'The requester signs it with an approval key under Recordings > My requests.',
+    retryable: false,
+  },
   PANEL_SIGNER_NOT_PINNED: {
     message: 'no key vault accepts this approval key for your account',
     action: 'Enrol an approval key, and have two other key holders endorse it.',
@@ -306,6 +311,7 @@ export const HTTP_STATUS: Readonly<Record<string, number>> = {
   SHARING_AGREEMENT_ENDED: 409,
   SHARING_PARTNER_IN_USE: 409,
   PANEL_SIGNER_NOT_PINNED: 409,
+  PANEL_REQUEST_UNSIGNED: 409,
   PANEL_PLAYBACK_ENDED: 410,
   PANEL_RANGE_UNSATISFIABLE: 416,
   PANEL_VAULT_REFUSED: 403,

@@ -4,6 +4,7 @@ import { RETENTION_CLASSES } from '../../cluster/contracts/recorder.js';
 import { DAY_MS } from './keys/key-plan.js';
 
 const WARNING_DAYS = [1, 7, 30];
+const CONSOLE_PIN_ALARM_MS = 7 * DAY_MS;
 const STATE_ALARMS: Readonly<Record<VaultStatus['state'], VaultAlarmCode | undefined>> = {
   unsealed: undefined,
   uninitialised: 'vaultUninitialised',
@@ -22,6 +23,7 @@ export interface AlarmInput {
   readonly journalProblem: string | null;
   readonly certificateExpiresWallMs: number;
   readonly mismatchedLogIds: readonly string[];
+  readonly recoveries: readonly { readonly fingerprint: string; readonly wallMs: number }[];
 }
 
 /** The text changes at each threshold, and not in between. */
@@ -65,5 +67,9 @@ export function decideAlarms(input: AlarmInput): VaultStatus['alarms'] {
       code: 'vaultAuditMismatch',
       detail: `audit log ${logId} was shortened, rewritten or replaced`,
     });
+  for (const { fingerprint } of input.recoveries.filter(
+    ({ wallMs }) => nowWallMs - wallMs < CONSOLE_PIN_ALARM_MS,
+  ))
+    alarms.push({ code: 'vaultConsolePin', detail: fingerprint });
   return alarms;
 }

@@ -22,6 +22,7 @@ import {
 import { Accesses } from './access/accesses.js';
 import { Approvers } from './access/approvers.js';
 import { AuditWitness } from './access/audit-witness.js';
+import { LegacyGrants } from './access/legacy-grants.js';
 import { Refusals } from './access/refusals.js';
 import { decideAlarms } from './alarms.js';
 import { refusal, vaultErrors } from './errors.js';
@@ -83,7 +84,17 @@ function createParts(options: VaultOptions) {
   const approvers = new Approvers(journal, options.isDemoLogin);
   const retention = new Retention({ siteId, vaultId, keyring, approvers, journal, clock });
   const witness = new AuditWitness({ nodeIds, credentials, journal, clock });
-  const accesses = new Accesses({ siteId, vaultId, keyring, approvers, witness, journal, clock });
+  const legacyGrants = new LegacyGrants(journal);
+  const accesses = new Accesses({
+    siteId,
+    vaultId,
+    keyring,
+    approvers,
+    legacyGrants,
+    witness,
+    journal,
+    clock,
+  });
   const certificates = (): VaultCertificates => {
     seal.requireInitialised();
     const missing = new Set(keyring.missing.map(({ fingerprint }) => fingerprint));
@@ -119,6 +130,7 @@ function createParts(options: VaultOptions) {
     retention,
     witness,
     accesses,
+    legacyGrants,
     certificates,
     rewrapper,
     drillKey: new DrillKey(token, journal),
@@ -140,6 +152,7 @@ function describe(parts: Parts): VaultStatus {
     approvers: approvers.list(),
     auditHeads: witness.heads,
     breakGlass: accesses.breakGlass,
+    legacyGrantsEndWallMs: parts.legacyGrants.endWallMs,
     alarms: decideAlarms({
       nowWallMs: clock.wallMs(),
       state: seal.state,
@@ -149,6 +162,7 @@ function describe(parts: Parts): VaultStatus {
       journalProblem: journal.problem,
       certificateExpiresWallMs: expiresWallMsOf(credentials),
       mismatchedLogIds: witness.mismatchedLogIds,
+      recoveries: approvers.recoveries,
     }),
   };
 }
@@ -279,6 +293,7 @@ export function createVault(options: VaultOptions): Vault {
     accesses.sweep();
     try {
       journal.ensureWritable();
+      parts.legacyGrants.recordUpgrade();
       await seal.refresh();
       lastProblem = undefined;
     } catch (error) {
@@ -305,6 +320,13 @@ export function createVault(options: VaultOptions): Vault {
     );
   };
 
+  const consoleMethods = Object.entries(
+    implement(VAULT_CONSOLE_CONTRACT, consoleHandlers(parts), invalidParam),
+  ).map(
+    ([method, handle]) =>
+      [method, method === 'pinApprover' ? refusals.guard(CONSOLE, method, handle) : handle] as const,
+  );
+
   return {
     start: async () => {
       await journal.load();
@@ -312,7 +334,7 @@ export function createVault(options: VaultOptions): Vault {
     },
     maintain,
     methodsFor,
-    consoleMethods: implement(VAULT_CONSOLE_CONTRACT, consoleHandlers(parts), invalidParam),
+    consoleMethods: Object.fromEntries(consoleMethods),
     close: () => {
       seal.close();
     },

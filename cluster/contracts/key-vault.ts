@@ -25,11 +25,13 @@ export const VOICEMAIL_GRANT_LIFETIME_MS_MAX = 366 * 24 * 3_600_000;
 
 const grant = object({
   /**
-   * `voicemail` is a department's standing grant. Its requester signs it for other users, and it releases only the
+   * `voicemail` is a department's standing grant. It releases to its listeners only the
    * segments that the recorder has marked with `mailbox`.
    */
   kind: oneOf('grant', 'voicemail'),
   mailbox: optional(text(64)),
+  /** The accounts that may use a voicemail grant. A grant of release 1.0 has none. */
+  listenerIds: optional(array(text(64))),
   grantId: text(64),
   siteId: text(32),
   /** An account ID. */
@@ -46,22 +48,32 @@ const grant = object({
   expiresWallMs: integer(0),
   /** How often each vault accepts the grant in `openAccess`. */
   usesMax: integer(1),
-  /** Signed by the requester instead of an approver. Limited to playing one call for at most an hour. */
+  /** Signed by the requester alone. Limited to playing one call for at most an hour. */
   isBreakGlass: boolean,
 });
 
 export type Grant = ValueOf<typeof grant>;
 
-/** A person's signature over a statement. Binary values are in base64url. */
-const approval = object({
+const approvalFields = {
   credentialId: text(1024),
   /** Browser key: ECDSA P-256 with SHA-256, as r || s. Passkey: the signature of the assertion. */
   signature: text(2048),
   /** Present for a passkey. */
   assertion: optional(object({ authenticatorData: text(2048), clientDataJSON: text(4096) })),
-});
+};
+
+/** A person's signature over a statement. Binary values are in base64url. */
+const approval = object(approvalFields);
 
 export type Approval = ValueOf<typeof approval>;
+
+/**
+ * The signatures of a grant's requester and approver, in either order. One is nested in the other for rolling upgrades:
+ * a 1.0 panel forwards the whole object, and a 1.0 vault verifies the outer signature.
+ */
+const grantApproval = object({ ...approvalFields, cosignature: optional(approval) });
+
+export type GrantApproval = ValueOf<typeof grantApproval>;
 
 /** The statement that two pinned people sign to pin another person's credential. */
 const credential = object({
@@ -81,7 +93,7 @@ export interface ApproverState {
   /** Short enough to compare by eye between the panel and the vault's console. */
   readonly fingerprint: string;
   readonly state: 'pending' | 'pinned' | 'revoked';
-  /** Account IDs, or the custodians' names if the credential was pinned at the console. */
+  /** Account IDs, and the custodians' names if the credential was pinned at the console. */
   readonly endorsedBy: readonly string[];
 }
 
@@ -127,6 +139,8 @@ export type VaultAlarmCode =
   | 'vaultJournalFailed'
   /** The vault's cluster certificate expires within 30 days, or has expired. */
   | 'vaultCertificateExpiring'
+  /** In the last 7 days, the console has stood in for an endorser after the first two people were pinned. */
+  | 'vaultConsolePin'
   /** A node presented an audit log that does not extend the one that the vault saw before. */
   | 'vaultAuditMismatch';
 
@@ -146,6 +160,8 @@ export interface VaultStatus {
     readonly callId: string;
     readonly wallMs: number;
   }[];
+  /** When the vault stops accepting the voicemail grants of release 1.0. A 1.0 vault omits it. */
+  readonly legacyGrantsEndWallMs?: number;
   readonly alarms: readonly ServiceAlarm<VaultAlarmCode>[];
 }
 
@@ -184,7 +200,8 @@ export const KEY_VAULT_CONTRACT = {
   /** Returns the tree size from which the consistency proof for `openAccess` must start; 0 for a new log. */
   auditSize: method({ logId: text(64) }).returns<{ readonly size: number }>(),
   /**
-   * Opens access to one recording for at most 30 minutes. The proof is for an audit entry with action
+   * Opens access to one recording for at most 30 minutes, if pinned keys of the requester and of another person have
+   * signed the grant. The proof is for an audit entry with action
    * `recordingAccessed`, actor `grant.requesterId` (for voicemail, the listener), subject `callId` and detail
    * `{ grantId, action, vaultId }`. Each entry is accepted once, within 10 minutes. Only the peer that opened an access
    * can use it.
@@ -193,7 +210,7 @@ export const KEY_VAULT_CONTRACT = {
    */
   openAccess: method({
     grant,
-    approval,
+    approval: grantApproval,
     callId: text(64),
     action: oneOf('play', 'export'),
     audit: anyValue as Schema<AuditProof>,

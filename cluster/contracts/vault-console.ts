@@ -60,6 +60,7 @@ export const VAULT_CONSOLE_CONTRACT = {
   /** Makes exactly one login attempt. */
   unseal: method({ pin }).returns<{ readonly done: true }>(),
   rotate: method({}).returns<{ readonly keys: readonly VaultKey[] }>(),
+  /** Stands in for one endorser. Another pinned person, if there is any, must have endorsed the credential. */
   pinApprover: method({ fingerprint: text(64), custodians }).returns<ApproverState>(),
   revokeApprover: method({ fingerprint: text(64) }).returns<ApproverState>(),
   /** Allows `rewrap` to the vault that has this fingerprint. */

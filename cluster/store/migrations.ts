@@ -23,7 +23,7 @@ import type { Statement, StorePort } from './store-port.js';
 import { SUPERVISION_TABLES } from './supervision-tables.js';
 import { SURGE_TABLES } from './surge-tables.js';
 import { SURVEY_TABLES } from './survey-tables.js';
-import { TICKET_TABLES } from './ticket-tables.js';
+import { TICKET_TABLES, VOICEMAIL_LISTENERS } from './ticket-tables.js';
 
 export interface Migration {
   readonly version: number;
@@ -517,6 +517,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 36, statements: HIS_REVIEW_TABLES },
   { version: 37, statements: SMS_RECEIPT_TABLES },
   { version: 38, statements: SITE_MERGES },
+  { version: 39, statements: VOICEMAIL_LISTENERS },
 ];
 
 const SCHEMA_VERSION =

@@ -74,3 +74,13 @@ export const TICKET_TABLES: readonly string[] = [
   'ALTER TABLE calls ADD COLUMN party_hash TEXT',
   'CREATE INDEX calls_party ON calls (party_hash, opened_wall_ms) WHERE party_hash IS NOT NULL',
 ];
+
+/** A grant of release 1.0 names no listeners, so it is limited to the department's members at the upgrade. */
+export const VOICEMAIL_LISTENERS: readonly string[] = [
+  'ALTER TABLE voicemail_grants ADD COLUMN approved_by TEXT',
+  'ALTER TABLE voicemail_grants ADD COLUMN legacy_listeners TEXT',
+  `UPDATE voicemail_grants SET legacy_listeners = (SELECT json_group_array(account_id) FROM accounts
+    WHERE account_id <> json_extract(statement, '$.requesterId')
+      AND department IN (SELECT value FROM json_each(accounts.json, '$.departments'))
+      AND EXISTS (SELECT 1 FROM json_each(accounts.json, '$.roles') WHERE value IN ('agent', 'supervisor', 'dutyManager')))`,
+];

@@ -126,7 +126,7 @@ function addApproverCommands(group: Command): void {
   addCommand(
     group,
     'pin <fingerprint>',
-    'accept a pending credential, given the fingerprint that its owner sees in the panel',
+    'stand in for one endorser of a pending credential, given the fingerprint that its owner sees in the panel',
     (vault, { custodian }, fingerprint) => vault('pinApprover', { fingerprint, custodians: custodian }),
     (approver) => formatApprovers([approver]),
   ).addOption(custodianOption());

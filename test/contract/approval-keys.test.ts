@@ -31,9 +31,12 @@ spec('approval keys', { deadlineMs: 60_000 }, (it) => {
     };
     for (const user of [admin, officer]) {
       await user.enrol();
-      const fingerprint = (await keyOf(user)).fingerprint!;
+      const { fingerprint, credential: own } = await keyOf(user);
+      await site.panel.vaults.refresh();
+      const endorsement = { credentialId: own.credentialId, approval: admin.key.sign(own) };
+      if (user === officer) await admin.ask('POST /api/approval-keys/endorse', { body: endorsement });
       for (const vault of site.vaults)
-        await vault.console('pinApprover', { fingerprint, custodians: ['Li', 'Wang'] });
+        await vault.console('pinApprover', { fingerprint: fingerprint!, custodians: ['Li', 'Wang'] });
     }
     const stolen = { kind: 'browserKey', key: admin.key.credential.publicKey, label: 'x' } as const;
     for (const body of [stolen, { ...stolen, key: 'AAAA' }, { ...stolen, kind: 'passkey' } as const])

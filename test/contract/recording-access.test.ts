@@ -2,6 +2,7 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { decodeALaw } from '../../cluster/base/tone.js';
+import type { GrantApproval } from '../../cluster/contracts/key-vault.js';
 import { signManifest } from '../../cluster/recording/manifest.js';
 import type {
   BreakGlassView,
@@ -13,6 +14,8 @@ import type {
 import { channelsOf } from '../support/panel/recording-client.js';
 import {
   byteAt,
+  decide,
+  requestSigned,
   startRecordingSite,
   type RecordingSite,
   type User,
@@ -50,9 +53,7 @@ spec('access to recordings', { deadlineMs: 60_000 }, (it, before) => {
   let manager: User;
 
   const request = (user: User, scope: object): Promise<RequestView> =>
-    user.call('recording-requests', { reason: 'complaint', caseNumber: 'C-1', ...scope });
-  const decide = (user: User, { requestId, grant }: RequestView, decision: string): Promise<RequestView> =>
-    user.call(`recording-requests/${requestId}/decision`, { decision, approval: user.sign(grant) });
+    requestSigned(user, { reason: 'complaint', caseNumber: 'C-1', ...scope });
   const grant = async (scope: object, user = officer): Promise<RequestView> =>
     decide(manager, await request(user, scope), 'approve');
   const open = (callId: string, user = officer, more: object = {}): Promise<PlaybackView> =>
@@ -168,7 +169,46 @@ spec('access to recordings', { deadlineMs: 60_000 }, (it, before) => {
       const entries = await site.audit.search({ subject: 'moved', outcome: 'done', limit: 50 });
       return entries[0]?.action === 'recordingRevoked' ? entries.map((entry) => entry.action) : undefined;
     });
-    assert.equal(done, ['recordingRevoked', 'recordingAccessed', 'recordingApproved', 'recordingRequested']);
+    assert.equal(done, [
+      'recordingRevoked',
+      'recordingAccessed',
+      'recordingApproved',
+      'recordingSigned',
+      'recordingRequested',
+    ]);
+  });
+
+  it('waits for the signature of a requester, also if release 1.0 has approved the request', async () => {
+    await site.addPart('old', minute(40), 1);
+    const asked = await officer.call<RequestView>('recording-requests', {
+      callId: 'old',
+      reason: 'r',
+      caseNumber: 'C',
+    });
+    assert.equal([asked.state, asked.decisions], ['unsigned', ['sign', 'withdraw']]);
+    await assertRejects(decide(manager, asked, 'approve'), /PANEL_REQUEST_UNSIGNED/);
+    await assertRejects(decide(manager, asked, 'sign'), /only the requester/);
+    await assertRejects(decide({ ...officer, sign: manager.sign }, asked, 'sign'), /PANEL_SIGNER_NOT_PINNED/);
+
+    const { cache } = site.panel.identity.options;
+    const stored = () => cache.approvals.find(({ approvalId }) => approvalId === asked.requestId)!;
+    const details = { ...stored().details, approval: JSON.stringify(manager.sign(asked.grant)) };
+    cache.merge({
+      approvals: [{ ...stored(), revision: 2, state: 'approved', decidedBy: manager.accountId, details }],
+    });
+    await assertRejects(open('old'), /PANEL_REQUEST_UNSIGNED/);
+    assert.is((await decide(officer, asked, 'sign')).state, 'approved');
+    assert.is((await open('old')).durationMs, 200);
+    // A 1.0 panel forwards this field, and a 1.0 vault expects the approver's signature outside.
+    const { credentialId, cosignature } = JSON.parse(stored().details['approval']!) as GrantApproval;
+    assert.equal(
+      [credentialId, cosignature?.credentialId],
+      [manager, officer].map(({ credential }) => credential.credentialId),
+    );
+    await waitFor(
+      'each refusal is in the audit log',
+      async () => (await site.audit.search({ subject: 'old', outcome: 'refused', limit: 50 })).length === 4,
+    );
   });
 
   it('serves no sample outside the granted range, and nothing if the stored grant was edited', async () => {

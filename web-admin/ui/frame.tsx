@@ -148,7 +148,9 @@ function Navigation({ pages, route, isDark }: NavigationProps): ReactNode {
   const waiting = (approvals ?? []).filter(
     ({ kind, requestedBy }) =>
       requestedBy !== account.accountId &&
-      (kind === KINDS.request ? hasRole(account, ...APPROVER_ROLES) : mayDecide(kind, account.roles)),
+      (kind === KINDS.request || kind === KINDS.voicemail
+        ? hasRole(account, ...APPROVER_ROLES)
+        : mayDecide(kind, account.roles)),
   );
   const reviews = hasRole(account, 'securityAdministrator') ? breakGlassCount : 0;
   const counts: Readonly<Record<string, number>> = {

@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { canonicalize } from 'json-canonicalize';
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { ParamsOf } from '../../../cluster/contracts/contract.js';
-import type { Grant, KeyVaultContract, VaultStatus } from '../../../cluster/contracts/key-vault.js';
+import type { Approval, Grant, KeyVaultContract, VaultStatus } from '../../../cluster/contracts/key-vault.js';
 import {
   deriveSegmentKey,
   openSegment,
@@ -17,6 +17,7 @@ import type { Keyring } from '../keys/keyring.js';
 import type { Approvers } from './approvers.js';
 import type { AuditWitness } from './audit-witness.js';
 import { findEntryProblem, findGrantProblem } from './check-grant.js';
+import type { LegacyGrants } from './legacy-grants.js';
 
 const ACCESS_LIFETIME_MS = 30 * 60_000;
 /** A session key is forgotten once it has not been used for this long. */
@@ -32,7 +33,7 @@ type Request<Name extends keyof KeyVaultContract> = ParamsOf<KeyVaultContract[Na
 interface Access {
   readonly peer: string;
   readonly grant: Grant;
-  readonly credentialId: string;
+  readonly credentialIds: readonly string[];
   readonly callId: string;
   readonly action: string;
   readonly expiresWallMs: number;
@@ -45,6 +46,7 @@ export interface AccessesOptions {
   readonly vaultId: string;
   readonly keyring: Keyring;
   readonly approvers: Approvers;
+  readonly legacyGrants: LegacyGrants;
   readonly witness: AuditWitness;
   readonly journal: Journal;
   readonly clock: Clock;
@@ -78,6 +80,8 @@ export class Accesses {
   readonly #accesses = new Map<string, Access>();
   /** Keyed by grant ID. */
   readonly #uses = new Map<string, number>();
+  /** The SHA-256 of each grant that has been used, keyed by its ID. */
+  readonly #digests = new Map<string, string>();
   #breakGlass: VaultStatus['breakGlass'][number][] = [];
 
   constructor(options: AccessesOptions) {
@@ -87,6 +91,7 @@ export class Accesses {
       if (event.type !== 'accessOpened') return;
       const { grantId, requesterId, callId } = event;
       this.#uses.set(grantId, (this.#uses.get(grantId) ?? 0) + 1);
+      this.#digests.set(grantId, event.grantSha256);
       if (event.isBreakGlass) this.#breakGlass.push({ grantId, requesterId, callId, wallMs });
     });
   }
@@ -97,19 +102,21 @@ export class Accesses {
   }
 
   open(peer: string, request: Request<'openAccess'>): { accessId: string; expiresWallMs: number } {
-    const { siteId, vaultId, approvers, witness, journal, clock } = this.#options;
+    const { siteId, vaultId, legacyGrants, witness, journal, clock } = this.#options;
     const { grant, approval, callId, action, audit } = request;
     const { grantId, isBreakGlass } = grant;
-    const { credentialId } = approval;
-    if (approvers.findPinned(credentialId) === undefined)
-      throw refusal("the signer's credential is not pinned in this vault");
-    const [signer] = approvers.findSigners(grant, [approval]);
-    if (signer === undefined) throw refusal('the signature does not match the grant');
+    const signatures = approval.cosignature === undefined ? [approval] : [approval, approval.cosignature];
+    const signerIds = [...new Set(signatures.map((signature) => this.#getSignerId(grant, signature)))];
+    const grantSha256 = sha256(canonicalize(grant));
+    // Break-glass is reviewed by grant ID, so an access under a reviewed ID would raise no alarm.
+    if ((this.#digests.get(grantId) ?? grantSha256) !== grantSha256)
+      throw refusal('the grant ID has already been used for other terms');
     const nowWallMs = clock.wallMs();
     const earlierUses = this.#uses.get(grantId) ?? 0;
     const use = {
       grant,
-      signerId: signer.accountId,
+      signerIds,
+      isLegacy: legacyGrants.accepts(grant, approval.credentialId, nowWallMs),
       callId,
       action,
       earlierUses,
@@ -128,9 +135,11 @@ export class Accesses {
       accessId,
       peer,
       grantId,
-      grantSha256: sha256(canonicalize(grant)),
+      grantSha256,
       requesterId: audit.entry.actor,
-      approverId: signer.accountId,
+      approverId: signerIds.find((id) => id !== grant.requesterId) ?? grant.requesterId,
+      signerIds,
+      ...(grant.mailbox === undefined ? {} : { mailbox: grant.mailbox }),
       isBreakGlass,
       callId,
       action,
@@ -140,7 +149,7 @@ export class Accesses {
     this.#accesses.set(accessId, {
       peer,
       grant,
-      credentialId,
+      credentialIds: signatures.map(({ credentialId }) => credentialId),
       callId,
       action,
       expiresWallMs,
@@ -194,14 +203,23 @@ export class Accesses {
         this.#accesses.delete(accessId);
   }
 
+  #getSignerId(grant: Grant, signature: Approval): string {
+    const { approvers } = this.#options;
+    if (approvers.findPinned(signature.credentialId) === undefined)
+      throw refusal("a signer's credential is revoked or not pinned in this vault");
+    const [signer] = approvers.findSigners(grant, [signature]);
+    if (signer === undefined) throw refusal('the signature does not match the grant');
+    return signer.accountId;
+  }
+
   #get(peer: string, accessId: string): Access {
     const { approvers, journal, clock } = this.#options;
     const access = this.#accesses.get(accessId);
     if (access === undefined || clock.wallMs() >= access.expiresWallMs)
       throw vaultErrors.VAULT_ACCESS_UNKNOWN();
     if (access.peer !== peer) throw refusal('the access was opened by another panel');
-    if (approvers.findPinned(access.credentialId) === undefined)
-      throw refusal("the signer's credential has been revoked");
+    if (access.credentialIds.some((id) => approvers.findPinned(id) === undefined))
+      throw refusal("a signer's credential has been revoked");
     journal.ensureWritable();
     return access;
   }

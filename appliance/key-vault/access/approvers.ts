@@ -19,6 +19,8 @@ interface Approver {
   /** Credential IDs. */
   readonly endorsers: Set<string>;
   pinnedBy?: readonly string[];
+  /** When the console pinned it, if two people had been pinned before. */
+  recoveredWallMs?: number;
   isRevoked: boolean;
 }
 
@@ -36,13 +38,20 @@ export class Approvers {
   constructor(journal: Journal, isDemo: boolean) {
     this.#journal = journal;
     this.#isDemo = isDemo;
-    journal.subscribe((event) => {
-      this.#apply(event);
+    journal.subscribe((event, wallMs) => {
+      this.#apply(event, wallMs);
     });
   }
 
   list(): readonly ApproverState[] {
     return [...this.#approvers.values()].map((approver) => this.#describe(approver));
+  }
+
+  /** The keys that the console has pinned after the first two people's. */
+  get recoveries(): readonly { readonly fingerprint: string; readonly wallMs: number }[] {
+    return [...this.#approvers.values()].flatMap(({ fingerprint, recoveredWallMs: wallMs }) =>
+      wallMs === undefined ? [] : { fingerprint, wallMs },
+    );
   }
 
   findPinned(credentialId: string): ApproverCredential | undefined {
@@ -78,11 +87,32 @@ export class Approvers {
     return this.#describe(approver);
   }
 
+  /**
+   * The custodians' names are only typed, so the console counts as one endorser. It pins a key by itself only while no
+   * other person has a pinned key, and so cannot add a second person behind the back of the first.
+   */
   pinAtConsole(fingerprint: string, custodians: readonly string[]): ApproverState {
-    const { credential, state } = this.getByFingerprint(fingerprint);
+    const found = this.getByFingerprint(fingerprint);
+    const {
+      credential: { credentialId, accountId },
+      state,
+      endorsedBy,
+    } = found;
     if (state === 'revoked') throw refusal('the credential is revoked; its owner must enrol a new one');
-    if (state === 'pending')
-      this.#journal.append({ type: 'approverPinned', credentialId: credential.credentialId, by: custodians });
+    if (state === 'pinned') return found;
+    const everPinned = [...this.#approvers.values()].filter(({ pinnedBy }) => pinnedBy !== undefined);
+    const hasEndorser = everPinned.some((one) => !one.isRevoked && one.credential.accountId !== accountId);
+    if (hasEndorser && endorsedBy.length === 0)
+      throw refusal(
+        'the console stands in for only one endorser; another person with a pinned key must first endorse this key on the Keys page',
+      );
+    const isRecovery = new Set(everPinned.map(({ credential }) => credential.accountId)).size >= 2;
+    this.#journal.append({
+      type: 'approverPinned',
+      credentialId,
+      by: [...endorsedBy, ...custodians],
+      isRecovery,
+    });
     return this.getByFingerprint(fingerprint);
   }
 
@@ -136,7 +166,7 @@ export class Approvers {
     return { credential, fingerprint, state: this.#stateOf(approver), endorsedBy };
   }
 
-  #apply(event: VaultEvent): void {
+  #apply(event: VaultEvent, wallMs: number): void {
     if (event.type === 'approverEnrolled') {
       const { credential } = event;
       this.#approvers.set(credential.credentialId, {
@@ -152,5 +182,6 @@ export class Approvers {
     if (event.type === 'approverEndorsed') approver.endorsers.add(event.byCredentialId);
     else if (event.type === 'approverPinned') approver.pinnedBy = event.by;
     else if (event.type === 'approverRevoked') approver.isRevoked = true;
+    if (event.type === 'approverPinned' && event.isRecovery === true) approver.recoveredWallMs = wallMs;
   }
 }

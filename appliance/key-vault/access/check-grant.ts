@@ -13,8 +13,10 @@ const ENTRY_AGE_MS_MAX = 10 * 60_000;
 
 export interface GrantUse {
   readonly grant: Grant;
-  /** The account whose pinned credential has signed the grant. */
-  readonly signerId: string;
+  /** The accounts whose pinned credentials have signed the grant. */
+  readonly signerIds: readonly string[];
+  /** True for a voicemail grant of release 1.0 that the vault still honours. */
+  readonly isLegacy: boolean;
   readonly callId: string;
   readonly action: Grant['actions'][number];
   readonly earlierUses: number;
@@ -29,28 +31,37 @@ function findBroken(rules: readonly Rule[]): string | undefined {
   return rules.find(([isMet]) => !isMet)?.[1];
 }
 
-function signerRules({ grant, signerId }: GrantUse): readonly Rule[] {
+function signerRules({ grant, signerIds, isLegacy }: GrantUse): readonly Rule[] {
+  const isApproved = signerIds.some((id) => id !== grant.requesterId);
+  return [
+    [signerIds.includes(grant.requesterId), 'the grant must be signed by its requester, with a pinned key'],
+    [
+      isApproved || grant.isBreakGlass || isLegacy,
+      'a second person must sign, because requesters cannot approve their own grant',
+    ],
+  ];
+}
+
+function kindRules({ grant, isLegacy }: GrantUse): readonly Rule[] {
   const lifetimeMs = grant.expiresWallMs - grant.notBeforeWallMs;
+  const isPlaybackOnly = grant.actions.every((action) => action === 'play');
+  if (grant.isBreakGlass) {
+    return [
+      [grant.kind === 'grant', 'a voicemail grant cannot be a break-glass grant'],
+      [grant.callIds?.length === 1, 'a break-glass grant must name exactly one call'],
+      [isPlaybackOnly, 'a break-glass grant allows only playback'],
+      [lifetimeMs <= BREAK_GLASS_LIFETIME_MS_MAX, 'the break-glass grant is valid for more than an hour'],
+    ];
+  }
   if (grant.kind === 'voicemail') {
     return [
       [grant.mailbox !== undefined, 'a voicemail grant must name a department'],
-      [signerId === grant.requesterId, 'a voicemail grant must be signed by its requester'],
-      [grant.actions.every((action) => action === 'play'), 'a voicemail grant allows only playback'],
+      [grant.listenerIds !== undefined || isLegacy, 'a voicemail grant must name its listeners'],
+      [isPlaybackOnly, 'a voicemail grant allows only playback'],
       [lifetimeMs <= VOICEMAIL_GRANT_LIFETIME_MS_MAX, 'the voicemail grant is valid for more than a year'],
     ];
   }
-  if (!grant.isBreakGlass) {
-    return [
-      [signerId !== grant.requesterId, 'the requester cannot approve their own grant'],
-      [lifetimeMs <= GRANT_LIFETIME_MS_MAX, 'the grant is valid for more than 30 days'],
-    ];
-  }
-  return [
-    [signerId === grant.requesterId, 'a break-glass grant must be signed by its requester'],
-    [grant.callIds?.length === 1, 'a break-glass grant must name exactly one call'],
-    [grant.actions.every((action) => action === 'play'), 'a break-glass grant allows only playback'],
-    [lifetimeMs <= BREAK_GLASS_LIFETIME_MS_MAX, 'the break-glass grant is valid for more than an hour'],
-  ];
+  return [[lifetimeMs <= GRANT_LIFETIME_MS_MAX, 'the grant is valid for more than 30 days']];
 }
 
 /** Returns why the grant does not allow this use. */
@@ -58,6 +69,7 @@ export function findGrantProblem(use: GrantUse): string | undefined {
   const { grant, nowWallMs } = use;
   return findBroken([
     ...signerRules(use),
+    ...kindRules(use),
     [grant.siteId === use.siteId, 'the grant is for another site'],
     [nowWallMs + CLOCK_SKEW_MS_MAX >= grant.notBeforeWallMs, 'the grant is not valid yet'],
     [nowWallMs < grant.expiresWallMs, 'the grant has expired'],
@@ -71,6 +83,7 @@ export function findGrantProblem(use: GrantUse): string | undefined {
 export function findEntryProblem(use: GrantUse, entry: AuditProof['entry']): string | undefined {
   const { grant } = use;
   const isStanding = grant.kind === 'voicemail';
+  const isListener = grant.listenerIds?.includes(entry.actor) ?? entry.actor !== grant.requesterId;
   const isMatch =
     entry.action === 'recordingAccessed' &&
     entry.outcome === 'done' &&
@@ -81,7 +94,7 @@ export function findEntryProblem(use: GrantUse, entry: AuditProof['entry']): str
     entry.detail['vaultId'] === use.vaultId;
   return findBroken([
     [isMatch, 'the audit entry does not describe this access'],
-    [!isStanding || entry.actor !== use.signerId, 'the signer of a voicemail grant cannot use it'],
+    [!isStanding || isListener, 'the voicemail grant does not name this listener'],
     [
       Math.abs(use.nowWallMs - entry.wallMs) <= ENTRY_AGE_MS_MAX,
       "the audit entry's time differs from the vault's clock by more than 10 minutes",

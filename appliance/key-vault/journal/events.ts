@@ -18,6 +18,9 @@ export interface AccessOpened {
   readonly requesterId: string;
   readonly approverId: string;
   readonly isBreakGlass: boolean;
+  /** The accounts that have signed the grant. Absent in the entries of release 1.0. */
+  readonly signerIds?: readonly string[];
+  readonly mailbox?: string;
   readonly callId: string;
   readonly action: string;
   readonly entryId: string;
@@ -29,7 +32,7 @@ export interface AccessOpened {
 
 export type VaultEvent =
   | { readonly type: 'ceremonyStarted' | 'initialised' | 'tokenAbandoned'; readonly custodians: Custodians }
-  | { readonly type: 'sealed' | 'unsealed' | 'pinRejected' | 'journalRecovered' }
+  | { readonly type: 'sealed' | 'unsealed' | 'pinRejected' | 'journalRecovered' | 'twoSignaturesRequired' }
   | {
       readonly type: 'keyAdded';
       readonly label: string;
@@ -63,7 +66,13 @@ export type VaultEvent =
     }
   | { readonly type: 'approverEnrolled'; readonly credential: ApproverCredential }
   | { readonly type: 'approverEndorsed'; readonly credentialId: string; readonly byCredentialId: string }
-  | { readonly type: 'approverPinned'; readonly credentialId: string; readonly by: readonly string[] }
+  | {
+      readonly type: 'approverPinned';
+      readonly credentialId: string;
+      readonly by: readonly string[];
+      /** Pinned at the console, although two people had been pinned before. */
+      readonly isRecovery?: boolean;
+    }
   | { readonly type: 'approverRevoked'; readonly credentialId: string; readonly peer: string }
   | AccessOpened
   | {

@@ -168,10 +168,6 @@ spec('tickets in a browser', { deadlineMs: 240_000 }, (it, before) => {
 
   it('shows voicemail and missed calls', async () => {
     await inspect('voicemail', 'voicemail', () => see('.ant-table-row'));
-    await inspect('voicemail-grants', 'voicemail', async () => {
-      await pages.page.locator('.page-head button').click();
-      await see('.ant-modal .ant-table-row');
-    });
     await inspect('missed-calls', 'missed-calls', () => see('.ant-table-row'));
   });
 

@@ -3,14 +3,13 @@ import { encodeALaw } from '../../../cluster/base/tone.js';
 import type { TranscriptLine } from '../../../cluster/contracts/transcript.js';
 import { applyMigrations } from '../../../cluster/store/migrations.js';
 import type { Statement } from '../../../cluster/store/store-port.js';
-import type { RequestView } from '../../../web-admin/features/recordings/api.js';
 import type { KeywordQuality } from '../../../web-admin/features/speech/api.js';
 import { EXAMPLE_DIRECTORY, exampleSnapshot } from '../../support/browser/example-snapshot.js';
 import { findViolations } from '../../support/browser/find-violations.js';
 import { PagesBrowser } from '../../support/browser/pages-browser.js';
 import { exampleSpeechStatus } from '../../support/panel/example-speech.js';
 import { EMPTY_CONTROL, WALL_MS } from '../../support/panel/open-panel.js';
-import { startRecordingSite } from '../../support/panel/recording-site.js';
+import { requestSigned, startRecordingSite } from '../../support/panel/recording-site.js';
 import { callOf, prepareScreenPop, seatOf, talkingAt } from '../../support/panel/screen-pop-site.js';
 import { projectRoot } from '../../support/project-files.js';
 import { assert, spec } from '../../support/spec.js';
@@ -336,7 +335,7 @@ spec('the stored transcript', { deadlineMs: 120_000 }, (it) => {
     await site.storePart({ partId: 'p1', callId: 'c1', generation: 1 }, audio);
     await site.addTranscript('c1', lines);
     const request = { callId: 'c1', reason: '急救来电复核', caseNumber: 'ZL-2026-0412' };
-    const { requestId, grant } = await officer.call<RequestView>('recording-requests', request);
+    const { requestId, grant } = await requestSigned(officer, request);
     await manager.call(`recording-requests/${requestId}/decision`, {
       decision: 'approve',
       approval: manager.sign(grant),

@@ -175,12 +175,23 @@ spec('supervision in a browser', { deadlineMs: 240_000 }, (it, before) => {
     await button('Request access (5)').click();
     await page.getByRole('dialog').getByLabel('Case').fill('QA-2027-03');
     await page.getByRole('dialog').locator('.ant-btn-primary').click();
-    await page.getByRole('cell', { name: 'Pending' }).nth(4).waitFor();
+    await page.getByRole('cell', { name: 'Requester to sign' }).nth(4).waitFor();
 
     const headers = panel.headers(await panel.logIn(['dutyManager']));
     const url = '/api/recording-requests';
     const [request] = (await panel.server.inject({ url, headers })).json<RequestView[]>();
     const payload = { decision: 'approve', approval: createApprover('manager').sign(request!.grant) };
+    // This panel has no vault that could activate the browser's key.
+    await page.evaluate(
+      async ([path, body]) => {
+        await fetch(path, {
+          method: 'POST',
+          headers: { 'content-type': 'application/json', 'x-wardline': '1' },
+          body,
+        });
+      },
+      [`${url}/${request!.requestId}/decision`, JSON.stringify({ ...payload, decision: 'sign' })] as const,
+    );
     await panel.server.inject({
       method: 'POST',
       url: `${url}/${request!.requestId}/decision`,

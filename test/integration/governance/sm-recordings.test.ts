@@ -53,7 +53,8 @@ spec('recordings under the SM profile', { deadlineMs: 90_000 }, (it) => {
 
     rmSync(`${w.folder}/journal.jsonl`);
     await w.restart();
-    await w.panel('enrolApprover', { credential: scene.bob.credential, endorsements: [] });
+    for (const { credential } of [scene.alice, scene.bob])
+      await w.panel('enrolApprover', { credential, endorsements: [] });
     for (const part of parts) await assertPlays(part);
   });
 

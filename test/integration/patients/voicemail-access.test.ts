@@ -3,12 +3,18 @@ import { encryptCallNumbers, partyHashes } from '../../../cluster/store/cdr/call
 import { signManifest } from '../../../cluster/recording/manifest.js';
 import type { TicketView } from '../../../web-admin/features/tickets/api.js';
 import type { MissedCall, VoicemailView } from '../../../web-admin/features/voicemail/api.js';
-import { standingGrantOf } from '../../../web-admin/features/voicemail/model/standing-grant.js';
 import { BusinessNode } from '../../support/business/business-node.js';
 import { channelsOf } from '../../support/panel/recording-client.js';
-import { startRecordingSite, type RecordingSite, type User } from '../../support/panel/recording-site.js';
+import {
+  decide,
+  requestSigned,
+  startRecordingSite,
+  type RecordingSite,
+  type User,
+} from '../../support/panel/recording-site.js';
 import { assert, spec } from '../../support/spec.js';
 import { dataKey } from '../../support/store/test-data-key.js';
+import { createGrant } from '../../support/vault/test-approver.js';
 import { waitFor } from '../../support/wait.js';
 
 const BASE = Date.now() - 3_600_000;
@@ -18,6 +24,7 @@ spec('voicemail and missed calls', { deadlineMs: 120_000 }, (it, before) => {
   let site: RecordingSite;
   let manager: User;
   let agent: User;
+  let officer: User;
 
   function addCall(callId: string, at: number, number: string, columns: object = {}): Promise<void> {
     const row = {
@@ -47,15 +54,12 @@ spec('voicemail and missed calls', { deadlineMs: 120_000 }, (it, before) => {
   }
 
   async function grant(signer: User, changes: object = {}): Promise<void> {
-    const terms = { grantId: crypto.randomUUID(), notBeforeWallMs: Date.now() - 60_000 };
-    const statement = standingGrantOf({
-      ...terms,
-      siteId: 'box',
-      signerId: signer.accountId,
-      department: 'reception',
-    });
-    const body = { ...terms, approval: signer.sign({ ...statement, ...changes }) };
-    assert.is((await signer.send('PUT', 'voicemail-grants/reception', body)).statusCode, 200);
+    const request = await requestSigned(
+      signer,
+      { listenerIds: [agent.accountId] },
+      'voicemail-grants/reception/requests',
+    );
+    await decide(officer, { ...request, grant: { ...request.grant, ...changes } }, 'approve');
   }
 
   /** Returns the length of the audio in seconds, or the error. */
@@ -67,21 +71,54 @@ spec('voicemail and missed calls', { deadlineMs: 120_000 }, (it, before) => {
   before(async (t) => {
     site = await startRecordingSite(t);
     manager = await site.logIn('dutyManager', ['reception']);
+    officer = await site.logIn('complianceOfficer');
     agent = await site.logIn('agent', ['reception']);
     await Promise.all([site.panel.vaults.refresh(), site.panel.live.refreshDirectory()]);
   });
 
-  it('plays only the message of a call, only to members, and only while the grant is in force', async () => {
+  it('keeps a grant of release 1.0 for the members of that time, and asks for its renewal', async () => {
     await addMessage('mixed', 0);
     await site.addPart('mixed', minute(0), 3);
     await site.addPart('mixed', minute(0) + 20_000, 2, 2, 'reception');
+    const old = createGrant(minute(30), {
+      kind: 'voicemail',
+      mailbox: 'reception',
+      siteId: 'box',
+      callIds: ['mixed'],
+      requesterId: manager.accountId,
+    });
+    await site.execute([
+      `INSERT INTO voicemail_grants (grant_id, department, statement, approval, expires_wall_ms, legacy_listeners)
+        VALUES (?, 'reception', ?, ?, ?, ?)`,
+      old.grantId,
+      JSON.stringify(old),
+      JSON.stringify(manager.sign(old)),
+      old.expiresWallMs,
+      JSON.stringify([agent.accountId]),
+    ]);
+    assert.match(await play(agent, 'mixed'), 'a second person must sign');
+    await site.vaults[0].upgrade();
+    assert.is(await play(agent, 'mixed'), '0.4');
+    assert.match(await play(await site.logIn('agent', ['reception']), 'mixed'), 'VOICEMAIL_NO_GRANT');
+    const isDue = async (): Promise<boolean> => {
+      await site.panel.tasks.find(({ name }) => name === 'voicemail-grants')!.run();
+      return (await site.panel.live.snapshot()).alarms!.some(({ code }) => code === 'voicemailGrantDue');
+    };
+    assert.ok(await isDue());
+    await grant(manager);
+    assert.not(await isDue());
+    await manager.send('DELETE', 'voicemail-grants/reception');
+  });
+
+  it('plays only the message of a call, only to listeners, and only while the grant is in force', async () => {
     assert.match(await play(agent, 'mixed'), 'VOICEMAIL_NO_GRANT');
     await grant(manager);
     assert.is(await play(agent, 'mixed'), '0.4');
     assert.match(await play(manager, 'mixed'), 'VOICEMAIL_NO_GRANT');
     assert.match(await play(await site.logIn('dutyManager'), 'mixed'), 'VOICEMAIL_NO_GRANT');
     assert.match(await play(await site.logIn('agent', ['pharmacy']), 'mixed'), 'PANEL_NOT_FOUND');
-    const sql = "SELECT actor FROM audit_entries WHERE action = 'recordingAccessed' AND subject = 'mixed'";
+    const sql =
+      "SELECT DISTINCT actor FROM audit_entries WHERE action = 'recordingAccessed' AND subject = 'mixed'";
     await waitFor(
       'the access is in the audit log',
       async () => (await site.store.query([sql], 'weak', 5000)).length > 0,

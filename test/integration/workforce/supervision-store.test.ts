@@ -2,9 +2,14 @@
 import { lastDays, periodOf } from '../../../web-admin/features/calls/model/whole-days.js';
 import type { ReviewView } from '../../../web-admin/features/quality/api.js';
 import type { TodayView } from '../../../web-admin/features/queue-metrics/api.js';
-import type { PlaybackView, RequestView } from '../../../web-admin/features/recordings/api.js';
+import type { PlaybackView } from '../../../web-admin/features/recordings/api.js';
 import type { ApiResponse } from '../../../web-admin/http/contract.js';
-import { startRecordingSite, type RecordingSite, type User } from '../../support/panel/recording-site.js';
+import {
+  requestSigned,
+  startRecordingSite,
+  type RecordingSite,
+  type User,
+} from '../../support/panel/recording-site.js';
 import { addStaff, planCdr, planStep } from '../../support/panel/supervision-site.js';
 import { assert, spec } from '../../support/spec.js';
 
@@ -141,7 +146,7 @@ spec('supervision with a real store', { deadlineMs: 120_000 }, (it, before) => {
     const score = { ratings: ['met', 'met'], comment: '', revision: 0 };
     assert.is(await failureOf(supervisor.call('quality/reviews/q1', score)), 'PANEL_NO_GRANT');
     const request = (callIds: string[]) =>
-      supervisor.call<RequestView>('recording-requests', { callIds, reason: 'review', caseNumber: 'Q-1' });
+      requestSigned(supervisor, { callIds, reason: 'review', caseNumber: 'Q-1' });
     assert.is(await failureOf(request(['q1', 'foreign'])), 'PANEL_RECORDING_NOT_FOUND');
     // The vaults use the real time, which the panel's clock is now ahead of.
     site.panel.clock.jumpWall(Date.now() - site.panel.clock.wallMs());

@@ -1,6 +1,6 @@
 /**
  * Finds, requests, approves and downloads recordings through the API of a lab site that has the demo login. The
- * compliance officer listens, and the duty manager approves with a software key.
+ * compliance officer listens, and the duty manager approves. Both sign with software keys.
  */
 import { randomUUID } from 'node:crypto';
 import { readFile, rm } from 'node:fs/promises';
@@ -11,7 +11,6 @@ import type { PlaybackView, RecordingView, RequestView } from '../../../web-admi
 import type { Body } from '../../../web-admin/http/contract.js';
 import { createApprover } from '../vault/test-approver.js';
 import { notYet, waitFor } from '../wait.js';
-import { standingGrantOf } from '../../../web-admin/features/voicemail/model/standing-grant.js';
 
 type Host = Pick<Box, 'site' | 'stateFolder' | 'runIn'>;
 
@@ -44,7 +43,10 @@ export class RecordingClient {
   readonly #box: Host;
   readonly #url: string;
   readonly #id = randomUUID();
-  readonly #approver = createApprover('demo-dutyManager');
+  readonly #keys = {
+    complianceOfficer: createApprover('demo-complianceOfficer'),
+    dutyManager: createApprover('demo-dutyManager'),
+  };
 
   private constructor(box: Host, address: string) {
     this.#box = box;
@@ -65,8 +67,10 @@ export class RecordingClient {
   /** @param address The address or service address of any node, with an optional port. */
   static async open(box: Host, address: string): Promise<RecordingClient> {
     const client = await RecordingClient.logIn(box, address);
-    const key = client.#approver.credential.publicKey;
-    await client.call('dutyManager', 'approval-keys', { kind: 'browserKey', key, label: 'test' });
+    for (const role of ['complianceOfficer', 'dutyManager'] as const) {
+      const key = client.#keys[role].credential.publicKey;
+      await client.call(role, 'approval-keys', { kind: 'browserKey', key, label: 'test' });
+    }
     return client;
   }
 
@@ -106,12 +110,9 @@ export class RecordingClient {
   }
 
   /** Requests one recording (`callId`) or a time range (`from`, `to`). */
-  request(scope: Partial<Body<'POST /api/recording-requests'>>): Promise<RequestView> {
-    return this.call('complianceOfficer', 'recording-requests', {
-      reason: 'test',
-      caseNumber: 'T-1',
-      ...scope,
-    });
+  async request(scope: Partial<Body<'POST /api/recording-requests'>>): Promise<RequestView> {
+    const body = { reason: 'test', caseNumber: 'T-1', ...scope };
+    return this.#sign('complianceOfficer', await this.call('complianceOfficer', 'recording-requests', body));
   }
 
   /** Like `request`, and approves the request. */
@@ -119,22 +120,19 @@ export class RecordingClient {
     return this.approve(await this.request(scope));
   }
 
-  approve({ requestId, grant }: RequestView): Promise<RequestView> {
-    const decision = { decision: 'approve', approval: this.#approver.sign(grant) };
-    return this.call('dutyManager', `recording-requests/${requestId}/decision`, decision);
+  approve(request: RequestView): Promise<RequestView> {
+    return this.#sign('dutyManager', request);
   }
 
-  /** Signs a department's standing grant for its voicemail, as the duty manager. */
+  /** Requests and approves a standing grant that lets the supervisor play a department's voicemail. */
   async grantVoicemail(department: string): Promise<void> {
-    const { siteId } = await this.call<{ siteId: string }>('dutyManager', 'settings');
-    const terms = { grantId: randomUUID(), notBeforeWallMs: Date.now() };
-    const grant = standingGrantOf({ ...terms, siteId, signerId: 'demo-dutyManager', department });
-    await this.call(
-      'dutyManager',
-      `voicemail-grants/${department}`,
-      { ...terms, approval: this.#approver.sign(grant) },
-      'PUT',
+    const body = { listenerIds: ['demo-supervisor'] };
+    const request = await this.call<RequestView>(
+      'complianceOfficer',
+      `voicemail-grants/${department}/requests`,
+      body,
     );
+    await this.approve(await this.#sign('complianceOfficer', request));
   }
 
   async playVoicemail(role: DemoRole, callId: string): Promise<ReturnType<typeof channelsOf>> {
@@ -166,6 +164,14 @@ export class RecordingClient {
     // Reading the audio may have found corrupt segments.
     const after = await this.call<PlaybackView>('complianceOfficer', `playbacks/${playback.playbackId}`);
     return { ...after, ...channelsOf(body) };
+  }
+
+  #sign(role: 'complianceOfficer' | 'dutyManager', { requestId, grant }: RequestView): Promise<RequestView> {
+    const body = {
+      decision: role === 'dutyManager' ? 'approve' : 'sign',
+      approval: this.#keys[role].sign(grant),
+    };
+    return this.call(role, `recording-requests/${requestId}/decision`, body);
   }
 
   async #send(

@@ -20,12 +20,13 @@ import { sha256Of, signManifest } from '../../../cluster/recording/manifest.js';
 import { encodeLine } from '../../../cluster/recording/transcript-segment.js';
 import { applyMigrations } from '../../../cluster/store/migrations.js';
 import type { Statement } from '../../../cluster/store/store-port.js';
+import type { RequestView } from '../../../web-admin/features/recordings/api.js';
 import { createTestCa } from '../pki/test-credentials.js';
 import type { TestContext } from '../spec.js';
 import { makeFolder } from '../store/make-folder.js';
 import { startRqlited } from '../store/rqlited-group.js';
 import { createApprover, type TestApprover } from '../vault/test-approver.js';
-import { startTestVault } from '../vault/test-vault.js';
+import { pinKey, startTestVault } from '../vault/test-vault.js';
 import { openPanel, type PanelSetup } from './open-panel.js';
 
 const DEADLINE_MS = 10_000;
@@ -66,6 +67,24 @@ export interface User extends TestApprover {
   readonly renew: () => Promise<void>;
 }
 
+/** Sends a decision with the user's signature over the grant. */
+export function decide(
+  user: User,
+  { requestId, grant }: RequestView,
+  decision: string,
+): Promise<RequestView> {
+  return user.call(`recording-requests/${requestId}/decision`, { decision, approval: user.sign(grant) });
+}
+
+/** Makes a request and signs it, as the pages do. */
+export async function requestSigned(
+  user: User,
+  body: object,
+  path = 'recording-requests',
+): Promise<RequestView> {
+  return decide(user, await user.call(path, body), 'sign');
+}
+
 export type RecordingSite = Awaited<ReturnType<typeof startRecordingSite>>;
 
 export async function startRecordingSite(t: TestContext, setup: PanelSetup = {}) {
@@ -74,9 +93,13 @@ export async function startRecordingSite(t: TestContext, setup: PanelSetup = {})
   const { client: store } = await startRqlited(t);
   await applyMigrations(store, { nowWallMs: Date.now(), deadlineMs: DEADLINE_MS });
   const vaults = [
-    await startTestVault(t, { issue, siteId: 'box', vaultId: 'v' }),
-    await startTestVault(t, { issue, siteId: 'box', vaultId: 'c' }),
+    await startTestVault(t, { issue, siteId: 'box', vaultId: 'v', isDemoLogin: false }),
+    await startTestVault(t, { issue, siteId: 'box', vaultId: 'c', isDemoLogin: false }),
   ] as const;
+  const endorsers = [createApprover('first'), createApprover('second')];
+  for (const vault of vaults)
+    for (const [index, { credential }] of endorsers.entries())
+      await pinKey(vault, credential, ...endorsers.slice(0, index));
   const recipients = await Promise.all(
     vaults.map(async ({ vaultId, panel }) =>
       readRecipient(vaultId, (await panel('certificates')).encryption.outpatient, Date.now()),
@@ -187,6 +210,11 @@ export async function startRecordingSite(t: TestContext, setup: PanelSetup = {})
     return store.execute(statements, DEADLINE_MS);
   }
 
+  /** Has two people endorse a key in both vaults. */
+  async function pin(credential: TestApprover['credential']): Promise<void> {
+    for (const vault of vaults) await pinKey(vault, credential, ...endorsers);
+  }
+
   /** Logs in a new user whose approval key both vaults have pinned. */
   async function logIn(role: string, departments: readonly string[] = []): Promise<User> {
     const before = panel.identity.options.cache.accounts.map(({ accountId }) => accountId);
@@ -195,8 +223,7 @@ export async function startRecordingSite(t: TestContext, setup: PanelSetup = {})
       (one) => !before.includes(one.accountId),
     )!;
     const approver = createApprover(accountId);
-    for (const vault of vaults)
-      await vault.panel('enrolApprover', { credential: approver.credential, endorsements: [] });
+    await pin(approver.credential);
     const send: User['send'] = (method, path, body, more = {}) =>
       panel.server.inject({
         method,
@@ -229,6 +256,7 @@ export async function startRecordingSite(t: TestContext, setup: PanelSetup = {})
     addPart,
     addTranscript,
     execute,
+    pin,
     logIn,
   };
 }

@@ -2,11 +2,10 @@
 import { readFileSync } from 'node:fs';
 import { businessErrors } from '../../../appliance/business/errors.js';
 import type { PatientCard } from '../../../cluster/contracts/business.js';
-import type { RequestView } from '../../../web-admin/features/recordings/api.js';
 import { findFreePort } from '../free-port.js';
 import { makeLoopbackCertificate } from '../panel/loopback-certificate.js';
 import type { OpenedPanel } from '../panel/open-panel.js';
-import { startRecordingSite } from '../panel/recording-site.js';
+import { requestSigned, startRecordingSite } from '../panel/recording-site.js';
 import type { TestContext } from '../spec.js';
 import { makeFolder } from '../store/make-folder.js';
 import { TestPartner } from './test-partner.js';
@@ -142,7 +141,7 @@ export async function startSharingSite(t: TestContext) {
   /** Requests and approves the export of a recording. */
   async function grant(callId: string, caseNumber: string, sign = manager.sign): Promise<string> {
     const body = { callId, caseNumber, reason: 'referral', export: true };
-    const request = await officer.call<RequestView>('recording-requests', body);
+    const request = await requestSigned(officer, body);
     const decision = { decision: 'approve', approval: sign(request.grant) };
     await manager.call(`recording-requests/${request.requestId}/decision`, decision);
     return request.requestId;

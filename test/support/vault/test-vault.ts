@@ -4,17 +4,19 @@ import { copyFileSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import type { VaultEvent } from '../../../appliance/key-vault/journal/events.js';
+import { Journal } from '../../../appliance/key-vault/journal/journal.js';
 import { SOFT_HSM_MODULE, softHsmConfigFile } from '../../../appliance/key-vault/token/soft-hsm.js';
 import { createVault, type Vault, type VaultOptions } from '../../../appliance/key-vault/vault.js';
 import { RealClock } from '../../../cluster/base/clock.js';
 import { serveRpc } from '../../../cluster/base/local-rpc.js';
 import { openLog } from '../../../cluster/base/log.js';
 import { createClient, type Client } from '../../../cluster/contracts/contract.js';
-import type { KeyVaultContract } from '../../../cluster/contracts/key-vault.js';
+import type { ApproverCredential, KeyVaultContract } from '../../../cluster/contracts/key-vault.js';
 import type { VaultConsoleContract } from '../../../cluster/contracts/vault-console.js';
 import type { Credentials } from '../../../cluster/pki/credentials.js';
 import { createMtlsServer, mtlsClient } from '../../../cluster/pki/mtls-rpc.js';
 import type { TestContext } from '../spec.js';
+import type { TestApprover } from './test-approver.js';
 
 export const TEST_SITE_ID = 'test';
 
@@ -38,7 +40,20 @@ export interface TestVault {
   readonly maintain: () => Promise<void>;
   /** Discards everything that is not on the disk. */
   readonly restart: (changes?: Partial<VaultOptions>) => Promise<void>;
+  /** Restarts the vault as if release 1.0 had written its journal. */
+  readonly upgrade: () => Promise<void>;
   readonly journalEvents: () => readonly VaultEvent[];
+}
+
+/** Pins a key as a site does: the console stands in if there are fewer than two endorsers. */
+export async function pinKey(
+  vault: TestVault,
+  credential: ApproverCredential,
+  ...endorsers: readonly TestApprover[]
+): Promise<void> {
+  const endorsements = endorsers.map(({ sign }) => sign(credential));
+  const { fingerprint, state } = await vault.panel('enrolApprover', { credential, endorsements });
+  if (state === 'pending') await vault.console('pinApprover', { fingerprint, custodians: ['Li', 'Wang'] });
 }
 
 export function peerVaultOf(
@@ -94,7 +109,7 @@ export async function startTestVault(
   const peer = { service: 'vault', hostId: vaultId };
   const clientAs = (name: string): Client<KeyVaultContract> =>
     mtlsClient({ credentials: issue(name), peer, address: '127.0.0.1', port, deadlineMs: 60_000 });
-  return {
+  const started: TestVault = {
     vaultId,
     folder,
     module,
@@ -113,10 +128,19 @@ export async function startTestVault(
       vault = createVault({ ...settings, ...changes });
       await vault.start();
     },
+    upgrade: async () => {
+      const events = started.journalEvents().filter(({ type }) => type !== 'twoSignaturesRequired');
+      rmSync(`${folder}/journal.jsonl`);
+      const journal = new Journal(`${folder}/journal.jsonl`, settings.clock, settings.log);
+      await journal.load();
+      for (const event of events) journal.append(event);
+      await started.restart();
+    },
     journalEvents: () =>
       readFileSync(`${folder}/journal.jsonl`, 'utf8')
         .trimEnd()
         .split('\n')
         .map((line) => (JSON.parse(line) as { event: VaultEvent }).event),
   };
+  return started;
 }

@@ -61,7 +61,10 @@ export class TestAuditLog {
 
 export interface RequestChanges {
   readonly grant?: Partial<Grant>;
+  /** Default: Bob. */
   readonly signer?: TestApprover;
+  /** Default: Alice. Null leaves the grant with one signature. */
+  readonly cosigner?: TestApprover | null;
   readonly callId?: string;
   readonly action?: AccessRequest['action'];
   readonly entry?: Partial<AuditProof['entry']>;
@@ -118,7 +121,13 @@ export class VaultScene {
 
   /** Builds a request that the vault accepts, unless it is changed. */
   async request(vault: TestVault, changes: RequestChanges = {}): Promise<AccessRequest> {
-    const { signer = this.bob, callId = 'call-1', action = 'play', log = this.log } = changes;
+    const {
+      signer = this.bob,
+      cosigner = this.alice,
+      callId = 'call-1',
+      action = 'play',
+      log = this.log,
+    } = changes;
     const grant = createGrant(this.clock.wallMs(), changes.grant);
     const entry: AuditProof['entry'] = {
       entryId: randomUUID(),
@@ -132,7 +141,11 @@ export class VaultScene {
       ...changes.entry,
     };
     const { size } = await vault.panel('auditSize', { logId: log.logId });
-    return { grant, approval: signer.sign(grant), callId, action, audit: log.append(entry, size) };
+    const approval = {
+      ...signer.sign(grant),
+      ...(cosigner === null ? {} : { cosignature: cosigner.sign(grant) }),
+    };
+    return { grant, approval, callId, action, audit: log.append(entry, size) };
   }
 
   async open(vault: TestVault, changes: RequestChanges = {}): Promise<string> {

@@ -46,12 +46,12 @@ export const en: Record<keyof typeof zh, string> = {
 
   'approvalKey.title': 'Approval keys',
   'approvalKey.help':
-    'An approval key signs approvals and break-glass access. A new key becomes active once two other people have endorsed it on the Keys page.',
+    'An approval key signs your requests for recordings, your approvals and break-glass access. A new key becomes active once two other people have endorsed it on the Keys page.',
   'approvalKey.passkeyHelp': 'You can also use a passkey that you have added below.',
   'approvalKey.noPasskeys':
     'A browser key works only in this browser, at this address. Passkeys need a host name and a trusted certificate.',
   'approvalKey.consoleHelp':
-    'Until two people have active keys, two key custodians activate each key on every vault host. They take the fingerprint from its owner:',
+    'If only one colleague can endorse, that colleague does so first. Two key custodians then take the fingerprint from the key’s owner, and run this on every vault host. The very first key needs only this command:',
   'approvalKey.none': 'No approval keys. Enrol one under Settings > My account.',
   'approvalKey.owner': 'Owner',
   'approvalKey.key': 'Key',
@@ -68,10 +68,11 @@ export const en: Record<keyof typeof zh, string> = {
   'approvalKey.compareFirst': 'Compare the fingerprint first.',
   'approvalKey.revoke': 'Revoke',
   'approvalKey.revokeSure': 'Revoke this key permanently? Grants that it has signed stop working.',
-  'approvalKey.needed': 'Enrol an approval key first. You need it to sign.',
-  'approvalKey.waiting':
-    'Your approval key {fingerprint} is pending. Ask two colleagues to endorse it on the Keys page.',
+  'approvalKey.needed': 'You need an approval key to sign, and have none in this browser.',
+  'approvalKey.waiting': 'Your approval key {fingerprint} is not active yet.',
   'approvalKey.noVault': 'Waiting for a key vault to confirm your approval key.',
+  'approvalKey.howActivated':
+    'Two duty managers, compliance officers or security administrators activate a new key by endorsing it on the Keys page. If there is only one, see Settings > My account.',
   'approvalKeyKind.browserKey': 'Browser key',
   'approvalKeyKind.passkey': 'Passkey',
   'approvalKeyState.pinned': 'Active',
@@ -172,4 +173,8 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.recorder.recordingMirrorDown': 'Node {node} cannot mirror live audio to its partner',
   'alarm.recorder.recordingMirrorDown.next':
     'If this node failed, its recordings would lose a few seconds. Check the partner’s recorder and the network.',
+  'alarm.vault.vaultConsolePin': 'An approval key was activated at the console of key vault {node}',
+  'alarm.vault.vaultConsolePin.next':
+    'Find this fingerprint on the Keys page and check it with its owner. If the owner does not know it, revoke the key. The alarm ends after 7 days.',
+  'auditDetail.problem': 'Cause: {value}',
 };

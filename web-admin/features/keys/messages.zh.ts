@@ -38,11 +38,12 @@ export const zh = {
   'vaultNext.unreachable': '请检查密钥库主机、wardline-vault 服务和集群证书。',
 
   'approvalKey.title': '审批密钥',
-  'approvalKey.help': '审批密钥用于签署审批和紧急调听。新密钥须由另外两人在“密钥”页背书后方可生效。',
+  'approvalKey.help':
+    '审批密钥用于签署调阅申请、审批和紧急调听。新密钥须由另外两人在“密钥”页背书后方可生效。',
   'approvalKey.passkeyHelp': '也可以使用已在下方添加的通行密钥。',
   'approvalKey.noPasskeys': '浏览器密钥仅在当前浏览器和当前地址下有效。使用通行密钥需要域名和受信任的证书。',
   'approvalKey.consoleHelp':
-    '在有两人持有已生效的密钥之前，须由两名密钥保管员向持有人核对指纹后，在每台密钥库主机上运行：',
+    '如果只有一位同事能够背书，请其先背书，再由两名密钥保管员向持有人核对指纹后，在每台密钥库主机上运行以下命令。第一把密钥只需运行此命令：',
   'approvalKey.none': '暂无审批密钥。请在“设置 > 我的账号”中登记。',
   'approvalKey.owner': '持有人',
   'approvalKey.key': '密钥',
@@ -58,9 +59,11 @@ export const zh = {
   'approvalKey.compareFirst': '请先核对指纹。',
   'approvalKey.revoke': '吊销',
   'approvalKey.revokeSure': '确定永久吊销该密钥？由它签署的授权将随之失效。',
-  'approvalKey.needed': '请先登记审批密钥，签署时需要使用。',
-  'approvalKey.waiting': '您的审批密钥 {fingerprint} 尚未生效，请两位同事在“密钥”页为其背书。',
+  'approvalKey.needed': '签名需要审批密钥，您在当前浏览器中还没有。',
+  'approvalKey.waiting': '您的审批密钥 {fingerprint} 尚未生效。',
   'approvalKey.noVault': '正在等待密钥库确认您的审批密钥。',
+  'approvalKey.howActivated':
+    '新密钥须由两位同事（值班主任、合规专员或安全管理员）在“密钥”页背书后生效。如果只有一位，请查看“设置 > 我的账号”中的说明。',
   'approvalKeyKind.browserKey': '浏览器密钥',
   'approvalKeyKind.passkey': '通行密钥',
   'approvalKeyState.pinned': '已生效',
@@ -144,4 +147,8 @@ export const zh = {
   'alarm.recorder.recordingMirrorDown': '节点 {node} 无法将实时录音镜像到对端节点',
   'alarm.recorder.recordingMirrorDown.next':
     '若该节点故障，其录音将丢失数秒。请检查对端节点的录音服务和网络。',
+  'alarm.vault.vaultConsolePin': '有审批密钥通过密钥库 {node} 的控制台生效',
+  'alarm.vault.vaultConsolePin.next':
+    '请在“密钥”页找到该指纹并向持有人核实；如非本人所有，请吊销该密钥。告警在 7 天后自动消除。',
+  'auditDetail.problem': '原因：{value}',
 };

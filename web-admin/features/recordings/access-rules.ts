@@ -91,10 +91,14 @@ function decisionsOf(
   const may = (action: 'approve' | 'revoke'): boolean =>
     decide(account, { action, departments: request.departments, request, nowWallMs }).isAllowed;
   const state = stateOf(request, nowWallMs);
-  if (state === 'approved') return may('revoke') ? ['revoke'] : [];
-  if (state !== 'pending') return [];
-  if (request.grant.requesterId === account.accountId) return ['withdraw'];
-  return may('approve') ? ['approve', 'refuse'] : [];
+  const isOwn = request.grant.requesterId === account.accountId;
+  const signing = isOwn && state === 'unsigned' ? (['sign'] as const) : [];
+  if (state !== 'unsigned' && state !== 'pending' && state !== 'approved') return [];
+  if (request.record.state === 'approved')
+    return request.grant.kind === 'grant' && may('revoke') ? [...signing, 'revoke'] : [];
+  if (isOwn) return [...signing, 'withdraw'];
+  if (!may('approve')) return [];
+  return state === 'pending' ? ['approve', 'refuse'] : ['refuse'];
 }
 
 /** Returns the function that presents a request to this account. */
@@ -112,6 +116,10 @@ export async function requestViewer(
       grant,
       departments,
       recordedWallMs: recordedWallMs ?? null,
+      // Display names need not be unique, so the approver also sees the usernames.
+      listenerNames: (grant.listenerIds ?? []).map(
+        (id) => `${cache.nameOf(id)} (${cache.findAccount(id)?.name ?? '?'})`,
+      ),
       requestedByName: cache.nameOf(grant.requesterId),
       requestedWallMs: record.requestedWallMs,
       decidedByName: record.decidedBy === null ? null : cache.nameOf(record.decidedBy),

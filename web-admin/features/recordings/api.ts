@@ -29,6 +29,8 @@ const Action = Type.Enum(['play', 'export']);
 const GrantView = Type.Object(
   {
     kind: Type.Enum(['grant', 'voicemail']),
+    mailbox: Type.Optional(Type.String({ description: 'The department of a voicemail grant.' })),
+    listenerIds: Type.Optional(Type.Array(Type.String())),
     grantId: Type.String(),
     siteId: Type.String(),
     requesterId: Type.String(),
@@ -43,21 +45,22 @@ const GrantView = Type.Object(
     usesMax: Type.Number(),
     isBreakGlass: Type.Boolean(),
   },
-  { description: 'The statement that the approver signs, as canonical JSON (RFC 8785).' },
+  { description: 'The statement that the requester and the approver sign, as canonical JSON (RFC 8785).' },
 );
 
-const RequestView = Type.Object({
+export const RequestView = Type.Object({
   requestId: Type.String(),
   state: Type.Enum([...REQUEST_STATES]),
   grant: GrantView,
   departments: Type.Array(Type.String()),
   recordedWallMs: nullable(Type.Number({ description: 'Start of the recording; null for a time range.' })),
+  listenerNames: Type.Array(Type.String(), { description: 'In the order of `grant.listenerIds`.' }),
   requestedByName: Type.String(),
   requestedWallMs: Type.Number(),
   decidedByName: nullable(Type.String()),
   decisionNote: nullable(Type.String()),
   revokedByName: nullable(Type.String()),
-  decisions: Type.Array(Type.Enum(['approve', 'refuse', 'withdraw', 'revoke']), {
+  decisions: Type.Array(Type.Enum(['sign', 'approve', 'refuse', 'withdraw', 'revoke']), {
     description: 'What this user may do with the request now.',
   }),
 });
@@ -220,13 +223,14 @@ export const RECORDINGS_API = {
     response: frozen(Type.Array(RequestView)),
   },
   'POST /api/recording-requests/:requestId/decision': {
-    summary: 'Approve a request with a signature over its grant, or refuse, withdraw or revoke it',
+    summary:
+      "Sign one's own request or approve another's, with a signature over its grant; or refuse, withdraw or revoke it",
     access: [...REQUESTER_ROLES, 'securityAdministrator'],
     params: requestParams,
     body: Type.Object(
       {
-        decision: Type.Enum(['approve', 'refuse', 'withdraw', 'revoke'], {
-          description: 'Use approve, refuse, withdraw, revoke.',
+        decision: Type.Enum(['sign', 'approve', 'refuse', 'withdraw', 'revoke'], {
+          description: 'Use sign, approve, refuse, withdraw, revoke.',
         }),
         approval: Type.Optional(ApprovalField),
         note: Type.Optional(text(500, 'Enter a note of at most 500 characters.', 0)),

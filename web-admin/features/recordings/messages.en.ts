@@ -26,12 +26,14 @@ export const en: Record<keyof typeof zh, string> = {
   'callAudio.requestAgain': 'New request',
   'callAudio.play': 'Play',
   'callAudio.export': 'Export',
-  'callAudio.needsGrant': 'Listening requires a request that a second person has approved.',
+  'callAudio.needsGrant': 'Listening requires a request that you and a second person have signed.',
   'callAudio.pending':
     'Your request is waiting for approval. You can play the recording here once it is approved.',
   'callAudio.granted': 'The audit log records each time that you open the recording.',
   'callAudio.sent':
-    'Request sent. A compliance officer, duty manager or security administrator can approve it under Approvals.',
+    'Request signed and sent. A compliance officer, duty manager or security administrator can approve it under Approvals.',
+  'callAudio.unsigned':
+    'Your request is saved, but not signed yet. Sign it with your approval key under Recordings > My requests.',
   'grant.title': 'Request a recording',
   'grant.rangeTitle': 'Request a time range',
   'grant.inbox': 'Recording access',
@@ -59,12 +61,17 @@ export const en: Record<keyof typeof zh, string> = {
   'grant.approve': 'Sign and approve',
   'grant.revoke': 'Revoke',
   'grant.revokedBy': 'Revoked by {name}',
+  'grant.sign': 'Sign request',
+  'grant.signLater': 'You can submit the request now and sign it later.',
+  'grant.voicemailScope': 'Playing the department’s voicemail',
+  'grant.voicemailReason': 'Standing voicemail grant. Approve it only if you know every listener.',
   'grantState.pending': 'Pending',
   'grantState.approved': 'Approved',
   'grantState.refused': 'Refused',
   'grantState.withdrawn': 'Withdrawn',
   'grantState.revoked': 'Revoked',
   'grantState.expired': 'Expired',
+  'grantState.unsigned': 'Requester to sign',
   'breakGlass.title': 'Break glass',
   'breakGlass.warning':
     'Use this only when patient safety cannot wait for an approval. You can play this recording for an hour, and an alarm stays raised until a security administrator has reviewed the access.',
@@ -124,6 +131,7 @@ export const en: Record<keyof typeof zh, string> = {
   'audit.recordingExported': 'Recording exported',
   'audit.breakGlassUsed': 'Break-glass access',
   'audit.breakGlassReviewed': 'Break-glass access reviewed',
+  'audit.recordingSigned': 'Recording request signed',
   'auditDetail.grantId': 'Grant: {value}',
   'auditDetail.caseNumber': 'Case number: {value}',
   'auditDetail.actions': 'Permits: {value}',
@@ -151,4 +159,6 @@ export const en: Record<keyof typeof zh, string> = {
   'error.EXPORT_KEY_PRIVATE': '{message}. {action}',
   'error.EXPORT_KEY_EXPIRED': '{message}. {action}',
   'error.EXPORT_KEY_UNUSABLE': '{message}. {action}',
+  'error.PANEL_REQUEST_UNSIGNED':
+    'Both people must sign, and the requester has not. The requester signs under Recordings > My requests.',
 };

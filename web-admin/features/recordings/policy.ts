@@ -15,6 +15,7 @@ type Grant = {
   notBefore: Long,
   expires: Long,
   isBreakGlass: Bool,
+  isSignedByRequester: Bool,
   isRevoked: Bool,
 };
 
@@ -50,7 +51,7 @@ when { context.grant.requester == principal || context.grant.isBreakGlass };`,
 unless {
   context.grant.requester == principal &&
   context.grant has approver &&
-  (context.grant.approver != principal || context.grant.isBreakGlass) &&
+  ((context.grant.approver != principal && context.grant.isSignedByRequester) || context.grant.isBreakGlass) &&
   context.grant.notBefore <= context.now &&
   context.now < context.grant.expires &&
   !context.grant.isRevoked
@@ -86,7 +87,7 @@ const SET_ID = 'recordings';
 
 function contextOf(question: Question): Cedar.Context {
   if (!('request' in question)) return {};
-  const { grant, record, approval, revokedBy } = question.request;
+  const { grant, record, requesterSignature, approval, revokedBy } = question.request;
   const account = (id: string): Cedar.CedarValueJson => ({ __entity: { type: 'Account', id } });
   const approverId = approval === undefined ? null : record.decidedBy;
   return {
@@ -98,6 +99,7 @@ function contextOf(question: Question): Cedar.Context {
       notBefore: grant.notBeforeWallMs,
       expires: grant.expiresWallMs,
       isBreakGlass: grant.isBreakGlass,
+      isSignedByRequester: requesterSignature !== undefined,
       isRevoked: revokedBy !== undefined,
     },
   };

@@ -1,21 +1,16 @@
 /** Routes that create, list and decide requests for recordings. */
-import {
-  BREAK_GLASS_LIFETIME_MS_MAX,
-  type Approval,
-  type Grant,
-} from '../../../cluster/contracts/key-vault.js';
+import { BREAK_GLASS_LIFETIME_MS_MAX, type Grant } from '../../../cluster/contracts/key-vault.js';
 import type { AccountRecord, ApprovalRecord } from '../../../cluster/store/identity/identity-port.js';
 import { mergeApprovals } from '../../auth/identity-cache.js';
-import { panelErrors } from '../../errors.js';
 import type { Body, Query } from '../../http/contract.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
-import { badField, enforce, findRequest, findVisible, getVisible, requestViewer } from './access-rules.js';
+import { badField, enforce, findVisible, getVisible, requestViewer } from './access-rules.js';
+import { decideRequest, saveRequest } from './decide-request.js';
 import {
   covers,
   KINDS,
   REQUEST_READER_ROLES,
   requestsIn,
-  stateOf,
   type AccessRequest,
 } from './model/access-request.js';
 import type { Recording } from './recording-index.js';
@@ -30,7 +25,6 @@ const USES_MAX = { oneCall: 20, range: 1000 } as const;
 const CLOCK_SKEW_MS = 60_000;
 
 type Asked = Body<'POST /api/recording-requests'>;
-type Decided = Body<'POST /api/recording-requests/:requestId/decision'>;
 
 interface Scope {
   readonly range: Pick<Grant, 'callIds' | 'fromWallMs' | 'toWallMs'>;
@@ -148,105 +142,7 @@ function planRecord(parts: RouteParts, account: AccountRecord, asked: Asked, sco
   };
 }
 
-/** Saves a revision of a request, and audits it under the call ID so that it appears in the call's history. */
-function save(
-  { identity }: RouteParts,
-  record: ApprovalRecord,
-  actor: string,
-  action: string,
-  note = '',
-): AccessRequest {
-  const [request] = requestsIn([record]);
-  if (request === undefined) throw new TypeError('the record has no grant');
-  const { cache, journal } = identity.options;
-  cache.merge({ approvals: [record] });
-  journal.approval(record);
-  const { grantId, requesterId, reason, caseNumber, actions, fromWallMs, toWallMs } = request.grant;
-  const range = [fromWallMs, toWallMs].map((wallMs) => new Date(wallMs).toISOString()).join('/');
-  identity.audit(actor, action, record.summary, 'done', {
-    grantId,
-    requestedBy: cache.nameOf(requesterId),
-    reason,
-    caseNumber,
-    actions: actions.join(', '),
-    ...(fromWallMs === 0 && request.recordedWallMs !== undefined ? {} : { range }),
-    ...(note === '' ? {} : { note }),
-  });
-  return request;
-}
-
-/**
- * Checks that a vault has pinned the signing key for this account, so that the approver learns of a problem rather
- * than the requester. The vault verifies the signature itself on every access.
- * @throws PANEL_SIGNER_NOT_PINNED
- */
-async function checkSigner({ vaults }: RouteParts, accountId: string, approval: Approval): Promise<void> {
-  const isPinned = (): boolean =>
-    vaults.all.some(({ status }) =>
-      status?.approvers.some(
-        ({ credential, state }) =>
-          state === 'pinned' &&
-          credential.credentialId === approval.credentialId &&
-          credential.accountId === accountId,
-      ),
-    );
-  if (isPinned() || vaults.all.every(({ status }) => status === undefined)) return;
-  await vaults.refresh();
-  if (!isPinned()) throw panelErrors.PANEL_SIGNER_NOT_PINNED();
-}
-
-async function authorise(
-  parts: RouteParts,
-  account: AccountRecord,
-  request: AccessRequest,
-  { decision, approval }: Decided,
-): Promise<void> {
-  const { record, grant, departments } = request;
-  const isOwn = grant.requesterId === account.accountId;
-  if (decision === 'withdraw') {
-    if (isOwn) return;
-    throw panelErrors.PANEL_APPROVAL_REFUSED({ problem: 'only the requester can withdraw the request' });
-  }
-  const action = decision === 'revoke' ? 'revoke' : 'approve';
-  await enforce(
-    parts,
-    account,
-    record.summary,
-    decision === 'approve' && grant.isBreakGlass && isOwn
-      ? { action: 'breakGlass', departments }
-      : { action, departments, request, nowWallMs: parts.clock.wallMs() },
-  );
-  if (decision !== 'approve') return;
-  if (approval === undefined)
-    throw badField('approval', 'it is missing', 'Send the signature over the grant.');
-  await checkSigner(parts, account.accountId, approval);
-}
-
-const OUTCOMES = {
-  approve: { state: 'approved', action: 'recordingApproved' },
-  refuse: { state: 'refused', action: 'recordingRefused' },
-  withdraw: { state: 'withdrawn', action: 'recordingWithdrawn' },
-  revoke: { state: 'withdrawn', action: 'recordingRevoked' },
-} as const;
-
-/** @throws PANEL_APPROVAL_REFUSED if the request is not in the state that the decision needs. */
-function applyDecision(parts: RouteParts, by: string, request: AccessRequest, body: Decided): AccessRequest {
-  const { decision, approval, note = '' } = body;
-  const { record, grant } = request;
-  const nowWallMs = Math.floor(parts.clock.wallMs());
-  const current = stateOf(request, nowWallMs);
-  if (current !== (decision === 'revoke' ? 'approved' : 'pending'))
-    throw panelErrors.PANEL_APPROVAL_REFUSED({ problem: `the request is ${current}` });
-  const { state, action } = OUTCOMES[decision];
-  const next = { ...record, revision: record.revision + 1, state, decisionNote: note === '' ? null : note };
-  if (decision === 'revoke')
-    return save(parts, { ...next, details: { ...record.details, revokedBy: by } }, by, action, note);
-  const isSigned = decision === 'approve';
-  const details = isSigned ? { ...record.details, approval: JSON.stringify(approval) } : record.details;
-  const decided = { ...next, details, decidedBy: by, decidedWallMs: nowWallMs };
-  return save(parts, decided, by, isSigned && grant.isBreakGlass ? 'breakGlassUsed' : action, note);
-}
-
+/** An approved voicemail request is left out, because the Voicemail page lists it as a standing grant. */
 async function listRequests(
   { store, identity }: RouteParts,
   account: AccountRecord,
@@ -254,9 +150,19 @@ async function listRequests(
 ): Promise<readonly AccessRequest[]> {
   const isAll = whose !== 'own' && REQUEST_READER_ROLES.some((role) => account.roles.includes(role));
   const beforeWallMs = before ?? Number.MAX_SAFE_INTEGER;
-  const sql = `SELECT json FROM approvals WHERE requested_wall_ms < ? AND json_extract(json, '$.kind') IN (?, ?)
+  const sql = `SELECT json FROM approvals WHERE requested_wall_ms < ?
+    AND (json_extract(json, '$.kind') IN (?, ?)
+      OR (json_extract(json, '$.kind') = ? AND json_extract(json, '$.state') <> 'approved'))
     AND (? OR json_extract(json, '$.requestedBy') = ?) ORDER BY requested_wall_ms DESC LIMIT ?`;
-  const values = [beforeWallMs, KINDS.request, KINDS.breakGlass, Number(isAll), account.accountId, limit];
+  const values = [
+    beforeWallMs,
+    KINDS.request,
+    KINDS.breakGlass,
+    KINDS.voicemail,
+    Number(isAll),
+    account.accountId,
+    limit,
+  ];
   const rows = await store.query([sql, ...values], 'none', QUERY_TIMEOUT_MS).catch((error: unknown) => {
     // The cache has the recent requests, so the first page works without the store.
     if (before !== undefined) throw error;
@@ -266,31 +172,25 @@ async function listRequests(
   return requestsIn(mergeApprovals(identity.options.cache.approvals, stored))
     .filter(({ record }) => record.requestedWallMs < beforeWallMs)
     .filter(({ record }) => isAll || record.requestedBy === account.accountId)
+    .filter(({ record }) => record.kind !== KINDS.voicemail || record.state !== 'approved')
     .slice(0, limit);
 }
 
 export function addRequestRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const getRequest = (id: string): AccessRequest => {
-    const request = findRequest(parts, id);
-    if (request === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'request', id });
-    return request;
-  };
   routes.add('POST /api/recording-requests', async ({ body, session: { account } }) => {
     checkFields(body);
     const scope = await scopeOf(parts, account, body);
     const record = planRecord(parts, account, body, scope);
     await enforce(parts, account, record.summary, { action: actionOf(body), departments: scope.departments });
     const view = await requestViewer(parts, account);
-    return view(save(parts, record, account.accountId, 'recordingRequested'));
+    return view(saveRequest(parts, record, account.accountId, 'recordingRequested'));
   });
   routes.add('GET /api/recording-requests', async ({ query, session: { account } }) =>
     (await listRequests(parts, account, query)).map(await requestViewer(parts, account)),
   );
   routes.add('POST /api/recording-requests/:requestId/decision', async ({ params, body, session }) => {
     const { account } = session;
-    await authorise(parts, account, getRequest(params.requestId), body);
     const view = await requestViewer(parts, account);
-    // Read the request again, because another user may have decided it meanwhile.
-    return view(applyDecision(parts, account.accountId, getRequest(params.requestId), body));
+    return view(await decideRequest(parts, account, params.requestId, body));
   });
 }

@@ -1,10 +1,11 @@
 /** API contract for voicemail and missed calls. */
 import Type, { type Static } from 'typebox';
 import { AGENT_ROLES } from '../../auth/model/roles.js';
-import { Done, nullable, strict, text, type Endpoint } from '../../http/endpoint.js';
-import { ApprovalField } from '../keys/api.js';
+import { Done, frozen, nullable, strict, text, type Endpoint } from '../../http/endpoint.js';
+import { RequestView } from '../recordings/api.js';
 import { DialResult } from '../tickets/api.js';
 import { GRANT_SIGNERS, VOICEMAIL_VIEWERS } from './model/roles.js';
+import { RENEWAL_REASONS } from './model/standing-grant.js';
 
 const VoicemailView = Type.Object({
   /** Also identifies the recording. */
@@ -36,7 +37,6 @@ export type MissedCall = Static<typeof MissedCall>;
 
 const params = Type.Object({ callId: text(64, 'Enter a call ID.') }, strict);
 const listed = text(64, 'Choose one of the listed values.');
-const SIGN_AGAIN = 'Sign the grant again, with the current time.';
 
 export const VOICEMAIL_API = {
   'GET /api/voicemails': {
@@ -53,7 +53,7 @@ export const VOICEMAIL_API = {
     response: Done,
   },
   'POST /api/voicemails/:callId/audio': {
-    summary: "Get a message as a WAV file, under the standing grant of the account's own department; audited",
+    summary: 'Get a message as a WAV file, under a standing grant that names the account; audited',
     access: AGENT_ROLES,
     params,
     produces: 'audio/wav',
@@ -66,24 +66,44 @@ export const VOICEMAIL_API = {
       Type.Object({
         department: Type.String(),
         signerName: Type.String(),
+        approverName: nullable(Type.String({ description: 'Null for a grant of release 1.0.' })),
+        listenerNames: Type.Array(Type.String(), { description: 'The listeners who can use the grant now.' }),
+        renewalReason: nullable(Type.Enum([...RENEWAL_REASONS])),
         expiresWallMs: Type.Number(),
         mayPlay: Type.Boolean({ description: 'This account may use the grant.' }),
       }),
     ),
   },
-  'PUT /api/voicemail-grants/:department': {
-    summary: "Let a department's members play its voicemail for a year, replacing its earlier grant",
+  'GET /api/voicemail-grants/:department/members': {
+    summary: "List the accounts that a department's standing grant can name",
+    access: GRANT_SIGNERS,
+    params: Type.Object({ department: listed }, strict),
+    response: Type.Array(
+      Type.Object({
+        accountId: Type.String(),
+        name: Type.String(),
+        displayName: Type.String(),
+        isListener: Type.Boolean({ description: 'The account can use the present grant.' }),
+      }),
+    ),
+  },
+  'POST /api/voicemail-grants/:department/requests': {
+    summary:
+      "Request a department's standing grant for a year; it is signed and approved like a request for a recording",
     access: GRANT_SIGNERS,
     params: Type.Object({ department: listed }, strict),
     body: Type.Object(
       {
-        grantId: text(64, SIGN_AGAIN),
-        notBeforeWallMs: Type.Integer({ minimum: 0, description: SIGN_AGAIN }),
-        approval: ApprovalField,
+        listenerIds: Type.Array(listed, {
+          minItems: 1,
+          maxItems: 300,
+          uniqueItems: true,
+          description: 'Choose 1 to 300 members of the department.',
+        }),
       },
       strict,
     ),
-    response: Done,
+    response: frozen(RequestView),
   },
   'DELETE /api/voicemail-grants/:department': {
     summary: "Revoke a department's standing grant",

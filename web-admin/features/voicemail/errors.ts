@@ -3,8 +3,9 @@ import { defineErrors } from '../../../cluster/base/errors.js';
 
 export const voicemailErrors = defineErrors({
   VOICEMAIL_NO_GRANT: {
-    message: "no standing grant lets you play this department's voicemail",
-    action: 'Ask a duty manager or compliance officer to sign one, or request the message as a recording.',
+    message:
+      "no standing grant for this department's voicemail names you, or your account has been reset since",
+    action: 'Ask a duty manager or compliance officer to renew the grant with you as a listener.',
     retryable: false,
   },
   VOICEMAIL_NO_AUDIO: {

@@ -24,7 +24,7 @@ export const en: Record<keyof typeof zh, string> = {
   'recordingCause.voicemailEnded': 'End of the message',
   'audit.voicemailHandled': 'Voicemail marked as handled',
   'voicemail.help':
-    "Each message opens a ticket, requests a callback and lights the department's message lamps. With a standing grant, its members can play the message; every playback is audited.",
+    'Each message opens a ticket, requests a callback and lights the department’s message lamps. The listeners that its standing grant names can play the message; every playback is audited.',
   'voicemail.none':
     'No messages. Turn on voicemail for a department under Routing, or add a voicemail step to an IVR flow.',
   'voicemail.listen': 'Request access',
@@ -38,13 +38,19 @@ export const en: Record<keyof typeof zh, string> = {
   'voicemailMode.both': 'After hours and after the maximum wait',
   'voicemail.grants': 'Standing grants',
   'voicemail.grantsHelp':
-    "Once you sign, the department's agents and supervisors can play its voicemail for a year. The grant never covers a call recording, and you cannot use it yourself.",
+    'You choose the listeners and sign, and a second person approves. The listeners can then play the department’s voicemail for a year. The grant never covers a call recording.',
   'voicemail.noGrant': 'None',
   'voicemail.grantedBy': 'Signed by {name}, valid until {date}',
-  'voicemail.sign': 'Sign',
-  'voicemail.renew': 'Renew',
+  'voicemail.renew': 'Change or renew',
   'voicemail.revoke': 'Revoke',
   'voicemail.revokeSure': 'The department will no longer be able to play its messages. Revoke the grant?',
+  'voicemail.request': 'Request',
+  'voicemail.grantTitle': 'Standing grant for {department}',
+  'voicemail.listeners': 'Listeners',
+  'voicemail.listenersHelp':
+    'Before you add a new or reset account, check with its owner that they can log in. The present grant stays in force until this one is approved.',
+  'voicemail.noMembers':
+    'No agent or supervisor account belongs to this department. The security administrator can add one.',
   'nav.missedCalls': 'Missed calls',
   'missedCalls.help':
     'Callers of the last 7 days who did not reach an agent. A caller leaves the list after getting through or answering a call back.',
@@ -61,8 +67,15 @@ export const en: Record<keyof typeof zh, string> = {
   'audit.voicemailGranted': 'Standing voicemail grant signed',
   'audit.voicemailGrantRevoked': 'Standing voicemail grant revoked',
   'error.VOICEMAIL_NO_GRANT':
-    "No standing grant lets you play this department's voicemail. Ask a duty manager or compliance officer to sign one on the Voicemail page.",
+    'This department’s standing grant does not name you, or your account has been reset since. Ask a duty manager or compliance officer to add you on the Voicemail page.',
   'error.VOICEMAIL_NO_AUDIO':
     'No audio is stored for this message yet. Try again shortly. A message from before the last upgrade must be requested as a recording.',
   'missedCalls.call': 'Call back',
+  'voicemailRenewal.keyRevoked': 'A signer’s key was revoked: renew to play again',
+  'voicemailRenewal.oneSignature': 'One signature, from before the upgrade: renew',
+  'voicemailRenewal.expiring': 'Expires soon',
+  'alarm.voicemailGrantDue': 'Standing voicemail grants need renewal',
+  'alarm.voicemailGrantDue.next':
+    'A duty manager or compliance officer renews them under Voicemail > Standing grants, and a second person approves.',
+  'auditDetail.listeners': 'Listeners: {value}',
 };

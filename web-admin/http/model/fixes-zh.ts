@@ -44,7 +44,7 @@ const FIXES: Readonly<Record<string, string>> = {
   'Use "afterHours", "overflow" or "both".': '请选择下班后、排队超时，或两者。',
   'Allow recording in this department, or turn its voicemail off.':
     '留言也是录音：请允许该科室录音，或关闭其语音留言。',
-  'Sign the grant again, with the current time.': '请使用当前时间重新签署授权。',
+  'Choose 1 to 300 members of the department.': '请选择 1 至 300 名本科室成员。',
 
   // Tickets.
   'Send the fields that you want to change.': '请发送要修改的字段。',

@@ -22,6 +22,7 @@ const { alice, bob, clock, issue } = scene;
 const breakGlass = (grant: RequestChanges['grant'] = {}): RequestChanges => ({
   grant: { isBreakGlass: true, ...grant },
   signer: alice,
+  cosigner: null,
 });
 
 const BAD_REQUESTS: Readonly<Record<string, readonly [RequestChanges, RegExp]>> = {
@@ -170,12 +171,16 @@ spec('access to recordings through the key vault', { deadlineMs: 30_000 }, (it, 
     await assertRefused(vault, vault.panel('signExport', { accessId, digest }), /not opened for an export/);
   });
 
-  it('ends an access when its approver is revoked', async () => {
-    const carol = createApprover('carol');
-    await vault.panel('enrolApprover', { credential: carol.credential, endorsements: [] });
-    const accessId = await scene.open(vault, { signer: carol });
-    await vault.panel('revokeApprover', { credentialId: carol.credential.credentialId });
-    await assertRefused(vault, release(accessId), /revoked/);
+  it('ends an access when the key of its approver or its requester is revoked', async () => {
+    for (const [who, key] of [
+      ['signer', createApprover('carol')],
+      ['cosigner', createApprover('alice')],
+    ] as const) {
+      await vault.panel('enrolApprover', { credential: key.credential, endorsements: [] });
+      const accessId = await scene.open(vault, { [who]: key });
+      await vault.panel('revokeApprover', { credentialId: key.credential.credentialId });
+      await assertRefused(vault, release(accessId), /revoked/);
+    }
   });
 
   it('gives recorders only the certificates, and unknown hosts nothing', async () => {
@@ -190,6 +195,8 @@ spec('access to recordings through the key vault', { deadlineMs: 30_000 }, (it, 
     assert.equal((await vault.panel('status')).breakGlass, [
       { grantId: 'urgent', requesterId: 'alice', callId: 'call-1', wallMs: START_WALL_MS },
     ]);
+    const sameId = { ...breakGlass({ grantId: 'urgent', callIds: ['call-2'] }), callId: 'call-2' };
+    await assertRefused(vault, scene.open(vault, sameId), /used for other terms/);
   });
 
   it('co-signs the head, and records that a second node had done so', async () => {

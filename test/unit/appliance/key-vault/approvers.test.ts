@@ -108,8 +108,11 @@ spec("the key vault's approvers", { deadlineMs: 30_000 }, (it, before) => {
     const { approvers } = await vault.panel('status');
     const oneCustodian = { fingerprint: approvers[0]!.fingerprint, custodians: ['Li Wei', ' li wei'] };
     await assertRejects(vault.console('pinApprover', oneCustodian), /two different people/);
-    for (const { fingerprint } of approvers)
-      await vault.console('pinApprover', { fingerprint: fingerprint.toLowerCase(), custodians });
+    const pin = (index: number) =>
+      vault.console('pinApprover', { fingerprint: approvers[index]!.fingerprint.toLowerCase(), custodians });
+    await pin(0);
+    await enrol(bob.credential, alice);
+    await pin(1);
     await scene.open(vault);
   });
 
@@ -128,7 +131,7 @@ spec("the key vault's approvers", { deadlineMs: 30_000 }, (it, before) => {
     const second = createApprover('alice');
     await assertRefused(vault, enrol(second.credential, alice, bob), /their own credential/);
     await vault.console('pinApprover', {
-      fingerprint: (await enrol(second.credential)).fingerprint,
+      fingerprint: (await enrol(second.credential, bob)).fingerprint,
       custodians,
     });
     await assertRefused(vault, scene.open(vault, { signer: second }), /their own grant/);

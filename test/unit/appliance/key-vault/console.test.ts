@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import type { ApproverState } from '../../../../cluster/contracts/key-vault.js';
 import { projectRoot } from '../../../support/project-files.js';
 import { assert, spec } from '../../../support/spec.js';
+import { pinKey } from '../../../support/vault/test-vault.js';
 import { alarmCodesOf, assertFails, VaultScene } from '../../../support/vault/vault-scene.js';
 
 const CUSTODIANS = ['--custodian', 'Li Wei', '--custodian', 'Zhang Min'];
@@ -30,6 +31,7 @@ spec('wardline vault', { deadlineMs: 60_000 }, (it) => {
 
     const pinned = await run(['approvers', 'pin', approvers[1]!.fingerprint, ...CUSTODIANS, '--json']);
     assert.equal((JSON.parse(pinned.output) as ApproverState).endorsedBy, ['Li Wei', 'Zhang Min']);
+    await pinKey(vault, scene.alice.credential, scene.bob);
     const part = await scene.record([vault]);
     await scene.assertPlays(vault, part, part.keyPackets[0]!);
 

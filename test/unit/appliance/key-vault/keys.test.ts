@@ -161,7 +161,8 @@ spec('the tokens of the site and the DR site', { deadlineMs: 30_000 }, (it, befo
     assert.equal(await alarmCodesOf(site), ['vaultUninitialised']);
     await site.console('init', { custodians, pin: pinOf(site), isReplacingLostToken: false });
     assert.equal(await fingerprintsOf(), earlier);
-    await site.panel('enrolApprover', { credential: scene.bob.credential, endorsements: [] });
+    for (const { credential } of [scene.alice, scene.bob])
+      await site.panel('enrolApprover', { credential, endorsements: [] });
     await scene.assertPlays(site, part, part.keyPackets[0]!);
   });
 
@@ -341,6 +342,7 @@ spec("the key vault's cluster certificate", (it) => {
         journalProblem: null,
         certificateExpiresWallMs: daysLeft * DAY_MS,
         mismatchedLogIds: [],
+        recoveries: [],
       }).map(({ code }) => code);
     assert.equal([31, 30, -1].map(codesAt), [[], ['vaultCertificateExpiring'], ['vaultCertificateExpiring']]);
   });

@@ -110,8 +110,14 @@ export function EnrolBrowserKey({ done }: { readonly done: () => void }): ReactN
   );
 }
 
+interface GuardProps {
+  /** Says what the user can do meanwhile. */
+  readonly hint?: string;
+  readonly children?: ReactNode;
+}
+
 /** Shows its children once the user can sign, and until then what the user has to do. */
-export function ApprovalKeyGuard({ children }: { readonly children?: ReactNode }): ReactNode {
+export function ApprovalKeyGuard({ hint, children }: GuardProps): ReactNode {
   const t = useTexts();
   const query = useOwnKeys();
   if (pinnedOf(query.data).length > 0) return children;
@@ -130,7 +136,14 @@ export function ApprovalKeyGuard({ children }: { readonly children?: ReactNode }
                 : 'approvalKey.waiting',
             { fingerprint: key?.fingerprint ?? '' },
           )}
-          description={key === undefined ? <EnrolBrowserKey done={() => void query.refetch()} /> : undefined}
+          description={
+            <>
+              <p>
+                {t('approvalKey.howActivated')} {hint}
+              </p>
+              {key === undefined ? <EnrolBrowserKey done={() => void query.refetch()} /> : null}
+            </>
+          }
         />
       )}
     </QueryResult>

@@ -103,7 +103,7 @@ export function PendingReviews(): ReactNode {
   useReloadOnChange(reload);
   const [requestedIds, setRequestedIds] = useState<string[]>();
   const ungrantedIds = (query.data ?? [])
-    .filter(({ access }) => access !== 'approved' && access !== 'pending')
+    .filter(({ access }) => access !== 'approved' && access !== 'pending' && access !== 'unsigned')
     .map(({ callId }) => callId);
   const skip = (callId: string): void => {
     callApi('DELETE /api/quality/reviews/:callId', { params: { callId } }).then(

@@ -2,7 +2,7 @@
  * Requests for access to recordings. They are stored as two-person approvals, so they replicate between the panels and
  * work without a quorum. Pure.
  */
-import type { Approval, Grant } from '../../../../cluster/contracts/key-vault.js';
+import type { Approval, Grant, GrantApproval } from '../../../../cluster/contracts/key-vault.js';
 import type { ApprovalRecord } from '../../../../cluster/store/identity/identity-port.js';
 import type { Role } from '../../../../firmware-config/schema/roles.js';
 
@@ -28,6 +28,8 @@ export const REQUEST_READER_ROLES = [
 export const KINDS = {
   request: 'recordingAccess',
   breakGlass: 'breakGlass',
+  /** The request for a department's standing grant. Once approved, the grant is kept by the voicemail feature. */
+  voicemail: 'voicemailGrant',
   /** Break-glass access to a patient's reports and medical record, which is reviewed in the same way. */
   recordBreakGlass: 'patientRecordBreakGlass',
   review: 'breakGlassReview',
@@ -37,14 +39,24 @@ export function isRecordingKind(kind: string): boolean {
   return Object.values<string>(KINDS).includes(kind);
 }
 
-export const REQUEST_STATES = ['pending', 'approved', 'refused', 'withdrawn', 'revoked', 'expired'] as const;
+/** `unsigned`: the requester has yet to sign. `pending`: an approver has. */
+export const REQUEST_STATES = [
+  'unsigned',
+  'pending',
+  'approved',
+  'refused',
+  'withdrawn',
+  'revoked',
+  'expired',
+] as const;
 export type RequestState = (typeof REQUEST_STATES)[number];
 
 export interface AccessRequest {
   readonly record: ApprovalRecord;
   readonly grant: Grant;
-  /** Present once the grant has been signed. */
-  readonly approval: Approval | undefined;
+  readonly requesterSignature: Approval | undefined;
+  /** What a vault is sent. Present once the request has been approved. */
+  readonly approval: GrantApproval | undefined;
   /** The departments that have or had the calls. Empty for a time range across all departments. */
   readonly departments: readonly string[];
   /** When the recording started. Undefined for a time range. */
@@ -52,15 +64,41 @@ export interface AccessRequest {
   readonly revokedBy: string | undefined;
 }
 
+/** Puts outside the signature that a 1.0 vault verifies: the requester's for voicemail, otherwise the approver's. */
+export function combineSignatures(
+  { kind }: Grant,
+  requester: Approval | undefined,
+  approver: GrantApproval,
+): GrantApproval {
+  if (requester === undefined || approver.cosignature !== undefined) return approver;
+  return kind === 'voicemail'
+    ? { ...requester, cosignature: approver }
+    : { ...approver, cosignature: requester };
+}
+
 /** Returns the requests among approval records of any kind. */
 export function requestsIn(records: readonly ApprovalRecord[]): readonly AccessRequest[] {
   return records.flatMap((record) => {
-    const { grant, approval, departments = '[]', recordedWallMs, revokedBy } = record.details;
-    if (!isRecordingKind(record.kind) || grant === undefined) return [];
+    const {
+      grant: statement,
+      signature,
+      approval,
+      departments = '[]',
+      recordedWallMs,
+      revokedBy,
+    } = record.details;
+    if (!isRecordingKind(record.kind) || statement === undefined) return [];
+    const grant = JSON.parse(statement) as Grant;
+    const requesterSignature = signature === undefined ? undefined : (JSON.parse(signature) as Approval);
     return {
       record,
-      grant: JSON.parse(grant) as Grant,
-      approval: approval === undefined ? undefined : (JSON.parse(approval) as Approval),
+      grant,
+      requesterSignature,
+      // A 1.0 panel stores only the approver's signature here.
+      approval:
+        approval === undefined
+          ? undefined
+          : combineSignatures(grant, requesterSignature, JSON.parse(approval) as GrantApproval),
       departments: JSON.parse(departments) as string[],
       recordedWallMs: recordedWallMs === undefined ? undefined : Number(recordedWallMs),
       revokedBy,
@@ -68,10 +106,14 @@ export function requestsIn(records: readonly ApprovalRecord[]): readonly AccessR
   });
 }
 
-export function stateOf({ record, grant, revokedBy }: AccessRequest, nowWallMs: number): RequestState {
+export function stateOf(
+  { record, grant, requesterSignature, revokedBy }: AccessRequest,
+  nowWallMs: number,
+): RequestState {
   if (revokedBy !== undefined) return 'revoked';
-  const isOpen = record.state === 'pending' || record.state === 'approved';
-  return isOpen && nowWallMs >= grant.expiresWallMs ? 'expired' : record.state;
+  if (record.state !== 'pending' && record.state !== 'approved') return record.state;
+  if (nowWallMs >= record.expiresWallMs) return 'expired';
+  return requesterSignature === undefined && !grant.isBreakGlass ? 'unsigned' : record.state;
 }
 
 export interface RecordingSpan {
@@ -89,7 +131,7 @@ export function covers(
   return isListed && startedWallMs < grant.toWallMs && endedWallMs > grant.fromWallMs;
 }
 
-/** Returns a user's requests for a recording: approved ones, then pending ones, then the rest, each newest first. */
+/** Returns a user's requests for a recording: approved ones, pending ones, unsigned ones, then the rest, each newest first. */
 export function requestsFor(
   requests: readonly AccessRequest[],
   accountId: string,
@@ -97,9 +139,11 @@ export function requestsFor(
   nowWallMs: number,
 ): readonly AccessRequest[] {
   const rank = (request: AccessRequest): number =>
-    ['pending', 'approved'].indexOf(stateOf(request, nowWallMs));
+    ['unsigned', 'pending', 'approved'].indexOf(stateOf(request, nowWallMs));
   return requests
-    .filter(({ grant }) => grant.requesterId === accountId && covers(grant, recording))
+    .filter(
+      ({ grant }) => grant.kind === 'grant' && grant.requesterId === accountId && covers(grant, recording),
+    )
     .sort((a, b) => rank(b) - rank(a) || b.record.requestedWallMs - a.record.requestedWallMs);
 }
 

@@ -56,9 +56,15 @@ export class PlaybackSessions {
     const request = requestsFor(recentRequests(parts), account.accountId, recording, nowWallMs).find(
       (one) => one.grant.actions.includes(action) && (requestId ?? one.grant.grantId) === one.grant.grantId,
     );
-    if (request?.approval === undefined || stateOf(request, nowWallMs) !== 'approved') {
-      identity.audit(account.accountId, 'recordingDenied', callId, 'refused', { action });
-      throw panelErrors.PANEL_NO_GRANT({ action });
+    const state = request && stateOf(request, nowWallMs);
+    if (request?.approval === undefined || state !== 'approved') {
+      const error =
+        state === 'unsigned' ? panelErrors.PANEL_REQUEST_UNSIGNED() : panelErrors.PANEL_NO_GRANT({ action });
+      identity.audit(account.accountId, 'recordingDenied', callId, 'refused', {
+        action,
+        problem: error.message,
+      });
+      throw error;
     }
     await enforce(parts, account, callId, { action, departments, request, nowWallMs });
     const { grant, approval } = request;

@@ -99,7 +99,10 @@ export function addPlaybackRoutes(routes: RouteRegistry, parts: RouteParts): voi
   routes.add('GET /api/playbacks/:playbackId/export', async ({ params, session, reply }) => {
     const open = await sessions.get(session.claims, params.playbackId);
     const { grant, callId, action } = open.terms;
-    if (action !== 'export') throw panelErrors.PANEL_NO_GRANT({ action: 'export' });
+    if (action !== 'export') {
+      identity.audit(session.account.accountId, 'recordingDenied', callId, 'refused', { action: 'export' });
+      throw panelErrors.PANEL_NO_GRANT({ action: 'export' });
+    }
     identity.audit(session.account.accountId, 'recordingExported', callId, 'done', {
       grantId: grant.grantId,
       ...(open.recipient === undefined ? {} : { recipient: open.recipient.fingerprint.toUpperCase() }),

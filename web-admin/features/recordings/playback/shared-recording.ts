@@ -1,6 +1,6 @@
 /**
  * Exports a recording to a data-sharing partner. The export uses a compliance officer's ordinary grant, so the vault
- * verifies the approver's signature and the audit entry as it does for any other.
+ * verifies both signatures and the audit entry as it does for any other.
  */
 import { panelErrors } from '../../../errors.js';
 import type { RouteParts } from '../../../http/route-registry.js';

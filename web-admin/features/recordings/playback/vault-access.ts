@@ -1,13 +1,13 @@
 /** One user's access to one recording at the key vaults. It is opened at the nearest vault that can serve it. */
 import { describeErrorChain, isOperatingError } from '../../../../cluster/base/errors.js';
-import type { Approval, Grant } from '../../../../cluster/contracts/key-vault.js';
+import type { Grant, GrantApproval } from '../../../../cluster/contracts/key-vault.js';
 import type { KeyPacket } from '../../../../cluster/contracts/recorder.js';
 import { panelErrors } from '../../../errors.js';
 import type { RouteParts } from '../../../http/route-registry.js';
 
 export interface AccessTerms {
   readonly grant: Grant;
-  readonly approval: Approval;
+  readonly approval: GrantApproval;
   readonly callId: string;
   readonly action: 'play' | 'export';
   /** The account that uses a department's voicemail grant. Default: the grant's requester. */
@@ -81,7 +81,10 @@ export class VaultAccess {
       }
     }
     const detail = { problem: problems.join('; ') };
-    throw isRefused ? panelErrors.PANEL_VAULT_REFUSED(detail) : panelErrors.PANEL_VAULT_UNAVAILABLE(detail);
+    if (!isRefused) throw panelErrors.PANEL_VAULT_UNAVAILABLE(detail);
+    const { grant, callId, listenerId = grant.requesterId } = this.#terms;
+    this.#parts.identity.audit(listenerId, 'recordingDenied', callId, 'refused', detail);
+    throw panelErrors.PANEL_VAULT_REFUSED(detail);
   }
 
   /** Opens the access if necessary, and once more if the vault has restarted or the access has expired. */

@@ -125,7 +125,8 @@ function Access({ recording, requests, playsAtOnce, reload }: AccessProps): Reac
   const mayExport = requests.some(
     ({ state, grant }) => state === 'approved' && grant.actions.includes('export'),
   );
-  const hint = access === 'pending' ? 'callAudio.pending' : 'callAudio.needsGrant';
+  const isWaiting = access === 'pending' || access === 'unsigned';
+  const hint = isWaiting ? (`callAudio.${access}` as const) : 'callAudio.needsGrant';
   return (
     <Card size="small" className="gap-below">
       {isOpen ? <Player callId={callId} /> : <p>{t(isGranted ? 'callAudio.granted' : hint)}</p>}
@@ -136,7 +137,7 @@ function Access({ recording, requests, playsAtOnce, reload }: AccessProps): Reac
           </Button>
         ) : null}
         {mayExport ? <Button onClick={() => setDialog('export')}>{t('callAudio.export')}</Button> : null}
-        {access === 'pending' ? null : (
+        {isWaiting ? null : (
           <Button type={isGranted ? 'default' : 'primary'} onClick={() => setDialog('request')}>
             {t(isGranted ? 'callAudio.requestAgain' : 'callAudio.request')}
           </Button>

@@ -157,7 +157,7 @@ export function RecordingSearch({ play }: { readonly play: (callId: string) => v
     column(t('callAudio.copies'), ({ copies }) => copiesText(copies)),
     column(t('callAudio.access'), (recording) => {
       const { access, callId } = recording;
-      if (access === 'pending') return <StateTag state={access} />;
+      if (access === 'pending' || access === 'unsigned') return <StateTag state={access} />;
       if (access === 'approved')
         return (
           <Button size="small" type="primary" onClick={() => play(callId)}>

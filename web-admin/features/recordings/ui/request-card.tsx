@@ -1,4 +1,4 @@
-/** A request for recordings. Its terms are rendered from the grant, which is exactly what an approver signs. */
+/** A request for recordings. Its terms are rendered from the grant, which is exactly what both people sign. */
 import { Button, Card, Descriptions, Form, Input, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import { callApi } from '../../../ui/api.ts';
@@ -10,7 +10,12 @@ import { ApprovalKeyGuard, useApprovalKey } from '../../keys/ui/approval-key.tsx
 import type { RequestView } from '../api.ts';
 import { REQUESTER_ROLES, type RequestState } from '../model/access-request.ts';
 
-const COLOURS: Readonly<Record<string, string>> = { pending: 'gold', approved: 'green', refused: 'red' };
+const COLOURS: Readonly<Record<string, string>> = {
+  unsigned: 'gold',
+  pending: 'gold',
+  approved: 'green',
+  refused: 'red',
+};
 const DECIDE = 'POST /api/recording-requests/:requestId/decision';
 
 interface RequestProps {
@@ -26,6 +31,7 @@ export function StateTag({ state }: { readonly state: RequestState }): ReactNode
 function scopeText(t: Texts, { grant, recordedWallMs }: RequestView, zone: string): string {
   const { callIds, fromWallMs, toWallMs } = grant;
   const range = { from: timeText(fromWallMs, zone, true), to: timeText(toWallMs, zone, true) };
+  if (grant.kind === 'voicemail') return t('grant.voicemailScope');
   if (callIds === undefined) return t('grant.every', range);
   if (recordedWallMs === null || callIds.length > 1)
     return t('grant.listed', { from: range.from, to: range.to, count: callIds.length });
@@ -41,23 +47,24 @@ function Decisions({ request, done }: RequestProps): ReactNode {
   const [isRefusing, setRefusing] = useState(false);
   const { requestId, grant, decisions } = request;
   const params = { requestId };
-  const approve = async (): Promise<unknown> =>
-    callApi(DECIDE, { params, body: { decision: 'approve', approval: await signStatement(grant) } });
+  const signing = decisions.find((one) => one === 'sign' || one === 'approve');
+  const sign = async (decision: 'sign' | 'approve'): Promise<unknown> =>
+    callApi(DECIDE, { params, body: { decision, approval: await signStatement(grant) } });
   const ending = decisions.find((one) => one === 'withdraw' || one === 'revoke');
   return (
     <>
       {notice}
-      {decisions.includes('approve') ? (
-        <>
-          <ApprovalKeyGuard>
-            <Button type="primary" loading={isBusy} onClick={() => send(approve, done)}>
-              {t('grant.approve')}
-            </Button>{' '}
-          </ApprovalKeyGuard>
-          <Button disabled={isBusy} onClick={() => setRefusing(true)}>
-            {t('approval.refuse')}
-          </Button>
-        </>
+      {signing === undefined ? null : (
+        <ApprovalKeyGuard>
+          <Button type="primary" loading={isBusy} onClick={() => send(() => sign(signing), done)}>
+            {t(`grant.${signing}`)}
+          </Button>{' '}
+        </ApprovalKeyGuard>
+      )}
+      {decisions.includes('refuse') ? (
+        <Button disabled={isBusy} onClick={() => setRefusing(true)}>
+          {t('approval.refuse')}
+        </Button>
       ) : null}
       {ending === undefined ? null : (
         <Button
@@ -85,11 +92,12 @@ function Decisions({ request, done }: RequestProps): ReactNode {
   );
 }
 
-export function RequestCard({ request, done }: RequestProps): ReactNode {
+function Terms({ request }: Pick<RequestProps, 'request'>): ReactNode {
   const { t, language } = useI18n();
   const { account, directory, settings } = useSite();
-  const { grant, state, departments, decidedByName, decisionNote, revokedByName } = request;
-  const at = (wallMs: number): string => timeText(wallMs, settings.zone, true);
+  const { grant, listenerNames } = request;
+  const isVoicemail = grant.kind === 'voicemail';
+  const departments = grant.mailbox === undefined ? request.departments : [grant.mailbox];
   const callId = grant.callIds?.length === 1 ? grant.callIds[0] : undefined;
   const call = hasRole(account, ...REQUESTER_ROLES) ? (
     <a href={`#/recordings/${callId ?? ''}`}>{callId}</a>
@@ -102,13 +110,25 @@ export function RequestCard({ request, done }: RequestProps): ReactNode {
     { label: t('grant.scope'), children: scopeText(t, request, settings.zone) },
     {
       label: t('calls.department'),
-      children: grant.callIds === undefined ? t('grant.allDepartments') : names || '–',
+      children: grant.callIds === undefined && !isVoicemail ? t('grant.allDepartments') : names || '–',
     },
     ...(callId === undefined ? [] : [{ label: t('callAudio.callId'), children: call }]),
-    { label: t('grant.caseNumber'), children: grant.caseNumber },
-    { label: t('grant.actions'), children: t(permits, { count: grant.usesMax }) },
-    { label: t('grant.expires'), children: at(grant.expiresWallMs) },
+    ...(isVoicemail
+      ? [{ label: t('voicemail.listeners'), children: listenerNames.join(', ') }]
+      : [
+          { label: t('grant.caseNumber'), children: grant.caseNumber },
+          { label: t('grant.actions'), children: t(permits, { count: grant.usesMax }) },
+        ]),
+    { label: t('grant.expires'), children: timeText(grant.expiresWallMs, settings.zone, true) },
   ];
+  return <Descriptions size="small" column={{ xs: 1, sm: 1, md: 1, lg: 2, xl: 2, xxl: 3 }} items={items} />;
+}
+
+export function RequestCard({ request, done }: RequestProps): ReactNode {
+  const t = useTexts();
+  const { settings } = useSite();
+  const { grant, state, decidedByName, decisionNote, revokedByName } = request;
+  const time = timeText(request.requestedWallMs, settings.zone, true);
   const history = [
     decidedByName === null || state === 'withdrawn' || grant.isBreakGlass
       ? []
@@ -119,9 +139,9 @@ export function RequestCard({ request, done }: RequestProps): ReactNode {
   return (
     <Card size="small" className="gap-below recording-request">
       <StateTag state={state} /> {grant.isBreakGlass ? <Tag color="red">{t('breakGlass.title')}</Tag> : null}{' '}
-      <b>{t('approval.by', { name: request.requestedByName, time: at(request.requestedWallMs) })}</b>
-      <p>{grant.reason}</p>
-      <Descriptions size="small" column={{ xs: 1, sm: 1, md: 1, lg: 2, xl: 2, xxl: 3 }} items={items} />
+      <b>{t('approval.by', { name: request.requestedByName, time })}</b>
+      <p>{grant.kind === 'voicemail' ? t('grant.voicemailReason') : grant.reason}</p>
+      <Terms request={request} />
       <p className="hint">{history.join(' · ')}</p>
       <Decisions request={request} done={done} />
     </Card>

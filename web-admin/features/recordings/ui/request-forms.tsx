@@ -1,5 +1,5 @@
 /** Dialogs that request a recording or a time range, or break glass. */
-import { Alert, App, Checkbox, DatePicker, Form, Input, InputNumber, Select, Slider } from 'antd';
+import { Alert, Checkbox, DatePicker, Form, Input, InputNumber, Select, Slider } from 'antd';
 import dayjs from 'dayjs';
 import { useState, type ReactNode } from 'react';
 import { callApi } from '../../../ui/api.ts';
@@ -11,6 +11,7 @@ import { hasRole, useSite } from '../../../ui/site-context.ts';
 import { instantOf } from '../../calls/model/whole-days.ts';
 import { ApprovalKeyGuard, useApprovalKey } from '../../keys/ui/approval-key.tsx';
 import type { RecordingView } from '../api.ts';
+import { useSignRequest } from './use-sign-request.ts';
 
 interface DialogProps {
   readonly close: () => void;
@@ -50,6 +51,7 @@ function TermsFields(): ReactNode {
   const needed = { required: true, message: t('login.needed') };
   return (
     <>
+      <ApprovalKeyGuard hint={t('grant.signLater')} />
       <ReasonField />
       <Form.Item name="caseNumber" label={t('grant.caseNumber')} rules={[{ ...needed, whitespace: true }]}>
         <Input maxLength={100} placeholder={t('grant.caseHelp')} />
@@ -66,20 +68,10 @@ function TermsFields(): ReactNode {
   );
 }
 
-/** Returns a callback that tells the user who can approve the request. */
-function useSent(done: () => void): () => void {
-  const t = useTexts();
-  const { message } = App.useApp();
-  return () => {
-    void message.success(t('callAudio.sent'));
-    done();
-  };
-}
-
 export function RequestDialog({ recording, close, done }: RecordingDialogProps): ReactNode {
   const t = useTexts();
   const { settings } = useSite();
-  const sent = useSent(done);
+  const sign = useSignRequest(done);
   const { callId, startedWallMs, endedWallMs } = recording;
   const seconds = Math.ceil((endedWallMs - startedWallMs) / 1000);
   const [part, setPart] = useState<number[]>();
@@ -91,7 +83,7 @@ export function RequestDialog({ recording, close, done }: RecordingDialogProps):
       title={t('grant.title')}
       initial={{ hours: HOURS }}
       send={(terms) =>
-        callApi('POST /api/recording-requests', { body: { ...terms, callId, ...range } }).then(sent)
+        callApi('POST /api/recording-requests', { body: { ...terms, callId, ...range } }).then(sign)
       }
       close={close}
       saveText={t('approval.send')}
@@ -127,12 +119,12 @@ export function CallsDialog(
 ): ReactNode {
   const { callIds, reason, close, done } = props;
   const t = useTexts();
-  const sent = useSent(done);
+  const sign = useSignRequest(done);
   return (
     <FormFrame<Terms>
       title={t('grant.title')}
       initial={{ hours: HOURS, reason }}
-      send={(terms) => callApi('POST /api/recording-requests', { body: { ...terms, callIds } }).then(sent)}
+      send={(terms) => callApi('POST /api/recording-requests', { body: { ...terms, callIds } }).then(sign)}
       close={close}
       saveText={t('approval.send')}
     >
@@ -150,13 +142,13 @@ interface RangeTerms extends Terms {
 export function RangeDialog({ close, done }: DialogProps): ReactNode {
   const { t, language } = useI18n();
   const { account, directory, settings } = useSite();
-  const sent = useSent(done);
+  const sign = useSignRequest(done);
   const seesAll = hasRole(account, 'complianceOfficer', 'dutyManager');
   const departments = directory.departments.filter(({ id }) => seesAll || account.departments.includes(id));
   const agoText = (ms: number): string => timeText(nodeNowMs() - ms, settings.zone, true);
   const send = ({ range, ...terms }: RangeTerms): Promise<void> => {
     const [from = 0, to = 0] = range.map((time) => instantOf(time, settings.zone));
-    return callApi('POST /api/recording-requests', { body: { ...terms, from, to } }).then(sent);
+    return callApi('POST /api/recording-requests', { body: { ...terms, from, to } }).then(sign);
   };
   return (
     <FormFrame<RangeTerms>

@@ -28,7 +28,7 @@ export function RequestList({ whose }: { readonly whose: 'own' | 'all' }): React
   );
   const again = (): void => void query.refetch();
   useReloadOnChange(again);
-  const open = (['pending', 'approved'] as const).flatMap((name) =>
+  const open = (['pending', 'unsigned', 'approved'] as const).flatMap((name) =>
     found.filter(({ state }) => state === name),
   );
   const closed = found.filter((one) => !open.includes(one));

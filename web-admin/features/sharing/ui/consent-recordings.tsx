@@ -8,6 +8,8 @@ import { useTexts } from '../../../ui/i18n.tsx';
 import { QueryResult } from '../../../ui/notice.tsx';
 import { useSite } from '../../../ui/site-context.ts';
 import { useReloadOnChange } from '../../accounts/ui/use-reload-on-change.ts';
+import { ApprovalKeyGuard } from '../../keys/ui/approval-key.tsx';
+import { useSignRequest } from '../../recordings/ui/use-sign-request.ts';
 import type { AgreementView, ConsentView, SharedRecordingView } from '../api.ts';
 import { caseNumberOf } from '../model/terms.ts';
 import { useAction } from './use-action.ts';
@@ -28,12 +30,13 @@ export function ConsentRecordings(props: {
     queryFn: () => callApi('GET /api/sharing/consents/:consentId/recordings', { params: { consentId } }),
   });
   const reload = (): void => void query.refetch();
-  const act = useAction(reload);
+  const act = useAction();
+  const sign = useSignRequest(reload);
   useReloadOnChange(reload);
   const request = (callId: string): void => {
     const reason = t('sharing.grantReason', { partnerName: agreement.partnerName, title: agreement.title });
     const body = { callId, reason, caseNumber: caseNumberOf(consentId), hours: GRANT_HOURS, export: true };
-    act(callApi('POST /api/recording-requests', { body }));
+    act(callApi('POST /api/recording-requests', { body }).then(sign));
   };
   return (
     <Modal
@@ -44,6 +47,7 @@ export function ConsentRecordings(props: {
       onCancel={close}
     >
       <p className="hint">{t('sharing.recordingsHelp')}</p>
+      <ApprovalKeyGuard hint={t('grant.signLater')} />
       <QueryResult query={query} isEmpty={(all) => all.length === 0} emptyText={t('sharing.noRecording')}>
         {(recordings) => (
           <Table<SharedRecordingView>
@@ -68,6 +72,7 @@ export function ConsentRecordings(props: {
               {
                 title: t('sharing.actions'),
                 render: (_, { callId, state }) =>
+                  state !== 'unsigned' &&
                   state !== 'pending' &&
                   state !== 'approved' && (
                     <Button size="small" onClick={() => request(callId)}>

@@ -1,20 +1,21 @@
-/** Plays a message under its department's standing grant, and lets approvers sign such grants. */
+/** Plays a message under its department's standing grant, and requests and revokes such grants. */
 import { useQuery } from '@tanstack/react-query';
-import { App, Button, Modal, Popconfirm, Table } from 'antd';
+import { App, Button, Checkbox, Form, Modal, Popconfirm, Table, Tag } from 'antd';
 import { useEffect, useState, type ReactNode } from 'react';
+import type { ApiResponse } from '../../../http/contract.ts';
 import { callApi, fetchBlob } from '../../../ui/api.ts';
 import { dateText } from '../../../ui/clock.ts';
 import { errorText } from '../../../ui/error-text.ts';
-import { useSubmission } from '../../../ui/form-frame.tsx';
+import { FormFrame, useSubmission } from '../../../ui/form-frame.tsx';
 import { useI18n, useTexts } from '../../../ui/i18n.tsx';
-import { nodeNowMs } from '../../../ui/live.ts';
 import { QueryResult } from '../../../ui/notice.tsx';
 import { departmentName, useSite } from '../../../ui/site-context.ts';
-import { ApprovalKeyGuard, useApprovalKey } from '../../keys/ui/approval-key.tsx';
-import { standingGrantOf } from '../model/standing-grant.ts';
+import { useReloadOnChange } from '../../accounts/ui/use-reload-on-change.ts';
+import { ApprovalKeyGuard } from '../../keys/ui/approval-key.tsx';
+import { RequestCard } from '../../recordings/ui/request-card.tsx';
+import { useSignRequest } from '../../recordings/ui/use-sign-request.ts';
 
-/** A grant is valid from slightly before it is signed, so that a vault whose clock is behind accepts it. */
-const CLOCK_SKEW_MS = 60_000;
+type GrantView = ApiResponse<'GET /api/voicemail-grants'>[number];
 
 export function useStandingGrants() {
   return useQuery({ queryKey: ['voicemail-grants'], queryFn: () => callApi('GET /api/voicemail-grants') });
@@ -61,51 +62,98 @@ export function PlayMessage({ callId }: { readonly callId: string }): ReactNode 
   );
 }
 
+function GrantForm(props: {
+  readonly department: string;
+  readonly close: () => void;
+  readonly done: () => void;
+}): ReactNode {
+  const { department, close, done } = props;
+  const { t, language } = useI18n();
+  const { directory } = useSite();
+  const sign = useSignRequest(done);
+  const params = { department };
+  const query = useQuery({
+    queryKey: ['voicemail-members', department],
+    queryFn: () => callApi('GET /api/voicemail-grants/:department/members', { params }),
+    gcTime: 0,
+  });
+  return (
+    <FormFrame<{ readonly listenerIds?: string[] }>
+      title={t('voicemail.grantTitle', { department: departmentName(directory, department, language) })}
+      initial={{}}
+      send={({ listenerIds = [] }) =>
+        callApi('POST /api/voicemail-grants/:department/requests', { params, body: { listenerIds } }).then(
+          sign,
+        )
+      }
+      close={close}
+      saveText={t('approval.send')}
+    >
+      <ApprovalKeyGuard hint={t('grant.signLater')} />
+      <QueryResult query={query} isEmpty={(all) => all.length === 0} emptyText={t('voicemail.noMembers')}>
+        {(members) => (
+          <Form.Item
+            name="listenerIds"
+            label={t('voicemail.listeners')}
+            extra={t('voicemail.listenersHelp')}
+            initialValue={members.filter(({ isListener }) => isListener).map(({ accountId }) => accountId)}
+            rules={[{ required: true, message: t('login.needed') }]}
+          >
+            <Checkbox.Group
+              options={members.map(({ accountId, name, displayName }) => ({
+                value: accountId,
+                label: `${displayName} (${name})`,
+              }))}
+            />
+          </Form.Item>
+        )}
+      </QueryResult>
+    </FormFrame>
+  );
+}
+
+function GrantSummary({ grant }: { readonly grant: GrantView | undefined }): ReactNode {
+  const t = useTexts();
+  const { zone } = useSite().settings;
+  if (grant === undefined) return <span className="hint">{t('voicemail.noGrant')}</span>;
+  const { signerName, approverName, listenerNames, renewalReason, expiresWallMs } = grant;
+  const name = approverName === null ? signerName : `${signerName}, ${approverName}`;
+  return (
+    <>
+      <div>{listenerNames.join(', ')}</div>
+      <div className="hint">{t('voicemail.grantedBy', { name, date: dateText(expiresWallMs, zone) })}</div>
+      {renewalReason === null ? null : <Tag color="gold">{t(`voicemailRenewal.${renewalReason}`)}</Tag>}
+    </>
+  );
+}
+
 export function StandingGrants({ close }: { readonly close: () => void }): ReactNode {
   const { t, language } = useI18n();
-  const { account, settings, directory } = useSite();
-  const { signStatement } = useApprovalKey();
+  const { directory } = useSite();
   const { isBusy, notice, send } = useSubmission();
+  const [edited, setEdited] = useState<string>();
   const query = useStandingGrants();
-  const change = (work: () => Promise<unknown>): void => {
-    send(work, () => void query.refetch());
-  };
-  const sign = async (department: string): Promise<unknown> => {
-    const terms = { grantId: crypto.randomUUID(), notBeforeWallMs: Math.floor(nodeNowMs()) - CLOCK_SKEW_MS };
-    const grant = standingGrantOf({
-      ...terms,
-      siteId: settings.siteId,
-      signerId: account.accountId,
-      department,
-    });
-    const body = { ...terms, approval: await signStatement(grant) };
-    return callApi('PUT /api/voicemail-grants/:department', { params: { department }, body });
-  };
+  const requests = useQuery({
+    queryKey: ['voicemail-requests'],
+    queryFn: () => callApi('GET /api/recording-requests', { query: { limit: 100 } }),
+    select: (all) => all.filter(({ grant, decisions }) => grant.kind === 'voicemail' && decisions.length > 0),
+  });
+  const reload = (): void => void Promise.all([query.refetch(), requests.refetch()]);
+  useReloadOnChange(reload);
   const grantOf = (id: string) => query.data?.find(({ department }) => department === id);
-  const describe = (id: string): ReactNode => {
-    const grant = grantOf(id);
-    if (grant === undefined) return <span className="hint">{t('voicemail.noGrant')}</span>;
-    return t('voicemail.grantedBy', {
-      name: grant.signerName,
-      date: dateText(grant.expiresWallMs, settings.zone),
-    });
-  };
   const actions = (department: string): ReactNode => (
     <span className="row-acts">
-      <Button
-        size="small"
-        disabled={isBusy}
-        onClick={() => {
-          change(() => sign(department));
-        }}
-      >
-        {t(grantOf(department) === undefined ? 'voicemail.sign' : 'voicemail.renew')}
+      <Button size="small" disabled={isBusy} onClick={() => setEdited(department)}>
+        {t(grantOf(department) === undefined ? 'voicemail.request' : 'voicemail.renew')}
       </Button>
       {grantOf(department) === undefined ? null : (
         <Popconfirm
           title={t('voicemail.revokeSure')}
           onConfirm={() => {
-            change(() => callApi('DELETE /api/voicemail-grants/:department', { params: { department } }));
+            send(
+              () => callApi('DELETE /api/voicemail-grants/:department', { params: { department } }),
+              reload,
+            );
           }}
         >
           <Button size="small" danger>
@@ -122,13 +170,23 @@ export function StandingGrants({ close }: { readonly close: () => void }): React
       dataIndex: 'id',
       render: (id: string) => departmentName(directory, id, language),
     },
-    { key: 'grant', title: t('voicemail.grants'), dataIndex: 'id', render: describe },
+    {
+      key: 'grant',
+      title: t('voicemail.listeners'),
+      dataIndex: 'id',
+      render: (id: string) => <GrantSummary grant={grantOf(id)} />,
+    },
     { key: 'actions', title: t('voicemail.actions'), dataIndex: 'id', render: actions },
   ];
   return (
-    <Modal open width={720} title={t('voicemail.grants')} footer={null} onCancel={close}>
+    <Modal open width={840} title={t('voicemail.grants')} footer={null} onCancel={close}>
       <p className="hint">{t('voicemail.grantsHelp')}</p>
-      <ApprovalKeyGuard />
+      {requests.data?.map((one) => (
+        <RequestCard key={one.requestId} request={one} done={reload} />
+      ))}
+      {edited === undefined ? null : (
+        <GrantForm department={edited} close={() => setEdited(undefined)} done={reload} />
+      )}
       {notice}
       <QueryResult query={query}>
         {() => (

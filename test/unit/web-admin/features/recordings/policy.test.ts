@@ -10,13 +10,14 @@ const [CO, DM, SV, SA] = ['complianceOfficer', 'dutyManager', 'supervisor', 'sec
 
 type Changes = Partial<AccessRequest['grant']> & {
   readonly approver?: string | null;
+  readonly isSigned?: boolean;
   readonly revokedBy?: string;
   readonly department?: string;
 };
 
 /** By default, the asking account `me` requested an export from its own department, and `other` approved it. */
 function ask(action: Question['action'], changes: Changes = {}): Question {
-  const { approver = 'other', revokedBy, department = 'reception', ...terms } = changes;
+  const { approver = 'other', isSigned = true, revokedBy, department = 'reception', ...terms } = changes;
   const departments = [department];
   if (action === 'request' || action === 'requestExport' || action === 'breakGlass')
     return { action, departments };
@@ -24,6 +25,7 @@ function ask(action: Question['action'], changes: Changes = {}): Question {
     grant: createGrant(NOW, { requesterId: 'me', actions: ['play', 'export'], ...terms }),
     record: { decidedBy: approver ?? 'refuser' },
     approval: approver === null ? undefined : { credentialId: '', signature: '' },
+    requesterSignature: isSigned ? { credentialId: '', signature: '' } : undefined,
     revokedBy,
   } as AccessRequest;
   return { action, departments, request, nowWallMs: NOW };
@@ -44,6 +46,7 @@ const TABLE: readonly (readonly [string, Question, readonly string[]])[] = [
   ['play with a grant', ask('play'), [CO, DM, SV]],
   ['play after leaving the department', ask('play', { department: 'billing' }), [CO, DM]],
   ['play without an approval', ask('play', { approver: null }), []],
+  ["play without the requester's signature", ask('play', { isSigned: false }), []],
   ['play with a self-approved grant', ask('play', { approver: 'me' }), []],
   ['play after breaking glass', ask('play', { approver: 'me', isBreakGlass: true }), [CO, DM, SV]],
   ["play with another user's grant", ask('play', { requesterId: 'third' }), []],
