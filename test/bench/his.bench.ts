@@ -56,7 +56,7 @@ const QUICK = { patients: 2000, batches: 2, callSeconds: 8 };
 const PARALLEL_BATCH = 600;
 const CONNECTIONS = 30;
 const SERIAL_BATCH = 150;
-const MEMORY_INTERVAL_MS = 2000;
+const MEMORY_INTERVAL_MS = 5000;
 const SEATS = 30;
 const CALLS_PER_SECOND = 5;
 
@@ -101,8 +101,13 @@ async function measureBulkLoad(context: BenchContext, { box }: Site): Promise<vo
       .locator('[role=tabpanel]:has(#bulk) .ant-alert:not(.ant-alert-info)')
       .first()
       .innerText({ timeout: 0 });
-    while ((await Promise.race([ended, clock.sleep(MEMORY_INTERVAL_MS, context.signal)])) === undefined)
+    let reported = '';
+    while ((await Promise.race([ended, clock.sleep(MEMORY_INTERVAL_MS, context.signal)])) === undefined) {
       sampleMemory(context, box);
+      const percent = (await browser.page.locator('.bulk-progress .ant-progress').allInnerTexts()).join();
+      if (percent !== reported) context.log(`bulk load: ${percent}`);
+      reported = percent;
+    }
     const shown = await ended;
     if (!shown.replaceAll(',', '').includes(String(patients)))
       throw new Error(`the load ended with: ${shown}`);

@@ -144,8 +144,7 @@ export function BulkLoad({ interfaces }: { readonly interfaces: readonly SavedIn
           <Button
             type="primary"
             htmlType="submit"
-            loading={isBusy}
-            disabled={total.next.offset >= (file?.size ?? 0)}
+            disabled={isBusy || total.next.offset >= (file?.size ?? 0)}
           >
             {t(total === START ? 'bulk.start' : 'bulk.continue')}
           </Button>
