@@ -28,6 +28,26 @@ export function textOf({ message_payload: payload, short_message: short }: Pdu):
   return typeof message === 'string' ? message : new TextDecoder('gb18030').decode(message);
 }
 
+/** The characters of GSM 03.38 that have the code of another ASCII character. */
+const ASCII_OF_GSM: Readonly<Record<string, string>> = {
+  '§': '_',
+  '¡': '@',
+  '¤': '$',
+  ä: '{',
+  ö: '|',
+  ñ: '}',
+  ü: '~',
+};
+
+/** A receipt is usually ASCII, even if it declares the GSM alphabet or repeats the coding of its message. */
+export function receiptTextOf(pdu: Pdu): string {
+  const text = textOf(pdu);
+  if (pdu.data_coding === UCS2)
+    return /id ?[:=]/i.test(text) ? text : Buffer.from(text, 'utf16le').swap16().toString('latin1');
+  // A terminating zero is `@` in the GSM alphabet.
+  return text.replace(/@{1,255}$/, '').replaceAll(/[^ -~]/g, (one) => ASCII_OF_GSM[one] ?? one);
+}
+
 /** Returns the position of a PDU in a long message, from its header or its SAR parameters. */
 export function findPart(
   pdu: Pdu,

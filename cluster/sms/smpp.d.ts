@@ -18,6 +18,7 @@ declare module 'smpp' {
     readonly message_id?: string;
     readonly source_addr?: string;
     readonly destination_addr?: string;
+    readonly data_coding?: number;
     readonly esm_class?: number;
     readonly short_message?: ShortMessage;
     readonly message_payload?: ShortMessage;

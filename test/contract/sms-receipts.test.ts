@@ -41,7 +41,7 @@ async function open(t: TestContext) {
     send: async (number: string, id: string) => {
       (await submit(number))(id);
     },
-    receipt: (text: string, fields: object = {}) =>
+    receipt: (text: string | Buffer, fields: object = {}) =>
       new Promise((resolve) =>
         sessions
           .at(-1)
@@ -115,6 +115,45 @@ spec('SMS receipts', { deadlineMs: 40_000 }, (it, before) => {
     await receipt('id:x2 stat:DELIVRD');
     await scene.until({ failed: 1, sent: 1, delivered: 1 });
     assert.equal(await listFailed(), [FIRST]);
+  });
+
+  it('are read as ASCII whatever coding they declare', async (t) => {
+    const { scene, send, receipt } = await open(t);
+    await send(FIRST, 'msg_1@smsc');
+    await send(SECOND, 'x2');
+    await send(THIRD, 'x3');
+    await receipt(Buffer.from('id:msg_1@smsc stat:DELIVRD\0'), { data_coding: 0 });
+    await receipt(Buffer.from('id:x2 stat:DELIVRD err:000'), { data_coding: 8 });
+    await receipt('id:x3 stat:DELIVRD text:请', { data_coding: 8 });
+    await scene.until({ delivered: 3 });
+  });
+
+  it('forget the spelling of a former centre', async (t) => {
+    const { scene, send, receipt, listFailed } = await open(t);
+    await send(FIRST, 'FF');
+    await receipt('id:255 stat:DELIVRD');
+    await scene.until({ delivered: 1 });
+    const { gateway } = (await scene.a.panel('smsSettings')).settings;
+    await scene.configure({ gateway: { ...gateway, account: 'other', secret: 's' } });
+    await send(SECOND, '10');
+    await send(THIRD, '16');
+    await send(FIRST, '17');
+    await receipt('id:16 stat:UNDELIV');
+    await receipt('id:17 stat:DELIVRD');
+    await scene.until({ delivered: 2, failed: 1, sent: 1 });
+    assert.equal(await listFailed(), [THIRD]);
+  });
+
+  it('do not guess a spelling while the response to a message is missing', async (t) => {
+    const { scene, send, receipt } = await open(t);
+    await send(FIRST, '10');
+    await send(SECOND, 'x1');
+    const lost = `INSERT INTO sms_messages (id, number_hash, state, created_wall_ms, claimed_wall_ms, sealed)
+      VALUES ('lost', '', 'unknown', ?, ?, '')`;
+    await store.execute([[lost, Date.now(), Date.now()]], 10_000);
+    await receipt('id:16 stat:UNDELIV');
+    await receipt('id:x1 stat:DELIVRD');
+    await scene.until({ sent: 1, delivered: 1, unknown: 1 });
   });
 
   it('match the callbacks of an HTTP gateway in another case, before its response', async (t) => {

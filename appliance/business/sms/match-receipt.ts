@@ -42,13 +42,13 @@ export function listReadings(id: string): ReadonlyMap<Spelling, string> {
 }
 
 /**
- * @param usual The spelling of the last receipt that showed one.
+ * @param usual The spelling of the last receipt that showed one. `unproven` if none has, and a response has been lost.
  * @returns Undefined unless exactly one submission fits. `spelling` is null if this receipt does not show it.
  */
 export function matchReceipt(
   { gatewayId, numberHashes, wallMs }: ReceiptEvidence,
   submissions: readonly Submission[],
-  usual: Spelling | undefined,
+  usual: Spelling | 'unproven' | undefined,
 ): { readonly submission: Submission; readonly spelling: Spelling | null } | undefined {
   const hasNumber = numberHashes.length > 0;
   const possible = [...listReadings(gatewayId)].flatMap(([spelling, id]) =>
@@ -59,7 +59,8 @@ export function matchReceipt(
   );
   const expected = possible.filter(({ spelling }) => spelling === usual);
   // A short ID that fits only in an unusual spelling probably belongs to a message whose response was lost.
-  const mayDiffer = usual === undefined || hasNumber || gatewayId.length >= DISTINCT_ID_LENGTH;
+  const isUnchanged = usual === 'unproven' && possible.some(({ spelling }) => spelling === 'same');
+  const mayDiffer = usual === undefined || isUnchanged || hasNumber || gatewayId.length >= DISTINCT_ID_LENGTH;
   const fitting = expected.length === 0 && mayDiffer ? possible : expected;
   if (new Set(fitting.map(({ submission }) => submission.gatewayId)).size > 1) return undefined;
   // A centre may reuse an ID, for example after a restart.

@@ -15,6 +15,8 @@ export interface Receipt {
 }
 
 const BATCH = 500;
+/** How long the receipt of a message whose response was lost is expected. */
+const STRAY_RECEIPT_MS = 86_400_000;
 
 /** The time is not before any claim so far, even if the clock of the claiming node is ahead. */
 const ADD = `INSERT OR IGNORE INTO sms_unmatched_receipts (id, gateway_id, status, number_hashes, wall_ms)
@@ -25,8 +27,12 @@ const DUE = `SELECT * FROM sms_unmatched_receipts r WHERE due_wall_ms <= ? AND N
     SELECT 1 FROM sms_messages INDEXED BY sms_messages_state WHERE state = 'sending' AND claimed_wall_ms <= r.wall_ms
       AND (r.number_hashes = '[]' OR instr(r.number_hashes, number_hash)))
   ORDER BY due_wall_ms, rowid LIMIT ?`;
+/** The spelling is learnt again after each change of the settings, which may name another centre. */
 const SUBMISSIONS = `SELECT message_id AS messageId, gateway_id AS gatewayId, number_hash AS numberHash, wall_ms AS wallMs, status,
-    (SELECT spelling FROM sms_submissions WHERE spelling IS NOT NULL ORDER BY wall_ms DESC LIMIT 1) AS usual
+    IFNULL((SELECT spelling FROM sms_submissions WHERE spelling IS NOT NULL
+        AND wall_ms >= (SELECT activated_wall_ms FROM config_versions WHERE kind = 'sms' AND is_active)
+        ORDER BY wall_ms DESC LIMIT 1),
+      (SELECT 'unproven' FROM sms_messages WHERE state = 'unknown' AND claimed_wall_ms > ?)) AS usual
   FROM sms_submissions JOIN sms_messages ON id = message_id WHERE gateway_id IN (SELECT value FROM json_each(?))`;
 /** The other node may have applied the receipt in the meantime. */
 const APPLY = `UPDATE sms_submissions SET status = r.status, spelling = given.value ->> 'spelling'
@@ -64,9 +70,12 @@ export async function applyReceipts({ store, clock, isServing }: FeatureContext)
     count = receipts.length;
     if (count === 0) return;
     const ids = receipts.flatMap(({ gatewayId }) => [...listReadings(gatewayId).values()]);
-    const submissions = (await store.read([SUBMISSIONS, JSON.stringify(ids)])) as readonly (Row &
-      Submission)[];
-    const usual = (submissions[0]?.['usual'] ?? undefined) as Spelling | undefined;
+    const submissions = (await store.read([
+      SUBMISSIONS,
+      now - STRAY_RECEIPT_MS,
+      JSON.stringify(ids),
+    ])) as readonly (Row & Submission)[];
+    const usual = (submissions[0]?.['usual'] ?? undefined) as Spelling | 'unproven' | undefined;
     const matches = new Map<Submission, object>();
     for (const receipt of receipts) {
       const { submission, spelling } = matchReceipt(receipt, submissions, usual) ?? {};

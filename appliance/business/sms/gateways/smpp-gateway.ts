@@ -2,7 +2,7 @@
 import { randomInt } from 'node:crypto';
 import smpp, { type Pdu, type Session } from 'smpp';
 import type { Clock } from '../../../../cluster/base/clock.js';
-import { encodeParts, findPart, textOf } from '../../../../cluster/sms/smpp-text.js';
+import { encodeParts, findPart, receiptTextOf, textOf } from '../../../../cluster/sms/smpp-text.js';
 import type { SmsGatewaySettings } from '../../../../firmware-config/schema/sms.js';
 import { splitSms } from '../../../../firmware-config/sms/model/sms-text.js';
 import {
@@ -190,10 +190,11 @@ export class SmppGateway implements SmsGateway {
     if (sink === undefined || this.#unanswered >= UNANSWERED_MAX) return TEMPORARY_ERROR;
     this.#unanswered += 1;
     try {
-      const text = textOf(pdu);
       const type = (pdu.esm_class ?? 0) & MESSAGE_TYPE;
-      if (type === 0) await sink.receive({ from: pdu.source_addr ?? '', text, part: findPart(pdu) });
+      if (type === 0)
+        await sink.receive({ from: pdu.source_addr ?? '', text: textOf(pdu), part: findPart(pdu) });
       if (type !== RECEIPT) return 0;
+      const text = receiptTextOf(pdu);
       const { receipted_message_id: givenId = '', message_state: state = -1 } = pdu;
       const id = givenId === '' ? readField(text, 'id') : givenId;
       const status = findFinalStatus(STATES[state] ?? readField(text, 'stat'));

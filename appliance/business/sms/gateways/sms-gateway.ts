@@ -62,7 +62,8 @@ export function safeCode(code: unknown): string {
 
 /** Reads the status word of a receipt. Undefined if it is not final. */
 export function findFinalStatus(status: string): string | undefined {
-  if (/^(DELIVRD|delivered|success)$/i.test(status)) return DELIVERED;
+  // A receipt that wrongly declares UCS-2 loses its last byte if its length is odd.
+  if (/^(DELIVRD?|delivered|success)$/i.test(status)) return DELIVERED;
   const isOpen = /^(ENROUTE|ACCEPTE?D|UNKNOWN|BUFFE?RED|queued|sending|sent|submitted|pending)?$/i.test(
     status,
   );
