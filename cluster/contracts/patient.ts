@@ -40,7 +40,8 @@ export interface Slot {
 
 export interface Appointment extends Slot {
   /** `confirmed`: the patient has said that they will attend. */
-  readonly status: 'booked' | 'confirmed' | 'cancelled' | 'noShow' | 'fulfilled';
+  /** `requested`: pending or on the waiting list, so its time does not hold. */
+  readonly status: 'requested' | 'booked' | 'confirmed' | 'cancelled' | 'noShow' | 'fulfilled';
 }
 
 export interface Report {

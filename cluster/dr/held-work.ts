@@ -95,14 +95,17 @@ export function planCountHeld(nowWallMs: number): Statement {
   return [`SELECT ${counts.join(', ')}`];
 }
 
-/** Released work waits again. Dismissed work stays `unknown`. */
+/** Released work waits again. Dismissed work stays `unknown`. Releasing the recipients also ends the hold on new reminders. */
 export function planHeldDecision(
   kind: HeldKind,
   decision: 'release' | 'dismiss',
   nowWallMs: number,
-): Statement {
+): readonly Statement[] {
   const work = describe(kind, nowWallMs);
-  return [`UPDATE ${work.table} SET ${work[decision]} WHERE ${work.isHeld}`];
+  const decide: Statement = [`UPDATE ${work.table} SET ${work[decision]} WHERE ${work.isHeld}`];
+  return kind === 'recipients' && decision === 'release'
+    ? [decide, ['UPDATE site_merges SET is_released = 1']]
+    : [decide];
 }
 
 /** Lists the nodes whose records from before a promotion are still missing. Recordings do not expire meanwhile. */

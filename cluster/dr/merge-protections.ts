@@ -13,6 +13,12 @@ const DROP_ERASED = [
   `DELETE FROM rewrapped_calls WHERE call_id IN ${LISTED}`,
 ];
 
+const keepListed = (path: string): string =>
+  `'${path}', json((SELECT json_group_array(value) FROM json_each(accounts.json, '${path}') WHERE value IN ${LISTED}))`;
+const RESTRICT_ACCOUNT = `UPDATE accounts SET revision = MAX(revision, ?) + 1,
+  json = json_set(json, '$.revision', MAX(revision, ?) + 1, '$.isDisabled', json(iif(? OR json ->> 'isDisabled', 'true', 'false')),
+    ${keepListed('$.roles')}, ${keepListed('$.departments')}) WHERE account_id = ?`;
+
 /** Removes from the index of `target` the recordings that `ledger` has erased since a time. */
 export async function dropErased(ledger: StorePort, target: StorePort, sinceWallMs: number): Promise<void> {
   const sql =
@@ -30,10 +36,10 @@ export async function dropErased(ledger: StorePort, target: StorePort, sinceWall
 }
 
 /**
- * Disables an account that either site has disabled, unless the DR site knew that and has enabled it since. The revision
- * exceeds both sites', because a panel's cache keeps the highest revision that it has seen.
+ * Leaves an account only the access that it has at both sites, unless the DR site knew the old site's version and has changed
+ * it since. The revision exceeds both sites', because a panel's cache keeps the highest revision that it has seen.
  */
-export function planDisabledAccount(
+export function planAccount(
   row: Row,
   known: Row | undefined,
   replicatedWallMs: number,
@@ -41,25 +47,21 @@ export function planDisabledAccount(
   if (known === undefined) return [];
   const old = JSON.parse(String(row['json'])) as AccountRecord;
   const current = JSON.parse(String(known['json'])) as AccountRecord;
-  const isSuperseded =
-    current.revision > old.revision && (current.isDisabled || old.changedWallMs < replicatedWallMs);
-  if (old.isDisabled === current.isDisabled || isSuperseded) return [];
-  const sql = `UPDATE accounts SET revision = MAX(revision, ?) + 1,
-    json = json_set(json, '$.isDisabled', json('true'), '$.revision', MAX(revision, ?) + 1) WHERE account_id = ?`;
-  return [[sql, old.revision, old.revision, String(row['account_id'])]];
+  const isNeeded =
+    current.revision > old.revision
+      ? old.changedWallMs >= replicatedWallMs && hasMoreAccess(current, old)
+      : hasMoreAccess(current, old) || hasMoreAccess(old, current);
+  if (!isNeeded) return [];
+  const lists = [old.roles, old.departments].map((list) => JSON.stringify(list));
+  return [
+    [RESTRICT_ACCOUNT, old.revision, old.revision, old.isDisabled, ...lists, String(row['account_id'])],
+  ];
 }
 
-/** Keeps the later statement about a patient's death, even if the other site's record is newer as a whole. */
-export function planVitalState(row: Row, known: Row | undefined, isReplaced: boolean): readonly Statement[] {
-  if (known === undefined) return [];
-  const vitalOf = ({ fields }: Row) => {
-    const { isDeceased, deathDate = null, vitalWallMs = -1 } = JSON.parse(String(fields)) as Row;
-    return { isDeceased, deathDate, vitalWallMs: Number(vitalWallMs) };
-  };
-  const [kept, dropped] = isReplaced ? [vitalOf(row), vitalOf(known)] : [vitalOf(known), vitalOf(row)];
-  if (dropped.vitalWallMs <= kept.vitalWallMs) return [];
-  // The new revision makes a concurrent update of the patient start again.
-  const sql = `UPDATE his_patients SET fields = json_set(json_patch(fields, ?), '$.revision', IFNULL(fields ->> 'revision', 0) + 1)
-    WHERE ref = ? AND IFNULL(fields ->> 'vitalWallMs', -1) < ?`;
-  return [[sql, JSON.stringify(dropped), String(row['ref']), dropped.vitalWallMs]];
+function hasMoreAccess(one: AccountRecord, other: AccountRecord): boolean {
+  return (
+    (other.isDisabled && !one.isDisabled) ||
+    one.roles.some((role) => !other.roles.includes(role)) ||
+    one.departments.some((id) => !other.departments.includes(id))
+  );
 }

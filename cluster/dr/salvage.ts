@@ -6,7 +6,8 @@
 import type { Row, SqlValue, Statement, StorePort } from '../store/store-port.js';
 import type { SalvageReport, UnmergedRows } from './epoch-state.js';
 import { HOLD_UNFINISHED, OUTBOX_RANK, RECIPIENT_RANK } from './held-work.js';
-import { dropErased, planDisabledAccount, planVitalState } from './merge-protections.js';
+import { dropRemoved, flattenMerges, planConflict } from './merge-patients.js';
+import { dropErased, planAccount } from './merge-protections.js';
 
 export interface MergeRule {
   /** Selects the rows since a time, which is the parameter. */
@@ -22,6 +23,8 @@ export interface MergeRule {
     usual: readonly Statement[],
     replicatedWallMs: number,
   ) => readonly Statement[];
+  /** Selects the rows whose two versions a merge has joined (`planConflict`). A restore uses `version`. */
+  readonly isJoined?: (row: Row) => boolean;
   /** Selects the rows of a merged table that still need a review. */
   readonly isListed?: (row: Row, known: Row | undefined) => boolean;
   /** Columns that are written independently of the others. The first is the time of their last change. */
@@ -65,7 +68,7 @@ export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
   sms_opt_outs: { since: ALWAYS, version: ['wall_ms', 'is_opted_out'] },
   accounts: {
     since: ALWAYS,
-    plan: (row, known, _usual, replicatedWallMs) => planDisabledAccount(row, known, replicatedWallMs),
+    plan: (row, known, _usual, replicatedWallMs) => planAccount(row, known, replicatedWallMs),
     isListed: isUnmerged,
   },
   approval_keys: { since: ALWAYS, version: ['revoked_wall_ms'] },
@@ -86,9 +89,18 @@ export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
   },
   his_patients: {
     since: 'changed_wall_ms >= ?',
-    version: ['event_wall_ms', 'merged_wall_ms'],
-    plan: (row, known, usual) => [...usual, ...planVitalState(row, known, usual.length > 0)],
+    version: ['event_wall_ms'],
+    separate: ['merged_wall_ms', 'merged_into'],
+    isJoined: () => true,
   },
+  his_items: {
+    since: 'changed_wall_ms >= ?',
+    version: ['event_wall_ms'],
+    isJoined: ({ kind }) => kind !== 'holder',
+    pageRows: 100,
+  },
+  his_conflicts: { since: ALWAYS, pageRows: 100 },
+  his_removals: { since: 'wall_ms >= ?' },
 
   his_outbox: { since: 'MAX(created_wall_ms, due_wall_ms) >= ?', rank: OUTBOX_RANK },
   // The recipients come first. A campaign that only the old site has started would otherwise contact them again.
@@ -128,7 +140,7 @@ export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
   audit_inbox: { since: ALWAYS },
   his_reviews: { since: 'changed_wall_ms >= ?', version: ['changed_wall_ms'], pageRows: 10 },
   his_input_counts: { since: 'wall_ms >= ?', version: ['count'] },
-  his_items: { since: 'changed_wall_ms >= ?', version: ['event_wall_ms'] },
+  his_review_parts: { since: 'wall_ms >= ?', pageRows: 2 },
   tickets: {
     since: 'MAX(changed_wall_ms, COALESCE(escalated_wall_ms, 0)) >= ?',
     version: ['changed_wall_ms'],
@@ -319,6 +331,10 @@ export async function salvageRecords(
     await dropErased(current, outdated, sinceWallMs);
     await dropErased(outdated, current, sinceWallMs);
   }
+  if (tables.some(({ name }) => name === 'his_removals')) {
+    await dropRemoved(current, outdated, sinceWallMs);
+    await dropRemoved(outdated, current, sinceWallMs);
+  }
   let mergedRows = 0;
   const unmerged: UnmergedRows[] = [];
   for (const table of tables) {
@@ -333,13 +349,23 @@ export async function salvageRecords(
       if (rule === undefined) continue;
       const plans = page
         .map(([row, known]) => {
-          const usual = planMerge(table, rule, row, known);
+          const usual = planMerge(
+            table,
+            rule.isJoined?.(row) === true ? { ...rule, version: [] } : rule,
+            row,
+            known,
+          );
           return rule.plan?.(row, known, usual, replicatedWallMs) ?? usual;
         })
         .filter((plan) => plan.length > 0);
-      if (plans.length > 0) await current.execute(plans.flat(), DEADLINE_MS);
+      const conflicts = page.flatMap(([row, known]) =>
+        rule.isJoined?.(row) === true ? planConflict(table.name, row, known) : [],
+      );
+      const statements = [...plans.flat(), ...conflicts];
+      if (statements.length > 0) await current.execute(statements, DEADLINE_MS);
       mergedRows += plans.length;
     }
+    if (table.name === 'his_patients') await flattenMerges(current);
     if (keys.length > 0)
       unmerged.push({ table: table.name, count: keys.length, keys: keys.slice(0, KEYS_LISTED) });
   }

@@ -2,6 +2,7 @@
  * The tables of the HIS integration (appliance/business/his). A `ref`, `key`, `digest` or `target` is a keyed hash.
  * `sealed` and `result` are encrypted, and `fields` is a JSON object of encrypted values.
  */
+import type { Statement } from './store-port.js';
 
 const keysOf = (row: 'OLD' | 'NEW'): string => `SELECT value FROM json_each(${row}.fields, '$.phoneKeys')
   UNION SELECT value FROM json_each(${row}.fields, '$.idKeys')`;
@@ -98,3 +99,41 @@ export const HIS_REVIEW_TABLES: readonly string[] = [
   wall_ms INTEGER NOT NULL,
   PRIMARY KEY (interface_id, day, kind, name))`,
 ];
+
+export const HIS_MERGE_TABLES: readonly string[] = [
+  // The old site's versions of patients and items, from a DR merge until the business process has joined them.
+  `CREATE TABLE his_conflicts (
+  ref TEXT NOT NULL,
+  patient_ref TEXT NOT NULL,
+  fields TEXT NOT NULL,
+  event_wall_ms INTEGER NOT NULL,
+  changed_wall_ms INTEGER NOT NULL,
+  PRIMARY KEY (ref, changed_wall_ms))`,
+  // What a merge or a restore must not bring back: an item, or a card that was given to another `person` (a keyed hash).
+  'CREATE TABLE his_removals (ref TEXT NOT NULL PRIMARY KEY, person TEXT, wall_ms INTEGER NOT NULL)',
+  'CREATE INDEX his_removals_time ON his_removals (wall_ms)',
+];
+
+/** The rest of a refused message that is too large for one Raft entry. */
+export const HIS_REVIEW_PARTS: readonly string[] = [
+  `CREATE TABLE his_review_parts (
+  id TEXT NOT NULL,
+  position INTEGER NOT NULL,
+  wall_ms INTEGER NOT NULL,
+  sealed TEXT NOT NULL,
+  PRIMARY KEY (id, position))`,
+  `CREATE TRIGGER his_reviews_closed AFTER UPDATE OF sealed ON his_reviews WHEN NEW.sealed IS NULL
+  BEGIN DELETE FROM his_review_parts WHERE id = NEW.id; END`,
+];
+
+/** Removes the items and the merges of a card that now belongs to another person. */
+export function planClearCard(ref: string, person: string, wallMs: number): readonly Statement[] {
+  const unmerge = `UPDATE his_patients SET merged_into = NULL, synced = '{}', merged_wall_ms = ?, changed_wall_ms = ?
+    WHERE ref = ? OR merged_into = ?`;
+  return [
+    ['INSERT OR REPLACE INTO his_removals VALUES (?, ?, ?)', ref, person, wallMs],
+    ['DELETE FROM his_items WHERE patient_ref = ?', ref],
+    ['DELETE FROM his_conflicts WHERE patient_ref = ?', ref],
+    [unmerge, wallMs, wallMs, ref, ref],
+  ];
+}

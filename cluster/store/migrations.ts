@@ -10,7 +10,7 @@ import { isOperatingError } from '../base/errors.js';
 import { CONVERSATION_TABLES } from './conversation-tables.js';
 import { CAMPAIGN_TABLES } from './campaign-tables.js';
 import { CONSENT_TABLES } from './consent-tables.js';
-import { HIS_REVIEW_TABLES, HIS_TABLES } from './his-tables.js';
+import { HIS_MERGE_TABLES, HIS_REVIEW_PARTS, HIS_REVIEW_TABLES, HIS_TABLES } from './his-tables.js';
 import { DIALER_TABLES } from './dialer-tables.js';
 import { KNOWLEDGE_TABLES, PUBLIC_ARTICLES } from './knowledge-tables.js';
 import { REPORT_TABLES } from './report-tables.js';
@@ -424,6 +424,9 @@ const NOTE_DRAFTS = [
   'CREATE INDEX call_notes_open ON call_notes (author, wall_ms) WHERE is_open = 1',
 ];
 
+/** Set once an operator has decided that the promoted site sends reminders before the merge. */
+const RELEASED_REMINDERS = 'ALTER TABLE site_merges ADD COLUMN is_released INTEGER NOT NULL DEFAULT 0';
+
 /** One row for each promotion and old node (cluster/dr). `state` is `pending`, `merged` or `lost`. */
 const SITE_MERGES = [
   `CREATE TABLE site_merges (
@@ -518,6 +521,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 37, statements: SMS_RECEIPT_TABLES },
   { version: 38, statements: SITE_MERGES },
   { version: 39, statements: VOICEMAIL_LISTENERS },
+  { version: 40, statements: [...HIS_MERGE_TABLES, ...HIS_REVIEW_PARTS, RELEASED_REMINDERS] },
 ];
 
 const SCHEMA_VERSION =

@@ -1,9 +1,10 @@
 /**
- * Copies the content of a backup into the running store (docs/adr/0058). It deletes nothing, and every method is safe to
- * repeat.
+ * Copies the content of a backup into the running store (docs/adr/0058). It deletes only the HIS data that the backup
+ * knows to be removed, and every method is safe to repeat.
  */
 import type { Clock } from '../../cluster/base/clock.js';
 import { isOperatingError } from '../../cluster/base/errors.js';
+import { dropRemoved, flattenMerges } from '../../cluster/dr/merge-patients.js';
 import { dropErased } from '../../cluster/dr/merge-protections.js';
 import { comparePages, MERGE_RULES, planMerge, readTables, type Table } from '../../cluster/dr/salvage.js';
 import { RESTART_REENCRYPTION } from '../../cluster/sm/profile.js';
@@ -194,6 +195,8 @@ export class Restorer {
     const { backup, createdWallMs } = this.#options;
     await this.#dropUnfinished();
     await dropErased(this.#store, backup, createdWallMs - CLOCK_MARGIN_MS);
+    await dropRemoved(this.#store, backup, createdWallMs - CLOCK_MARGIN_MS);
+    await dropRemoved(backup, this.#store, 0);
     // A callback that was waiting at the time of the backup must not ring the patient days later.
     const open = "queue_entries WHERE state IN ('waiting', 'calling')";
     const waiting = await backup.query([`SELECT entry_id FROM ${open}`], 'weak', DEADLINE_MS);
@@ -210,6 +213,7 @@ export class Restorer {
     await backup.execute([[close, createdWallMs]], DEADLINE_MS);
     const closedCallbacks = waiting.length - Number(known?.['count']);
     const restoredRows = await this.#copyTables((name) => ![...PROTECTIONS, ...SETTINGS].includes(name));
+    await flattenMerges(this.#store);
     // The restored values may be in the other cryptography profile.
     await this.#store.execute([RESTART_REENCRYPTION], DEADLINE_MS);
     return this.#withProblems({

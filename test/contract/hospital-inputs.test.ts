@@ -341,10 +341,19 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
       const readStatuses = async () => (await site.card(status)).appointments.map((one) => one.status);
       await site.store('SIU^S12', `SCH||${status}`, START, pid(status));
       await site.store('SIU^S14', line('SCH', { 2: status, 25: status }), pid(status));
-      assert.equal(await readStatuses(), ['cancelled'], status);
+      assert.equal(await readStatuses(), [status === 'Cancelled' ? 'cancelled' : 'requested'], status);
       await site.store('SIU^S13', `SCH||${status}`, START, pid(status));
       assert.equal(await readStatuses(), ['booked'], status);
     }
+  });
+
+  it('applies a cancellation that arrives after a later change without a status', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    await site.store('SIU^S12', ...VISIT, pid('1'));
+    const late = site.next('SIU^S15', ...VISIT, pid('1'));
+    await site.store('SIU^S14', ...VISIT, pid('1'));
+    await site.deliver(late);
+    assert.is(await statusesOf(site, '1'), 'cancelled');
   });
 
   it('holds a message whose ID has the same number but another type', async (t) => {
@@ -398,20 +407,25 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
     assert.is(await statusesOf(site, '4'), 'booked');
   });
 
-  it('holds a correction that does not say which value of a series it replaces', async (t) => {
+  it('marks a series as doubtful if a correction does not say which value it replaces, in either order', async (t) => {
     const site = await Hl7Site.open(t, store);
     const series = (status: string, ...values: string[]) => [
       obr(status),
       ...values.map((value) => obx('GLU', value, 'F')),
     ];
-    await site.store(RESULT, pid('1'), ...series('F', '5', '9'));
-    await site.store(RESULT, pid('2'), obr('F'), obx('GLU', '9', 'F', { 4: '2' }));
-    for (const id of ['1', '2']) assert.is(await site.send(RESULT, pid(id), ...series('C', '8')), 'AE OBX-4');
-    assert.equal(await site.reports('1'), ['final GLU: 5\n9']);
+    const numbered = [obr('F'), obx('GLU', '5', 'F', { 4: '1' }), obx('GLU', '9', 'F', { 4: '2' })];
+    const doubt = '[可能已被更正 possibly superseded]';
+    for (const [id, original, text] of [
+      ['1', series('F', '5', '9'), `GLU: 5\n9 ${doubt}`],
+      ['2', numbered, `GLU: 5 ${doubt}\nGLU: 9 ${doubt}`],
+    ] as const) {
+      const messages = [original, series('C', '8')];
+      for (const one of messages) await site.store(RESULT, pid(id), ...one);
+      for (const one of messages.toReversed()) await site.store(RESULT, pid(`${id}R`), ...one);
+      for (const own of [id, `${id}R`]) assert.equal(await site.reports(own), [`corrected GLU: 8\n${text}`]);
+    }
     await site.store(RESULT, pid('1'), ...series('C', '5', '8'));
     assert.equal(await site.reports('1'), ['corrected GLU: 5\n8']);
-    await site.store(RESULT, pid('3'), ...series('C', '8'));
-    assert.is(await site.send(RESULT, pid('3'), ...series('F', '5', '9')), 'AE OBX-4');
   });
 
   it('believes a date of death that the indicator denies, and counts the contradiction', async (t) => {
@@ -519,6 +533,19 @@ spec('inputs from hospital systems', { deadlineMs: 30_000 }, (it, before) => {
     await site.send(RESULT, pid('11', QIAN), ...withPdf(2 ** 21));
     await site.resolve('assign', '22');
     assert.equal(await site.reports('22'), await site.reports('11'));
+  });
+
+  it('replays a refused message with megabytes of text, and then keeps none of it', async (t) => {
+    const site = await Hl7Site.open(t, store);
+    await site.store(REGISTER, pid('11', ZHAO));
+    assert.is(
+      await site.send(RESULT, pid('11', QIAN), `ZTX|${'文'.repeat(700_000)}`, ...POTASSIUM),
+      'AE PID-5',
+    );
+    await assertRejects(site.resolve('replay'), /PID-5/);
+    await site.resolve('confirm');
+    assert.equal(await site.reports('11'), ['final K: 6.8']);
+    assert.equal(await store.query(['SELECT id FROM his_review_parts'], 'weak', 5000), []);
   });
 
   it('finds a patient by a phone number however either side spells it', async (t) => {

@@ -24,12 +24,13 @@ const CHECK_INTERVAL_MS = 4000;
 const PATIENTS_AT_ONCE = 100;
 const OF_CHANGED_PATIENTS = `+state IN ('waiting', 'queued') AND patient_ref IN (
   SELECT patient_ref FROM his_items WHERE changed_wall_ms >= ? AND +kind = 'appointment')`;
-/** The old site may have enrolled and sent a reminder that was already due at a promotion, without the DR site knowing. */
-const HOLD_INHERITED = `UPDATE campaign_recipients SET state = 'unknown', result = 'held', revision = 1
-  FROM (SELECT MAX(promoted_wall_ms) AS promoted FROM site_merges WHERE state = 'pending')
-  WHERE state = 'waiting' AND campaign_id = ? AND revision = 0 AND MAX(due_wall_ms, ?) < promoted
-    AND EXISTS (SELECT 1 FROM his_items i WHERE i.patient_ref = campaign_recipients.patient_ref AND kind = 'appointment'
-      AND day >= due_wall_ms / ${String(DAY_MS)} AND i.changed_wall_ms < promoted)`;
+/**
+ * A promoted site cannot tell a lost primary site from one that still enrols and sends the same reminders. The primary
+ * site does not hold them, because then every WAN outage would stop its reminders.
+ */
+const HOLD_UNTIL_MERGED = `UPDATE campaign_recipients SET state = 'unknown', result = 'held', revision = revision + 1
+  WHERE EXISTS (SELECT 1 FROM site_merges m WHERE m.state = 'pending' AND NOT is_released)
+    AND state = 'waiting' AND campaign_id = ?`;
 
 /** Many systems never report that a visit took place, so only a cancellation or a no-show prevents a follow-up. */
 function isWanted(appointment: Appointment, { kind }: CampaignSettings): boolean {
@@ -72,10 +73,7 @@ export class AppointmentReminders {
       }
       const added = await recipients.filterNew(settings.channels, contacts);
       if (added.length > 0)
-        await store.write([
-          recipients.planAdd(id, settings.channels, added),
-          [HOLD_INHERITED, id, campaign.startedWallMs],
-        ]);
+        await store.write([recipients.planAdd(id, settings.channels, added), [HOLD_UNTIL_MERGED, id]]);
     }
     // Nothing was added if the campaign has been paused meanwhile.
     const { changedWallMs } = await this.#parts.campaigns.get(id);

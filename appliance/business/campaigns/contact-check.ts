@@ -44,6 +44,7 @@ export class ContactCheck {
 
   async #check(subjects: readonly Subject[]): Promise<ReadonlyMap<string, ContactBar>> {
     const { his, campaigns, recipients } = this.#parts;
+    await his.catchUp();
     const bars = new Map<string, ContactBar>();
     const known = new Map<string, CampaignSettings>();
     for (const { id, recipient } of subjects) {

@@ -27,6 +27,7 @@ import { InterfaceLinks, type InterfaceLinksOptions } from './interfaces/interfa
 import { MessageLog } from './interfaces/message-log.js';
 import { OutboxStore, type Backlog } from './outbox/outbox-store.js';
 import { WriteOutbox, type ReadConsentPdf } from './outbox/write-outbox.js';
+import { IndexConflicts } from './patients/index-conflicts.js';
 import { IndexIngest } from './patients/index-ingest.js';
 import { IndexKeys } from './patients/index-keys.js';
 import { IndexWriter } from './patients/index-writer.js';
@@ -59,6 +60,7 @@ export class HisFeature implements Feature {
   readonly #table: OutboxStore;
   readonly #outbox: WriteOutbox;
   readonly #cards: PatientCards;
+  readonly #join: BackgroundTask;
   readonly #upkeep: BackgroundTask;
   readonly #numberPlan: NumberPlanSource;
   #backlog: Backlog = { byInterface: new Map(), hasWork: false };
@@ -121,11 +123,15 @@ export class HisFeature implements Feature {
     }).handlers;
     this.outreach = new OutreachIndex(context, {
       keys,
+      conflicts: new IndexConflicts(context, keys),
       directory,
       outbox,
       poll: () => Promise.all([this.#configs.poll(), this.#numberPlan.poll()]),
       findBookingInterface: () => this.#enabled.find(({ uses }) => uses.includes('booking'))?.id,
     });
+    this.#join = new BackgroundTask('join the patient data of both sites', context.log, () =>
+      this.outreach.catchUp(),
+    );
     this.#upkeep = new BackgroundTask('maintain the HIS tables', context.log, async () => {
       await outbox.reconcileRecent();
       await deleteExpired(context);
@@ -230,10 +236,13 @@ export class HisFeature implements Feature {
     if (this.#configs.active === undefined) return;
     for (const link of this.#links.all) void link.probe();
     this.#backlog = await this.#table.readBacklog();
-    // Patients are never deleted, and COUNT(*) would read the whole table.
-    const [row] = await store.readReplica(['SELECT MAX(rowid) AS count FROM his_patients']);
+    // Patients are hardly ever deleted, and COUNT(*) would read the whole table.
+    const [row] = await store.readReplica([
+      'SELECT MAX(rowid) AS count, EXISTS (SELECT 1 FROM his_conflicts) AS has_conflicts FROM his_patients',
+    ]);
     this.#patientCount = Number(row?.['count']);
     if (!isServing()) return;
+    if (row?.['has_conflicts'] === 1) this.#join.wake();
     this.#doubtCount = await this.#reviews.table.countDoubts();
     void this.#counts.flush();
     if (this.#backlog.hasWork) this.#outbox.wake();

@@ -28,6 +28,12 @@ function expiredRows(nowWallMs: number): readonly (readonly [table: string, cond
         UNREADABLE_REVIEWS_MAX,
       ],
     ],
+    // The parts are written before their entry.
+    [
+      'his_review_parts',
+      ['wall_ms < ? AND id NOT IN (SELECT id FROM his_reviews WHERE sealed IS NOT NULL)', before(1)],
+    ],
+    ['his_removals', ['wall_ms < ? AND person IS NULL', before(ITEM_DAYS)]],
     ['his_input_counts', ['wall_ms < ?', before(INPUT_COUNT_DAYS)]],
     ['his_identity_checks', ['wall_ms < ?', before(IDENTITY_CHECK_DAYS)]],
     [

@@ -246,7 +246,7 @@ spec('the expiry job', { deadlineMs: 240_000 }, (it) => {
       10_000,
     );
     await site.store.execute(
-      [["INSERT INTO site_merges VALUES (1, 'a', 0, 'pending'), (1, 'b', 0, 'pending')"]],
+      [["INSERT INTO site_merges VALUES (1, 'a', 0, 'pending', 0), (1, 'b', 0, 'pending', 0)"]],
       10_000,
     );
     await site.passDays(EXPIRY_DAYS);

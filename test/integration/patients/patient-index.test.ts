@@ -17,6 +17,7 @@ import {
   PATIENT,
 } from '../../support/business/his-scene.js';
 import { assert, assertRejects, spec } from '../../support/spec.js';
+import { copyTables } from '../../support/store/copy-tables.js';
 import { startRqlited } from '../../support/store/rqlited-group.js';
 import { dataKey } from '../../support/store/test-data-key.js';
 import { waitFor } from '../../support/wait.js';
@@ -258,6 +259,12 @@ spec('the patient index', { deadlineMs: 30_000 }, (it, before) => {
     await scene.a.panel('discardReview', { id: (await scene.a.panel('reviews')).entries[0]!.id });
     await salvage();
     assert.is(await countOpen(), 0);
+    await copyTables(store, current, /^config_versions$/);
+    await new BusinessNode(t, current, () => Promise.resolve(scene.his.createAdapter(true))).business.tick();
+    await waitFor(
+      'the versions are joined',
+      async () => (await current.query(['SELECT ref FROM his_conflicts'], 'weak', 5000)).length === 0,
+    );
     assert.equal(await readLookup(current), await readLookup(store));
     assert.not.match(JSON.stringify(unmerged), /his_/);
   });

@@ -3,13 +3,15 @@ import {
   HELD_KINDS,
   HOLD_UNFINISHED,
   planCountHeld,
+  planEndMerge,
   planHeldDecision,
 } from '../../../cluster/dr/held-work.js';
-import { readTables, salvageRecords } from '../../../cluster/dr/salvage.js';
-import type { SqlValue, Statement, StorePort } from '../../../cluster/store/store-port.js';
+import { salvageRecords } from '../../../cluster/dr/salvage.js';
+import type { StorePort } from '../../../cluster/store/store-port.js';
 import { resetStore } from '../../support/business/business-node.js';
 import { CampaignScene, HOUR_MS } from '../../support/business/campaign-scene.js';
 import { assert, spec, type TestContext } from '../../support/spec.js';
+import { copyTables } from '../../support/store/copy-tables.js';
 import { startRqlited } from '../../support/store/rqlited-group.js';
 
 const DEADLINE_MS = 10_000;
@@ -29,7 +31,7 @@ const read = async (sql: string) =>
 const promote = () => current.execute(HOLD_UNFINISHED, DEADLINE_MS);
 const release = () =>
   current.execute(
-    HELD_KINDS.map((kind) => planHeldDecision(kind, 'release', Date.now())),
+    HELD_KINDS.flatMap((kind) => planHeldDecision(kind, 'release', Date.now())),
     DEADLINE_MS,
   );
 
@@ -50,19 +52,12 @@ async function openSites(t: TestContext) {
     execute: (...request) => active.execute(...request),
     query: (...request) => active.query(...request),
   });
-  const replicate = async (): Promise<void> => {
-    for (const { name, columns } of await readTables(outdated)) {
-      if (!/^(sms_|campaigns|campaign_recipients|outbound|his_patients|his_items|config_)/.test(name))
-        continue;
-      const rows = await outdated.query([`SELECT * FROM ${name}`], 'weak', DEADLINE_MS);
-      const sql = `INSERT INTO ${name} (${columns.join()}) VALUES (${columns.map(() => '?').join()})`;
-      const inserts = rows.map((row): Statement => [
-        sql,
-        ...columns.map((column) => row[column] as SqlValue),
-      ]);
-      await current.execute([[`DELETE FROM ${name}`], ...inserts], DEADLINE_MS);
-    }
-  };
+  const replicate = () =>
+    copyTables(
+      outdated,
+      current,
+      /^(sms_|campaigns|campaign_recipients|outbound|his_patients|his_items|config_)/,
+    );
   const failOver = async (): Promise<void> => {
     await promote();
     active = current;
@@ -160,7 +155,6 @@ spec('merging an outdated replica', { deadlineMs: 60_000 }, (it, before) => {
     );
     await mergeTwice();
     await scene.feed({ kind: 'patient', patient: { id: 'P2', regionCode: '110106' } });
-    assert.is((await scene.site.cards('13911110004'))[0]?.patient.isDeceased, true);
     const ended = { 'failed hungUp': 1, 'unknown noOutcome': 1 };
     await scene.until(id, { ...ended, 'unknown held': 4 });
     assert.equal(await current.query(planCountHeld(Date.now()), 'weak', DEADLINE_MS), [
@@ -169,6 +163,7 @@ spec('merging an outdated replica', { deadlineMs: 60_000 }, (it, before) => {
     await release();
     scene.skip(2 * HOUR_MS);
     await scene.until(id, { ...ended, 'cancelled deceased': 2, 'cancelled doNotContact': 1, queued: 1 });
+    assert.is((await scene.site.cards('13911110004'))[0]?.patient.isDeceased, true);
     assert.equal(
       (await scene.claimCalls()).map(({ number }) => number),
       ['+8613911110005'],
@@ -202,19 +197,64 @@ spec('merging an outdated replica', { deadlineMs: 60_000 }, (it, before) => {
     ]);
   });
 
-  it('holds a reminder that only the old site may have enrolled, until its appointment has passed', async (t) => {
+  it('holds the reminders that the old site may send too, until a release or the merge', async (t) => {
     const scene = await CampaignScene.open(t, current);
-    const nodes = [scene.site.a, scene.site.b];
-    for (const node of nodes) node.isServing = false;
+    const addPromotion = (epoch: number) =>
+      run(current, `INSERT INTO site_merges (epoch, node_id, promoted_wall_ms) VALUES (${epoch}, 'a', 0)`);
+    const book = async (index: number): Promise<void> => {
+      await scene.book(index, scene.nowWallMs + HOUR_MS);
+      scene.skip(120_000);
+    };
+    await addPromotion(1);
     const id = await scene.start({});
-    await scene.book(1, scene.nowWallMs + HOUR_MS);
-    await run(current, `INSERT INTO site_merges VALUES (1, 'a', ${scene.nowWallMs + 1}, 'pending')`);
-    scene.skip(120_000);
-    await scene.book(2, scene.nowWallMs + HOUR_MS);
-    for (const node of nodes) node.isServing = true;
-    await scene.until(id, { 'unknown held': 1, delivered: 1 });
+    await book(1);
+    await scene.until(id, { 'unknown held': 1 });
+    await release();
+    await book(2);
+    await scene.until(id, { delivered: 2 });
+
+    await addPromotion(2);
+    await book(3);
+    await scene.until(id, { 'unknown held': 1, delivered: 2 });
+    await current.execute([planEndMerge('a', 'merged')], DEADLINE_MS);
+    await book(4);
+    await scene.until(id, { 'unknown held': 1, delivered: 3 });
     scene.skip(2 * HOUR_MS);
-    await scene.until(id, { 'unknown noOutcome': 1, delivered: 1 });
+    await scene.until(id, { 'unknown noOutcome': 1, delivered: 3 });
+  });
+
+  it('keeps only the roles and departments that both sites have left to an account', async () => {
+    const account = (id: string, revision: number, rights: readonly string[], changedWallMs = LATER) =>
+      `INSERT INTO accounts VALUES ('${id}', '${id}', ${revision}, '${JSON.stringify({ revision, isDisabled: false, roles: rights, departments: rights, changedWallMs })}')`;
+    const clear = 'DELETE FROM accounts';
+    await run(
+      outdated,
+      clear,
+      account('atOld', 2, ['a']),
+      account('atDr', 5, ['a', 'b']),
+      account('both', 2, ['a', 'b']),
+      account('granted', 1, ['a'], 1),
+    );
+    await run(
+      current,
+      clear,
+      account('atOld', 3, ['a', 'b']),
+      account('atDr', 2, ['a']),
+      account('both', 2, ['b', 'c']),
+      account('granted', 2, ['a', 'b']),
+    );
+    await mergeTwice();
+    assert.equal(
+      await read(
+        "SELECT name || json_extract(json, '$.revision', '$.isDisabled', '$.roles', '$.departments') AS text FROM accounts",
+      ),
+      [
+        'atDr[6,false,["a"],["a"]]',
+        'atOld[4,false,["a"],["a"]]',
+        'both[3,false,["b"],["b"]]',
+        'granted[2,false,["a","b"],["a","b"]]',
+      ],
+    );
   });
 
   it('keeps the protections of both sites, and merges them before any history', async () => {
@@ -222,7 +262,7 @@ spec('merging an outdated replica', { deadlineMs: 60_000 }, (it, before) => {
     const hold = (id: string, released: number | null) =>
       `INSERT INTO legal_holds VALUES ('${id}', 'c', NULL, NULL, '', '', '', 1, ${String(released)})`;
     const account = (id: string, revision: number, isDisabled: boolean, changedWallMs = LATER) =>
-      `INSERT INTO accounts VALUES ('${id}', '${id}', ${revision}, '${JSON.stringify({ revision, isDisabled, changedWallMs })}')`;
+      `INSERT INTO accounts VALUES ('${id}', '${id}', ${revision}, '${JSON.stringify({ revision, isDisabled, roles: [], departments: [], changedWallMs })}')`;
     const part = (id: string) =>
       `INSERT INTO recording_parts VALUES ('${id}', '${id}', 'a', '', ${LATER}, 0, 0, 0, '')`;
     const expired = (id: string, erased: number | null) =>

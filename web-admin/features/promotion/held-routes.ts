@@ -56,7 +56,7 @@ export function addHeldRoutes(routes: RouteRegistry, parts: RouteParts): void {
 
   routes.add('POST /api/promotion/held', async ({ body: { kind, decision }, session: { account } }) => {
     const count = (await countHeld()).find((one) => one.kind === kind)?.count ?? 0;
-    await store.execute([planHeldDecision(kind, decision, clock.wallMs())], WRITE_TIMEOUT_MS);
+    await store.execute(planHeldDecision(kind, decision, clock.wallMs()), WRITE_TIMEOUT_MS);
     const action = decision === 'release' ? 'heldWorkReleased' : 'heldWorkDismissed';
     identity.audit(account.accountId, action, kind, 'done', { count: String(count) });
     return { done: true };

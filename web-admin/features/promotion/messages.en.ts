@@ -85,7 +85,7 @@ export const en: Record<keyof typeof zh, string> = {
     "Calls cut off: {lost}. Calls without a CDR: {missing}. Call the callers back, and keep all nodes' logs.",
   'heldWork.title': 'Held since the promotion',
   'heldWork.beforeMerge':
-    'The primary site may have sent these already, and may know of opt-outs and deaths that this site lacks. If they can wait, decide after its nodes have merged their records.',
+    'The primary site may have sent these already, and may know of opt-outs and deaths that this site lacks. If they can wait, decide after its nodes have merged their records. New reminders are held too until you release the recipients; first make sure that the primary site has stopped sending.',
   'heldWork.afterMerge':
     'No merged record shows that these were sent. Only a node whose data was lost could have sent them.',
   'heldWork.kind': 'Type',

@@ -46,7 +46,7 @@ const CardView = Type.Object({
       startWallMs: Type.Number(),
       department: Type.String(),
       doctor: Type.String(),
-      status: Type.String({ description: 'booked, confirmed, cancelled, noShow or fulfilled' }),
+      status: Type.String({ description: 'requested, booked, confirmed, cancelled, noShow or fulfilled' }),
     }),
   ),
   reports: Type.Array(Type.Object(report)),

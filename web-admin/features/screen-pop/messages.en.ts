@@ -47,6 +47,7 @@ export const en: Record<keyof typeof zh, string> = {
   'patientSex.female': 'Female',
   'patientSex.male': 'Male',
   'patientSex.other': 'Other',
+  'appointmentStatus.requested': 'Waitlisted or pending',
   'appointmentStatus.booked': 'Booked',
   'appointmentStatus.confirmed': 'Confirmed',
   'appointmentStatus.cancelled': 'Cancelled',

@@ -44,6 +44,7 @@ export const zh = {
   'patientSex.female': '女',
   'patientSex.male': '男',
   'patientSex.other': '其他',
+  'appointmentStatus.requested': '候补或待排期',
   'appointmentStatus.booked': '已预约',
   'appointmentStatus.confirmed': '已确认',
   'appointmentStatus.cancelled': '已取消',

@@ -22,6 +22,7 @@ const UNKNOWN = {
   extension: [{ url: 'http://hl7.org/fhir/StructureDefinition/data-absent-reason', valueCode: 'unknown' }],
 };
 const APPOINTMENT_STATUS = {
+  requested: 'pending',
   booked: 'booked',
   confirmed: 'booked',
   cancelled: 'cancelled',

@@ -112,7 +112,7 @@ const readBooking =
             kind: 'appointment',
             patientId,
             notice: readNotice(message),
-            appointment: { id, status: 'cancelled' },
+            appointment: { id, status },
           },
         ];
       }

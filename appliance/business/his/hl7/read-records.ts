@@ -19,7 +19,7 @@ const ID_LENGTH_MAX = 200;
 export const HAN = /\p{Script=Han}/u;
 
 /** HL7 table 0278. `CONFIRMED` and `ARRIVED` are common local additions. */
-const APPOINTMENT_STATUSES = new Map<string, Appointment['status'] | 'requested'>([
+const APPOINTMENT_STATUSES = new Map<string, Appointment['status']>([
   ['BOOKED', 'booked'],
   ['OVERBOOK', 'booked'],
   ['CONFIRMED', 'confirmed'],
@@ -114,7 +114,7 @@ export function readSlot(group: Message, dialect: Dialect): Slot {
 }
 
 /** @returns `requested` for an appointment that the HIS has not granted yet. Undefined if SCH-25 is empty. */
-export function findAppointmentStatus(sch: Segment): Appointment['status'] | 'requested' | undefined {
+export function findAppointmentStatus(sch: Segment): Appointment['status'] | undefined {
   const code = sch.get(25).toUpperCase();
   const status = APPOINTMENT_STATUSES.get(code);
   if (code !== '' && status === undefined)

@@ -5,8 +5,15 @@
 import type { Patient, Report } from '../../../../cluster/contracts/patient.js';
 import type { DataKeyPort, EncryptedField } from '../../../../cluster/store/data-key-port.js';
 import type { Row } from '../../../../cluster/store/store-port.js';
-import { historyOf, type ReportHistory } from './report-history.js';
-import { updatePatient, type PatientRecord } from './update-patient.js';
+import type { IndexKeys } from './index-keys.js';
+import { historyOf, reportOf, type ReportHistory } from './report-history.js';
+import { patientOf, updatePatient, type PatientRecord } from './update-patient.js';
+
+/** The `fields` of an appointment or a medication. */
+export type ItemFields = Row & {
+  /** When each value was last stated. Release 1.0 does not write this. */
+  readonly stated?: Readonly<Record<string, readonly [eventWallMs: number, storedWallMs: number]>>;
+};
 
 export function encryptFields(
   dataKey: DataKeyPort,
@@ -30,7 +37,7 @@ export function decryptFields(dataKey: DataKeyPort, field: EncryptedField, row: 
   );
 }
 
-export function encryptState(
+function encryptState(
   dataKey: DataKeyPort,
   field: EncryptedField,
   state: PatientRecord | ReportHistory,
@@ -48,25 +55,13 @@ function findState(dataKey: DataKeyPort, field: EncryptedField, row: Row): unkno
 }
 
 export function readPatientRecord(dataKey: DataKeyPort, row: Row): PatientRecord {
-  const record =
+  return (
     (findState(dataKey, 'his_patients.fields', row) as PatientRecord | undefined) ??
     updatePatient(undefined, decryptFields(dataKey, 'his_patients.fields', row) as Patient, {
       eventWallMs: Number(row['event_wall_ms']),
       isCurrent: false,
       isSecondary: false,
-    });
-  // A DR merge may have brought a later statement about a death, which it cannot add to the encrypted state.
-  const { vitalWallMs = -1 } = JSON.parse(String(row['fields'])) as { readonly vitalWallMs?: number };
-  if (vitalWallMs <= (record.statedWallMs.isDeceased ?? -1)) return record;
-  const {
-    id,
-    isDeceased = false,
-    deathDate = '',
-  } = decryptFields(dataKey, 'his_patients.fields', row) as Patient;
-  return updatePatient(
-    record,
-    { id, isDeceased, deathDate },
-    { eventWallMs: vitalWallMs, isCurrent: false, isSecondary: false },
+    })
   );
 }
 
@@ -75,4 +70,36 @@ export function readReportHistory(dataKey: DataKeyPort, row: Row): ReportHistory
     (findState(dataKey, 'his_items.fields', row) as ReportHistory | undefined) ??
     historyOf(decryptFields(dataKey, 'his_items.fields', row) as Report, Number(row['event_wall_ms']))
   );
+}
+
+/** Triggers copy `phoneKeys` and `idKeys` to the table his_lookup. */
+export function encodePatient(
+  dataKey: DataKeyPort,
+  keys: IndexKeys,
+  record: PatientRecord,
+): { readonly fields: object; readonly eventWallMs: number } {
+  const patient = patientOf(record);
+  const eventWallMs = Math.max(0, ...Object.values(record.statedWallMs));
+  const fields = {
+    ...encryptFields(dataKey, 'his_patients.fields', patient),
+    state: encryptState(dataKey, 'his_patients.fields', record, eventWallMs),
+    // Lets a query order the statements about a death in merged records.
+    vitalWallMs: record.statedWallMs.isDeceased,
+    phoneKeys: patient.phones?.flatMap((phone) => keys.findPhoneKey(phone) ?? []),
+    idKeys: keys.idNumberKeys(patient.idNumber ?? '').slice(0, 1),
+  };
+  return { fields, eventWallMs };
+}
+
+export function encodeReport(
+  dataKey: DataKeyPort,
+  history: ReportHistory,
+  eventWallMs: number,
+): { readonly fields: object; readonly wallMs: number } {
+  const report = reportOf(history);
+  const fields = {
+    ...encryptFields(dataKey, 'his_items.fields', report),
+    state: encryptState(dataKey, 'his_items.fields', history, eventWallMs),
+  };
+  return { fields, wallMs: report.wallMs };
 }

@@ -5,6 +5,7 @@
  */
 import { randomInt } from 'node:crypto';
 import type { Identity } from '../../../../cluster/contracts/his-review.js';
+import { planClearCard } from '../../../../cluster/store/his-tables.js';
 import type { Row, Statement } from '../../../../cluster/store/store-port.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { UnmatchedError, type HisEvent } from '../his-adapter.js';
@@ -13,19 +14,14 @@ import { checkIdentity, findContradiction, isAmong, type IdentityRules } from '.
 import type { IndexKeys } from './index-keys.js';
 import {
   decryptFields,
+  encodePatient,
+  encodeReport,
   encryptFields,
-  encryptState,
   readPatientRecord,
   readReportHistory,
 } from './index-rows.js';
 import { fullIdOf, isHeld, isInDoubt, isMove, type Booking } from './match-appointment.js';
-import {
-  hasUnclearCorrection,
-  historyOf,
-  historyOfAnswer,
-  joinHistories,
-  reportOf,
-} from './report-history.js';
+import { historyOf, historyOfAnswer, joinHistories } from './report-history.js';
 import { continueRecord, patientOf, updatePatient, type PatientRecord } from './update-patient.js';
 
 export type ItemKind = 'appointment' | 'report' | 'medication';
@@ -33,7 +29,7 @@ export type ItemKind = 'appointment' | 'report' | 'medication';
 export const DAY_MS = 86_400_000;
 
 /** How far the HIS's clock may lag before its next event would lose against the answer to a query. */
-const CLOCK_MARGIN_MS = 60_000;
+export const CLOCK_MARGIN_MS = 60_000;
 
 /** Events that are stored together or not at all. */
 export interface IndexChange {
@@ -81,12 +77,11 @@ const PUT_REPORT = `INSERT INTO his_items (ref, patient_ref, kind, day, fields, 
 const PUT_HOLDER = `INSERT INTO his_items (ref, patient_ref, kind, day, fields, event_wall_ms, changed_wall_ms)
   VALUES (?, ?, 'holder', ?, ?, ?, ?) ON CONFLICT (ref) DO UPDATE SET patient_ref = excluded.patient_ref,
   day = COALESCE(excluded.day, day), ${IF_UNCHANGED}`;
-const REMOVE_ITEMS = 'DELETE FROM his_items WHERE patient_ref = ?';
-const UNMERGE = `UPDATE his_patients SET merged_into = NULL, synced = '{}', merged_wall_ms = ?, changed_wall_ms = ?
-  WHERE ref = ? OR merged_into = ?`;
-/** A late event only fills in the fields that are missing. */
+const LATER_STATUS = `iif(excluded.fields ->> '$.stated.status[0]' > fields ->> '$.stated.status[0]', json_object(
+  'status', excluded.fields ->> 'status', 'stated', json_object('status', excluded.fields -> '$.stated.status')), '{}')`;
+/** A late event only fills in the fields that are missing, and a status that the later events did not state. */
 const MERGE_FIELDS = `fields = iif(? OR excluded.event_wall_ms >= event_wall_ms,
-    json_patch(fields, excluded.fields), json_patch(excluded.fields, fields)),
+    json_patch(fields, excluded.fields), json_patch(json_patch(excluded.fields, fields), ${LATER_STATUS})),
   event_wall_ms = MAX(event_wall_ms, excluded.event_wall_ms), changed_wall_ms = excluded.changed_wall_ms`;
 const PUT_PATIENT = `INSERT INTO his_patients (ref, fields, event_wall_ms, changed_wall_ms) VALUES (?, ?, ?, ?)
   ON CONFLICT (ref) DO UPDATE SET ${IF_UNCHANGED}`;
@@ -103,7 +98,7 @@ const MERGE = `UPDATE his_patients SET merged_into = survivor.root, merged_wall_
     changed_wall_ms = ?
   FROM (SELECT COALESCE(merged_into, ref) AS root, ? AS merged FROM his_patients WHERE ref = ?) AS survivor
   WHERE survivor.root <> survivor.merged AND ((ref = ? AND merged_wall_ms <= ?) OR merged_into = ?)`;
-const REMOVE_MISSING = `DELETE FROM his_items WHERE kind = ? AND day >= ? AND changed_wall_ms < ?
+const MISSING = `FROM his_items WHERE kind = ? AND day >= ? AND changed_wall_ms < ?
   AND patient_ref IN (SELECT ref FROM his_patients WHERE ref = ? OR merged_into = ?)
   AND ref NOT IN (SELECT value FROM json_each(?))`;
 const NOTE_SYNCED = 'UPDATE his_patients SET synced = json_set(synced, ?, ?) WHERE ref = ?';
@@ -111,7 +106,7 @@ const NOTE_SYNCED = 'UPDATE his_patients SET synced = json_set(synced, ?, ?) WHE
 type EventOf<Kind> = Extract<HisEvent, { kind: Kind }>;
 type ItemEvent = EventOf<ItemKind>;
 
-const dayOf = (wallMs: number | undefined): number | null =>
+export const dayOf = (wallMs: number | undefined): number | null =>
   wallMs === undefined ? null : Math.floor(wallMs / DAY_MS);
 
 function itemOf(event: ItemEvent): {
@@ -198,8 +193,12 @@ export class IndexWriter {
   ): readonly Statement[] {
     const refs = JSON.stringify(events.map((event) => this.#itemRef(event)));
     const fromDay = kind === 'appointment' ? Math.floor(askedWallMs / DAY_MS) : 0;
-    const remove: Statement = [REMOVE_MISSING, kind, fromDay, askedWallMs, patientRef, patientRef, refs];
-    return [...(kind === 'report' ? [] : [remove]), [NOTE_SYNCED, `$.${kind}`, askedWallMs, patientRef]];
+    const values = [kind, fromDay, askedWallMs, patientRef, patientRef, refs];
+    const remove: readonly Statement[] = [
+      [`INSERT OR REPLACE INTO his_removals (ref, wall_ms) SELECT ref, ? ${MISSING}`, askedWallMs, ...values],
+      [`DELETE ${MISSING}`, ...values],
+    ];
+    return [...(kind === 'report' ? [] : remove), [NOTE_SYNCED, `$.${kind}`, askedWallMs, patientRef]];
   }
 
   /** Includes the patient, because two systems may use the same ID for different reports. */
@@ -242,6 +241,7 @@ export class IndexWriter {
     const { item, wallMs } = itemOf(event);
     const [ref, patientRef] = [this.#itemRef(event), this.#keys.patientRef(event.patientId)];
     const fields = encryptFields(this.#context.dataKey, 'his_items.fields', item);
+    const stated = Object.fromEntries(Object.keys(fields).map((name) => [name, [eventWallMs, nowWallMs]]));
     const earlier = JSON.parse((draft.findRow(ref)?.['fields'] as string | undefined) ?? '{}') as object;
     draft.written.set(ref, {
       fields: JSON.stringify({ ...earlier, ...fields }),
@@ -253,7 +253,7 @@ export class IndexWriter {
       patientRef,
       event.kind,
       dayOf(wallMs),
-      JSON.stringify(fields),
+      JSON.stringify({ ...fields, stated }),
       eventWallMs,
       nowWallMs,
       isCurrent,
@@ -366,8 +366,7 @@ export class IndexWriter {
     if (row === undefined) return [this.#putPatient(ref, updatePatient(undefined, patient, source), draft)];
     if (verdict === 'replace')
       return [
-        [REMOVE_ITEMS, ref],
-        [UNMERGE, nowWallMs, nowWallMs, ref, ref],
+        ...planClearCard(ref, this.#keys.hash('person', JSON.stringify(patient)), nowWallMs),
         this.#putPatient(ref, updatePatient(undefined, patient, source), draft),
       ];
     const stored = readPatientRecord(this.#context.dataKey, row);
@@ -380,19 +379,8 @@ export class IndexWriter {
     return [this.#putPatient(ref, record, draft)];
   }
 
-  /** Triggers copy `phoneKeys` and `idKeys` to the table his_lookup. */
   #putPatient(ref: string, record: PatientRecord, draft: Draft): Statement {
-    const { dataKey } = this.#context;
-    const patient = patientOf(record);
-    const eventWallMs = Math.max(0, ...Object.values(record.statedWallMs));
-    const fields = {
-      ...encryptFields(dataKey, 'his_patients.fields', patient),
-      state: encryptState(dataKey, 'his_patients.fields', record, eventWallMs),
-      // Orders two statements about a death for a DR merge, which cannot decrypt them.
-      vitalWallMs: record.statedWallMs.isDeceased,
-      phoneKeys: patient.phones?.flatMap((phone) => this.#keys.findPhoneKey(phone) ?? []),
-      idKeys: this.#keys.idNumberKeys(patient.idNumber ?? '').slice(0, 1),
-    };
+    const { fields, eventWallMs } = encodePatient(this.#context.dataKey, this.#keys, record);
     return [PUT_PATIENT, ref, ...this.#revise(ref, fields, eventWallMs, draft)];
   }
 
@@ -404,21 +392,11 @@ export class IndexWriter {
       ? historyOfAnswer(event.report, draft.nowWallMs)
       : historyOf(event.report, draft.eventWallMs);
     const stored = row && readReportHistory(dataKey, row);
-    if (stored !== undefined && draft.verdict === undefined && hasUnclearCorrection(stored, stated))
-      throw new UnmatchedError(
-        'OBX-4',
-        'it is unclear which value is corrected; number the values, or send all',
-      );
     const history = stored === undefined ? stated : joinHistories(stored, stated);
-    const report = reportOf(history);
-    // A failback keeps the row with the later time, so a version that arrives late must advance it too.
+    // A restore keeps the row with the later time, so a version that arrives late must advance it too.
     const eventWallMs = Math.max(draft.eventWallMs, Number(row?.['event_wall_ms'] ?? 0) + 1);
-    const fields = {
-      ...encryptFields(dataKey, 'his_items.fields', report),
-      state: encryptState(dataKey, 'his_items.fields', history, eventWallMs),
-    };
-    const day = Math.floor(report.wallMs / DAY_MS);
-    return [PUT_REPORT, ref, patientRef, day, ...this.#revise(ref, fields, eventWallMs, draft)];
+    const { fields, wallMs } = encodeReport(dataKey, history, eventWallMs);
+    return [PUT_REPORT, ref, patientRef, dayOf(wallMs), ...this.#revise(ref, fields, eventWallMs, draft)];
   }
 
   /** Notes a row's new content in the draft, and returns the last four values of its statement. */

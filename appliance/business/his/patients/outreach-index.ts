@@ -5,6 +5,7 @@ import { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
 import type { WriteOutbox } from '../outbox/write-outbox.js';
 import { isOpen } from '../records.js';
+import type { IndexConflicts } from './index-conflicts.js';
 import type { IndexKeys } from './index-keys.js';
 import type { IndexedPatient, PatientPage } from './index-reader.js';
 import { DAY_MS } from './index-writer.js';
@@ -23,6 +24,7 @@ export interface PatientSchedule extends IndexedPatient {
 
 interface Parts {
   readonly keys: IndexKeys;
+  readonly conflicts: IndexConflicts;
   readonly directory: PatientDirectory;
   readonly outbox: WriteOutbox;
   /** Reads the interfaces and the number plan from the store. */
@@ -61,6 +63,11 @@ export class OutreachIndex {
   async isReady(): Promise<boolean> {
     if (!this.keys.isReady) await this.#parts.poll();
     return this.keys.isReady;
+  }
+
+  /** Resolves once the index shows the deaths and cancellations that a DR merge has brought. */
+  async catchUp(): Promise<void> {
+    if (await this.isReady()) await this.#parts.conflicts.joinAll();
   }
 
   /**

@@ -10,7 +10,9 @@ type Status = Report['status'];
 type Sent<Version extends ResultVersion = ResultVersion> = Version & { readonly sentWallMs: number };
 type Versions<Version extends ResultVersion> = readonly Sent<Version>[];
 
-/** Holds only the versions that can still win. */
+type Line = Sent<Observation> & { readonly isInDoubt?: boolean };
+
+/** Holds only the versions that can still be shown. */
 export interface ReportHistory {
   /** `isWhole`: the text has all findings, because the source does not send them one by one. */
   readonly heads: Versions<Report & ResultVersion & { readonly isWhole: boolean }>;
@@ -38,6 +40,7 @@ const MARKS: Readonly<Record<Status, string>> = {
   cancelled: '[无结果 no result]',
   withdrawn: '[已撤回 withdrawn]',
 };
+const DOUBT_MARK = '[可能已被更正 possibly superseded]';
 
 export const isVoid = (status: Status): boolean => status === 'withdrawn' || status === 'cancelled';
 /** Whether an observation's ID is `baseId` with an OBX-4. */
@@ -79,6 +82,21 @@ function keepLatest<Version extends Sent>(versions: readonly Version[]): readonl
     groups.set(key, later(version, groups.get(key) ?? version));
   }
   return [...groups].toSorted(([a], [b]) => compareText(a, b)).map(([, version]) => version);
+}
+
+/** How many values of a series a version replaces. A correction without OBX-4 does not say which ones. */
+function reachOf({ unnumbered, status, ranksAs }: Observation): number {
+  return unnumbered !== undefined && (status === 'corrected' || ranksAs !== undefined)
+    ? unnumbered.count
+    : Infinity;
+}
+
+/** Like `keepLatest`, but also keeps each version that the later ones may have replaced only in part. */
+function keepUnreplaced(versions: Versions<Observation>): Versions<Observation> {
+  const reaches = [...new Set(versions.map(reachOf))];
+  return [
+    ...new Set(reaches.flatMap((reach) => keepLatest(versions.filter((one) => reachOf(one) >= reach)))),
+  ];
 }
 
 /** A version that changes only the status takes the latest text, but never revives a withdrawn one. */
@@ -124,7 +142,7 @@ export function joinHistories(a: ReportHistory, b: ReportHistory): ReportHistory
     lines.set(id, {
       id,
       position: Math.max(position, line.position),
-      versions: keepLatest([...versions, ...line.versions]),
+      versions: keepUnreplaced([...versions, ...line.versions]),
     });
   }
   return {
@@ -133,33 +151,32 @@ export function joinHistories(a: ReportHistory, b: ReportHistory): ReportHistory
   };
 }
 
-/** Whether a correction without OBX-4 meets more values than it states, so that joining would lose or keep the wrong one. */
-export function hasUnclearCorrection(a: ReportHistory, b: ReportHistory): boolean {
-  const isUnclear = (one: Sent<Observation>, others: readonly Sent<Observation>[]): boolean => {
-    const { unnumbered, status, ranksAs } = one;
-    if (unnumbered === undefined || (status !== 'corrected' && ranksAs === undefined)) return false;
-    return others.some(
-      (other) =>
-        (other.id === one.id
-          ? (other.unnumbered?.validCount ?? 0) > unnumbered.count
-          : isNumberedFrom(other.id, one.id)) &&
-        !isVoid(other.status) &&
-        later(one, other) === one,
-    );
-  };
-  const [first, second] = [currentLines(a), currentLines(b)];
-  return first.some((one) => isUnclear(one, second)) || second.some((one) => isUnclear(one, first));
-}
-
-function currentLines({ lines }: ReportHistory): readonly Sent<Observation>[] {
-  const withdrawals = lines.flatMap(({ versions }) => versions.filter(voidsAll));
-  return lines
-    .filter(
-      ({ id, versions }) => !(versions.every(voidsAll) && lines.some((one) => isNumberedFrom(one.id, id))),
-    )
-    .map(({ id, versions }) =>
-      currentOf([...versions, ...withdrawals.filter((one) => isNumberedFrom(id, one.id))]),
-    );
+/** If a correction without OBX-4 meets a longer or a numbered series, the earlier values stay and are marked. */
+function currentLines({ lines }: ReportHistory): readonly Line[] {
+  const withdrawals = lines.flatMap(({ versions }) => keepLatest(versions.filter(voidsAll)));
+  const hasNumbered = (id: string): boolean => lines.some((one) => isNumberedFrom(one.id, id));
+  const shown = lines
+    .filter(({ id, versions }) => !(versions.every(voidsAll) && hasNumbered(id)))
+    .map(({ id, versions }) => ({
+      id,
+      versions,
+      current: currentOf([
+        ...keepLatest(versions),
+        ...withdrawals.filter((one) => isNumberedFrom(id, one.id)),
+      ]),
+    }));
+  const corrections = shown.map(({ current }) => current).filter((one) => reachOf(one) < Infinity);
+  return shown.flatMap(({ id, versions, current }): readonly Line[] => {
+    if (isVoid(current.status)) return [current];
+    if (corrections.some((one) => isNumberedFrom(id, one.id) && later(one, current) === one))
+      return [{ ...current, isInDoubt: true }];
+    const wider = keepLatest(versions.filter((one) => reachOf(one) > reachOf(current)));
+    if (wider.length === 0) return [current];
+    const earlier = currentOf(wider);
+    const isSeries =
+      earlier.unnumbered === undefined ? hasNumbered(id) : earlier.unnumbered.validCount > reachOf(current);
+    return isSeries && !isVoid(earlier.status) ? [current, { ...earlier, isInDoubt: true }] : [current];
+  });
 }
 
 function decideStatus(stated: Status, lines: readonly Status[]): Status {
@@ -172,8 +189,10 @@ function decideStatus(stated: Status, lines: readonly Status[]): Status {
   return isReady ? 'corrected' : 'preliminary';
 }
 
-function formatLine({ label, text = '', status }: Observation): string {
-  return [label === '' ? '' : `${label}:`, text, MARKS[status]].filter(Boolean).join(' ');
+function formatLine({ label, text = '', status, isInDoubt = false }: Line): string {
+  return [label === '' ? '' : `${label}:`, text, MARKS[status], isInDoubt ? DOUBT_MARK : '']
+    .filter(Boolean)
+    .join(' ');
 }
 
 export function reportOf(history: ReportHistory): Report {

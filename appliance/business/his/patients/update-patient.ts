@@ -118,6 +118,19 @@ export function continueRecord(former: PatientRecord, record: PatientRecord): Pa
   };
 }
 
+/** Joins two sites' records of a patient. If their events have the same time, a death wins, and then the later record. */
+export function joinRecords(earlier: PatientRecord, later: PatientRecord): PatientRecord {
+  const joined = continueRecord(earlier, later);
+  for (const [name, wallMs] of Object.entries(earlier.statedWallMs) as [keyof Values, number][]) {
+    const isDeath = earlier.values.isDeceased === true && ['isDeceased', 'deathDate'].includes(name);
+    const leadMs = wallMs - (later.statedWallMs[name] ?? 0);
+    if (leadMs < 0 || (leadMs === 0 && !isDeath)) continue;
+    Object.assign(joined.values, { [name]: earlier.values[name] });
+    Object.assign(joined.statedWallMs, { [name]: wallMs });
+  }
+  return joined;
+}
+
 export function patientOf({ values: { homePhones, workPhones, sex, ...values } }: PatientRecord): Patient {
   const phones = (homePhones ?? workPhones) && [...new Set([homePhones ?? [], workPhones ?? []].flat())];
   return { id: values.id, ...present({ ...values, phones, sex: sex === '' ? undefined : sex }) };

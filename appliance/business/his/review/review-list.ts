@@ -71,15 +71,17 @@ export class ReviewList {
   async hold(interfaceId: string, { type, text, problem, review }: RefusedMessage): Promise<void> {
     if (review === undefined) return;
     const { messageId, reason, patients, bytes } = review;
+    const id = this.#parts.keys.hash('message', interfaceId, messageId, text);
+    const source = bytes && (await this.table.putParts(id, bytes));
     await this.#put({
-      id: this.#parts.keys.hash('message', interfaceId, messageId, text),
+      id,
       interfaceId,
       type,
       reason,
       problem,
       wallMs: this.#context.clock.wallMs(),
       content: { text, ...patients },
-      source: bytes && { hl7: bytes.toString('base64'), exportedWallMs: review.exportedWallMs },
+      source: source && { ...source, exportedWallMs: review.exportedWallMs },
     });
   }
 
@@ -187,15 +189,17 @@ export class ReviewList {
 
   /** The message keeps its own time, so that it does not overwrite what has arrived since. */
   async #read(
-    { source, interfaceId, wallMs }: HeldMessage,
+    { id: heldId, source, interfaceId, wallMs }: HeldMessage,
     patientId: string | undefined,
   ): Promise<IndexChange> {
     if (source === undefined) throw stillRefused('it was not kept whole', 'resend');
     if ('events' in source) return { eventWallMs: wallMs, ...source };
     const config = this.#parts.configs.active?.interfaces.find(({ id }) => id === interfaceId);
     if (config?.kind !== 'hl7') throw stillRefused('its interface has been deleted', 'resend');
+    const bytes = await this.table.findBytes(heldId, source);
+    if (bytes === undefined) throw stillRefused('it was not kept whole', 'resend');
     const { readAgain } = await import('../hl7/receiver.js');
-    return readAgain(Buffer.from(source.hl7, 'base64'), config, {
+    return readAgain(bytes, config, {
       timeZone: this.#context.timeZone,
       wallMs: source.exportedWallMs ?? wallMs,
       patientId,

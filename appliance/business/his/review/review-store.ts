@@ -6,11 +6,18 @@ import { businessErrors } from '../../errors.js';
 import type { HisEvent } from '../his-adapter.js';
 import { safeType, TEXT_CHARACTERS_MAX } from '../interfaces/message-log.js';
 
+interface Hl7Source {
+  readonly hl7: string;
+  /** How many rows of his_review_parts continue `hl7`. */
+  readonly partCount?: number;
+  readonly exportedWallMs?: number | undefined;
+}
+
 export interface HeldMessage extends Omit<ReviewEntry, 'canReplay'> {
   readonly content: ReviewContent;
   /** What a replay starts from: an HL7 message in base64, or else the events that were read. */
   readonly source?:
-    | { readonly hl7: string; readonly exportedWallMs?: number | undefined }
+    | Hl7Source
     | { readonly events: readonly HisEvent[]; readonly eventWallMs?: number | undefined }
     | undefined;
 }
@@ -18,6 +25,9 @@ export interface HeldMessage extends Omit<ReviewEntry, 'canReplay'> {
 const FIELD = 'his_reviews.sealed';
 /** 1 MiB in base64. A larger Raft entry would delay the store's heartbeats. */
 const SOURCE_CHARACTERS_MAX = 1_400_000;
+const PART_BYTES = 192 * 1024;
+/** 192 MiB of messages, so that a sender whose messages are all refused cannot fill the store. */
+const PARTS_MAX = 1024;
 
 const PUT = `INSERT OR REPLACE INTO his_reviews
   (id, interface_id, type, reason, problem, can_replay, wall_ms, changed_wall_ms, sealed) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)`;
@@ -52,6 +62,42 @@ export class ReviewStore {
     const sealed = dataKey.encrypt(FIELD, JSON.stringify(kept));
     const times = [wallMs, clock.wallMs()].map(Math.floor);
     return [PUT, id, interfaceId, safeType(type), reason, problem, canReplay, ...times, sealed];
+  }
+
+  /**
+   * Stores all but the start of a large message, each part in a transaction of its own.
+   * @returns The source for `planPut`, or undefined if there is no room.
+   */
+  async putParts(id: string, bytes: Buffer): Promise<Hl7Source | undefined> {
+    const { store, dataKey, clock } = this.#context;
+    if (bytes.length <= PART_BYTES) return { hl7: bytes.toString('base64') };
+    const partCount = Math.ceil(bytes.length / PART_BYTES) - 1;
+    const [used] = await store.read(['SELECT COUNT(*) AS count FROM his_review_parts WHERE id <> ?', id]);
+    if (Number(used?.['count']) + partCount > PARTS_MAX) return undefined;
+    const partAt = (position: number): string =>
+      bytes.toString('base64', position * PART_BYTES, (position + 1) * PART_BYTES);
+    const sql = 'INSERT OR REPLACE INTO his_review_parts VALUES (?, ?, ?, ?)';
+    for (let position = 1; position <= partCount; position += 1)
+      await store.write([
+        [sql, id, position, Math.floor(clock.wallMs()), dataKey.encrypt(FIELD, partAt(position))],
+      ]);
+    return { hl7: partAt(0), partCount };
+  }
+
+  /** Undefined if a part is missing. */
+  async findBytes(id: string, { hl7, partCount = 0 }: Hl7Source): Promise<Buffer | undefined> {
+    const { store, dataKey } = this.#context;
+    const parts = [Buffer.from(hl7, 'base64')];
+    for (let position = 1; position <= partCount; position += 1) {
+      const [row] = await store.read([
+        'SELECT sealed FROM his_review_parts WHERE id = ? AND position = ?',
+        id,
+        position,
+      ]);
+      if (row === undefined) return undefined;
+      parts.push(Buffer.from(dataKey.decrypt(FIELD, String(row['sealed'])), 'base64'));
+    }
+    return Buffer.concat(parts);
   }
 
   async list(): Promise<{ readonly entries: readonly ReviewEntry[]; readonly count: number }> {

@@ -87,7 +87,7 @@ function DataAge({ asOfWallMs }: Pick<CardView, 'asOfWallMs'>): ReactNode {
 function inOrderOfInterest(appointments: CardView['appointments'], nowMs: number): CardView['appointments'] {
   const latestFirst = appointments.toSorted((a, b) => b.startWallMs - a.startWallMs);
   const upcoming = latestFirst.filter(
-    ({ startWallMs, status }) => startWallMs >= nowMs && status !== 'cancelled',
+    ({ startWallMs, status }) => startWallMs >= nowMs && status !== 'cancelled' && status !== 'requested',
   );
   return [...upcoming.toReversed(), ...latestFirst.filter((one) => !upcoming.includes(one))];
 }
