@@ -29,7 +29,6 @@ const PROGRAMS = {
   admin: 'web-admin/main',
   'convert-article-main': 'web-admin/features/knowledge/convert-article-main',
   wardline: 'ops/cli/main',
-  'reset-account': 'web-admin/reset-account-main',
 };
 
 /** These packages serialise whole messages for `debug` on every call, even when debugging is off. */

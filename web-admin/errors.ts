@@ -106,7 +106,7 @@ export const panelErrors = defineErrors({
     retryable: false,
   },
   PANEL_ALREADY_SET_UP: {
-    message: 'the first account already exists, so the one-time code is no longer valid',
+    message: 'the first account already exists, and this is not an unused founder code of the last 72 hours',
     action: 'Log in, or ask the security administrator for an account.',
     retryable: false,
   },
@@ -116,8 +116,8 @@ export const panelErrors = defineErrors({
     retryable: false,
   },
   PANEL_LAST_ADMINISTRATOR: {
-    message: 'the last security administrator cannot be removed or disabled',
-    action: 'Create another security administrator first.',
+    message: 'the last security administrator cannot be removed, disabled or reset',
+    action: 'Have another security administrator confirmed first. Root can run "wardline account reset".',
     retryable: false,
   },
   PANEL_LAST_FACTOR: {
@@ -226,6 +226,65 @@ export const panelErrors = defineErrors({
       "Check the request's status in the list. Another user may have decided it already, or may have to.",
     retryable: false,
   },
+  PANEL_NOT_CONFIRMED: {
+    message: 'two-person rule: this needs a role that takes effect only once the account is confirmed',
+    action:
+      'Give your check code to two administrators, operators or compliance officers, who confirm the account under Approvals.',
+    retryable: false,
+  },
+  PANEL_SPONSOR: {
+    message:
+      "two-person rule: you created, reset or re-enabled the requester's account, so you cannot decide its requests",
+    action: 'Ask another approver, such as a duty manager or compliance officer.',
+    retryable: false,
+  },
+  PANEL_REQUESTER_CHANGED: {
+    message:
+      "two-person rule: the requester's account has since been reset or disabled, or has lost its role",
+    action: 'Ask a confirmed user with the required role to submit the request again.',
+    retryable: false,
+  },
+  PANEL_APPROVAL_REQUIRED: {
+    message:
+      'two-person rule: request {approvalId} is waiting for another person with one of these roles: {roles}',
+    action: 'Once it is approved under Approvals, repeat exactly the same request. Nothing was changed.',
+    retryable: false,
+  },
+  PANEL_TWO_CONFIRMERS: {
+    message: 'two-person rule: an account is confirmed by two different people other than its owner',
+    action:
+      'Ask another person listed under Approvals. If there is none, root runs "wardline account confirm".',
+    retryable: false,
+  },
+  PANEL_NOT_ENROLLED: {
+    message: 'only an enabled account with its own password and second factor can be confirmed',
+    action: 'Ask the owner to enrol first. The security administrator can issue a new enrolment code.',
+    retryable: false,
+  },
+  PANEL_WRONG_CHECK_CODE: {
+    message: "the check code does not match the account's current credentials and roles",
+    action:
+      'Ask the owner to reload the panel and read it out. If the owner cannot log in, tell the security administrator.',
+    retryable: false,
+  },
+  PANEL_WRONG_ENROLMENT_CODE: {
+    message: 'the username or enrolment code is incorrect, or the code is used or older than 72 hours',
+    action: 'Check both, or ask the security administrator to reset the account for a new code.',
+    retryable: false,
+  },
+  PANEL_ACCOUNT_RESET: {
+    message: 'this account was reset by {by}',
+    action:
+      'Use your enrolment code, or the password that you chose with it. If you did not ask for a reset, tell the duty manager at once.',
+    retryable: false,
+  },
+  PANEL_NOT_IN_SET_UP: {
+    message:
+      "founders' codes are issued only after the first account is created and before a second is confirmed",
+    action:
+      'On a new site, create the first account. Otherwise add the person on the Users page and have the account confirmed.',
+    retryable: false,
+  },
   PANEL_NO_RECORDER: {
     message: 'no recorder is responding',
     action: 'Check the alarms on the overview, and try again when a recorder is back.',
@@ -298,6 +357,16 @@ export const HTTP_STATUS: Readonly<Record<string, number>> = {
   DEVICE_NOT_PROVISIONED: 409,
   PROVISIONING_NO_FILE: 404,
   PANEL_APPROVAL_REFUSED: 409,
+  PANEL_NOT_CONFIRMED: 403,
+  PANEL_SPONSOR: 403,
+  PANEL_REQUESTER_CHANGED: 409,
+  PANEL_APPROVAL_REQUIRED: 409,
+  PANEL_TWO_CONFIRMERS: 403,
+  PANEL_NOT_ENROLLED: 409,
+  PANEL_WRONG_CHECK_CODE: 409,
+  PANEL_WRONG_ENROLMENT_CODE: 401,
+  PANEL_ACCOUNT_RESET: 401,
+  PANEL_NOT_IN_SET_UP: 409,
   PANEL_RECORDING_NOT_FOUND: 404,
   PANEL_POLICY_DENIED: 403,
   PANEL_NO_GRANT: 403,

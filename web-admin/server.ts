@@ -29,6 +29,7 @@ import { renderPage } from './http/status-page.js';
 import { describePanel, type PanelNode, type PanelStatus } from './site-state/panel-status.js';
 import { addAccountRoutes } from './features/accounts/routes.js';
 import { addApprovalRoutes } from './features/accounts/approval-routes.js';
+import { addConfirmationRoutes } from './features/accounts/confirmation-routes.js';
 import { addAlertRoutes } from './features/alerts/routes.js';
 import { addDrStatusRoutes } from './features/dr-status/routes.js';
 import { addChatRoutes } from './features/chat/routes.js';
@@ -285,6 +286,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addSessionRoutes(routes, parts);
     addAccountRoutes(routes, parts);
     addApprovalRoutes(routes, parts);
+    addConfirmationRoutes(routes, parts);
     addAlertRoutes(routes, parts);
     addDrStatusRoutes(routes, parts);
     addChatRoutes(routes, parts);

@@ -12,11 +12,6 @@ export const drErrors = defineErrors({
     action: 'Restore a node of the primary site. The DR site accepts emergency calls meanwhile.',
     retryable: false,
   },
-  DR_TWO_PEOPLE: {
-    message: 'this operation needs two different people',
-    action: 'Name one person with --by and another with --confirmed-by. Nothing was changed.',
-    retryable: false,
-  },
   DR_NOT_READY: {
     message: '{what} on the DR node has not followed the change of role yet',
     action: 'Check the Nodes page and the log of the service. It keeps trying by itself.',

@@ -20,6 +20,7 @@ import { retryDuringElection } from '../../cluster/store/retry-during-election.j
 import type { Row, SqlValue, Statement, StorePort } from '../../cluster/store/store-port.js';
 import type { Findings } from '../runner/plan.js';
 import { DROP_UNFINISHED, NOT_COPIED, PROTECTIONS, SETTINGS, VERSIONS } from './restore-rules.js';
+import { decideRestored } from '../../cluster/store/identity/account-trust.js';
 
 export interface RestorerOptions {
   /** The temporary copy, which is changed. */
@@ -101,7 +102,7 @@ export class Restorer {
       if (account.revision >= (latest.get(account.accountId)?.revision ?? 0))
         latest.set(account.accountId, account);
     // An account that was created on the empty site gives up its name to the backup's, which comes first.
-    const all = [...latest.values()];
+    const all = decideRestored([...present, ...cached], [...latest.values()]);
     const renamed: string[] = [];
     const accounts = all.map((account) => {
       const { name, revision, accountId } = account;

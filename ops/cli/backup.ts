@@ -9,10 +9,13 @@ import { backupErrors } from '../backup/errors.js';
 import { addKitCommands, addKitOptions, importKit, type KitOptions } from './recovery-kit.js';
 import {
   addPanelCommand,
+  addWitnessedOverrideOptions,
   consoleUser,
   followOperation,
+  namesOf,
   panelClient,
   printResult,
+  type OverrideOptions,
   type PanelOptions,
 } from './panel.js';
 
@@ -120,22 +123,19 @@ export function addBackupCommands(program: Command): void {
     await followOperation(operationId, options);
   });
   addKitCommands(group);
-  addSourceCommand(
+  const restore = addSourceCommand(
     program,
     'restore <backup|file>',
     "return to a backup's configuration, and add its missing records",
-  )
-    .requiredOption('--by <name>', 'the person who decided')
-    .requiredOption('--confirmed-by <name>', 'the second person, who agrees')
+  );
+  addWitnessedOverrideOptions(restore)
     .addHelpText('after', '\nA safety backup is made first. Later records are kept, and calls continue.')
-    .action(
-      async (source: string, options: SourceOptions & Readonly<Record<'by' | 'confirmedBy', string>>) => {
-        const request = {
-          ...(await prepareSource(source, options)),
-          participants: [options.by, options.confirmedBy],
-        };
-        const { operationId } = await panelClient<BackupContract>(options)('startRestore', request);
-        await followOperation(operationId, options);
-      },
-    );
+    .action(async (source: string, options: SourceOptions & OverrideOptions) => {
+      const request = {
+        ...(await prepareSource(source, options)),
+        participants: namesOf(options),
+      };
+      const { operationId } = await panelClient<BackupContract>(options)('startRestore', request);
+      await followOperation(operationId, options);
+    });
 }

@@ -1,22 +1,26 @@
 /** `wardline promote`, `wardline failback` and `wardline full-site-drill`, for root on the DR node. */
 import type { Command } from 'commander';
 import type { DrAction, DrContract } from '../dr/contract.js';
-import { addPanelCommand, followOperation, panelClient, type PanelOptions } from './panel.js';
+import {
+  addPanelCommand,
+  addWitnessedOverrideOptions,
+  followOperation,
+  namesOf,
+  panelClient,
+  type OverrideOptions,
+  type PanelOptions,
+} from './panel.js';
 
-interface DrOptions extends PanelOptions {
-  readonly by: string;
-  readonly confirmedBy: string;
+interface DrOptions extends PanelOptions, OverrideOptions {
   readonly override?: true;
 }
 
 function addDrCommand(program: Command, name: string, description: string): Command {
-  return addPanelCommand(program, name, description)
-    .requiredOption('--by <name>', 'the person who decided')
-    .requiredOption('--confirmed-by <name>', 'the second person, who agrees');
+  return addWitnessedOverrideOptions(addPanelCommand(program, name, description));
 }
 
 async function start(action: DrAction, options: DrOptions): Promise<void> {
-  const participants = [options.by, options.confirmedBy];
+  const participants = namesOf(options);
   const { operationId } = await panelClient<DrContract>(options)('startDrOperation', {
     action,
     participants,

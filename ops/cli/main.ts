@@ -5,6 +5,7 @@
  */
 import { Command } from 'commander';
 import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
+import { addAccountCommands } from './account.js';
 import { addAuditCommands } from './audit.js';
 import { addBackupCommands } from './backup.js';
 import { addCaCommands } from './ca.js';
@@ -21,6 +22,7 @@ import { addWitnessCommand } from './witness.js';
 const program = new Command('wardline').description('Administers a Wardline site.').showHelpAfterError();
 addMembershipCommands(program);
 addSiteCommands(program);
+addAccountCommands(program);
 addReportCommands(program);
 addAuditCommands(program);
 addWitnessCommand(program);

@@ -22,6 +22,7 @@ import { createJoinKey } from '../membership/join-key.js';
 import { getFullState, stateFile } from '../membership/state-files.js';
 import { parseToken } from '../membership/token.js';
 import { ACTIVE_RELEASE } from '../package/release.js';
+import { formatFounderCodes } from './account.js';
 
 const clock = new RealClock();
 
@@ -64,7 +65,7 @@ async function readAnswers(path: string): Promise<unknown> {
   }
 }
 
-function printResult({ steps, ceremony, joinKey, panelUrl, firstCode }: SetupResult): void {
+function printResult({ steps, ceremony, joinKey, panelUrl, firstCode, founderCodes }: SetupResult): void {
   print(
     ...steps.map(
       ({ id, problem }) => `${STEP_TITLES[id]}: ${problem === undefined ? 'ok' : `FAILED: ${problem}`}`,
@@ -77,6 +78,9 @@ function printResult({ steps, ceremony, joinKey, panelUrl, firstCode }: SetupRes
     ...(firstCode === undefined
       ? []
       : [`Create the first account there with the one-time code ${firstCode}`]),
+    ...(founderCodes === undefined
+      ? ['Then run "wardline account founders" for the codes of the second and third founder.']
+      : formatFounderCodes(founderCodes)),
   );
   // The carrier may not route calls to this site yet.
   if (steps.some(({ id, problem }) => problem !== undefined && id !== 'trunkCall')) process.exitCode = 1;

@@ -35,6 +35,33 @@ export function addPanelCommand(parent: Command, usage: string, description: str
     .option('--socket <file>', "the panel's local socket", `${DEFAULTS.paths.run}/admin/admin.sock`);
 }
 
+export const OVERRIDE_NOTICE =
+  "This is audited as one person's act. It raises an alarm, which another person closes under Approvals.";
+
+/** Adds `--by` to a command with which root does alone what takes two people in the panel. */
+export function addOverrideOption(command: Command): Command {
+  return command
+    .requiredOption('--by <name>', 'your panel username, or your name if you have none')
+    .addHelpText('after', `\n${OVERRIDE_NOTICE}`);
+}
+
+export interface OverrideOptions {
+  readonly by: string;
+  readonly confirmedBy?: string;
+}
+
+/** Like `addOverrideOption`, and accepts `--confirmed-by`, which the runbooks of release 1.0 use. */
+export function addWitnessedOverrideOptions(command: Command): Command {
+  return addOverrideOption(command).option(
+    '--confirmed-by <name>',
+    'a witness; recorded, but not an approval',
+  );
+}
+
+export function namesOf({ by, confirmedBy }: OverrideOptions): string[] {
+  return confirmedBy === undefined ? [by] : [by, confirmedBy];
+}
+
 export function panelClient<C extends Contract>({ socket }: PanelOptions): Client<C> {
   return socketClient<C>({ path: socket, deadlineMs: DEADLINE_MS, clock: new RealClock() });
 }

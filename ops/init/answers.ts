@@ -121,6 +121,8 @@ export interface SetupResult {
   readonly ceremony?: string;
   /** The one-time code for the first account, unless that was created. */
   readonly firstCode?: string;
+  /** The codes of the second and third founder, if the first account was created. */
+  readonly founderCodes?: readonly string[];
   /** A step that fails does not undo the installation; it can be repeated in the panel or at the console. */
   readonly steps: readonly {
     readonly id: 'services' | 'keys' | 'administrator' | 'testCall' | 'trunkCall';

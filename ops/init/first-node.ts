@@ -7,6 +7,7 @@ import type { Clock } from '../../cluster/base/clock.js';
 import { createDataKeyFile } from '../../cluster/base/data-key-file.js';
 import { describeErrorChain } from '../../cluster/base/errors.js';
 import { runCommand } from '../../cluster/base/run-command.js';
+import type { AccountsContract } from '../../cluster/contracts/accounts.js';
 import type { CallControlContract } from '../../cluster/contracts/call-control.js';
 import { socketClient } from '../../cluster/contracts/contract.js';
 import type { HostContract } from '../../cluster/contracts/host.js';
@@ -196,7 +197,7 @@ async function startFirstNode(
   { keys, administrator, trunk }: Answers,
   code: string,
   clock: Clock,
-): Promise<Pick<SetupResult, 'steps' | 'ceremony' | 'firstCode'>> {
+): Promise<Pick<SetupResult, 'steps' | 'ceremony' | 'firstCode' | 'founderCodes'>> {
   const steps: SetupResult['steps'][number][] = [];
   const attempt = async (id: (typeof steps)[number]['id'], work: () => Promise<void>): Promise<boolean> => {
     const problem = await work().then(() => undefined, describeErrorChain);
@@ -214,6 +215,13 @@ async function startFirstNode(
     (await attempt('administrator', () =>
       createAdministrator(site, node, { ...administrator, code }, clock),
     ));
+  const panel = socketClient<AccountsContract>({
+    path: panelFiles(node).socket,
+    deadlineMs: DEADLINE_MS,
+    clock,
+  });
+  // Without the codes, the result says how to issue them.
+  const founders = hasAccount ? await panel('issueFounderCodes').catch(() => undefined) : undefined;
   const path = `${node.paths.run}/calls/admin.sock`;
   const calls = socketClient<CallControlContract>({ path, deadlineMs: DEADLINE_MS, clock });
   await attempt('testCall', () => untilFine(clock, async () => (await calls('selfTest')).fault));
@@ -226,5 +234,10 @@ async function startFirstNode(
       const { outcome, number } = await calls('runSiteTestCall');
       if (outcome !== 'ok') throw new Error(`the call to ${number} ended with "${outcome}"`);
     });
-  return { steps, ...record, ...(hasAccount ? {} : { firstCode: code }) };
+  return {
+    steps,
+    ...record,
+    ...(hasAccount ? {} : { firstCode: code }),
+    ...(founders && { founderCodes: founders.codes }),
+  };
 }

@@ -1,16 +1,18 @@
 /** Describes an account change for the audit log: the changed fields only, with their previous values. Pure. */
 import type { AccountRecord } from '../../cluster/store/identity/identity-port.js';
+import { assignedRolesOf } from '../../cluster/store/identity/account-trust.js';
 
 type Detail = Readonly<Record<string, string>>;
 
 const listOf = (words: readonly string[]): string => words.toSorted().join(' ');
 
-function fieldsOf({ displayName, roles, departments, isDisabled }: AccountRecord): Detail {
+function fieldsOf(account: AccountRecord): Detail {
+  const { displayName, departments, isDisabled } = account;
   const state = isDisabled ? 'disabled' : 'enabled';
-  return { displayName, roles: listOf(roles), departments: listOf(departments), state };
+  return { displayName, roles: listOf(assignedRolesOf(account)), departments: listOf(departments), state };
 }
 
-function hasSecondFactor({ totpKey, passkeys }: AccountRecord): boolean {
+export function hasSecondFactor({ totpKey, passkeys }: AccountRecord): boolean {
   return totpKey !== undefined || passkeys.length > 0;
 }
 
@@ -28,7 +30,6 @@ export function describeChange(before: AccountRecord, after: AccountRecord): Det
         [`${field}Before`, was[field] ?? ''],
       ]),
     ),
-    ...(before.passwordHash === after.passwordHash ? {} : { password: 'new' }),
-    ...(hasSecondFactor(before) && !hasSecondFactor(after) ? { secondFactor: 'reset' } : {}),
+    ...(before.reset === after.reset ? {} : { secondFactor: 'reset' }),
   };
 }

@@ -8,6 +8,7 @@ import type { Rng } from '../../cluster/base/rng.js';
 import type { IdentityCache } from './identity-cache.js';
 import type { Session } from './identity.js';
 import { isApiClient } from './model/roles.js';
+import { assignedRolesOf } from '../../cluster/store/identity/account-trust.js';
 
 /** Lets secret scanners recognise a leaked key. */
 const PREFIX = 'wardline_';
@@ -32,7 +33,7 @@ export function findApiClient(
 ): Session | undefined {
   const keyHash = hashApiKey(key);
   const account = cache.accounts.find((one) => one.keyHash === keyHash);
-  if (account === undefined || account.isDisabled || !isApiClient(account.roles)) return undefined;
+  if (account === undefined || account.isDisabled || !isApiClient(assignedRolesOf(account))) return undefined;
   const { accountId } = account;
   // The session ID is the account ID. Removing the key revokes the account's sessions, which also ends its open
   // streams.

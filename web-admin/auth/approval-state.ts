@@ -1,5 +1,5 @@
 /**
- * State machine of a two-person approval. Pure.
+ * State machine of a two-person approval. approvals.ts decides who counts as another user. Pure.
  *
  *     request -> pending --approve, by another user----> approved
  *                   |  \--refuse, by another user------> refused
@@ -21,7 +21,7 @@ export type ApprovalEvent =
   | { readonly kind: 'refuse'; readonly by: string; readonly note: string | null }
   | { readonly kind: 'withdraw'; readonly by: string };
 
-export type ApprovalRefusal = 'samePerson' | 'notRequester' | 'decided' | 'expired';
+export type ApprovalRefusal = 'notRequester' | 'decided' | 'expired';
 
 export type ApprovalStep =
   | { readonly record: ApprovalRecord; readonly refusal?: undefined }
@@ -43,7 +43,6 @@ export function nextApprovalState(
   if (state !== 'pending') return { refusal: 'decided' };
   const isRequester = event.by === record.requestedBy;
   if (event.kind === 'withdraw' && !isRequester) return { refusal: 'notRequester' };
-  if (event.kind !== 'withdraw' && isRequester) return { refusal: 'samePerson' };
   return {
     record: {
       ...record,

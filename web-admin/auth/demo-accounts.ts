@@ -7,6 +7,7 @@ import type { AccountRecord } from '../../cluster/store/identity/identity-port.j
 import { panelErrors } from '../errors.js';
 import type { Identity } from './identity.js';
 import { DEMO_ROLES, type DemoRole } from './model/roles.js';
+import { CONFIRMED } from '../../cluster/store/identity/account-trust.js';
 
 interface DemoAccount {
   readonly name: string;
@@ -39,6 +40,10 @@ function accountIdOf(role: DemoRole): string {
   return `demo-${role}`;
 }
 
+export function isDemoAccount({ accountId }: AccountRecord): boolean {
+  return DEMO_ROLES.some((role) => accountIdOf(role) === accountId);
+}
+
 /** A login waits this long for the store. */
 const STORE_WAIT_MS = 2000;
 
@@ -50,6 +55,7 @@ function newDemoAccount(identity: Identity, role: DemoRole): AccountRecord {
   return {
     ...identity.newRecord({ name, displayName, roles: [role], departments, by: 'demo' }),
     accountId: accountIdOf(role),
+    trust: CONFIRMED,
   };
 }
 

@@ -1,7 +1,7 @@
 /**
  * Provisions accounts for users authenticated by LDAP or OpenID Connect. The account is created at the first login, and
  * its roles are updated from the user's groups at every login. Creating or updating it needs the store; a login that
- * changes nothing needs no quorum.
+ * changes nothing needs no quorum. A role from a group needs confirmation like any other.
  */
 import type { AccountRecord } from '../../cluster/store/identity/identity-port.js';
 import { findForbiddenCombination } from '../../firmware-config/schema/roles.js';
@@ -11,6 +11,7 @@ import { describeChange } from './account-changes.js';
 import type { ExternalUser } from './enterprise-port.js';
 import { decideGroupRights, type GroupRights } from './enterprise-rights.js';
 import type { Identity } from './identity.js';
+import { assignRoles, startUnconfirmed } from '../../cluster/store/identity/account-trust.js';
 
 /**
  * Maps the user's groups to roles and departments.
@@ -32,7 +33,9 @@ async function addAccount(
 ): Promise<AccountRecord> {
   const { from, subject, name, displayName } = person;
   const { store, cache } = identity.options;
-  const account = identity.newRecord({ name, displayName, ...rights, origin: { from, subject }, by: from });
+  const account = startUnconfirmed(
+    identity.newRecord({ name, displayName, ...rights, origin: { from, subject }, by: from }),
+  );
   if (!(await store.add(account))) throw panelErrors.PANEL_NAME_TAKEN({ name });
   cache.merge({ accounts: [account] });
   identity.audit(account.accountId, 'accountAdded', name, 'done', { from, roles: rights.roles.join(' ') });
@@ -54,10 +57,10 @@ export async function ensureExternalAccount(
     ({ origin }) => origin?.from === from && origin.subject === subject,
   );
   if (account === undefined) return addAccount(identity, person, rights);
-  const known = { roles: account.roles, departments: account.departments, displayName: account.displayName };
-  if (JSON.stringify(known) === JSON.stringify({ ...rights, displayName })) return account;
-  const changed = await identity.change(account, { ...rights, displayName }, from);
-  const detail = { from, ...describeChange(account, changed) };
-  identity.audit(account.accountId, 'accountChanged', account.name, 'done', detail);
+  const next = { ...assignRoles(account, rights.roles), departments: rights.departments, displayName };
+  const detail = describeChange(account, next);
+  if (Object.keys(detail).length === 0) return account;
+  const changed = await identity.replace(next, from);
+  identity.audit(account.accountId, 'accountChanged', account.name, 'done', { from, ...detail });
   return changed;
 }

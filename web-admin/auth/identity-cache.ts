@@ -9,14 +9,15 @@
 import type { Clock, Timer } from '../../cluster/base/clock.js';
 import { PersistentErrorLog } from '../../cluster/base/persistent-error-log.js';
 import type { Log } from '../../cluster/base/log.js';
-import type {
-  AccountRecord,
-  ApprovalRecord,
-  SnapshotSince,
-  IdentitySnapshot,
-  IdentityPort,
-  PanelNodeRecord,
-  Revocation,
+import {
+  OVERRIDE_ID_PREFIX,
+  type AccountRecord,
+  type ApprovalRecord,
+  type SnapshotSince,
+  type IdentitySnapshot,
+  type IdentityPort,
+  type PanelNodeRecord,
+  type Revocation,
 } from '../../cluster/store/identity/identity-port.js';
 import { ABSOLUTE_MS } from './session-tokens.js';
 
@@ -213,7 +214,8 @@ export class IdentityCache {
         nodes,
         revocations: mergeRevocations(this.#revokedSince(since), revocations),
         approvals: mergeApprovals(this.#data.approvals, approvals).filter(
-          (one) => one.requestedWallMs >= since.requestedWallMs,
+          (one) =>
+            one.requestedWallMs >= since.requestedWallMs || one.approvalId.startsWith(OVERRIDE_ID_PREFIX),
         ),
       });
       this.#followedAtMs = clock.wallMs();

@@ -38,6 +38,7 @@ import type { SessionClaims, SessionTokens, Step } from './session-tokens.js';
 import { encodeBase32 } from '../../cluster/base/base32.js';
 import { decodeBase32, findTotpStep, TOTP_KEY_BYTES, totpUri } from './totp.js';
 import type { DataKeyPort } from '../../cluster/store/data-key-port.js';
+import { assignedRolesOf, needsConfirmation } from '../../cluster/store/identity/account-trust.js';
 
 /** The hospital's identity providers. If neither is configured, only local accounts exist. */
 export interface IdentityProviders {
@@ -89,12 +90,8 @@ const FRESH_LOGIN_MS = 10 * 60_000;
  */
 const CONCURRENT_CHECKS_MAX = { account: 2, address: 20 } as const;
 
-/**
- * Roles of the account created with the one-time code. No other account may combine them (schema/roles.ts), but until
- * there is a second user, separating them would only give one person two accounts. The accounts page shows a warning
- * until they are separated.
- */
-const FIRST_ROLES = ['securityAdministrator', 'operations', 'dutyManager'] as const;
+/** For this long after a reset, its owner is told of it. */
+export const RESET_NOTICE_MS = 30 * 24 * 3_600_000;
 
 export class Identity {
   readonly #strength = new PasswordStrength();
@@ -117,7 +114,7 @@ export class Identity {
    * Verifies a user name and password.
    * @param isKnown The browser is known for this account, so guesses from elsewhere must not delay the check.
    * @returns The token for the 2FA step.
-   * @throws PANEL_LOCKED, PANEL_WRONG_LOGIN; for a directory account also PANEL_DIRECTORY_UNAVAILABLE, PANEL_NO_ROLE,
+   * @throws PANEL_LOCKED, PANEL_WRONG_LOGIN, PANEL_ACCOUNT_RESET; for a directory account also PANEL_DIRECTORY_UNAVAILABLE, PANEL_NO_ROLE,
    *   STORE_...
    */
   async verifyPassword(name: string, password: string, address: string, isKnown = false): Promise<string> {
@@ -130,7 +127,8 @@ export class Identity {
       throw panelErrors.PANEL_WRONG_LOGIN();
     }
     this.#recordSuccess(subjects);
-    return this.#issuePendingToken(account);
+    if (account.origin !== undefined && account.enrolment !== undefined) throw this.#refuseReset(account);
+    return this.issuePendingToken(account);
   }
 
   /**
@@ -156,47 +154,24 @@ export class Identity {
       this.audit(account.accountId, 'login', account.name, 'refused', { factor: 'oidc' });
       throw panelErrors.PANEL_WRONG_LOGIN();
     }
-    return person.hasSecondFactor
+    if (account.enrolment !== undefined) throw this.#refuseReset(account);
+    // The provider's administrator can replace its factors, and so could log in as both of two people.
+    return person.hasSecondFactor && !assignedRolesOf(account).some(needsConfirmation)
       ? { kind: 'session', token: await this.#issueSession(account, 'oidc') }
-      : { kind: 'twoFactor', token: await this.#issuePendingToken(account) };
+      : { kind: 'twoFactor', token: await this.issuePendingToken(account) };
   }
 
   /**
-   * Creates the site's first account with the one-time code.
-   * @returns The token for the 2FA step.
-   * @throws PANEL_LOCKED, PANEL_WRONG_SETUP_CODE, PANEL_ALREADY_SET_UP, PANEL_WEAK_PASSWORD, STORE_...
+   * Counts an attempt with a one-time code. The lockout is per client address only: a 100-bit code cannot be guessed, and
+   * a global lockout would only block its owner.
+   * @throws PANEL_LOCKED
    */
-  async createFirstAccount(
-    input: {
-      readonly code: string;
-      readonly name: string;
-      readonly displayName: string;
-      readonly password: string;
-    },
-    address: string,
-  ): Promise<string> {
-    const { cache, store, firstCode } = this.options;
-    // Lock out per client address only. A 100-bit code cannot be guessed, and a global lockout would only block the
-    // installer.
-    const subjects = this.#subjectsAt('first account', address);
+  countCodeAttempt(address: string, isRight: boolean): void {
+    const subjects = this.#subjectsAt('one-time code', address);
     this.#refuseLocked(subjects);
-    if (!this.isFirst) throw panelErrors.PANEL_ALREADY_SET_UP();
-    if (!firstCode.matches(input.code)) {
-      this.#recordFailure(subjects);
-      throw panelErrors.PANEL_WRONG_SETUP_CODE();
-    }
-    const account = this.newRecord({
-      name: input.name,
-      displayName: input.displayName,
-      roles: FIRST_ROLES,
-      departments: [],
-      passwordHash: await this.hashNewPassword(input.password, input),
-      by: 'first code',
-    });
-    if (!(await store.addFirst(account))) throw panelErrors.PANEL_ALREADY_SET_UP();
-    cache.merge({ accounts: [account] });
-    this.audit(account.accountId, 'firstAccount', account.name, 'done', {});
-    return this.#issuePendingToken(account);
+    if (isRight) return;
+    this.#recordFailure(subjects);
+    this.audit('', 'enrolmentCodeUsed', '', 'refused', {});
   }
 
   /**
@@ -465,7 +440,7 @@ export class Identity {
 
   renew({ account, claims }: Session): Promise<string> {
     const { accountId, sessionId, startedWallMs, validSinceWallMs } = claims;
-    const endsWhenIdleOnly = isWallBoard(account.roles);
+    const endsWhenIdleOnly = isWallBoard(assignedRolesOf(account));
     return this.options.tokens.issue('session', {
       accountId,
       sessionId,
@@ -540,6 +515,7 @@ export class Identity {
     // Verify even for unknown names, so that response times do not reveal which accounts exist.
     const isRight = await passwords.verify(account?.passwordHash, password, isUrgent);
     const isLocal = account !== undefined && account.origin === undefined;
+    if (isLocal && !isRight) await this.#noticeFormerPassword(account, password);
     if (isLocal || providers.directory === undefined || this.isFirst) return isRight ? account : undefined;
     try {
       const person = await providers.directory.authenticateUser(name.trim(), password);
@@ -553,6 +529,19 @@ export class Identity {
       });
       throw error;
     }
+  }
+
+  /** Accounts have no contact address, so this is how an owner learns of a reset, even if another person has enrolled. */
+  async #noticeFormerPassword(account: AccountRecord, password: string): Promise<void> {
+    const { passwords, clock } = this.options;
+    if (account.reset === undefined || clock.wallMs() - account.reset.wallMs > RESET_NOTICE_MS) return;
+    for (const hash of account.reset.passwordHashes ?? [])
+      if (await passwords.verify(hash, password)) throw this.#refuseReset(account);
+  }
+
+  #refuseReset({ accountId, name, reset }: AccountRecord): Error {
+    this.audit(accountId, 'login', name, 'refused', { why: 'reset' });
+    return panelErrors.PANEL_ACCOUNT_RESET({ by: this.options.cache.nameOf(reset?.by ?? '') });
   }
 
   #getSso(): SsoPort {
@@ -582,7 +571,8 @@ export class Identity {
     }
   }
 
-  #issuePendingToken(account: AccountRecord): Promise<string> {
+  /** Returns the token for the 2FA step. The caller has verified the first factor. */
+  issuePendingToken(account: AccountRecord): Promise<string> {
     const { tokens, nextId, clock } = this.options;
     return tokens.issue('twoFactor', {
       accountId: account.accountId,

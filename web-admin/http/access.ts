@@ -5,6 +5,7 @@ import type { Access } from './endpoint.js';
 import { panelErrors } from '../errors.js';
 import type { Identity, Session } from '../auth/identity.js';
 import type { SessionTokens } from '../auth/session-tokens.js';
+import { refuseRoles } from '../auth/approvals.js';
 
 /** The `__Host-` prefix restricts a cookie to TLS and this exact host, for all paths (RFC 6265bis section 4.1.3.2). */
 const COOKIES = {
@@ -123,7 +124,7 @@ async function findPeer(request: FastifyRequest, { tokens }: AccessOptions): Pro
 
 /**
  * Enforces the route's access rule and sets `request.session` or `request.peer`.
- * @throws PANEL_FOREIGN_REQUEST, PANEL_NOT_LOGGED_IN, PANEL_PASSWORD_CHANGE_REQUIRED, PANEL_NOT_ALLOWED
+ * @throws PANEL_FOREIGN_REQUEST, PANEL_NOT_LOGGED_IN, PANEL_PASSWORD_CHANGE_REQUIRED, PANEL_NOT_ALLOWED, PANEL_NOT_CONFIRMED
  */
 async function authorize(request: FastifyRequest, options: AccessOptions): Promise<void> {
   const { access } = request.routeOptions.config;
@@ -145,10 +146,8 @@ async function authorize(request: FastifyRequest, options: AccessOptions): Promi
   if (access !== 'anyone' && isByPassword && request.session.account.isPasswordGiven === true)
     throw panelErrors.PANEL_PASSWORD_CHANGE_REQUIRED();
   if (isAllowed(access, request.session.account.roles)) return;
-  const { accountId } = request.session.account;
   const route = `${request.method} ${request.routeOptions.url ?? ''}`;
-  options.identity.audit(accountId, 'notAllowed', route, 'refused', {});
-  throw panelErrors.PANEL_NOT_ALLOWED({ roles: typeof access === 'string' ? access : access.join(', ') });
+  throw refuseRoles(options.identity, request.session.account, route, [access].flat());
 }
 
 export function guardRoutes(server: FastifyInstance, options: AccessOptions): void {

@@ -8,6 +8,7 @@ import { isWallBoard } from '../auth/model/roles.ts';
 import { decideLight } from '../site-state/model/decide-light.ts';
 import { decideReadOnly } from '../site-state/model/decide-read-only.ts';
 import { findAgent } from '../site-state/model/own-seat.ts';
+import { AccountStrips } from '../features/accounts/ui/account-strips.tsx';
 import { useOutcomes } from '../features/accounts/ui/use-outcomes.ts';
 import { APPROVER_ROLES, KINDS } from '../features/recordings/model/access-request.ts';
 import { durationText, timeText, useNow, useTimeOfDay } from './clock.ts';
@@ -240,6 +241,7 @@ export function Frame({ isDark, setDark }: GateProps): ReactNode {
         <EmergencyAnnouncer />
         <LinkStrip />
         <ReadOnlyStrip />
+        <AccountStrips />
         <QualificationStrip />
         {page?.route === 'supervisor' ? null : <HelpStrip />}
         {hasRole(account, ...SUPERVISOR_ROLES) ? <KeywordAlerts /> : null}

@@ -11,7 +11,7 @@ import { QueryProvider, useQueryError } from './queries.tsx';
 import { Site } from './site-context.ts';
 import { Frame } from './frame.tsx';
 import { noteNewLogin } from '../features/agents/ui/own-phone.ts';
-import { GivenPasswordPage, LoginPage } from '../features/login/ui/login-page.tsx';
+import { GivenPasswordPage, LoginPage, UnconfirmedPage } from '../features/login/ui/login-page.tsx';
 import { showLogin } from '../features/login/ui/use-log-out.ts';
 
 export interface GateProps {
@@ -21,6 +21,7 @@ export interface GateProps {
 
 const RETRY_MS = 2000;
 const RENEW_INTERVAL_MS = 60_000;
+const CONFIRMATION_INTERVAL_MS = 5000;
 const DIRECTORY_INTERVAL_MS = 10_000;
 
 /** Renews the session while the user is active. A wall board renews it unconditionally. */
@@ -123,6 +124,14 @@ export function Gate({ isDark, setDark }: GateProps): ReactNode {
       window.clearTimeout(timer);
     };
   }, [round]);
+  const isUnconfirmed = session?.account?.awaits === 'confirmation';
+  useEffect(() => {
+    if (!isUnconfirmed) return undefined;
+    const timer = window.setInterval(() => setRound((before) => before + 1), CONFIRMATION_INTERVAL_MS);
+    return () => {
+      window.clearInterval(timer);
+    };
+  }, [isUnconfirmed]);
   const isLoggingIn = session !== undefined && session.state !== 'open';
   useEffect(() => {
     if (isLoggingIn) noteNewLogin();
@@ -132,6 +141,8 @@ export function Gate({ isDark, setDark }: GateProps): ReactNode {
     return <LoginPage session={session} setSession={setSession} isDark={isDark} setDark={setDark} />;
   if (session.account?.isPasswordGiven === true)
     return <GivenPasswordPage session={session} setSession={setSession} />;
+  if (session.account?.roles.length === 0)
+    return <UnconfirmedPage session={session} setSession={setSession} />;
   return (
     <QueryProvider>
       <AuthenticatedApp session={session} setSession={setSession} isDark={isDark} setDark={setDark} />

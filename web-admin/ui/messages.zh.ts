@@ -97,7 +97,8 @@ export const zh = {
   'error.PANEL_INTERNAL': '管理面板内部错误，通话不受影响。请重试，如仍失败请查看本节点的 admin 日志。',
   'error.PANEL_PASSWORD_CHANGE_REQUIRED': '当前密码由管理员设置，请先修改密码。',
   'error.PANEL_FOREIGN_REQUEST': '已拒绝跨站请求，请刷新页面后重试。',
-  'error.PANEL_ALREADY_SET_UP': '本站点已完成初始化，初始化码已失效。请直接登录，或联系安全管理员开通账号。',
+  'error.PANEL_ALREADY_SET_UP':
+    '本站点已有账号，而此代码不正确、已使用或已超过 72 小时。请直接登录，或联系安全管理员开通账号。',
   'error.PANEL_NOT_FOUND': '未找到该记录，可能已结束、已删除或您无权查看。请刷新列表。',
   'error.PANEL_APPROVAL_REFUSED':
     '操作失败：申请可能已处理或已过期。申请须由他人审批，且只有申请人可以撤回。',

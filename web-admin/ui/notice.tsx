@@ -19,7 +19,7 @@ export function ErrorNotice({
   const known = knownErrorText(t, error.body);
   return (
     <Alert
-      type="error"
+      type={code === 'PANEL_APPROVAL_REQUIRED' ? 'info' : 'error'}
       showIcon
       role="alert"
       title={known ?? message}

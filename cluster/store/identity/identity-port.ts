@@ -22,24 +22,57 @@ export interface AccountOrigin {
   readonly subject: string;
 }
 
+/** Whether two people have vouched for an account. account-trust.ts has the rules. */
+export interface AccountTrust {
+  /** An `inherited` account dates from release 1.0. It counts as confirmed and is listed for review. */
+  readonly state: 'confirmed' | 'inherited' | 'unconfirmed';
+  /** True from the first confirmation onwards. */
+  readonly wasConfirmed: boolean;
+  /** Assigned roles that take effect at the next confirmation. */
+  readonly pendingRoles: readonly string[];
+  /** The accounts that have created, reset or re-enabled this one since its last confirmation. */
+  readonly sponsorIds: readonly string[];
+  /** Votes for the next confirmation, each with a digest of the credentials and roles that it is for. */
+  readonly votes: readonly { readonly by: string; readonly digest: string; readonly wallMs: number }[];
+}
+
+export interface OneTimeCode {
+  /** SHA-256, in hexadecimal. */
+  readonly hash: string;
+  readonly expiresWallMs: number;
+}
+
 export interface AccountRecord {
   readonly accountId: string;
   /** Unique and in lower case. */
   readonly name: string;
   readonly displayName: string;
+  /** The roles in effect. */
   readonly roles: readonly string[];
+  /** Undefined in a record of release 1.0. */
+  readonly trust?: AccountTrust;
+  /** The unused code of a new or reset account. */
+  readonly enrolment?: OneTimeCode | undefined;
+  /** The latest reset. A login with one of the former passwords is told of it. */
+  readonly reset?: {
+    readonly by: string;
+    readonly wallMs: number;
+    readonly passwordHashes?: readonly string[];
+  };
+  /** Only in the site's first account: the codes of the other founders. */
+  readonly founderCodes?: readonly OneTimeCode[];
   /** For agents and supervisors: the departments whose callers and CDRs they can see. */
   readonly departments: readonly string[];
   /**
    * A PHC string. Undefined if the enterprise directory checks the password, or the account uses another credential.
    */
-  readonly passwordHash?: string;
+  readonly passwordHash?: string | undefined;
   /** The password was set by another person. The owner must change it before doing anything else. */
   readonly isPasswordGiven?: boolean;
   /** Undefined for a local account. */
   readonly origin?: AccountOrigin;
   /** In base 32, encrypted with the site data key. Undefined until the user has enrolled. */
-  readonly totpKey?: string;
+  readonly totpKey?: string | undefined;
   readonly passkeys: readonly PasskeyRecord[];
   /** For an API account: the SHA-256 of its API key, in hexadecimal. */
   readonly keyHash?: string | undefined;
@@ -64,6 +97,9 @@ export interface Revocation {
   readonly subject: string;
   readonly beforeWallMs: number;
 }
+
+/** Starts the ID of the review of a console override. Its alarm must not age out, so every snapshot includes it. */
+export const OVERRIDE_ID_PREFIX = 'console-';
 
 export interface ApprovalRecord {
   readonly approvalId: string;

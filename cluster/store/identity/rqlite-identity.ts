@@ -1,12 +1,13 @@
 /** Stores accounts, the panels' node keys, revocations and approvals in rqlite. */
 import type { Clock } from '../../base/clock.js';
-import type {
-  AccountRecord,
-  ApprovalRecord,
-  SnapshotSince,
-  IdentitySnapshot,
-  IdentityPort,
-  PanelNodeRecord,
+import {
+  OVERRIDE_ID_PREFIX,
+  type AccountRecord,
+  type ApprovalRecord,
+  type SnapshotSince,
+  type IdentitySnapshot,
+  type IdentityPort,
+  type PanelNodeRecord,
 } from './identity-port.js';
 import { retryDuringElection } from '../retry-during-election.js';
 import type { ReadLevel, Row, Statement, StorePort } from '../store-port.js';
@@ -23,6 +24,7 @@ const ADD = 'INSERT INTO accounts (account_id, name, revision, json)';
 const CONFLICT = 'ON CONFLICT DO NOTHING';
 const REVOKED = `SELECT * FROM session_revocations
   WHERE before_wall_ms >= ? OR subject IN (SELECT account_id FROM accounts)`;
+const APPROVALS = `SELECT json FROM approvals WHERE requested_wall_ms >= ? OR approval_id GLOB '${OVERRIDE_ID_PREFIX}*'`;
 
 const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
 
@@ -38,7 +40,7 @@ export class RqliteIdentity implements IdentityPort {
       this.#query(['SELECT json FROM accounts ORDER BY name'], 'none'),
       this.#query(['SELECT node_id, token_key, certificate FROM panel_nodes'], 'none'),
       this.#query([REVOKED, revokedWallMs], 'none'),
-      this.#query(['SELECT json FROM approvals WHERE requested_wall_ms >= ?', requestedWallMs], 'none'),
+      this.#query([APPROVALS, requestedWallMs], 'none'),
     ]);
     return {
       accounts: accounts.map((row) => JSON.parse(textOf(row['json'])) as AccountRecord),

@@ -539,7 +539,7 @@ spec('panel in a browser', { deadlineMs: 240_000 }, (it, before) => {
     });
     assert.ok(marked);
     await box.kill('a');
-    await page.locator('.strip').waitFor({ timeout: 20_000 });
+    await page.locator('.strip:not([role=note])').waitFor({ timeout: 20_000 });
     await page.getByText('页面已从节点 A 切换到节点 B', { exact: false }).waitFor({ timeout: 30_000 });
     await page.getByText('节点 A 离线', { exact: true }).first().waitFor({ timeout: 10_000 });
     const holder = page.locator('.node-box', { hasText: '10.77.0.11' }).filter({ hasText: /B\s*院内/ });

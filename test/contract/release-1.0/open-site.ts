@@ -30,7 +30,7 @@ export const NOW_WALL_MS = Date.parse('2026-12-28T09:45:00+08:00');
 export const DEADLINE_MS = 30_000;
 
 const secret = createHash('sha256').update('Wardline 1.0 data set').digest();
-const dataKey = DataKey.parse(`${dataKeyId(secret)}:${secret.toString('hex')}`);
+export const dataKey = DataKey.parse(`${dataKeyId(secret)}:${secret.toString('hex')}`);
 // The data set has the certificate of its CA, which is enough to verify, but not the key.
 const credentials = { ...createTestCa()('admin.a'), ca: readFixture('cluster-ca.pem') };
 const log = openLog({ name: 'test', level: 'silent' });

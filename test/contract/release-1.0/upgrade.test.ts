@@ -3,12 +3,18 @@ import { createHash } from 'node:crypto';
 import type { VerificationState } from '../../../cluster/audit/audit-port.js';
 import { applyMigrations, MIGRATIONS } from '../../../cluster/store/migrations.js';
 import type { StorePort } from '../../../cluster/store/store-port.js';
+import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
+import type { AccountView } from '../../../web-admin/features/login/api.js';
+import type { ApiResponse } from '../../../web-admin/http/contract.js';
+import { FakeIdentityStore } from '../../support/panel/fake-identity-store.js';
+import { openPanel } from '../../support/panel/open-panel.js';
+import { Person } from '../../support/panel/person.js';
 import { post, totpCodeOf } from '../../support/panel/visit.js';
 import { assert, spec } from '../../support/spec.js';
 import { startRqlited } from '../../support/store/rqlited-group.js';
 import { notYet, waitFor } from '../../support/wait.js';
 import { READS, SIGNED_CONSENT, type Read } from './expected-reads.js';
-import { DEADLINE_MS, NOW_WALL_MS, openSite, readFixture } from './open-site.js';
+import { dataKey, DEADLINE_MS, NOW_WALL_MS, openSite, readFixture } from './open-site.js';
 
 const MIGRATION = { nowWallMs: NOW_WALL_MS, deadlineMs: DEADLINE_MS };
 
@@ -123,6 +129,57 @@ spec('the store of a 1.0 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
     const code = totpCodeOf('VA7TD6RVUV5HVQ6DPJYYHVX4GK6DRD25', panel);
     const { body } = await post(panel, '/api/session/totp', { code }, cookie);
     assertContains(body, { state: 'open', account: { name: 'li.na', roles: ['dutyManager'] } });
+  });
+
+  it('keeps every role in effect, lists the accounts for review, and lets two of them approve', async () => {
+    const accounts = (await request({ path: 'accounts', role: 'auditor' })).json<AccountView[]>();
+    assert.equal(
+      accounts.map(({ roles, pendingRoles }) => [roles.length, pendingRoles]),
+      Array(13).fill([1, []]),
+    );
+    const { waiting } = (await request({ path: 'confirmations' })).json<
+      ApiResponse<'GET /api/confirmations'>
+    >();
+    assert.equal(
+      waiting.map(({ account }) => account.awaits),
+      Array(11).fill('review'),
+    );
+    const body = { kind: 'general', subject: 'x', reason: 'y', hours: 1 };
+    const { approvalId } = (await request({ path: 'approvals', body })).json<{ approvalId: string }>();
+    await request({
+      path: `approvals/${approvalId}/decision`,
+      body: { decision: 'approve' },
+      role: 'operations',
+    });
+  });
+
+  it('lets a single administrator work on, and gain a colleague through the console', async () => {
+    const [json = ''] = /\{"displayName":"李娜".*\}/.exec(readFixture('store.sql')) ?? [];
+    const roles = ['securityAdministrator', 'operations', 'dutyManager'];
+    const accounts = new FakeIdentityStore();
+    await accounts.add({ ...(JSON.parse(json) as AccountRecord), roles });
+    const { passwords } = site.panel.identity.options;
+    const panel = await openPanel({ accounts: { store: accounts, dataKey, passwords } });
+    const first = await post(panel, '/api/session', {
+      name: 'li.na',
+      password: 'plum blossom over the east ward',
+    });
+    const code = totpCodeOf('VA7TD6RVUV5HVQ6DPJYYHVX4GK6DRD25', panel);
+    const { cookie } = await post(panel, '/api/session/totp', { code }, first.cookie);
+    const li = Person.at(panel, 'li.na', { cookie });
+    assert.equal((await li.account()).roles, roles);
+    assert.equal((await li.create('agent', ['agent'])).roles, ['agent']);
+
+    const wang = await Person.at(panel, 'wang').enrol(
+      (await li.create('wang', ['operations'])).enrolmentCode,
+    );
+    await li.vouchFor(wang);
+    const approvalId = await li.request('saveKit', 'box');
+    assert.is(await wang.approve(approvalId), 'PANEL_NOT_CONFIRMED');
+    const { checkCode } = await wang.account();
+    await panel.operations.commands['confirmAccount']!({ name: 'wang', checkCode, by: 'li.na' });
+    assert.equal([await wang.approve(approvalId), await wang.vouchFor(li)], ['ok', 'ok']);
+    assert.is((await li.account()).awaits, undefined);
   });
 
   for (const [what, read] of Object.entries(READS)) {

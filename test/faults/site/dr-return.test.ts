@@ -99,7 +99,7 @@ spec('promotion and failback from the command line', { deadlineMs: 150_000 }, (i
     const second = await site.wardline('promote', '--override');
     assert.match(second, /already been promoted.*No second promotion is needed/s);
     const promotion = await first;
-    assert.equal([failuresOf(promotion), promotion.participants], [[], ['Wang', 'Li']]);
+    assert.equal([failuresOf(promotion), promotion.participants], [[], ['Wang']]);
     const [rpoMs = NaN, rtoMs = NaN] = ['rpoMs', 'rtoMs'].map((name) => Number(findingOf(promotion, name)));
     assert.ok(rpoMs > 0 && rpoMs < 5000 && rtoMs > rpoMs, `RPO ${String(rpoMs)}, RTO ${String(rtoMs)}`);
     await site.talk();

@@ -44,7 +44,14 @@ function putAccount(
   revision: number,
   more: Partial<AccountRecord> = {},
 ): Statement {
-  const json = JSON.stringify({ accountId, name, revision, changedWallMs: Date.now(), ...more });
+  const json = JSON.stringify({
+    accountId,
+    name,
+    revision,
+    roles: ['operations'],
+    changedWallMs: Date.now(),
+    ...more,
+  });
   return ['INSERT OR REPLACE INTO accounts VALUES (?, ?, ?, ?)', accountId, name, revision, json];
 }
 
@@ -235,6 +242,8 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
     );
     assert.is(empty.dataKey.decrypt('accounts.totpKey', String(totpKey)), 'SECRET');
     assert.equal(await read(empty, "SELECT revision FROM accounts WHERE name = 'leaver'"), [2]);
+    // The site already had two people, who must confirm the account that the backup has added.
+    assert.equal(await read(empty, "SELECT json ->> 'roles' FROM accounts WHERE name = 'li.na'"), ['[]']);
     const [caller, hashes] = await read(
       empty,
       "SELECT caller, number_hashes FROM calls WHERE call_id = 'c999'",

@@ -211,7 +211,7 @@ export class DrSite {
     });
   }
 
-  /** Runs a command for two people on the DR node. */
+  /** Runs a command as one person with a witness, on the DR node. */
   wardline(...args: readonly string[]): Promise<string> {
     return this.run('d', ...args, '--by', 'Wang', '--confirmed-by', 'Li');
   }

@@ -56,6 +56,7 @@ export class Operator {
   readonly joinKey: string;
   readonly #site: ContainerSite;
   readonly #cookies: string;
+  #founderCode: string | undefined;
 
   private constructor(site: ContainerSite, joinKey: string, name = ANSWERS.administrator.name) {
     this.#site = site;
@@ -71,16 +72,19 @@ export class Operator {
   /** Logs in for the first time. @param printed The output of `wardline init`. */
   static async logIn(site: ContainerSite, printed: string): Promise<Operator> {
     const operator = new Operator(site, /Join key: (\S+)/.exec(printed)?.[1] ?? '');
+    operator.#founderCode = /Second founder.* code (\S+)/.exec(printed)?.[1];
     await operator.#logIn(ANSWERS.administrator);
     return operator;
   }
 
-  /** Creates the account of a second operator, and logs in with it. */
+  /** Enrols the second founder and logs in. Release 1.0 prints no code, and needs no confirmation of a new account. */
   async addColleague(): Promise<Operator> {
     const [name, old, password] = ['chen.jie', 'an assigned password 7', 'a chosen password 8'];
     const account = { name, displayName: '陈杰', roles: ['operations'], departments: [], password: old };
-    await this.call('POST /api/accounts', account);
     const colleague = new Operator(this.#site, '', name);
+    const code = this.#founderCode;
+    if (code === undefined) await this.call('POST /api/accounts', account);
+    else await colleague.call('POST /api/session/first', { code, name, displayName: '陈杰', password: old });
     await colleague.#logIn(account);
     await colleague.call('POST /api/session/password', { old, password });
     return colleague;

@@ -48,6 +48,7 @@ export class FakeIdentityStore implements IdentityPort, IdentityJournalPort {
 
   async add(account: AccountRecord): Promise<boolean> {
     this.#refuse();
+    if (this.accounts.has(account.accountId)) return false;
     if ([...this.accounts.values()].some(({ name }) => name === account.name)) return false;
     this.accounts.set(account.accountId, account);
     return true;

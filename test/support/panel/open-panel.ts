@@ -48,6 +48,7 @@ import { FakeStore } from '../fakes/fake-store.js';
 import { createFakeAudit } from './fake-audit.js';
 import { FakeIdentityStore } from './fake-identity-store.js';
 import { dataKey } from '../store/test-data-key.js';
+import { CONFIRMED } from '../../../cluster/store/identity/account-trust.js';
 
 export const NODE = { id: 'a', location: 'site', address: '10.77.0.1', serviceAddress: '10.77.0.11' };
 export const FRESH: NodeStatus = {
@@ -149,6 +150,7 @@ export interface PanelSetup {
   /** The partner API also needs `tls`. */
   readonly partnerPort?: number;
   readonly dataFolder?: string;
+  readonly configFolder?: string;
   /** For the features only. Default: the key that all tests share. */
   readonly dataKey?: DataKeyPort;
   readonly tls?: NonNullable<PanelOptions['tls']>;
@@ -304,6 +306,7 @@ async function logInAs(
       passwordHash: 'plain a long password',
       by: 'test',
     }),
+    trust: CONFIRMED,
     totpKey: 'GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ',
   };
   await store.add(account);
@@ -407,7 +410,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
         node: parseNode({
           version: 1,
           nodeId,
-          paths: { config: NO_FOLDER, data: setup.dataFolder ?? NO_FOLDER },
+          paths: { config: setup.configFolder ?? NO_FOLDER, data: setup.dataFolder ?? NO_FOLDER },
         }),
         own: getNode(site, nodeId),
       }),

@@ -4,11 +4,12 @@
  */
 import type { Role } from '../../../firmware-config/schema/roles.js';
 import type { DrAction } from '../../../ops/dr/contract.js';
+import { KIT_ROLES } from '../../features/backups/model/roles.js';
 import { BROADCAST_APPROVERS, BROADCAST_MANAGERS } from '../../features/campaigns/model/roles.js';
 import { APPROVER_ROLES } from '../../features/recordings/model/access-request.js';
 import { RETENTION_APPROVER_ROLES } from '../../features/retention/model/retention-rules.js';
 import { SHARING_APPROVERS, SHARING_MANAGERS } from '../../features/sharing/model/roles.js';
-import { OPERATOR_ROLES } from './roles.js';
+import { CONFIRMER_ROLES, OPERATOR_ROLES } from './roles.js';
 
 /** The operations available to an approved action. */
 export interface ApprovalContext {
@@ -50,6 +51,10 @@ export interface ApprovalAction {
   readonly about?: 'node' | 'hold' | 'backup' | 'release' | 'broadcast' | 'agreement' | 'call';
   /** The description stored in the record. The pages show a translated text instead. */
   readonly summary: (subject: string) => string;
+  /** The action's route calls `withApproval` (../approvals.ts), and the requester repeats the request once approved. */
+  readonly isRepeated?: true;
+  /** For a repeated action: the first founder needs no approval while the site is in set-up mode. */
+  readonly isAllowedInSetUp?: true;
   /** Validates the subject before the request is accepted. */
   readonly isKnown?: (subject: string, context: ApprovalContext) => boolean | Promise<boolean>;
   /**
@@ -125,6 +130,22 @@ export const APPROVAL_ACTIONS = {
     execute: (backupId, { backups }, approverId, requesterId) =>
       backups.restore(backupId, requesterId, approverId),
   },
+  downloadBackup: {
+    requesters: OPERATOR_ROLES,
+    approvers: DECIDERS,
+    about: 'backup',
+    summary: (backupId) => `download backup ${backupId}`,
+    isKnown: (backupId, { backups }) => backups.has(backupId),
+    isRepeated: true,
+  },
+  saveKit: {
+    requesters: KIT_ROLES,
+    approvers: DECIDERS,
+    summary: (siteId) => `save the recovery kit of site ${siteId}`,
+    isRepeated: true,
+  },
+  /** Filed after root has acted alone. Either decision closes the alarm, and neither undoes the act. */
+  consoleOverride: { requesters: [], approvers: CONFIRMER_ROLES, summary: (command) => command },
   upgradeOverride: {
     requesters: OPERATOR_ROLES,
     approvers: OPERATOR_ROLES,
@@ -180,7 +201,7 @@ export const APPROVAL_ROLES: readonly Role[] = [
 ];
 
 /** Roles that may read approvals: requesters, approvers and auditors. */
-export const APPROVAL_READERS: readonly Role[] = [...APPROVAL_ROLES, 'auditor', 'auditAdministrator'];
+export const APPROVAL_READERS: readonly Role[] = [...APPROVAL_ROLES, 'auditor'];
 
 /**
  * Looks up an action by kind.

@@ -8,6 +8,14 @@ export const OPERATOR_ROLES = [
   'systemAdministrator',
 ] as const satisfies readonly Role[];
 
+/** Roles that may confirm an account, and review what root did alone at the console. */
+export const CONFIRMER_ROLES = [
+  ...OPERATOR_ROLES,
+  'complianceOfficer',
+  'securityAdministrator',
+  'auditAdministrator',
+] as const satisfies readonly Role[];
+
 /** Roles that may take calls. */
 export const AGENT_ROLES = ['agent', 'supervisor', 'dutyManager'] as const satisfies readonly Role[];
 

@@ -4,6 +4,7 @@ import { ROLES } from '../../../firmware-config/schema/roles.js';
 import { APPROVAL_KINDS, APPROVAL_READERS, APPROVAL_ROLES } from '../../auth/model/approval-actions.js';
 import { Done, nullable, strict, text, type Endpoint } from '../../http/endpoint.js';
 import { accountName, AccountView, newPassword } from '../login/api.js';
+import { CONFIRMER_ROLES } from '../../auth/model/roles.js';
 
 const accountFields = {
   displayName: text(64, 'Enter a display name of at most 64 characters.'),
@@ -38,8 +39,27 @@ export const ApprovalView = Type.Object({
   decidedByName: nullable(Type.String()),
   decidedWallMs: nullable(Type.Number()),
   decisionNote: nullable(Type.String()),
+  isUsable: Type.Boolean({ description: 'The requester can now repeat the approved request, once.' }),
 });
 export type ApprovalView = Static<typeof ApprovalView>;
+
+const Person = Type.Object({ accountId: Type.String(), displayName: Type.String() });
+
+const WaitingAccount = Type.Object({
+  account: AccountView,
+  isEnrolled: Type.Boolean({ description: 'The owner has chosen a password and enrolled a second factor.' }),
+  sponsors: Type.Array(Type.String(), { description: 'Who created, reset or re-enabled the account.' }),
+  voters: Type.Array(Person),
+  votesNeeded: Type.Integer(),
+});
+export type WaitingAccount = Static<typeof WaitingAccount>;
+
+const SavedAccount = Type.Object({
+  ...AccountView.properties,
+  enrolmentCode: Type.Optional(
+    Type.String({ description: 'For a new or reset account. It is shown once and valid for 72 hours.' }),
+  ),
+});
 
 /** Pagination parameters; results are newest first. */
 const pageQuery = Type.Object(
@@ -62,18 +82,18 @@ export const ACCOUNTS_API = {
     response: Type.Array(AccountView),
   },
   'POST /api/accounts': {
-    summary: 'Create an account; 2FA is enrolled at the first login',
+    summary: 'Create an account; most roles take effect only once two people have confirmed it',
     access: ['securityAdministrator'],
     body: Type.Object(
       {
         name: accountName,
-        /** API client accounts need no password because they use an API key. */
+        /** Without it, the account gets an enrolment code, unless it is an API client's. */
         password: Type.Optional(newPassword),
         ...accountFields,
       },
       strict,
     ),
-    response: AccountView,
+    response: SavedAccount,
   },
   'PATCH /api/accounts/:accountId': {
     summary: 'Update an account',
@@ -84,13 +104,12 @@ export const ACCOUNTS_API = {
         revision: Type.Integer({ minimum: 1, description: 'Enter the revision that you last read.' }),
         ...Type.Partial(Type.Object(accountFields)).properties,
         isDisabled: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
-        password: Type.Optional(newPassword),
-        /** Clears 2FA, so that the user enrols again at the next login. */
+        /** Replaces the password and 2FA with an enrolment code, and ends the account's confirmation. */
         resetSecondFactor: Type.Optional(Type.Boolean({ description: 'Use true or false.' })),
       },
       strict,
     ),
-    response: AccountView,
+    response: SavedAccount,
   },
   'POST /api/accounts/:accountId/revoke': {
     summary: 'End all sessions of an account',
@@ -109,6 +128,25 @@ export const ACCOUNTS_API = {
     access: ['securityAdministrator'],
     params: accountParams,
     response: Done,
+  },
+  'GET /api/confirmations': {
+    summary: 'List the accounts that await confirmation or review, and the unreviewed console overrides',
+    access: APPROVAL_READERS,
+    response: Type.Object({
+      waiting: Type.Array(WaitingAccount),
+      confirmers: Type.Array(Person),
+      overrides: Type.Array(ApprovalView),
+    }),
+  },
+  'POST /api/accounts/:accountId/confirmation': {
+    summary: "Vouch for another person's account; its roles take effect when a second person has done so",
+    access: CONFIRMER_ROLES,
+    params: accountParams,
+    body: Type.Object(
+      { checkCode: text(20, 'Enter the check code that the owner sees after logging in.') },
+      strict,
+    ),
+    response: AccountView,
   },
   'GET /api/approvals': {
     summary: 'List pending and decided approval requests, newest first',

@@ -1,7 +1,6 @@
 /** Routes for two-person approvals. */
 import type { ApprovalRecord, AuditEntry } from '../../../cluster/store/identity/identity-port.js';
 import type { ApprovalView } from './api.js';
-import type { Body } from '../../http/contract.js';
 import { panelErrors } from '../../errors.js';
 import {
   APPROVAL_ACTIONS,
@@ -18,7 +17,7 @@ import {
   type ApprovalRefusal,
 } from '../../auth/approval-state.js';
 import { mergeApprovals } from '../../auth/identity-cache.js';
-import type { Identity, Session } from '../../auth/identity.js';
+import type { Identity } from '../../auth/identity.js';
 import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
 import { hasBackup, startRestore } from '../backups/routes.js';
 import { broadcastsOf } from '../campaigns/routes.js';
@@ -27,11 +26,18 @@ import { startDrOperation } from '../promotion/routes.js';
 import { Holds } from '../retention/holds.js';
 import { agreementApprovals } from '../sharing/agreements.js';
 import { startApprovedUpgrade } from '../upgrade/routes.js';
-
-const HOUR_MS = 3_600_000;
+import {
+  assertSecondPerson,
+  auditDetailOf,
+  fileRequest,
+  isUsable,
+  refuseRoles,
+  saveApproval,
+  subjectOf,
+} from '../../auth/approvals.js';
+import { listInterested } from './console-overrides.js';
 
 const REFUSALS: Readonly<Record<ApprovalRefusal, string>> = {
-  samePerson: 'the requester cannot approve or refuse the request',
   notRequester: 'only the requester can withdraw the request',
   decided: 'the request has already been decided',
   expired: 'the request has expired',
@@ -42,11 +48,7 @@ const AUDITED = {
   withdraw: 'approvalWithdrawn',
 } as const;
 
-function subjectOf({ kind, details, summary }: ApprovalRecord): string {
-  return details[findApprovalAction(kind)?.about ?? ''] ?? summary;
-}
-
-function viewApproval(identity: Identity, record: ApprovalRecord, nowWallMs: number): ApprovalView {
+export function viewApproval(identity: Identity, record: ApprovalRecord, nowWallMs: number): ApprovalView {
   const { approvalId, revision, kind, reason, requestedBy, requestedWallMs, expiresWallMs } = record;
   const { decidedBy, decidedWallMs, decisionNote } = record;
   const { cache } = identity.options;
@@ -62,21 +64,10 @@ function viewApproval(identity: Identity, record: ApprovalRecord, nowWallMs: num
     decidedWallMs,
     decisionNote,
     state: approvalStateOf(record, nowWallMs),
+    isUsable: isUsable(identity, record),
     subject: subjectOf(record),
     requestedByName: cache.nameOf(requestedBy),
     decidedByName: decidedBy === null ? null : cache.nameOf(decidedBy),
-  };
-}
-
-/** Returns the request's details for the audit log, so that an entry is readable without the approval itself. */
-function auditDetailOf({ options }: Identity, record: ApprovalRecord): Readonly<Record<string, string>> {
-  const { kind, summary, reason, requestedBy } = record;
-  return {
-    kind,
-    subject: subjectOf(record),
-    summary,
-    reason,
-    requestedBy: options.cache.nameOf(requestedBy),
   };
 }
 
@@ -99,38 +90,6 @@ function contextOf(parts: RouteParts): ApprovalContext {
 }
 
 /**
- * Validates a request and builds its record.
- * @throws PANEL_NOT_ALLOWED, PANEL_NOT_FOUND
- */
-async function planRequest(
-  { kind, subject, reason, hours }: Body<'POST /api/approvals'>,
-  { account }: Session,
-  context: ApprovalContext,
-): Promise<
-  Omit<ApprovalRecord, 'approvalId' | 'requestedWallMs' | 'expiresWallMs'> & { readonly hours: number }
-> {
-  const action: ApprovalAction = APPROVAL_ACTIONS[kind];
-  if (!mayRequest(kind, account.roles))
-    throw panelErrors.PANEL_NOT_ALLOWED({ roles: action.requesters.join(', ') });
-  const { about, summary, isKnown } = action;
-  if ((await isKnown?.(subject, context)) === false)
-    throw panelErrors.PANEL_NOT_FOUND({ what: about ?? 'subject', id: subject });
-  return {
-    revision: 1,
-    kind,
-    summary: summary(subject),
-    reason,
-    requestedBy: account.accountId,
-    hours,
-    details: about === undefined ? {} : { [about]: subject },
-    state: 'pending',
-    decidedBy: null,
-    decidedWallMs: null,
-    decisionNote: null,
-  };
-}
-
-/**
  * Returns the action of a request.
  * @throws PANEL_NOT_FOUND for an action of another release, which could be approved here but never executed.
  */
@@ -140,17 +99,31 @@ function getAction({ kind }: ApprovalRecord): ApprovalAction {
   return action;
 }
 
+function assertMayDecide(
+  identity: Identity,
+  record: ApprovalRecord,
+  by: string,
+  decision: 'approve' | 'refuse',
+): void {
+  const isOverride = record.kind === 'consoleOverride';
+  assertSecondPerson(identity, {
+    decision: 'approval',
+    approverId: by,
+    requesterIds: isOverride ? listInterested(identity, record) : [record.requestedBy],
+    request: isOverride || decision === 'refuse' ? undefined : record,
+    action: AUDITED[decision],
+    subject: record.approvalId,
+    detail: auditDetailOf(identity, record),
+  });
+}
+
 export function addApprovalRoutes(cache: RouteRegistry, parts: RouteParts): void {
   addReading(cache, parts);
   const { identity, clock } = parts;
   const context = contextOf(parts);
   /** IDs of the requests whose action is being executed. No other decision on them is accepted meanwhile. */
   const executing = new Set<string>();
-  const { cache: known, journal, nextId } = identity.options;
-  const keep = (record: ApprovalRecord): void => {
-    known.merge({ approvals: [record] });
-    journal.approval(record);
-  };
+  const { cache: known } = identity.options;
   const auditDecision = (
     record: ApprovalRecord,
     by: string,
@@ -174,15 +147,13 @@ export function addApprovalRoutes(cache: RouteRegistry, parts: RouteParts): void
       executing.delete(approvalId);
     }
   };
-  cache.add('POST /api/approvals', async ({ body, session }) => {
-    const requestedWallMs = Math.floor(clock.wallMs());
-    const { hours, ...planned } = await planRequest(body, session, context);
-    const expiresWallMs = requestedWallMs + hours * HOUR_MS;
-    const record: ApprovalRecord = { ...planned, approvalId: nextId(), requestedWallMs, expiresWallMs };
-    keep(record);
-    const detail = auditDetailOf(identity, record);
-    identity.audit(record.requestedBy, 'approvalRequested', record.approvalId, 'done', detail);
-    return viewApproval(identity, record, requestedWallMs);
+  cache.add('POST /api/approvals', async ({ body, session: { account } }) => {
+    const { kind, subject } = body;
+    const { requesters, about, isKnown }: ApprovalAction = APPROVAL_ACTIONS[kind];
+    if (!mayRequest(kind, account.roles)) throw refuseRoles(identity, account, kind, requesters);
+    if ((await isKnown?.(subject, context)) === false)
+      throw panelErrors.PANEL_NOT_FOUND({ what: about ?? 'subject', id: subject });
+    return viewApproval(identity, fileRequest(identity, account.accountId, body), clock.wallMs());
   });
   cache.add('POST /api/approvals/:approvalId/decision', async ({ params, body, session }) => {
     const record = known.approvals.find((one) => one.approvalId === params.approvalId);
@@ -193,7 +164,7 @@ export function addApprovalRoutes(cache: RouteRegistry, parts: RouteParts): void
     const { decision: kind, note = '' } = body;
     const { approvers } = getAction(record);
     if (kind !== 'withdraw' && !mayDecide(record.kind, roles))
-      throw panelErrors.PANEL_NOT_ALLOWED({ roles: approvers.join(', ') });
+      throw refuseRoles(identity, session.account, record.approvalId, approvers);
     const event: ApprovalEvent =
       kind === 'withdraw' ? { kind, by } : { kind, by, note: note === '' ? null : note };
     const step = nextApprovalState(record, event, clock.wallMs());
@@ -201,8 +172,9 @@ export function addApprovalRoutes(cache: RouteRegistry, parts: RouteParts): void
       auditDecision(record, by, kind, 'refused', { why: step.refusal });
       throw panelErrors.PANEL_APPROVAL_REFUSED({ problem: REFUSALS[step.refusal] });
     }
+    if (kind !== 'withdraw') assertMayDecide(identity, record, by, kind);
     if (kind === 'approve') await execute(step.record, by);
-    keep(step.record);
+    saveApproval(identity, step.record);
     auditDecision(record, by, kind, 'done');
     return viewApproval(identity, step.record, clock.wallMs());
   });

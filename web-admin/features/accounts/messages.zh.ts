@@ -6,14 +6,11 @@ export const zh = {
   'account.separated': '安全管理员和审计管理员须专人担任，除“审计员”外不能兼任其他角色',
   'account.notSeparated': '权限未分离：{names} 同时拥有授权和运维权限',
   'account.notSeparatedHelp':
-    '首个账号为完成初始化而兼有两类权限。请为其他人员创建运维账号，再移除此账号的多余角色（等级保护要求安全管理员专职）。',
+    '初始管理员为完成初始化而兼有两类权限。其他人员的运维账号确认后，请移除初始管理员的多余角色（等级保护要求安全管理员专职）。',
   'account.departments': '科室',
   'account.departmentsHelp': '坐席和主管只能查看所选科室的来电',
-  'account.password': '初始密码',
-  'account.newPassword': '新密码（留空则不修改）',
   'account.disabled': '停用',
   'account.enabled': '启用',
-  'account.resetSecond': '重置双因素认证',
   'account.twoFactor': '双因素认证',
   'account.state': '状态',
   'account.revoke': '强制下线',
@@ -127,8 +124,113 @@ export const zh = {
   'detail.departments': '科室：{value}',
   'detail.displayName': '姓名：{value}',
   'detail.password': '已设置新密码',
-  'detail.secondFactor': '已重置双因素认证',
+  'detail.secondFactor': '已重置登录凭据',
   'detail.reason': '原因：{value}',
   'detail.requestedBy': '申请人：{value}',
   'detail.from': '来源：{value}',
+
+  'error.PANEL_NOT_CONFIRMED':
+    '双人规则：账号经确认后，此操作所需的角色才会生效。请把核对码告知两名管理员、运维人员、值班主任或合规专员，由其在“审批”页确认。',
+  'error.PANEL_SPONSOR':
+    '双人规则：申请人的账号由您创建、重置或重新启用，您不能审批其申请。请由其他审批人（如值班主任或合规专员）处理。',
+  'error.PANEL_REQUESTER_CHANGED':
+    '双人规则：提交申请后，申请人的账号已被重置、停用或失去相应角色。请由具备该角色的已确认用户重新申请。',
+  'error.PANEL_APPROVAL_REQUIRED':
+    '双人规则：此操作须经另一人批准，申请已提交，尚未做任何更改。“审批”页列有可批准的角色；批准后请原样再操作一次。',
+  'error.PANEL_TWO_CONFIRMERS':
+    '双人规则：账号须由本人以外的两人分别确认。请联系“审批”页列出的其他人员；如无人可确认，请由 root 运行 wardline account confirm。',
+  'error.PANEL_NOT_ENROLLED':
+    '只有已启用、且本人已设置密码并绑定双因素认证的账号才能确认。请本人先激活账号；安全管理员可重新生成激活码。',
+  'error.PANEL_WRONG_CHECK_CODE':
+    '核对码与账号当前的凭据和角色不符。请本人刷新页面后重新告知；如本人无法登录，请联系安全管理员。',
+  'error.PANEL_WRONG_ENROLMENT_CODE':
+    '用户名或激活码不正确，或激活码已使用、已超过 72 小时。请核对，或请安全管理员重置账号以获取新激活码。',
+  'error.PANEL_ACCOUNT_RESET':
+    '此账号已被重置。请使用激活码，或激活时设置的新密码。如果您没有申请重置，请立即报告值班主任。',
+  'error.PANEL_NOT_IN_SET_UP':
+    '只有在首个账号创建之后、第二个账号确认之前，才能生成初始管理员代码。新站点请先创建首个账号；否则请在“账号管理”页新建账号并完成确认。',
+
+  'account.rolesHelp': '除坐席、监控大屏和系统集成外，新增角色须经两人确认后生效',
+  'account.disabledHelp': '重新启用的账号须再次确认',
+  'account.reset': '重置',
+  'account.resetSure': '确定清除密码和双因素认证，并生成激活码？',
+  'account.resetHelp': '该账号的会话、审批密钥和确认状态将立即失效。',
+  'account.codeMade': '{name} 的激活码',
+  'account.codeHelp':
+    '激活码仅显示一次，请连同用户名 {name} 交给本人，由其在登录页的“新账号或手机丢失？”中输入。72 小时内有效，只能使用一次。',
+  'account.codeThen': '之后须由两人在“审批”页确认该账号，您可以是其中之一。',
+  'account.awaits.confirmation': '待确认',
+  'account.awaits.review': '待复核',
+  'confirmation.pendingRole': '{role}（待确认）',
+  'confirmation.of': '确认 {name} 的账号',
+  'confirmation.confirm': '确认',
+  'confirmation.ask':
+    '请当面或电话向 {name} 本人询问登录后显示的核对码，切勿由他人转告。确认即表示您证实：密码和验证器由本人设置，本人没有其他账号，且应当拥有这些角色。',
+  'confirmation.checkCode': '核对码',
+  'confirmation.notEnrolled': '须由本人先激活账号',
+  'confirmation.atConsole': '可确认的人数不足。请在任一节点以 root 身份运行：',
+  'confirmation.waitingFor': '可由以下人员确认：{names}',
+  'confirmation.list.confirmation': '待确认账号',
+  'confirmation.list.confirmation.help': '由本人以外的两人确认后，待确认的角色才会生效。',
+  'confirmation.list.review': '升级前已有的账号',
+  'confirmation.list.review.help':
+    '这些账号的角色照常有效，但可能由一人单独创建。请逐一向本人核实并确认，无法核实的请停用。',
+  'confirmation.sponsors': '创建或重置人',
+  'confirmation.votes': '已确认',
+  'confirmation.next': '下一步',
+  'confirmation.alone':
+    '可审批的人员不足两名。请在“账号管理”页添加第二个人，再由 root 在控制台确认该账号；新站点请改用初始管理员代码。',
+  'confirmation.setUp':
+    '初始化尚未完成：您可以独自配置，但不能导出录音或备份。请在控制台运行 wardline account founders，并把代码分别交给两位同事。',
+  'confirmation.own.confirmation': '以下角色须经另外两人确认您的账号后生效：{roles}。',
+  'confirmation.own.review': '您的账号创建于升级之前，可照常使用，同事将对其复核。',
+  'confirmation.ownCode': '您的核对码：{code}',
+  'confirmation.ownHelp':
+    '请亲自把核对码告知两名管理员、运维人员、值班主任或合规专员，由其在“审批”页输入。如不足两人，可由 root 在控制台确认。确认后本页将自动进入管理面板。',
+  'confirmation.wasReset': '{name} 于 {time} 重置了您的账号。如非您本人申请，请报告值班主任。',
+  'confirmation.dismiss': '知道了',
+  'twoPeople.title': '双人规则：初始化、手机丢失、小型机构与灾难处置',
+  'twoPeople.rule': '规则：',
+  'twoPeople.rule.text':
+    '任何人都不能独自创建、找回第二个身份或为其授权。具有审批、运维或监督权限的角色，须经另外两人确认账号后生效。坐席无需确认；收回权限只需一人。',
+  'twoPeople.setUp': '初始化：',
+  'twoPeople.setUp.text':
+    'wardline account founders 会生成第二、第三位初始管理员的代码。第二位加入之前，第一位可独自配置；此后不再允许。',
+  'twoPeople.lostPhone': '手机丢失：',
+  'twoPeople.lostPhone.text':
+    '由安全管理员在“账号管理”页重置账号，本人凭激活码重新绑定，再由两人在“审批”页确认。该管理员可以是其中之一。',
+  'twoPeople.clinic': '只有两人的诊所：',
+  'twoPeople.clinic.text':
+    '两人互相审批。重置账号后，由一人以 root 身份运行 wardline account confirm，另一人关闭告警。如果管理员都无法登录，请先运行 wardline account reset。',
+  'twoPeople.disaster': '夜间灾难：',
+  'twoPeople.disaster.text':
+    '即使数据库仲裁、密钥库和目录服务均不可用，两名持本地账号的人员仍可切换到灾备站点。只有一人时，请在灾备节点以 root 身份运行 wardline promote --by 用户名（恢复备份用 wardline restore），事后由另一人关闭告警。',
+  'approval.awaited': '等待批准',
+  'approval.once': '此操作须经另一人批准。批准后，可在申请后的 {hours} 小时内执行一次。',
+  'approval.approvers': '可审批的角色：{roles}',
+  'approval.usable': '申请人现在可以回到原页面执行一次此操作。',
+  'approval.overrideHelp':
+    '此操作已经执行，所填姓名未经验证。请向本人核实：属实则同意，否则拒绝并按安全事件上报。两者都会关闭告警。',
+  'approvalAction.consoleOverride': '控制台单人操作：{subject}',
+  'refusal.unconfirmed': '账号或角色尚未确认',
+  'refusal.sponsor': '申请人的账号由审批人创建或重置',
+  'refusal.requesterChanged': '申请人的账号在申请后已变更',
+  'refusal.notApproved': '尚未经第二人批准',
+  'refusal.reset': '账号已被重置',
+  'audit.approvalUsed': '执行已批准的操作',
+  'audit.approvalWaived': '初始化期间单人操作',
+  'audit.accountVouchedFor': '提交账号确认',
+  'audit.accountConfirmed': '完成账号确认',
+  'audit.founderAdded': '创建初始管理员账号',
+  'audit.founderCodesIssued': '生成初始管理员代码',
+  'audit.enrolmentCodeUsed': '输入一次性代码',
+  'audit.consoleOverride': '控制台单人操作',
+  'alarm.setUpUnfinished': '初始化尚未完成：缺少第二位初始管理员',
+  'alarm.setUpUnfinished.next': '请在控制台运行 wardline account founders，并把代码分别交给两位同事。',
+  'alarm.accountsUnconfirmed': '有 {detail} 个新建、变更或重置的账号待确认',
+  'alarm.accountsUnconfirmed.next': '请向本人核实后在“审批”页确认。',
+  'alarm.accountsUnreviewed': '有 {detail} 个升级前的账号待复核',
+  'alarm.accountsUnreviewed.next': '这些账号可照常使用。请在“审批”页复核。',
+  'alarm.consoleOverride': '有 {count} 次控制台单人操作待复核',
+  'alarm.consoleOverride.next': '请由操作人以外的人员在“审批”页复核。',
 };

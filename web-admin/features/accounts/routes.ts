@@ -9,17 +9,24 @@ import { hashApiKey, generateApiKey } from '../../auth/api-keys.js';
 import { isApiClient, isWallBoard } from '../../auth/model/roles.js';
 import { ApprovalKeys } from '../keys/approval-keys.js';
 import { viewAccount } from '../login/routes.js';
+import {
+  assignedRolesOf,
+  assignRoles,
+  endConfirmation,
+  startUnconfirmed,
+} from '../../../cluster/store/identity/account-trust.js';
+import { issueCode, planReset } from '../../auth/enrolment.js';
 
 function refuseCombination(roles: readonly string[]): void {
   const separated = findForbiddenCombination(roles);
   if (separated.length > 0) throw panelErrors.PANEL_ROLES_SEPARATED({ roles: separated.join(', ') });
 }
 
-function hasSameRoles(before: Pick<AccountRecord, 'roles'>, after: Pick<AccountRecord, 'roles'>): boolean {
-  return before.roles.toSorted().join() === after.roles.toSorted().join();
+function hasSameRoles(before: AccountRecord, after: AccountRecord): boolean {
+  return describeChange(before, after)['roles'] === undefined;
 }
 
-function getAccount(identity: Identity, accountId: string): AccountRecord {
+export function getAccount(identity: Identity, accountId: string): AccountRecord {
   const account = identity.options.cache.findAccount(accountId);
   if (account === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'account', id: accountId });
   return account;
@@ -34,11 +41,9 @@ function isLocalSecurityAdministrator({ roles, isDisabled, origin }: AccountReco
 }
 
 /** Rejects changes to fields that the directory manages, which the next login would overwrite. */
-function rejectDirectoryManagedChange(before: AccountRecord, after: AccountRecord, password?: string): void {
-  if (before.origin === undefined) return;
-  const keptOf = ({ displayName, roles, departments }: AccountRecord): string =>
-    JSON.stringify([displayName, roles.toSorted(), departments.toSorted()]);
-  if (password !== undefined || keptOf(before) !== keptOf(after))
+function rejectDirectoryManagedChange(before: AccountRecord, after: AccountRecord): void {
+  const { displayName, roles, departments } = describeChange(before, after);
+  if (before.origin !== undefined && (displayName ?? roles ?? departments) !== undefined)
     throw panelErrors.PANEL_MANAGED_EXTERNALLY({ name: before.name });
 }
 
@@ -50,13 +55,29 @@ function refuseLastAdministrator(identity: Identity, before: AccountRecord, afte
 }
 
 /**
- * Returns true if a change must revoke the account's sessions: it is disabled, or a long-lived API key or wall board
+ * Returns true if a change must revoke the account's sessions: it is disabled or reset, or a long-lived API key or wall board
  * session would gain roles.
  */
 function endsSessions(before: AccountRecord, after: AccountRecord): boolean {
-  const hasOutgrownKey = after.keyHash !== undefined && !isApiClient(after.roles);
-  const hasLeftWall = isWallBoard(before.roles) && !isWallBoard(after.roles);
-  return after.isDisabled || hasOutgrownKey || hasLeftWall;
+  const roles = assignedRolesOf(after);
+  const hasOutgrownKey = after.keyHash !== undefined && !isApiClient(roles);
+  const hasLeftWall = isWallBoard(assignedRolesOf(before)) && !isWallBoard(roles);
+  return after.isDisabled || after.reset !== before.reset || hasOutgrownKey || hasLeftWall;
+}
+
+/** Stores and audits a change, and revokes the sessions and approval keys that it invalidates. */
+export async function saveChange(
+  parts: RouteParts,
+  before: AccountRecord,
+  after: AccountRecord,
+  by: string,
+): Promise<AccountRecord> {
+  const { identity } = parts;
+  const saved = await identity.replace(after, by);
+  if (endsSessions(before, after)) identity.revokeAll(saved, by);
+  identity.audit(by, 'accountChanged', saved.name, 'done', describeChange(before, after));
+  await new ApprovalKeys(parts).revokeLostKeys(saved, by);
+  return saved;
 }
 
 interface Changes {
@@ -69,11 +90,13 @@ interface Changes {
 function changed(
   account: AccountRecord,
   { displayName, roles, departments, isDisabled }: Changes,
+  by: string,
 ): AccountRecord {
+  // The credentials of a person who has left may be in other hands by now.
+  const base = account.isDisabled && isDisabled === false ? endConfirmation(account, by) : account;
   return {
-    ...account,
+    ...assignRoles(base, roles ?? assignedRolesOf(account)),
     displayName: displayName ?? account.displayName,
-    roles: roles ?? account.roles,
     departments: departments ?? account.departments,
     isDisabled: isDisabled ?? account.isDisabled,
   };
@@ -89,7 +112,8 @@ function addKeys(cache: RouteRegistry, identity: Identity): void {
   };
   cache.add('POST /api/accounts/:accountId/key', async ({ params, session }) => {
     const account = getAccount(identity, params.accountId);
-    if (!isApiClient(account.roles)) throw panelErrors.PANEL_NOT_INTEGRATION_ACCOUNT({ name: account.name });
+    if (!isApiClient(assignedRolesOf(account)))
+      throw panelErrors.PANEL_NOT_INTEGRATION_ACCOUNT({ name: account.name });
     const key = generateApiKey(rng);
     await setKey(account, key, session.account.accountId);
     return { key };
@@ -102,56 +126,41 @@ function addKeys(cache: RouteRegistry, identity: Identity): void {
 
 export function addAccountRoutes(cache: RouteRegistry, parts: RouteParts): void {
   const { identity } = parts;
-  const approvalKeys = new ApprovalKeys(parts);
   const { cache: accounts, store } = identity.options;
   cache.add('GET /api/accounts', () => accounts.accounts.map(viewAccount));
   cache.add('POST /api/accounts', async ({ body, session }) => {
     const { password, ...fields } = body;
     refuseCombination(fields.roles);
     const by = session.account.accountId;
-    if (password === undefined && !isApiClient(fields.roles))
-      throw panelErrors.PANEL_WEAK_PASSWORD({ problem: 'no password was provided' });
+    const code = password === undefined && !isApiClient(fields.roles) ? issueCode(identity) : undefined;
     const secret =
       password === undefined
         ? {}
         : { passwordHash: await identity.hashNewPassword(password, fields), isPasswordGiven: true };
-    const account = identity.newRecord({ ...fields, by, ...secret });
+    const record = identity.newRecord({ ...fields, by, ...secret });
+    const account = startUnconfirmed({ ...record, enrolment: code?.stored }, by);
     if (!(await store.add(account))) throw panelErrors.PANEL_NAME_TAKEN({ name: account.name });
     accounts.merge({ accounts: [account] });
     identity.audit(by, 'accountAdded', account.name, 'done', {
-      roles: account.roles.join(' '),
+      roles: fields.roles.join(' '),
       departments: account.departments.join(' '),
     });
-    return viewAccount(account);
+    return { ...viewAccount(account), ...(code && { enrolmentCode: code.text }) };
   });
   cache.add('PATCH /api/accounts/:accountId', async ({ params, body, session }) => {
     const before = getAccount(identity, params.accountId);
-    const { revision, password, resetSecondFactor = false, ...changes } = body;
+    const { revision, resetSecondFactor = false, ...changes } = body;
     if (revision !== before.revision) throw panelErrors.PANEL_CONFLICT({ what: before.name });
-    const { totpKey, ...after } = changed(before, changes);
-    rejectDirectoryManagedChange(before, after, password);
-    // Check the combination only if the roles change, so that the first account can keep its setup roles.
-    if (!hasSameRoles(before, after)) refuseCombination(after.roles);
-    refuseLastAdministrator(identity, before, after);
     const by = session.account.accountId;
-    const next: AccountRecord = {
-      ...after,
-      ...(totpKey === undefined || resetSecondFactor ? {} : { totpKey }),
-      passkeys: resetSecondFactor ? [] : before.passkeys,
-      ...(password === undefined
-        ? {}
-        : {
-            passwordHash: await identity.hashNewPassword(password, after),
-            isPasswordGiven: by !== before.accountId,
-          }),
-    };
-    const done = await identity.replace(next, by);
-    // Sessions opened with the previous password or authenticator must not continue.
-    if (password !== undefined || resetSecondFactor || endsSessions(before, done))
-      identity.revokeAll(done, by);
-    identity.audit(by, 'accountChanged', done.name, 'done', describeChange(before, done));
-    await approvalKeys.revokeLostKeys(done, by);
-    return viewAccount(done);
+    const edited = changed(before, changes, by);
+    rejectDirectoryManagedChange(before, edited);
+    // Check the combination only if the roles change, so that a founder can keep the set-up roles.
+    if (!hasSameRoles(before, edited)) refuseCombination(assignedRolesOf(edited));
+    const code = resetSecondFactor ? issueCode(identity) : undefined;
+    const after = code === undefined ? edited : planReset(identity, edited, by, code);
+    refuseLastAdministrator(identity, before, after);
+    const saved = await saveChange(parts, before, after, by);
+    return { ...viewAccount(saved), ...(code && { enrolmentCode: code.text }) };
   });
   cache.add('POST /api/accounts/:accountId/revoke', ({ params, session }) => {
     identity.revokeAll(getAccount(identity, params.accountId), session.account.accountId);

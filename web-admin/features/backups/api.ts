@@ -64,7 +64,7 @@ export const BACKUPS_API = {
     response: Done,
   },
   'GET /api/backups/:backupId/file': {
-    summary: 'Download an encrypted backup',
+    summary: 'Download an encrypted backup, once for each approval `downloadBackup`',
     access: OPERATOR_ROLES,
     params: backup,
     response: Type.String(),
@@ -97,7 +97,7 @@ export const BACKUPS_API = {
     response: Started,
   },
   'POST /api/recovery-kit': {
-    summary: 'Create the recovery kit, encrypted with a passphrase',
+    summary: 'Create the recovery kit, encrypted with a passphrase, once for each approval `saveKit`',
     access: KIT_ROLES,
     body: Type.Object({ passphrase }, strict),
     response: Type.String(),

@@ -113,4 +113,9 @@ export const en: Record<keyof typeof zh, string> = {
   'error.KIT_WEAK_PASSPHRASE': '{message}. {action}',
   'error.KIT_WRONG_PASSPHRASE': '{message}. {action}',
   'error.KIT_DAMAGED': '{message}. {action}',
+
+  'backups.askDownload': 'Request download',
+  'backups.askKit': 'Request the kit',
+  'approvalAction.downloadBackup': 'Download backup {subject}',
+  'approvalAction.saveKit': 'Save the recovery kit of site {subject}, which decrypts all its backups',
 };

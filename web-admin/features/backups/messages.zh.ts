@@ -111,4 +111,9 @@ export const zh = {
   'error.KIT_WEAK_PASSPHRASE': '口令过于简单。',
   'error.KIT_WRONG_PASSPHRASE': '口令错误，或恢复包已被改动。未做任何更改。',
   'error.KIT_DAMAGED': '文件已损坏或不是恢复包。未做任何更改。',
+
+  'backups.askDownload': '申请下载',
+  'backups.askKit': '申请保存',
+  'approvalAction.downloadBackup': '下载备份 {subject}',
+  'approvalAction.saveKit': '保存站点 {subject} 的恢复包（可解密其全部备份）',
 };

@@ -1,7 +1,6 @@
 /** Routes, local commands and scheduled tasks for backups, restores and the recovery kit. */
 import { Readable } from 'node:stream';
 import { createClient } from '../../../cluster/contracts/contract.js';
-import { drErrors } from '../../../cluster/dr/errors.js';
 import { BackupCopies } from '../../../ops/backup/backup-copies.js';
 import { BackupFolder } from '../../../ops/backup/backup-folder.js';
 import {
@@ -18,6 +17,8 @@ import type { Session } from '../../auth/identity.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import { CONSOLE_ACTOR } from '../operations/operations.js';
 import { BackupScheduler } from './scheduler.js';
+import { overrideAtConsole } from '../accounts/console-overrides.js';
+import { withApproval } from '../../auth/approvals.js';
 
 function openServices(parts: RouteParts): [BackupServices, BackupScheduler] {
   const { backupHost: host, store, dataKey, peers, commands, identity, audit, settings, clock, log } = parts;
@@ -85,9 +86,8 @@ function addCommands(
     startBackup: ({ by }) => start('backup', {}, [by]),
     startBackupCheck: (request) => start('backupCheck', sourceOf(request), [request.by]),
     startRestore: (request) => {
-      const names = new Set(request.participants.map((name) => name.trim().toLowerCase()).filter(Boolean));
-      if (names.size < 2) throw drErrors.DR_TWO_PEOPLE();
-      return start('restore', sourceOf(request), request.participants);
+      const act = { command: `restore ${request.backupId ?? '<file>'}`, names: request.participants };
+      return overrideAtConsole(identity, act, (by) => start('restore', sourceOf(request), [by]));
     },
     writeUpload: async ({ uploadId, offset, base64 }) => {
       await folder.writeUpload(uploadId, offset, Buffer.from(base64, 'base64'));
@@ -122,13 +122,17 @@ function addCommands(
   });
 }
 
-function addKitRoutes(routes: RouteRegistry, { identity }: RouteParts, keyring: Keyring): void {
+function addKitRoutes(routes: RouteRegistry, { identity, settings }: RouteParts, keyring: Keyring): void {
   routes.add('POST /api/recovery-kit', async ({ body: { passphrase }, session, reply }) => {
     assertStrong(passphrase);
-    const files = await keyring.readKitFiles();
-    const kit = await sealKit(files, passphrase);
-    identity.audit(session.account.accountId, 'recoveryKitSaved', '', 'done', {});
-    await keyring.markKitSaved(Object.keys(files));
+    const request = { kind: 'saveKit', subject: settings.siteId } as const;
+    const kit = await withApproval(identity, session.account, request, async () => {
+      const files = await keyring.readKitFiles();
+      const sealed = await sealKit(files, passphrase);
+      identity.audit(session.account.accountId, 'recoveryKitSaved', '', 'done', {});
+      await keyring.markKitSaved(Object.keys(files));
+      return sealed;
+    });
     return reply.type('application/octet-stream').send(Buffer.from(kit));
   });
   routes.add('POST /api/recovery-kit/import', async ({ body: { kit, passphrase }, session }) => {
@@ -181,7 +185,9 @@ export function addBackupRoutes(routes: RouteRegistry, parts: RouteParts): void 
   });
   routes.add('GET /api/backups/:backupId/file', async ({ params: { backupId }, session, reply }) => {
     const backup = await copies.get(backupId);
-    identity.audit(session.account.accountId, 'backupDownloaded', backupId, 'done', {});
+    await withApproval(identity, session.account, { kind: 'downloadBackup', subject: backupId }, () => {
+      identity.audit(session.account.accountId, 'backupDownloaded', backupId, 'done', {});
+    });
     return reply
       .type('application/octet-stream')
       .header('content-length', backup.bytes)

@@ -6,6 +6,7 @@ import { ArticleStore } from './article-store.js';
 import { articleErrors } from './errors.js';
 import { convertFile } from './import-file.js';
 import { findApprovalObstacle, isEditor, TRANSITIONS, type ArticleAction } from './model/articles.js';
+import { assertSecondPerson } from '../../auth/approvals.js';
 
 const AUDIT_ACTIONS: Readonly<Record<ArticleAction, string>> = {
   submit: 'articleSubmitted',
@@ -158,6 +159,14 @@ export function addKnowledgeRoutes(routes: RouteRegistry, parts: RouteParts): vo
       const version = await articles.getVersion(articleId, versionId);
       if (!from.includes(version.state)) throw articleErrors.ARTICLE_CONFLICT();
       const detail = { articleId, articleVersion: String(version.number) };
+      if (action === 'approve')
+        assertSecondPerson(identity, {
+          decision: 'article',
+          approverId: account.accountId,
+          requesterIds: [version.authorId],
+          subject: version.title,
+          detail,
+        });
       const obstacle = action === 'approve' ? findApprovalObstacle(version, account) : undefined;
       if (obstacle !== undefined) {
         identity.audit(account.accountId, AUDIT_ACTIONS[action], version.title, 'refused', detail);

@@ -26,7 +26,15 @@ export const AccountView = Type.Object({
   accountId: Type.String(),
   name: Type.String(),
   displayName: Type.String(),
+  /** The roles in effect. */
   roles: Type.Array(Type.String()),
+  /** The roles that take effect once two other people have confirmed the account. */
+  pendingRoles: Type.Array(Type.String()),
+  awaits: Type.Optional(Type.Enum(['confirmation', 'review'])),
+  /** Only in the user's own session: the code that a confirmer asks for. */
+  checkCode: Type.Optional(Type.String()),
+  /** Only in the user's own session: a recent reset. */
+  reset: Type.Optional(Type.Object({ byName: Type.String(), wallMs: Type.Number() })),
   departments: Type.Array(Type.String()),
   hasTotp: Type.Boolean(),
   passkeys: Type.Array(Type.Object({ id: Type.String(), name: Type.String(), addedWallMs: Type.Number() })),
@@ -72,14 +80,27 @@ export const SESSION_API = {
     response: SessionView,
   },
   'POST /api/session/first': {
-    summary: "Create the first account with the site's one-time code",
+    summary: "Create a founder's account with a one-time code from the console",
     access: 'public',
     body: Type.Object(
       {
-        code: text(40, 'Enter the one-time code that every node prints at start-up.'),
+        code: text(40, 'Enter the one-time code that the console has shown.'),
         name,
         displayName: text(64, 'Enter a display name of at most 64 characters.'),
         password: newPassword,
+      },
+      strict,
+    ),
+    response: SessionView,
+  },
+  'POST /api/session/enrolment': {
+    summary: 'Open a new or reset account with its enrolment code; a directory account sends no password',
+    access: 'public',
+    body: Type.Object(
+      {
+        name: text(64, 'Enter your username.'),
+        code: text(40, 'Enter the enrolment code that the security administrator gave you.'),
+        password: Type.Optional(newPassword),
       },
       strict,
     ),

@@ -38,4 +38,16 @@ export const en: Record<keyof typeof zh, string> = {
   'demo.useFirstCode': 'Create an account with the setup code',
   'demo.usePassword': 'Log in with a password',
   'demo.back': 'Use a demo account',
+
+  'login.way.password': 'Back to login',
+  'login.way.enrolment': 'New account or lost phone?',
+  'login.way.founder': 'I have a founder’s code',
+  'first.founderIntro':
+    'Enter the code that the installer got from the console. Each founder must be a different person.',
+  'enrolment.intro':
+    'Ask a security administrator for an enrolment code. You then choose a password and set up your authenticator app.',
+  'enrolment.code': 'Enrolment code',
+  'enrolment.password': 'New password',
+  'enrolment.passwordHelp': 'At least 12 characters. Leave it blank if you use your hospital account.',
+  'enrolment.nowLogIn': 'Code accepted. Now log in with your hospital account.',
 };

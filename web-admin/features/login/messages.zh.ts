@@ -33,4 +33,14 @@ export const zh = {
   'demo.useFirstCode': '使用一次性初始化码创建账号',
   'demo.usePassword': '使用密码登录',
   'demo.back': '使用演示账号',
+
+  'login.way.password': '返回登录',
+  'login.way.enrolment': '新账号或手机丢失？',
+  'login.way.founder': '我有初始管理员代码',
+  'first.founderIntro': '请输入安装人员从控制台取得的代码。每位初始管理员必须是不同的人。',
+  'enrolment.intro': '请向安全管理员索取激活码，然后自行设置密码并绑定身份验证器。',
+  'enrolment.code': '激活码',
+  'enrolment.password': '新密码',
+  'enrolment.passwordHelp': '至少 12 个字符。使用医院统一账号的请留空。',
+  'enrolment.nowLogIn': '激活成功，请使用医院统一账号登录。',
 };

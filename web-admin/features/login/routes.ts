@@ -6,11 +6,14 @@ import { findBrowserId, rememberAccount } from '../../auth/known-browser.js';
 import { clearCookies, findCookie, setCookie } from '../../http/access.js';
 import type { AccountView, SessionView } from './api.js';
 import { panelErrors } from '../../errors.js';
-import type { StartedFlow, Identity, Session } from '../../auth/identity.js';
+import { RESET_NOTICE_MS, type StartedFlow, type Identity, type Session } from '../../auth/identity.js';
 import type { RelyingParty } from '../../auth/passkeys.js';
 import { DEMO_ROLES, isWallBoard } from '../../auth/model/roles.js';
 import { IDLE_MS, RENEW_AFTER_MS } from '../../auth/session-tokens.js';
 import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
+import { trustOf } from '../../../cluster/store/identity/account-trust.js';
+import { checkCodeOf, findAwaited } from '../../auth/confirmations.js';
+import { createFounder, redeemCode } from '../../auth/enrolment.js';
 
 /** Time allowed for single sign-on: enough to type a password and fetch a phone. */
 const SSO_TIMEOUT_SECONDS = 600;
@@ -21,11 +24,14 @@ const KNOWN_BROWSER_SECONDS = 400 * 86_400;
 export function viewAccount(account: AccountRecord): AccountView {
   const { accountId, name, displayName, roles, departments, totpKey, passkeys, isDisabled, revision } =
     account;
+  const awaits = findAwaited(account);
   return {
     accountId,
     name,
     displayName,
     roles: [...roles],
+    pendingRoles: [...trustOf(account).pendingRoles],
+    ...(awaits && { awaits }),
     departments: [...departments],
     isDisabled,
     revision,
@@ -79,11 +85,18 @@ function viewSecond(identity: Identity, account: AccountRecord): SessionView {
 }
 
 function viewOpen(identity: Identity, { account, claims }: Session): SessionView {
+  const { cache, clock } = identity.options;
+  const { reset } = account;
+  const isRecent = reset !== undefined && clock.wallMs() - reset.wallMs < RESET_NOTICE_MS;
   return {
     state: 'open',
     isFirst: false,
     node: identity.options.node,
-    account: viewAccount(account),
+    account: {
+      ...viewAccount(account),
+      checkCode: checkCodeOf(account),
+      ...(isRecent && { reset: { byName: cache.nameOf(reset.by), wallMs: reset.wallMs } }),
+    },
     expiresWallMs: claims.expiresWallMs,
   };
 }
@@ -143,8 +156,14 @@ function addFirstStep(routes: RouteRegistry, identity: Identity): void {
     return respondWithToken(identity, reply, 'twoFactor', token);
   });
   routes.add('POST /api/session/first', async ({ body, request, reply }) =>
-    respondWithToken(identity, reply, 'twoFactor', await identity.createFirstAccount(body, request.ip)),
+    respondWithToken(identity, reply, 'twoFactor', await createFounder(identity, body, request.ip)),
   );
+  routes.add('POST /api/session/enrolment', async ({ body, request, reply }) => {
+    const token = await redeemCode(identity, body, request.ip);
+    return token === undefined
+      ? describeSession(identity, request)
+      : respondWithToken(identity, reply, 'twoFactor', token);
+  });
   routes.add('POST /api/session/demo', async ({ body, request, reply }) => {
     if (!isAddressedDirectly(request))
       throw panelErrors.PANEL_NOT_FOUND({ what: 'demo account', id: body.role });

@@ -150,7 +150,6 @@ export const en: Record<keyof typeof zh, string> = {
   'error.DR_WRONG_NODE': 'This works only on the DR node.',
   'error.DR_LAYOUT_UNSUPPORTED':
     'Promotion is not available in this layout. Restore a node of the primary site; the DR site accepts emergency calls meanwhile.',
-  'error.DR_TWO_PEOPLE': 'Two different people are needed.',
   'error.DR_ALREADY_PROMOTED': 'The DR site has already been promoted. No second promotion is needed.',
   'error.DR_NOT_PROMOTED': 'The DR site is on standby, so there is nothing to fail back.',
   'error.DR_SITE_ANSWERS':

@@ -137,7 +137,6 @@ export const zh = {
   'error.DR_WRONG_NODE': '此操作只能在灾备节点上执行。',
   'error.DR_LAYOUT_UNSUPPORTED':
     '此部署方式尚不支持灾备切换，请恢复主站点的节点。在此期间灾备站点仍接听急救电话。',
-  'error.DR_TWO_PEOPLE': '需要两名不同的人员。',
   'error.DR_ALREADY_PROMOTED': '灾备站点已经切换，无需再次切换。',
   'error.DR_NOT_PROMOTED': '灾备站点处于待命状态，无需回切。',
   'error.DR_SITE_ANSWERS': '主站点仍有响应，未做任何更改。如仍需切换，请申请强制切换。',

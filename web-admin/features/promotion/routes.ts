@@ -2,7 +2,6 @@
 import { isOperatingError } from '../../../cluster/base/errors.js';
 import { createClient } from '../../../cluster/contracts/contract.js';
 import type { DrStatus } from '../../../cluster/contracts/node-service.js';
-import { drErrors } from '../../../cluster/dr/errors.js';
 import {
   assertMayFailBack,
   assertMayPromote,
@@ -19,6 +18,7 @@ import { assertHealthy } from '../drills/drill-site.js';
 import { CONSOLE_ACTOR } from '../operations/operations.js';
 import type { PromotionView } from './api.js';
 import { addHeldRoutes } from './held-routes.js';
+import { overrideAtConsole } from '../accounts/console-overrides.js';
 
 const KINDS = {
   promote: 'promotion',
@@ -26,6 +26,12 @@ const KINDS = {
   failback: 'failback',
   fullSite: 'fullSite',
 } as const;
+const COMMANDS: Readonly<Record<DrAction, string>> = {
+  promote: 'promote',
+  promoteOverride: 'promote --override',
+  failback: 'failback',
+  fullSite: 'full-site-drill',
+};
 const AUTOMATIC_KIND = 'automaticPromotion';
 const ALL_KINDS: readonly string[] = [...new Set(Object.values(KINDS)), AUTOMATIC_KIND];
 const STORE_TIMEOUT_MS = 5000;
@@ -223,9 +229,9 @@ export function addPromotionRoutes(routes: RouteRegistry, parts: RouteParts): vo
     });
   operations.addCommands(DR_CONTRACT, {
     startDrOperation: ({ action, participants, actor = CONSOLE_ACTOR }) => {
-      const names = new Set(participants.map((name) => name.trim().toLowerCase()).filter(Boolean));
-      if (names.size < 2) throw drErrors.DR_TWO_PEOPLE();
-      return startHere(parts, action, participants, actor);
+      if (actor !== CONSOLE_ACTOR) return startHere(parts, action, participants, actor);
+      const act = { command: COMMANDS[action], names: participants };
+      return overrideAtConsole(parts.identity, act, (by) => startHere(parts, action, [by], actor));
     },
   });
   routes.add('GET /api/promotion', () => readPromotion(parts));

@@ -10,7 +10,7 @@ import { openAttachment, readAttachments } from '../tickets/attachment-routes.js
 import { ticketErrors } from '../tickets/errors.js';
 import { ATTACHMENT_BYTES_MAX } from '../tickets/model/attachment-types.js';
 import { readBack, write } from '../tickets/ticket-store.js';
-import { getAgent, listVisibleAgents, refuseSelfApproval, type VisibleAgent } from './access.js';
+import { getAgent, listVisibleAgents, type VisibleAgent } from './access.js';
 import { findCertificateType } from './certificate-file.js';
 import { parseEndOfDay } from './dates.js';
 import { qualificationErrors } from './errors.js';
@@ -25,6 +25,7 @@ import {
   type LicenceRow,
 } from './qualification-store.js';
 import { checkWithRegistry, findRegistry } from './registry.js';
+import { assertSecondPerson } from '../../auth/approvals.js';
 
 type Decision = Body<'POST /api/licences/:licenceId/decision'>;
 
@@ -71,8 +72,13 @@ async function decide(
   const comment = decision.comment?.trim() ?? '';
   if (licence.state !== from || !allowed.includes(from))
     throw panelErrors.PANEL_CONFLICT({ what: 'the licence' });
-  if (action === 'verify' && (agent.isOwn || licence.uploaded_by === accountId))
-    throw refuseSelfApproval(parts, account, audit, agent.agentId);
+  if (action === 'verify')
+    assertSecondPerson(parts.identity, {
+      decision: 'licence',
+      approverId: accountId,
+      requesterIds: [agent.isOwn ? accountId : licence.uploaded_by],
+      subject: agent.agentId,
+    });
   if (action === 'verify' && licence.expires_wall_ms <= nowOf(parts))
     throw qualificationErrors.LICENCE_EXPIRED();
   if (comment === '' && (action !== 'verify' || from === 'revoked'))

@@ -1,7 +1,12 @@
 /** API contract for finding, requesting, playing and exporting call recordings. */
 import Type, { type Static } from 'typebox';
 import { Done, frozen, nullable, strict, text, type Endpoint, type Frozen } from '../../http/endpoint.js';
-import { REQUEST_READER_ROLES, REQUEST_STATES, REQUESTER_ROLES } from './model/access-request.js';
+import {
+  APPROVER_ROLES,
+  REQUEST_READER_ROLES,
+  REQUEST_STATES,
+  REQUESTER_ROLES,
+} from './model/access-request.js';
 import { ApprovalField } from '../keys/api.js';
 import { TranscriptLineView } from '../speech/api.js';
 
@@ -125,6 +130,7 @@ const BreakGlassView = Type.Object({
   grantId: Type.String(),
   requesterId: Type.String(),
   requesterName: Type.String(),
+  mayReview: Type.Boolean(),
   callId: Type.String(),
   wallMs: Type.Number(),
   reason: nullable(Type.String({ description: 'Null if only a vault knows of the access.' })),
@@ -246,7 +252,7 @@ export const RECORDINGS_API = {
   },
   'POST /api/break-glass/:requestId/review': {
     summary: "Review another user's break-glass access, which clears its alarm",
-    access: ['securityAdministrator'],
+    access: APPROVER_ROLES,
     params: requestParams,
     body: Type.Object({ note: text(500, 'Enter a note of at most 500 characters.') }, strict),
     response: Done,

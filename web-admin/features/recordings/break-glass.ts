@@ -4,18 +4,21 @@
  * it. An access to a patient's medical record involves no vault, so only the store and the audit log know of it.
  */
 import { findSigner, signValue, type Signature } from '../../../cluster/pki/signature.js';
-import type { ApprovalRecord } from '../../../cluster/store/identity/identity-port.js';
+import type { AccountRecord, ApprovalRecord } from '../../../cluster/store/identity/identity-port.js';
 import { panelErrors } from '../../errors.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import type { BreakGlassView } from './api.js';
-import { KINDS, requestsIn, reviewIdOf } from './model/access-request.js';
+import { APPROVER_ROLES, KINDS, requestsIn, reviewIdOf } from './model/access-request.js';
+import { trustOf } from '../../../cluster/store/identity/account-trust.js';
+import { assertSecondPerson, findRefusal, refuseRoles } from '../../auth/approvals.js';
+import type { Identity } from '../../auth/identity.js';
 
 const PURPOSE = 'break-glass review';
 const QUERY_TIMEOUT_MS = 5000;
 const FIRST_READ_MS = 2000;
 const RECORDS = "SELECT json FROM approvals WHERE json_extract(json, '$.kind') IN (?, ?, ?)";
 
-type Access = Omit<BreakGlassView, 'requesterName'>;
+type Access = Omit<BreakGlassView, 'requesterName' | 'mayReview'>;
 
 class BreakGlassMonitor {
   readonly #parts: RouteParts;
@@ -122,6 +125,17 @@ async function saveReview(parts: RouteParts, access: Access, decidedBy: string, 
   });
 }
 
+function peopleOf({ requesterId }: Access, approverId: string) {
+  return { decision: 'breakGlassReview', approverId, requesterIds: [requesterId] } as const;
+}
+
+/** The administrator who created an agent's account cannot review its accesses, so the other approvers may. */
+function hasReviewerRole({ options }: Identity, { roles }: AccountRecord, { requesterId }: Access): boolean {
+  const requester = options.cache.findAccount(requesterId);
+  const isSponsored = requester !== undefined && trustOf(requester).sponsorIds.length > 0;
+  return (isSponsored ? APPROVER_ROLES : ['securityAdministrator']).some((role) => roles.includes(role));
+}
+
 export function addBreakGlassRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { identity, live, schedule, clock } = parts;
   const monitor = new BreakGlassMonitor(parts);
@@ -140,10 +154,16 @@ export function addBreakGlassRoutes(routes: RouteRegistry, parts: RouteParts): v
     const sinceWallMs = Math.min(...accesses.map(({ wallMs }) => wallMs));
     return [{ code: 'breakGlass', severity: 'warning', params, sinceWallMs }];
   });
-  routes.add('GET /api/break-glass', async () => {
+  routes.add('GET /api/break-glass', async ({ session: { account } }) => {
     await monitor.refresh();
     const { cache } = identity.options;
-    return monitor.unreviewed().map((one) => ({ ...one, requesterName: cache.nameOf(one.requesterId) }));
+    return monitor.unreviewed().map((one) => ({
+      ...one,
+      requesterName: cache.nameOf(one.requesterId),
+      mayReview:
+        hasReviewerRole(identity, account, one) &&
+        findRefusal(identity, peopleOf(one, account.accountId)) === undefined,
+    }));
   });
   routes.add('POST /api/break-glass/:requestId/review', async ({ params, body, session }) => {
     const { accountId } = session.account;
@@ -151,8 +171,9 @@ export function addBreakGlassRoutes(routes: RouteRegistry, parts: RouteParts): v
     const access = monitor.unreviewed().find(({ grantId }) => grantId === params.requestId);
     if (access === undefined)
       throw panelErrors.PANEL_NOT_FOUND({ what: 'unreviewed access', id: params.requestId });
-    if (access.requesterId === accountId)
-      throw panelErrors.PANEL_APPROVAL_REFUSED({ problem: 'the requester cannot review the access' });
+    if (!hasReviewerRole(identity, session.account, access))
+      throw refuseRoles(identity, session.account, access.grantId, ['securityAdministrator']);
+    assertSecondPerson(identity, { ...peopleOf(access, accountId), subject: access.callId });
     await saveReview(parts, access, accountId, body.note);
     return { done: true };
   });

@@ -81,7 +81,8 @@ export const en: Record<keyof typeof zh, string> = {
     'A key vault reports this access, but the store has no request for it. Treat it as a security incident.',
   'breakGlass.review': 'Review',
   'breakGlass.finding': 'Finding',
-  'breakGlass.needsOther': 'A security administrator other than this user must review it.',
+  'breakGlass.needsOther':
+    'A security administrator other than this user must review it. Whoever created or reset an agent’s account cannot; a duty manager or compliance officer reviews it instead.',
   'alarm.breakGlass': 'Break-glass accesses awaiting review: {count}',
   'alarm.breakGlass.next': 'A security administrator must review them under Approvals.',
   'player.label': 'Recording player',

@@ -75,7 +75,8 @@ export const zh = {
   'breakGlass.noRequest': '密钥库记录了此次调阅，但数据库中没有对应的申请。请按安全事件处理。',
   'breakGlass.review': '复核',
   'breakGlass.finding': '复核意见',
-  'breakGlass.needsOther': '须由调阅人以外的安全管理员复核。',
+  'breakGlass.needsOther':
+    '须由调阅人以外的安全管理员复核。创建或重置该坐席账号的人不能复核，可改由值班主任或合规专员复核。',
   'alarm.breakGlass': '有 {count} 次紧急调阅待复核',
   'alarm.breakGlass.next': '请安全管理员在“审批”页复核。',
   'player.label': '录音播放器',

@@ -16,7 +16,8 @@ import { readBack, write } from '../tickets/ticket-store.js';
 import type { PackStep, Trial } from './api.js';
 import { riskErrors } from './errors.js';
 import { getNumberPlan } from './numbers.js';
-import { isSecondPerson, readSettings, SELECT_PACKS, type PackRow } from './packs.js';
+import { peopleOf, readSettings, SELECT_PACKS, type PackRow } from './packs.js';
+import { assertSecondPerson } from '../../auth/approvals.js';
 
 interface Step {
   readonly from: readonly PackState[];
@@ -114,10 +115,8 @@ export async function takeStep(
   const pack = JSON.parse(row.pack) as RulePack;
   const detail = { riskPack: `${pack.name} ${String(pack.version)}` };
   if (!from.includes(row.state)) throw riskErrors.RISK_PACK_STATE();
-  if (name === 'approve' && !isSecondPerson(row, accountId)) {
-    parts.identity.audit(accountId, audit, packId, 'refused', detail);
-    throw riskErrors.RISK_SECOND_PERSON();
-  }
+  if (name === 'approve')
+    assertSecondPerson(parts.identity, { ...peopleOf(row, accountId), subject: packId, detail });
   if (name === 'shadow' || name === 'approve') await checkStillValid(parts, row, pack);
   const value = name === 'trial' ? JSON.stringify(await tryOnHistory(parts, pack)) : accountId;
   const changes = [TOUCH, `state = '${to ?? row.state}'`, ...(set === undefined ? [] : [set])];

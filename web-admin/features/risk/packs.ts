@@ -18,6 +18,7 @@ import { nowOf } from '../qualifications/qualification-store.js';
 import { read, readBack, write } from '../tickets/ticket-store.js';
 import { PACK_BYTES_MAX, type FeedCheck, type PackSource, type PackView, type Trial } from './api.js';
 import { riskErrors } from './errors.js';
+import { findRefusal } from '../../auth/approvals.js';
 
 export interface PackRow {
   readonly pack_id: string;
@@ -186,8 +187,8 @@ export async function checkFeed(parts: RouteParts): Promise<Received> {
   }
 }
 
-export function isSecondPerson(row: Pick<PackRow, 'received_by' | 'shadow_by'>, accountId: string): boolean {
-  return accountId !== row.received_by && accountId !== row.shadow_by;
+export function peopleOf(row: Pick<PackRow, 'received_by' | 'shadow_by'>, approverId: string) {
+  return { decision: 'riskPack', approverId, requesterIds: [row.received_by, row.shadow_by ?? ''] } as const;
 }
 
 /** Returns the 50 newest packs, the active one in any case, and the built-in one. */
@@ -215,7 +216,7 @@ export async function listPacks(
       shadowBy: nameOf(row.shadow_by),
       shadowWallMs: row.shadow_wall_ms,
       approvedBy: nameOf(row.approved_by),
-      mayApprove: isSecondPerson(row, accountId),
+      mayApprove: findRefusal(parts.identity, peopleOf(row, accountId)) === undefined,
       trial: row.trial === null ? null : (JSON.parse(row.trial) as Trial),
       events: counts
         .filter((count) => count['pack_id'] === row.pack_id)

@@ -72,4 +72,10 @@ export const en: Record<keyof typeof zh, string> = {
   'setup.openPanel': 'Open the panel and add phones',
   'error.SETUP_WRONG_CODE': '{message}. {action}',
   'error.SITE_HOST_UNFIT': 'This machine does not meet the requirements. Nothing was changed.',
+
+  'setup.founders': 'Codes for the second and third founder',
+  'setup.foundersHint':
+    'Give each code to a different person, who enters it on the login page within 72 hours. The second founder is required, and the third is recommended.',
+  'setup.foundersLater':
+    'Once the first account exists, run “wardline account founders” at this machine’s console.',
 };

@@ -64,4 +64,9 @@ export const zh = {
   'setup.openPanel': '打开管理面板并添加话机',
   'error.SETUP_WRONG_CODE': '安装代码不正确。请打开“wardline init”在控制台显示的完整地址。',
   'error.SITE_HOST_UNFIT': '本机不满足安装要求，未做任何更改。',
+
+  'setup.founders': '第二、第三位初始管理员的代码',
+  'setup.foundersHint':
+    '请把两个代码分别交给两个人，由其在 72 小时内于登录页输入。第二位必须有，第三位建议有。',
+  'setup.foundersLater': '创建首个账号后，请在本机控制台运行 wardline account founders。',
 };

@@ -472,7 +472,9 @@ const FIXES: Readonly<Record<string, string>> = {
   'Provide a settings config.': '请提供话务设置。',
   'Enter the active version number (0 if there is none), or leave it empty.':
     '请填写当前生效的版本号，没有则填 0，或留空。',
-  'Enter the one-time code that every node prints at start-up.': '请填写各节点启动时显示的一次性代码。',
+  'Enter the one-time code that the console has shown.': '请填写控制台显示的一次性代码。',
+  'Enter the enrolment code that the security administrator gave you.': '请填写安全管理员提供的激活码。',
+  'Enter the check code that the owner sees after logging in.': '请填写账号本人登录后看到的核对码。',
   'Enter the country code as digits, such as 86.': '请填写国家代码，如 86。',
   'Enter the area code without its prefix as digits, such as 10.': '请填写不带前缀的区号，如 10。',
   'Enter the national prefix as digits, such as 0.': '请填写国内长途前缀，如 0。',

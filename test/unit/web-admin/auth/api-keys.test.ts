@@ -77,13 +77,9 @@ spec('API client', (it) => {
 
   it('can use its key even if the account has an assigned password', async () => {
     const fixture = await openFixture();
-    const { panel, admin, accountId } = fixture;
-    await panel.server.inject({
-      method: 'PATCH',
-      url: `/api/accounts/${accountId}`,
-      headers: panel.headers(admin),
-      payload: { revision: 1, password: 'correct horse battery staple' },
-    });
+    const { panel, accountId } = fixture;
+    const account = panel.identity.options.cache.findAccount(accountId)!;
+    await panel.identity.change(account, { passwordHash: 'plain given', isPasswordGiven: true }, 'test');
     assert.is(await statusOf(panel, await makeKey(fixture), '/api/live'), 200);
   });
 
@@ -101,15 +97,16 @@ spec('API client', (it) => {
     assert.ok(cache.isRevoked([accountId], panel.clock.wallMs()));
   });
 
-  it('is the only kind of account that needs no password', async () => {
-    const { panel, admin } = await openFixture();
+  it('is the only kind of account that gets no enrolment code', async () => {
+    const { panel, admin, accountId } = await openFixture();
+    assert.is(panel.store.accounts.get(accountId)?.enrolment, undefined);
     const made = await panel.server.inject({
       method: 'POST',
       url: '/api/accounts',
       headers: panel.headers(admin),
       payload: { ...API_CLIENT, name: 'li.na', roles: ['operations'] },
     });
-    assert.match(made.body, /PANEL_WEAK_PASSWORD/);
+    assert.match(made.body, /enrolmentCode/);
   });
 
   it('submits recognised caller speech with a confidence value', async () => {

@@ -24,18 +24,14 @@ const PENDING: ApprovalRecord = {
 };
 const EVENTS = {
   approveByOther: { kind: 'approve', by: 'wang', note: 'yes' },
-  approveBySame: { kind: 'approve', by: 'li', note: null },
   refuseByOther: { kind: 'refuse', by: 'wang', note: null },
-  refuseBySame: { kind: 'refuse', by: 'li', note: null },
   withdrawByOther: { kind: 'withdraw', by: 'wang' },
   withdrawBySame: { kind: 'withdraw', by: 'li' },
 } as const satisfies Record<string, ApprovalEvent>;
 
 const OF_PENDING: Readonly<Record<keyof typeof EVENTS, string>> = {
   approveByOther: 'approved',
-  approveBySame: 'samePerson',
   refuseByOther: 'refused',
-  refuseBySame: 'samePerson',
   withdrawByOther: 'notRequester',
   withdrawBySame: 'withdrawn',
 };

@@ -74,10 +74,11 @@ spec('enterprise directory user', (it) => {
   it('has roles updated from the directory at every login', async () => {
     const { panel, directory } = await open();
     await logIn(panel, 'li.na');
-    assert.equal(accountOf(panel, 'li.na')?.roles, ['agent', 'systemAdministrator']);
+    assert.equal(accountOf(panel, 'li.na')?.roles, ['agent']);
+    assert.equal(accountOf(panel, 'li.na')?.trust?.pendingRoles, ['systemAdministrator']);
     directory.members.set(OPERATIONS, []);
     await logIn(panel, 'li.na');
-    assert.equal(accountOf(panel, 'li.na')?.roles, ['systemAdministrator']);
+    assert.equal(accountOf(panel, 'li.na')?.roles, []);
     directory.members.set(SYSTEM, []);
     assert.is((await logIn(panel, 'li.na')).code, 'PANEL_NO_ROLE');
   });
@@ -99,7 +100,7 @@ spec('enterprise directory user', (it) => {
       return (await panel.server.inject({ method: 'PATCH', url, headers: panel.headers(admin), payload }))
         .statusCode;
     };
-    assert.is(await change({ password: 'a long password' }), 409);
+    assert.is(await change({ password: 'a long password' }), 400);
     assert.is(await change({ roles: ['operations'] }), 409);
     assert.is(await change({ isDisabled: true }), 200);
     assert.is((await logIn(panel, 'li.na')).code, 'PANEL_WRONG_LOGIN');

@@ -98,7 +98,7 @@ spec('setup and login', (it) => {
     const panel = await openPanel();
     const { cookie } = await begin(panel);
     const given = { name: 'wang.fang', password: 'set by an administrator' };
-    const fields = { displayName: '王芳', roles: ['operations'], departments: [] };
+    const fields = { displayName: '王芳', roles: ['agent'], departments: [] };
     assert.is((await post(panel, '/api/accounts', { ...given, ...fields }, cookie)).status, 200);
     const second = await post(panel, '/api/session', given);
     const { body, cookie: begun } = await post(panel, '/api/session/totp/enrol', {}, second.cookie);

@@ -104,13 +104,13 @@ spec('accounts', (it) => {
     const { body } = await send(panel, 'POST', '/api/accounts', admin, NEW);
     const url = `/api/accounts/${String(body['accountId'])}`;
     const form = { displayName: '王芳', departments: ['reception'], isDisabled: false, revision: 1 };
-    await send(panel, 'PATCH', url, admin, { ...form, roles: ['supervisor'], password: 'another long one' });
+    await send(panel, 'PATCH', url, admin, { ...form, roles: ['supervisor'], resetSecondFactor: true });
     const cookie = await panel.logIn(['auditor']);
     const read = (await send(panel, 'GET', '/api/audit', cookie))
       .body as unknown as readonly AuditEntryView[];
     const entry = read.find(({ action }) => action === 'accountChanged');
     assert.equal([entry?.actorName, entry?.subject], ['Someone', 'wang.fang']);
-    assert.equal(entry?.detail, { roles: 'supervisor', rolesBefore: 'agent', password: 'new' });
+    assert.equal(entry?.detail, { roles: 'supervisor', rolesBefore: 'agent', secondFactor: 'reset' });
   });
 
   it('have a paginated audit log that loses no entries with the same timestamp', async () => {

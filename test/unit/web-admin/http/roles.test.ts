@@ -16,6 +16,7 @@ const PUBLIC = [
   'GET /provision/:key/:file',
   'POST /api/session',
   'POST /api/session/demo',
+  'POST /api/session/enrolment',
   'POST /api/session/first',
   'POST /api/session/sso',
   'POST /api/session/sso/answer',

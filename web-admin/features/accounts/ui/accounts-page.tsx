@@ -11,32 +11,80 @@ import { FormFrame } from '../../../ui/form-frame.tsx';
 import { useI18n, useTexts, codeText } from '../../../ui/i18n.tsx';
 import { QueryResult } from '../../../ui/notice.tsx';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
+import type { ApiResponse } from '../../../http/contract.ts';
+import { RoleTags, TwoPeopleHelp } from './confirmations.tsx';
 
 interface Values {
   readonly name: string;
   readonly displayName: string;
-  readonly password?: string;
   readonly roles: Role[];
   readonly departments: string[];
   readonly isDisabled: boolean;
-  readonly resetSecondFactor: boolean;
 }
 
-function save(account: AccountView | undefined, values: Values): Promise<AccountView> {
-  const { name, password = '', isDisabled, resetSecondFactor, ...fields } = values;
-  const withPassword = password === '' ? {} : { password };
-  if (account === undefined)
-    return callApi('POST /api/accounts', { body: { ...fields, name, ...withPassword } });
+type SavedAccount = ApiResponse<'POST /api/accounts'>;
+
+function save(account: AccountView | undefined, values: Values): Promise<SavedAccount> {
+  const { name, isDisabled, ...fields } = values;
+  if (account === undefined) return callApi('POST /api/accounts', { body: { ...fields, name } });
   return callApi('PATCH /api/accounts/:accountId', {
     params: { accountId: account.accountId },
-    body: {
-      ...fields,
-      ...withPassword,
-      revision: account.revision,
-      isDisabled,
-      ...(resetSecondFactor ? { resetSecondFactor } : {}),
-    },
+    body: { ...fields, revision: account.revision, isDisabled },
   });
+}
+
+/** Returns a function that shows an account's enrolment code, if it has a new one. It cannot be retrieved later. */
+function useShowCode(): (account: SavedAccount) => void {
+  const t = useTexts();
+  const { modal } = App.useApp();
+  return ({ enrolmentCode, name, displayName, awaits }) => {
+    if (enrolmentCode === undefined) return;
+    void modal.success({
+      title: t('account.codeMade', { name: displayName }),
+      content: (
+        <>
+          <Typography.Paragraph copyable className="key">
+            {enrolmentCode}
+          </Typography.Paragraph>
+          <p>{t('account.codeHelp', { name })}</p>
+          {awaits === undefined ? null : <p>{t('account.codeThen')}</p>}
+        </>
+      ),
+    });
+  };
+}
+
+function ResetButton({
+  account,
+  again,
+}: {
+  readonly account: AccountView;
+  readonly again: () => void;
+}): ReactNode {
+  const t = useTexts();
+  const { message } = App.useApp();
+  const showCode = useShowCode();
+  const { accountId, revision } = account;
+  const reset = (): void => {
+    callApi('PATCH /api/accounts/:accountId', {
+      params: { accountId },
+      body: { revision, resetSecondFactor: true },
+    })
+      .finally(again)
+      .then(showCode, (error: unknown) => void message.error(errorText(t, error)));
+  };
+  return (
+    <Popconfirm title={t('account.resetSure')} description={t('account.resetHelp')} onConfirm={reset}>
+      <Button size="small">{t('account.reset')}</Button>
+    </Popconfirm>
+  );
+}
+
+function StateTag({ account: { isDisabled, awaits } }: { readonly account: AccountView }): ReactNode {
+  const t = useTexts();
+  if (isDisabled) return <Tag color="red">{t('account.disabled')}</Tag>;
+  if (awaits === undefined) return <Tag color="green">{t('account.enabled')}</Tag>;
+  return <a href="#/approvals">{t(`account.awaits.${awaits}`)}</a>;
 }
 
 function AccountForm(props: {
@@ -48,17 +96,19 @@ function AccountForm(props: {
   const { t, language } = useI18n();
   const { directory } = useSite();
   const needed = { required: true, message: t('login.needed') };
+  const showCode = useShowCode();
+  const assigned = (account === undefined ? [] : [...account.roles, ...account.pendingRoles]) as Role[];
   const isOfBefore = (roles: readonly string[]): boolean =>
-    roles.toSorted().join() === account?.roles.toSorted().join();
+    roles.toSorted().join() === assigned.toSorted().join();
   const initial =
     account === undefined
       ? { departments: [], roles: [], isDisabled: false }
-      : { ...account, departments: [...account.departments], roles: [...account.roles] as Role[] };
+      : { ...account, departments: [...account.departments], roles: assigned };
   return (
     <FormFrame<Values>
       title={t(account === undefined ? 'account.add' : 'account.change')}
-      initial={{ ...initial, resetSecondFactor: false }}
-      send={(values) => save(account, values).finally(done)}
+      initial={initial}
+      send={(values) => save(account, values).then(showCode).finally(done)}
       close={close}
     >
       <Form.Item name="name" label={t('login.name')} rules={[needed]}>
@@ -70,6 +120,7 @@ function AccountForm(props: {
       <Form.Item
         name="roles"
         label={t('account.roles')}
+        extra={t('account.rolesHelp')}
         rules={[
           needed,
           {
@@ -92,36 +143,22 @@ function AccountForm(props: {
           options={directory.departments.map(({ id, names }) => ({ value: id, label: names[language] }))}
         />
       </Form.Item>
-      <Form.Item
-        name="password"
-        label={t(account === undefined ? 'account.password' : 'account.newPassword')}
-        dependencies={['roles']}
-        rules={[
-          ({ getFieldValue }) => ({
-            required: account === undefined && !isApiClient(getFieldValue('roles') as readonly string[]),
-            min: 12,
-            message: t('first.passwordHelp'),
-          }),
-        ]}
-      >
-        <Input.Password autoComplete="new-password" maxLength={128} />
-      </Form.Item>
       {account === undefined ? null : (
-        <>
-          <Form.Item name="isDisabled" label={t('account.disabled')} valuePropName="checked">
-            <Switch />
-          </Form.Item>
-          <Form.Item name="resetSecondFactor" label={t('account.resetSecond')} valuePropName="checked">
-            <Switch />
-          </Form.Item>
-        </>
+        <Form.Item
+          name="isDisabled"
+          label={t('account.disabled')}
+          extra={t('account.disabledHelp')}
+          valuePropName="checked"
+        >
+          <Switch />
+        </Form.Item>
       )}
     </FormFrame>
   );
 }
 
 /**
- * Warns about accounts that combine separated roles, as the first account does until other users take over its extra
+ * Warns about accounts that combine separated roles, as the founders' do until other users take over their extra
  * roles.
  */
 function NotSeparated({ accounts }: { readonly accounts: readonly AccountView[] }): ReactNode {
@@ -222,8 +259,7 @@ function Accounts(): ReactNode {
                 {
                   title: t('account.roles'),
                   dataIndex: 'roles',
-                  render: (roles: readonly string[]) =>
-                    roles.map((role) => <Tag key={role}>{codeText(t, 'role', role)}</Tag>),
+                  render: (_, account) => <RoleTags account={account} />,
                 },
                 {
                   title: t('account.twoFactor'),
@@ -236,11 +272,7 @@ function Accounts(): ReactNode {
                 {
                   title: t('account.state'),
                   dataIndex: 'isDisabled',
-                  render: (isDisabled: boolean) => (
-                    <Tag color={isDisabled ? 'red' : 'green'}>
-                      {t(isDisabled ? 'account.disabled' : 'account.enabled')}
-                    </Tag>
-                  ),
+                  render: (_, account) => <StateTag account={account} />,
                 },
                 {
                   title: '',
@@ -265,6 +297,9 @@ function Accounts(): ReactNode {
                           <Button size="small">{t('account.revoke')}</Button>
                         </Popconfirm>{' '}
                         {isApiClient(account.roles) ? <KeyButton account={account} again={again} /> : null}
+                        {isApiClient(account.roles) || account.accountId === own.accountId ? null : (
+                          <ResetButton account={account} again={again} />
+                        )}
                       </>
                     ) : null,
                 },
@@ -291,6 +326,7 @@ export default function AccountsPage(): ReactNode {
   return (
     <>
       <h1>{t('nav.accounts')}</h1>
+      <TwoPeopleHelp />
       <Accounts />
     </>
   );

@@ -1,4 +1,5 @@
 /** Page for two-person approvals. */
+import { useQuery } from '@tanstack/react-query';
 import { App, Button, Card, Form, Input, InputNumber, Tag } from 'antd';
 import { useState, type ReactNode } from 'react';
 import type { ApprovalView } from '../api.ts';
@@ -14,7 +15,9 @@ import { hasRole, useSite } from '../../../ui/site-context.ts';
 import { isRecordingKind, REQUEST_READER_ROLES } from '../../recordings/model/access-request.ts';
 import { RecordingInbox } from '../../recordings/ui/request-list.tsx';
 import { useReloadOnChange } from './use-reload-on-change.ts';
+import { Confirmations, TwoPeopleHelp } from './confirmations.tsx';
 
+const REFRESH_MS = 5000;
 const COLOURS: Readonly<Record<string, string>> = { pending: 'gold', approved: 'green', refused: 'red' };
 
 interface RequestValues {
@@ -151,7 +154,10 @@ function Decisions({ one, done }: DecisionProps): ReactNode {
 export function Approval({ one, done }: DecisionProps): ReactNode {
   const t = useTexts();
   const { settings } = useSite();
-  const isOfNode = findApprovalAction(one.kind)?.about === 'node';
+  const action = findApprovalAction(one.kind);
+  const isOfNode = action?.about === 'node';
+  const isOverride = one.kind === 'consoleOverride';
+  const roles = action?.approvers.map((role) => codeText(t, 'role', role)).join(', ') ?? '';
   const subject = isOfNode ? one.subject.toUpperCase() : one.subject;
   const at = (wallMs: number): string => timeText(wallMs, settings.zone, true);
   return (
@@ -168,12 +174,16 @@ export function Approval({ one, done }: DecisionProps): ReactNode {
           <a href={`#/sharing/${one.subject}`}>{t('sharing.review')}</a>
         </div>
       )}
-      <p>{codeText(t, 'recordPurpose', one.reason)}</p>
+      <p>{isOverride ? t('approval.overrideHelp') : codeText(t, 'recordPurpose', one.reason)}</p>
       <p className="hint">
         {t('approval.by', { name: one.requestedByName, time: at(one.requestedWallMs) })}
-        {one.state === 'pending' ? ` · ${t('approval.until', { time: at(one.expiresWallMs) })}` : ''}
+        {(one.state === 'pending' || one.isUsable) && !isOverride
+          ? ` · ${t('approval.until', { time: at(one.expiresWallMs) })}`
+          : ''}
         {one.decidedByName === null ? '' : ` · ${t('approval.decidedBy', { name: one.decidedByName })}`}
       </p>
+      {one.state === 'pending' ? <p className="hint">{t('approval.approvers', { roles })}</p> : null}
+      {one.isUsable ? <p>{t('approval.usable')}</p> : null}
       {one.decisionNote === null ? null : <p>{t('approval.note', { note: one.decisionNote })}</p>}
       <Decisions one={one} done={done} />
     </Card>
@@ -198,9 +208,16 @@ export default function ApprovalsPage(): ReactNode {
   const { account } = useSite();
   const [isAsking, setAsking] = useState(false);
   const { query, found, isWhole, readOlder } = useLongList(['approvals'], readApprovals, approvalIdOf);
-  const again = (): void => void query.refetch();
+  const people = useQuery({
+    queryKey: ['confirmations'],
+    queryFn: () => callApi('GET /api/confirmations'),
+    refetchInterval: REFRESH_MS,
+  });
+  const again = (): void => void Promise.all([query.refetch(), people.refetch()]);
   useReloadOnChange(again);
-  const others = found.filter(({ kind }) => !isRecordingKind(kind));
+  const others = found.filter(
+    ({ kind, state }) => !isRecordingKind(kind) && (kind !== 'consoleOverride' || state !== 'pending'),
+  );
   return (
     <>
       <div className="page-head">
@@ -216,6 +233,11 @@ export default function ApprovalsPage(): ReactNode {
           </Button>
         ) : null}
       </div>
+      <TwoPeopleHelp />
+      {people.data?.overrides.map((one) => (
+        <Approval key={one.approvalId} one={one} done={again} />
+      ))}
+      {people.data === undefined ? null : <Confirmations view={people.data} done={again} />}
       {hasRole(account, ...REQUEST_READER_ROLES) ? <RecordingInbox /> : null}
       <QueryResult
         query={query}

@@ -13,6 +13,7 @@ import { uploadInChunks } from '../../../ui/upload.ts';
 import { OperationPreview } from '../../operations/ui/operation-progress.tsx';
 import { bytesText } from '../../recording-storage/model/bytes-text.ts';
 import type { BackupsView } from '../api.ts';
+import { ApprovalGate } from '../../accounts/ui/approval-gate.tsx';
 
 type Backup = BackupsView['backups'][number];
 
@@ -114,9 +115,11 @@ export function BackupList(props: {
   );
   const actionsOf = ({ backupId }: Backup): ReactNode => (
     <Space>
-      <Button size="small" download href={urlOf('/api/backups/:backupId/file', { params: { backupId } })}>
-        {t('backups.download')}
-      </Button>
+      <ApprovalGate kind="downloadBackup" subject={backupId} label={t('backups.askDownload')}>
+        <Button size="small" download href={urlOf('/api/backups/:backupId/file', { params: { backupId } })}>
+          {t('backups.download')}
+        </Button>
+      </ApprovalGate>
       <Button
         size="small"
         disabled={start.isPending}

@@ -15,9 +15,11 @@ import { OperationProgress, OperationState } from '../../operations/ui/operation
 import { useOperationTexts } from '../../operations/ui/use-operation-texts.ts';
 import { BackupList } from './backup-list.tsx';
 import { KitCard, ScheduleCard } from './setup-cards.tsx';
+import { RECENT_APPROVALS } from '../../accounts/ui/approval-gate.tsx';
 
 const REFRESH_MS = 5000;
 const DRAWER_WIDTH = 640;
+const APPROVED_KINDS = ['restore', 'downloadBackup', 'saveKit'];
 const KINDS = ['backup', 'backupCheck', 'restore'];
 
 async function readHistory(): Promise<readonly Operation[]> {
@@ -83,9 +85,7 @@ export default function BackupsPage(): ReactNode {
     refetchInterval: REFRESH_MS,
   });
   const approvals = useQuery({
-    queryKey: ['restore-approvals'],
-    queryFn: () => callApi('GET /api/approvals', { query: { limit: 50 } }),
-    refetchInterval: REFRESH_MS,
+    ...RECENT_APPROVALS,
     enabled: hasRole(account, ...APPROVAL_READERS),
   });
   const refresh = (): void => {
@@ -102,7 +102,7 @@ export default function BackupsPage(): ReactNode {
     <>
       <h1>{t('nav.backups')}</h1>
       {approvals.data
-        ?.filter(({ kind, state }) => kind === 'restore' && state === 'pending')
+        ?.filter(({ kind, state }) => APPROVED_KINDS.includes(kind) && state === 'pending')
         .map((one) => (
           <Approval key={one.approvalId} one={one} done={showRunning} />
         ))}

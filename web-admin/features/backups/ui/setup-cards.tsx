@@ -10,6 +10,7 @@ import { hasRole, useSite } from '../../../ui/site-context.ts';
 import type { BackupSchedule, BackupsView } from '../api.ts';
 import { KIT_ROLES } from '../model/roles.ts';
 import { ImportKitDialog, KitDialog } from './kit-dialog.tsx';
+import { ApprovalGate } from '../../accounts/ui/approval-gate.tsx';
 
 interface Props {
   readonly view: BackupsView;
@@ -107,9 +108,8 @@ export function KitCard({ view: { kitWallMs, schedule }, onChanged }: Props): Re
     setDialog(undefined);
     onChanged();
   };
-  const buttons = (['saveKit', 'importKit'] as const).map((name) => (
+  const button = (name: 'saveKit' | 'importKit'): ReactNode => (
     <Button
-      key={name}
       size="small"
       onClick={() => {
         setDialog(name);
@@ -117,12 +117,20 @@ export function KitCard({ view: { kitWallMs, schedule }, onChanged }: Props): Re
     >
       {t(`backups.${name}`)}
     </Button>
-  ));
+  );
+  const buttons = (
+    <Space>
+      <ApprovalGate kind="saveKit" subject={settings.siteId} label={t('backups.askKit')}>
+        {button('saveKit')}
+      </ApprovalGate>
+      {button('importKit')}
+    </Space>
+  );
   return (
     <Card
       size="small"
       title={t('backups.kit')}
-      extra={hasRole(account, ...KIT_ROLES) ? <Space>{buttons}</Space> : null}
+      extra={hasRole(account, ...KIT_ROLES) ? buttons : null}
       style={{ height: '100%' }}
     >
       <p className="hint">{t('backups.kitHelp')}</p>

@@ -4,7 +4,7 @@ import { useEffect, useState, type ReactNode } from 'react';
 import type { SessionView } from '../api.ts';
 import { callApi, toApiError, type ApiError } from '../../../ui/api.ts';
 import { useSubmission } from '../../../ui/form-frame.tsx';
-import { useI18n, useTexts } from '../../../ui/i18n.tsx';
+import { codeText, useI18n, useTexts } from '../../../ui/i18n.tsx';
 import { LanguageButton } from '../../../ui/language-button.tsx';
 import { ErrorNotice } from '../../../ui/notice.tsx';
 import { authenticateWithPasskey } from '../../../ui/passkeys.ts';
@@ -53,7 +53,7 @@ function PasswordStep({ setSession }: StepProps): ReactNode {
   );
 }
 
-function FirstStep({ setSession }: StepProps): ReactNode {
+function FirstStep({ session, setSession }: StepProps): ReactNode {
   const t = useTexts();
   const [form] = Form.useForm<{ code: string; name: string; displayName: string; password: string }>();
   const { isBusy, notice, send } = useSubmission(form);
@@ -67,8 +67,13 @@ function FirstStep({ setSession }: StepProps): ReactNode {
         send(() => callApi('POST /api/session/first', { body }), setSession);
       }}
     >
-      <Typography.Paragraph>{t('first.intro')}</Typography.Paragraph>
-      <Form.Item name="code" label={t('first.code')} rules={needed} extra={t('first.codeHelp')}>
+      <Typography.Paragraph>{t(session.isFirst ? 'first.intro' : 'first.founderIntro')}</Typography.Paragraph>
+      <Form.Item
+        name="code"
+        label={t('first.code')}
+        rules={needed}
+        extra={session.isFirst ? t('first.codeHelp') : null}
+      >
         <Input autoComplete="off" autoFocus maxLength={40} />
       </Form.Item>
       <Form.Item name="name" label={t('login.name')} rules={needed}>
@@ -90,6 +95,71 @@ function FirstStep({ setSession }: StepProps): ReactNode {
         {t('first.make')}
       </Button>
     </Form>
+  );
+}
+
+function EnrolmentCodeStep({ setSession }: StepProps): ReactNode {
+  const t = useTexts();
+  const { message } = App.useApp();
+  const [form] = Form.useForm<{ name: string; code: string; password?: string }>();
+  const { isBusy, notice, send } = useSubmission(form);
+  const needed = [{ required: true, message: t('login.needed') }];
+  const done = (session: SessionView): void => {
+    if (session.state === 'none') void message.success(t('enrolment.nowLogIn'));
+    setSession(session);
+  };
+  return (
+    <Form
+      form={form}
+      layout="vertical"
+      requiredMark={false}
+      onFinish={({ password = '', ...fields }) => {
+        const body = password === '' ? fields : { ...fields, password };
+        send(() => callApi('POST /api/session/enrolment', { body }), done);
+      }}
+    >
+      <Typography.Paragraph>{t('enrolment.intro')}</Typography.Paragraph>
+      <Form.Item name="name" label={t('login.name')} rules={needed}>
+        <Input autoComplete="username" autoFocus maxLength={64} />
+      </Form.Item>
+      <Form.Item name="code" label={t('enrolment.code')} rules={needed}>
+        <Input autoComplete="off" maxLength={40} />
+      </Form.Item>
+      <Form.Item name="password" label={t('enrolment.password')} extra={t('enrolment.passwordHelp')}>
+        <Input.Password autoComplete="new-password" maxLength={128} />
+      </Form.Item>
+      {notice}
+      <Button type="primary" htmlType="submit" block size="large" loading={isBusy} className="gap-above">
+        {t('login.next')}
+      </Button>
+    </Form>
+  );
+}
+
+const WAYS = { password: PasswordStep, enrolment: EnrolmentCodeStep, founder: FirstStep } as const;
+
+/** The first step on a site that has accounts: a password, or one of the one-time codes. */
+function EntryStep({ session, setSession }: StepProps): ReactNode {
+  const t = useTexts();
+  const [way, setWay] = useState<keyof typeof WAYS>('password');
+  const Step = WAYS[way];
+  const others = way === 'password' ? (['enrolment', 'founder'] as const) : (['password'] as const);
+  return (
+    <>
+      <Step
+        session={session}
+        setSession={(next) => {
+          setWay('password');
+          setSession(next);
+        }}
+      />
+      {way === 'password' ? <SsoButton session={session} setSession={setSession} /> : null}
+      {others.map((other) => (
+        <Button key={other} type="link" block onClick={() => setWay(other)}>
+          {t(`login.way.${other}`)}
+        </Button>
+      ))}
+    </>
   );
 }
 
@@ -308,6 +378,27 @@ export function GivenPasswordPage({ session, setSession }: StepProps): ReactNode
   );
 }
 
+/** Shown while none of the account's roles is in effect. */
+export function UnconfirmedPage({ session, setSession }: StepProps): ReactNode {
+  const t = useTexts();
+  const { isBusy, notice, send } = useSubmission();
+  const roles = session.account?.pendingRoles.map((role) => codeText(t, 'role', role)).join(', ') ?? '';
+  const logOut = (): void => {
+    send(() => callApi('DELETE /api/session').then(() => callApi('GET /api/session')), setSession);
+  };
+  return (
+    <LoginFrame node={session.node}>
+      <p>{t('confirmation.own.confirmation', { roles })}</p>
+      <h2>{t('confirmation.ownCode', { code: session.account?.checkCode ?? '' })}</h2>
+      <p className="hint">{t('confirmation.ownHelp')}</p>
+      {notice}
+      <Button block loading={isBusy} onClick={logOut}>
+        {t('head.logout')}
+      </Button>
+    </LoginFrame>
+  );
+}
+
 export function LoginPage(props: StepProps & GateProps): ReactNode {
   const t = useTexts();
   const { session, setSession } = props;
@@ -347,10 +438,7 @@ export function LoginPage(props: StepProps & GateProps): ReactNode {
       ) : session.isFirst ? (
         <FirstStep {...props} />
       ) : (
-        <>
-          <PasswordStep {...props} />
-          <SsoButton {...props} />
-        </>
+        <EntryStep {...props} />
       )}
       {session.demoRoles === undefined ? null : toggleForm(t('demo.back'))}
     </LoginFrame>

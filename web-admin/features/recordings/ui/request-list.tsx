@@ -9,7 +9,7 @@ import { codeText, useTexts } from '../../../ui/i18n.tsx';
 import { useLivePart } from '../../../ui/live.ts';
 import { LoadOlder, PAGE_SIZE, useLongList } from '../../../ui/long-list.tsx';
 import { QueryResult } from '../../../ui/notice.tsx';
-import { hasRole, useSite } from '../../../ui/site-context.ts';
+import { useSite } from '../../../ui/site-context.ts';
 import { useReloadOnChange } from '../../accounts/ui/use-reload-on-change.ts';
 import type { BreakGlassView, RequestView } from '../api.ts';
 import { RequestCard } from './request-card.tsx';
@@ -59,10 +59,9 @@ function BreakGlass({
   readonly done: () => void;
 }): ReactNode {
   const t = useTexts();
-  const { account, settings } = useSite();
+  const { settings } = useSite();
   const [isReviewing, setReviewing] = useState(false);
-  const { grantId, requesterId, requesterName, callId, wallMs, reason } = access;
-  const mayReview = hasRole(account, 'securityAdministrator') && requesterId !== account.accountId;
+  const { grantId, mayReview, requesterName, callId, wallMs, reason } = access;
   const title = t(access.isPatientRecord === true ? 'breakGlass.usedForRecord' : 'breakGlass.used', {
     name: requesterName,
     callId,

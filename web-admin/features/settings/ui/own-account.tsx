@@ -41,6 +41,7 @@ function Passkeys(): ReactNode {
   };
   return (
     <>
+      <p className="hint">{t('confirmation.ownCode', { code: account.checkCode ?? '' })}</p>
       <ul className="plain">
         {account.passkeys.map((passkey) => (
           <li key={passkey.id}>

@@ -52,7 +52,7 @@ function stepOf(path: string): number {
 
 function Result({ result }: { readonly result: SetupResult }): ReactNode {
   const t = useTexts();
-  const { steps, joinKey, firstCode, ceremony, panelUrl } = result;
+  const { steps, joinKey, firstCode, founderCodes, ceremony, panelUrl } = result;
   return (
     <Flex vertical gap="small">
       {steps.map(({ id, problem }) => (
@@ -77,6 +77,13 @@ function Result({ result }: { readonly result: SetupResult }): ReactNode {
           </Typography.Text>
         </>
       )}
+      <h2>{t('setup.founders')}</h2>
+      {founderCodes?.map((code) => (
+        <Typography.Text key={code} code copyable>
+          {code}
+        </Typography.Text>
+      ))}
+      <p>{t(founderCodes === undefined ? 'setup.foundersLater' : 'setup.foundersHint')}</p>
       {ceremony === undefined ? null : (
         <>
           <h2>{t('setup.ceremony')}</h2>

@@ -1,0 +1,22 @@
+import { findApprovalAction } from '../../../web-admin/auth/model/approval-actions.js';
+import { assert } from '../assert.js';
+import type { OpenedPanel } from './open-panel.js';
+import { post } from './visit.js';
+
+/** Approves every pending request of an in-memory panel as a new, confirmed user. Fails if there is none. */
+export async function approvePending(panel: OpenedPanel): Promise<void> {
+  const pending = panel.identity.options.cache.approvals.filter(
+    ({ state, expiresWallMs }) => state === 'pending' && expiresWallMs > panel.clock.wallMs(),
+  );
+  assert.ok(pending.length > 0, 'a request is pending');
+  for (const { kind, approvalId } of pending) {
+    const cookie = await panel.logIn(findApprovalAction(kind)?.approvers.slice(0, 1) ?? []);
+    const { body } = await post(
+      panel,
+      `/api/approvals/${approvalId}/decision`,
+      { decision: 'approve' },
+      cookie,
+    );
+    assert.is(body.state, 'approved', JSON.stringify(body));
+  }
+}

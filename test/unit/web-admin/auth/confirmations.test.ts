@@ -1,0 +1,200 @@
+import type { AccountsContract } from '../../../../cluster/contracts/accounts.js';
+import { createClient } from '../../../../cluster/contracts/contract.js';
+import {
+  CONFIRMED,
+  decideRestored,
+  findSoleFounder,
+} from '../../../../cluster/store/identity/account-trust.js';
+import type { SignIn } from '../../../../firmware-config/schema/sign-in.js';
+import { withApproval } from '../../../../web-admin/auth/approvals.js';
+import type { ApiResponse } from '../../../../web-admin/http/contract.js';
+import { DIRECTORY_GROUPS } from '../../../support/panel/directory-contract.js';
+import { FakeEnterpriseDirectory } from '../../../support/panel/fake-enterprise-directory.js';
+import {
+  FIRST_CODE,
+  openPanel,
+  type OpenedPanel,
+  type PanelSetup,
+} from '../../../support/panel/open-panel.js';
+import { Person } from '../../../support/panel/person.js';
+import { assert, assertRejects, spec } from '../../../support/spec.js';
+
+const HOUR_MS = 3_600_000;
+const RESET = { resetSecondFactor: true };
+
+const consoleOf = ({ operations }: OpenedPanel) =>
+  createClient<AccountsContract>(async (method, params) => operations.commands[method]!(params));
+
+async function alarmsOf({ live }: OpenedPanel): Promise<readonly string[]> {
+  const { alarms = [] } = await live.snapshot();
+  return alarms.map(({ code }) => code).filter((code) => /^(setUp|accounts|console)/.test(code));
+}
+
+/** Two founders finish the set-up. */
+async function openClinic(setup: PanelSetup = {}) {
+  const panel = await openPanel(setup);
+  const li = await Person.at(panel, 'li').found(FIRST_CODE);
+  assert.equal(await alarmsOf(panel), ['setUpUnfinished']);
+  const { codes } = await consoleOf(panel)('issueFounderCodes');
+  const wang = await Person.at(panel, 'wang').found(codes[0]!);
+  assert.equal(await alarmsOf(panel), []);
+  return { panel, li, wang, codes };
+}
+
+async function recover(panel: OpenedPanel, admin: Person, owner: Person): Promise<void> {
+  const { enrolmentCode } = await admin.change(owner.name, RESET);
+  await panel.clock.advance(60_000);
+  await owner.enrol(enrolmentCode);
+}
+
+/** Returns the ID of the review. */
+async function confirmAtConsole(panel: OpenedPanel, owner: Person, by: string): Promise<string> {
+  const { checkCode = '' } = await owner.account();
+  await consoleOf(panel)('confirmAccount', { name: owner.name, checkCode, by });
+  return (await owner.call<ApiResponse<'GET /api/confirmations'>>('confirmations')).overrides[0]!.approvalId;
+}
+
+spec('set-up', (it) => {
+  it('ends with the second founder and never returns; a code works once and expires', async () => {
+    const { panel, li, wang, codes } = await openClinic();
+    assert.is(await wang.approve(await li.request('general', 'x')), 'ok');
+    for (const code of [FIRST_CODE, codes[0]!])
+      await assertRejects(Person.at(panel, 'puppet').found(code), /PANEL_ALREADY_SET_UP/);
+    await li.change('wang', { ...RESET, isDisabled: true, roles: ['agent'] });
+    assert.equal(await alarmsOf(panel), []);
+    await assertRejects(consoleOf(panel)('issueFounderCodes'), /issued only/);
+    await panel.clock.advance(72 * HOUR_MS);
+    await assertRejects(Person.at(panel, 'late').found(codes[1]!), /PANEL_ALREADY_SET_UP/);
+  });
+
+  it("passes from a rebuilt site's first founder to the people of a restored backup", () => {
+    const base = { displayName: '', roles: ['operations'], departments: [], passkeys: [], isDisabled: false };
+    const saved = { ...base, accountId: 'old', name: 'old', revision: 1, changedBy: '', changedWallMs: 0 };
+    const founder = { ...saved, accountId: 'new', trust: CONFIRMED, founderCodes: [] };
+    assert.equal(decideRestored([founder, founder], [founder]), [founder]);
+    const restored = decideRestored([founder, founder], [saved, founder]);
+    assert.equal([restored[0], restored[1]?.roles, findSoleFounder(restored)], [saved, [], undefined]);
+  });
+});
+
+spec('a lost phone', (it) => {
+  it('is recovered by two colleagues, and the owner is told of the reset', async () => {
+    const { panel, li, wang, codes } = await openClinic();
+    const chen = await Person.at(panel, 'chen').found(codes[1]!);
+    const earlier = await chen.request('general', 'x');
+    const { enrolmentCode } = await li.change('chen', RESET);
+    assert.is(await chen.attempt('live'), 'PANEL_NOT_LOGGED_IN');
+    await panel.clock.advance(60_000);
+    chen.password = 'a chosen password 8';
+    await chen.enrol(enrolmentCode);
+    await assertRejects(Person.at(panel, 'chen').logIn(), /PANEL_ACCOUNT_RESET.*by li/);
+    await assertRejects(Person.at(panel, 'chen').enrol(enrolmentCode), /PANEL_WRONG_ENROLMENT_CODE/);
+    assert.is((await chen.account()).reset?.byName, 'li');
+    assert.not.match(await li.send('confirmations'), /checkCode|hash/i);
+    assert.equal([await li.vouchFor(chen), await li.vouchFor(chen)], ['ok', 'PANEL_TWO_CONFIRMERS']);
+    assert.equal(
+      [await chen.attempt('live'), await alarmsOf(panel)],
+      ['PANEL_NOT_CONFIRMED', ['accountsUnconfirmed']],
+    );
+    assert.is(await wang.vouchFor(chen), 'ok');
+    assert.is(await li.approve(await chen.request('general', 'y')), 'ok');
+    assert.is(await wang.approve(earlier), 'PANEL_REQUESTER_CHANGED');
+    assert.equal(await alarmsOf(panel), []);
+  });
+
+  it('is recovered in a two-person clinic at the console, with an alarm that lasts until the other closes it', async () => {
+    const { panel, li, wang } = await openClinic();
+    await recover(panel, li, wang);
+    const review = await confirmAtConsole(panel, wang, 'LI');
+    assert.is(await li.approve(review), 'PANEL_APPROVAL_REFUSED');
+    assert.is(
+      await li.attempt(`approvals/${review}/decision`, { decision: 'withdraw' }),
+      'PANEL_APPROVAL_REFUSED',
+    );
+    await panel.clock.advance(10 * 24 * HOUR_MS);
+    await panel.identity.options.cache.refresh();
+    assert.equal(await alarmsOf(panel), ['consoleOverride']);
+    assert.is(await (await wang.logIn()).approve(review), 'ok');
+    assert.equal(await alarmsOf(panel), []);
+  });
+
+  it('is recovered at the console alone, and a third person rather than the owner closes the alarm', async () => {
+    const { panel, li, wang } = await openClinic();
+    await li.change('wang', { isDisabled: true });
+    await panel.clock.advance(60_000);
+    await wang.enrol((await consoleOf(panel)('resetAccount', { name: 'wang' })).code);
+    const review = await confirmAtConsole(panel, wang, 'an engineer');
+    assert.equal([await wang.approve(review), await li.approve(review)], ['PANEL_APPROVAL_REFUSED', 'ok']);
+  });
+
+  it("needs the enrolment code and the directory's password for a directory account", async () => {
+    const groups = [{ group: DIRECTORY_GROUPS[0]!.group, roles: ['operations'], departments: [] }];
+    const settings = { ldap: { groups } } as unknown as SignIn;
+    const { panel, li, wang } = await openClinic({
+      providers: { settings, directory: new FakeEnterpriseDirectory() },
+    });
+    const owner = Object.assign(Person.at(panel, 'li.na'), { password: 'right of li.na' });
+    await owner.logIn();
+    const { enrolmentCode: code } = await li.change('li.na', RESET);
+    await assertRejects(owner.logIn(), /PANEL_ACCOUNT_RESET/);
+    await assertRejects(owner.enrol(code), /PANEL_MANAGED_EXTERNALLY/);
+    assert.match(await owner.send('session/enrolment', { name: 'li.na', code }), /"state":"none"/);
+    await panel.clock.advance(60_000);
+    await owner.logIn();
+    for (const one of [li, wang]) await one.vouchFor(owner);
+    assert.equal((await (await owner.logIn()).account()).roles, ['operations']);
+  });
+});
+
+spec('a vote for an account', (it) => {
+  it('needs an enrolled owner, and is void once the credentials or roles change', async () => {
+    const { panel, li, wang } = await openClinic();
+    const { accountId, enrolmentCode } = await li.create('chen', ['supervisor']);
+    const path = `accounts/${accountId}/confirmation`;
+    assert.is(await wang.attempt(path, { checkCode: 'x' }), 'PANEL_NOT_ENROLLED');
+    const chen = await Person.at(panel, 'chen').enrol(enrolmentCode);
+    for (const tamper of [
+      () => li.change('chen', { roles: ['dutyManager'] }),
+      () => recover(panel, li, chen),
+    ]) {
+      const { checkCode } = await chen.account();
+      assert.is(await wang.vouchFor(chen), 'ok');
+      await tamper();
+      assert.is(await li.attempt(path, { checkCode }), 'PANEL_WRONG_CHECK_CODE');
+    }
+    assert.is(await li.vouchFor(chen), 'ok');
+    assert.equal((await chen.account()).roles, []);
+  });
+});
+
+spec('the approval of an exact request', (it) => {
+  it('needs no quorum, survives a failure, is used once, expires, and ends with its approver', async () => {
+    const { panel, li, wang } = await openClinic();
+    const { identity } = panel;
+    const { cache } = identity.options;
+    const run = (work = async () => 'done') =>
+      withApproval(identity, cache.findByName('li')!, { kind: 'saveKit', subject: 'box' }, work);
+    const approve = async (): Promise<void> => {
+      await assertRejects(run(), /waiting for another person/);
+      const pending = cache.approvals.filter(({ state }) => state === 'pending');
+      assert.equal([pending.length, await wang.approve(pending[0]!.approvalId)], [1, 'ok']);
+    };
+    panel.store.isUnavailable = true;
+    await approve();
+    await assertRejects(
+      run(() => Promise.reject(new Error('disk full'))),
+      /disk full/,
+    );
+    assert.equal(
+      (await Promise.allSettled([run(), run()])).map(({ status }) => status),
+      ['fulfilled', 'rejected'],
+    );
+    await approve();
+    await panel.clock.advance(24 * HOUR_MS);
+    for (const one of [li, wang]) await one.logIn();
+    await approve();
+    panel.store.isUnavailable = false;
+    await li.change('wang', { isDisabled: true });
+    await assertRejects(run(), /waiting for another person/);
+  });
+});
