@@ -67,7 +67,7 @@ const PANEL_IMPORTS = [
   `^cluster/.*${PORT}`,
   '^cluster/pki/(credentials|signature)[.]ts$',
   '^cluster/store/(cdr/call-numbers|retry-during-election)[.]ts$',
-  '^cluster/(conversations|pdf|qualifications|risk|tickets)/',
+  '^cluster/(conversations|outbound|pdf|qualifications|risk|tickets)/',
   '^cluster/dr/(errors|held-work|preconditions)[.]ts$',
   '^cluster/sm/(profile|reencrypt-fields|sm4)[.]ts$',
 ];
@@ -125,7 +125,8 @@ const PACKAGE_ROOMS = [
     names: 'mammoth|marked',
     room: '^web-admin/features/knowledge/convert-article-main[.]ts$',
   },
-  { package: 'nodemailer', names: 'nodemailer', room: '^web-admin/features/alerts/send-message[.]ts$' },
+  { package: 'nodemailer', names: 'nodemailer', room: '^cluster/outbound/mail[.]ts$' },
+  { package: 'smpp', names: 'smpp', room: '^(appliance/business/sms/gateways|cluster/sms|ops/lab/sms)/' },
   { package: 'fastify', names: 'fastify|fastify-plugin|@fastify/[^/]+', room: '^web-admin/' },
   { package: 'argon2', names: '@node-rs/argon2', room: '^web-admin/auth/passwords[.]ts$' },
   { package: 'pdfkit', names: 'pdfkit', room: '^cluster/pdf/create-pdf[.]ts$' },

@@ -20,6 +20,8 @@ import { systemRng, type Rng } from '../cluster/base/rng.js';
 import { openServiceNotify } from '../cluster/base/service-notify.js';
 import { DEMO_LOGIN_FLAG } from '../cluster/contracts/demo-login.js';
 import { createClient, type Client, type Contract } from '../cluster/contracts/contract.js';
+import type { Connector } from '../cluster/outbound/connector.js';
+import { openConnector } from '../cluster/outbound/open-connector.js';
 import { readCredentials, type Credentials } from '../cluster/pki/credentials.js';
 import { mtlsClient } from '../cluster/pki/mtls-rpc.js';
 import { isIsolated } from '../cluster/site-role/site-role-monitor.js';
@@ -105,6 +107,7 @@ interface Parts extends Configs {
   readonly rng: Rng;
   readonly log: Log;
   readonly dataKey: DataKey;
+  readonly connector: Connector;
   readonly hasDemoLogin: boolean;
 }
 
@@ -128,13 +131,13 @@ async function openJournal({ node, clock, rng, log }: Parts, store: FailoverStor
   return outbox;
 }
 
-function openIdentityProviders({ site, clock, log }: Parts): IdentityProviders {
+function openIdentityProviders({ site, connector, clock, log }: Parts): IdentityProviders {
   const { signIn: settings = {} } = site;
   const { ldap, oidc } = settings;
   return {
     settings,
     ...(ldap === undefined ? {} : { directory: new LdapDirectory({ settings: ldap, clock, log }) }),
-    ...(oidc === undefined ? {} : { signIn: new OidcSignIn({ settings: oidc, clock, log }) }),
+    ...(oidc === undefined ? {} : { signIn: new OidcSignIn({ settings: oidc, connector, clock, log }) }),
   };
 }
 
@@ -316,7 +319,7 @@ function openAudit(
 }
 
 function openAlerts(
-  { site, node, own, dataKey, clock, log }: Parts,
+  { site, node, own, dataKey, connector, clock, log }: Parts,
   needs: { readonly store: StorePort; readonly peers: HttpsPeers; readonly live: LiveMonitor },
 ): AlertService {
   const path = panelFiles(node).alerts;
@@ -326,7 +329,7 @@ function openAlerts(
     node: own.id,
     dataKey,
     file: { read: () => findFileText(path), write: (text) => replaceFile(path, text) },
-    send: sendMessage,
+    send: (...message) => sendMessage(connector, ...message),
     commands: openLocalCommands({ runFolder: node.paths.run, clock }),
     clock,
     log: log.child({ part: 'alerts' }),
@@ -395,7 +398,6 @@ async function main(): Promise<void> {
   const rng = systemRng();
   const log = openLog({ name: 'admin', node: own.id, level: node.logLevel });
   const dataKey = await DataKey.read(dataKeyFile(node, 'admin'));
-  const parts: Parts = { ...configs, clock, rng, log, dataKey, hasDemoLogin };
   if (hasDemoLogin) log.warn('demo login is enabled: any client that reaches the panel can log in');
   const stop = new AbortController();
 
@@ -406,6 +408,8 @@ async function main(): Promise<void> {
     clock,
   });
   dataKey.follow(store, clock);
+  const connector = openConnector({ site, nodeId: own.id, store, clock, log });
+  const parts: Parts = { ...configs, clock, rng, log, dataKey, connector, hasDemoLogin };
   const local = await LocalLog.open({ folder: panelFiles(node).auditLog, node: own.id, clock, rng, log });
   const { identity, tls, firstCode } = await openIdentity(parts, store, local, stop.signal);
   const { cache, tokens } = identity.options;
@@ -489,6 +493,7 @@ async function main(): Promise<void> {
       credentials: () => certificate.get(),
       schedule: (task) => scheduled.push(task),
       isTaskRunner: isOurs,
+      connector,
       clock,
       log,
     },

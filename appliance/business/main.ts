@@ -10,6 +10,7 @@ import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.
 import { serveRpc } from '../../cluster/base/local-rpc.js';
 import { openLog } from '../../cluster/base/log.js';
 import { openServiceNotify } from '../../cluster/base/service-notify.js';
+import { openConnector } from '../../cluster/outbound/open-connector.js';
 import { findSiteRole, isDrSending } from '../../cluster/site-role/site-role-monitor.js';
 import { DataKey } from '../../cluster/store/data-key.js';
 import { openStore } from '../../cluster/store/open-store.js';
@@ -52,6 +53,7 @@ async function main(): Promise<void> {
       store: new BusinessStore(store, clock),
       dataKey,
       isServing,
+      connector: openConnector({ site, nodeId: own.id, store, clock, log }),
       clock,
       log,
     },

@@ -41,7 +41,8 @@ declare module 'smpp' {
   const smpp: {
     readonly PDU: new (command: string, fields: object) => Pdu;
     readonly errors: Readonly<Record<string, number>>;
-    connect(options: object): Session;
+    /** `connect` is left out, because the socket must come from cluster/outbound. */
+    readonly Session: new (options: { readonly socket: Socket }) => Session;
     createServer(onSession: (session: Session) => void): Server;
   };
   export default smpp;

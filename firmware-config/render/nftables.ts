@@ -14,6 +14,8 @@ import type { Telephony } from '../schema/telephony.js';
 import { mediaNetworksOf } from '../derive/media-networks.js';
 import { findPartner, getHost, getNode, hostsOf, type Site } from '../derive/site-nodes.js';
 import { findVault, vaultsOf } from '../derive/vaults.js';
+import { planServices } from '../services/plan-services.js';
+import { raftLoopback } from './rqlited-arguments.js';
 
 /** Path of the file on a node, from which the packet filter unit loads it. */
 export function nftablesPath(node: NodeConfig): string {
@@ -236,6 +238,32 @@ function inputChain(site: Site, node: NodeConfig): string[] {
   ];
 }
 
+/** Opens the loopback ports that do not authenticate their clients only to root and to the services that need them. */
+function loopbackChain(site: Site, node: NodeConfig): string[] {
+  const { rtpengineHttp, dtmfLog, recorderRtp, mixerRtp, rqliteRaft } = site.ports;
+  const services = planServices(site, node);
+  const usersOf = (...names: readonly string[]): string =>
+    services.flatMap(({ name, user }) => (names.includes(name) ? `"${user}"` : [])).join(', ');
+  const onlyFor = (...names: readonly string[]): string =>
+    `meta skuid != { "root", ${usersOf(...names)} } drop`;
+  const raftPorts = `${String(rqliteRaft)}-${String(lastEpochRaftPort(rqliteRaft))}`;
+  const mediaRules = [
+    `    ip daddr 127.0.0.1 tcp dport ${String(rtpengineHttp)} ${onlyFor('calls', 'node')}`,
+    `    ip daddr 127.0.0.1 udp dport ${String(rtpengineHttp)} ${onlyFor('calls')}`,
+    `    ip daddr 127.0.0.1 udp dport ${String(dtmfLog)} ${onlyFor('rtpengine')}`,
+    "    # A trunk's host name or a phone's contact must not lead SIP into the internal audio streams.",
+    `    ip daddr 127.0.0.0/8 udp dport { ${String(recorderRtp)}, ${String(mixerRtp)} } meta skuid ${usersOf('sip-engine')} drop`,
+  ];
+  return [
+    '  chain to-loopback {',
+    '    type filter hook output priority filter; policy accept;',
+    '    oif != lo accept',
+    `    ip daddr ${raftLoopback(site, node)} tcp dport ${raftPorts} ${onlyFor('raft-guard')}`,
+    ...(getNode(site, node.nodeId).role === 'full' ? mediaRules : []),
+    '  }',
+  ];
+}
+
 function serviceRules(site: Site, node: NodeConfig, telephony: Telephony | undefined): string[] {
   if (telephony === undefined)
     throw new RangeError(`node ${node.nodeId} handles calls but has no telephony config`);
@@ -262,6 +290,7 @@ export function renderNftables(site: Site, node: NodeConfig, telephony: Telephon
     ...(role === 'full' ? serviceRules(site, node, telephony) : []),
     `  set ${JOINING_SET} { type ipv4_addr; flags timeout; }`,
     ...inputChain(site, node),
+    ...(role === 'vault' ? [] : loopbackChain(site, node)),
     '}',
     // With a wildcard in its name, the file may be missing.
     ...(role === 'full' ? [`include "${mediaSourcesPath(node).replace(/t$/, '[t]')}"`] : []),

@@ -190,6 +190,13 @@ export const SiteConfigSchema = Type.Object(
         description: "Enter the panel's DNS name in lower case, such as wardline.hospital.example.",
       }),
     ),
+    /** Local services that an address entered in the panel may reach despite the outbound address rule. */
+    outboundExceptions: Type.Optional(
+      Type.Array(Type.Object({ address: address("the service's address"), port: count(1, 65_535) }, strict), {
+        maxItems: 32,
+        description: 'List at most 32 services, each with its address and port.',
+      }),
+    ),
     /** If absent, only local accounts can sign in. */
     signIn: Type.Optional(SignInSchema),
   },

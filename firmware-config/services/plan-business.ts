@@ -32,7 +32,7 @@ export function planBusiness(node: NodeConfig): ServiceSpec {
     ],
     user: BUSINESS_USER,
     group: BUSINESS_USER,
-    needs: ['nodejs'],
+    needs: ['nodejs', 'interfaces'],
     niceness: NICENESS.business,
     outOfMemoryScore: OUT_OF_MEMORY.business,
     readiness: 'notify',

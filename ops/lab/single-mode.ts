@@ -40,6 +40,11 @@ export function singleSite(slot: number, keptPorts: readonly string[] = []): Sit
     nodes: [{ id: 'a', location: 'site', role: 'full', address: `${lan}.11`, serviceAddress: `${lan}.11` }],
     ports: Object.fromEntries(moved.map((name, index) => [name, first + index * PORT_STEP])),
     rtp: { portMin: first + moved.length * PORT_STEP, portMax: first + SLOT_PORTS - 1 },
+    // The carrier, the HIS and the SMS centre.
+    outboundExceptions: [
+      ...[DEFAULTS.ports.sip, BACKUP_TRUNK_PORT].map((port) => ({ address: `${lan}.20`, port })),
+      ...[HL7_PORTS.min, DEMO_SMS_PORT].map((port) => ({ address: `${lan}.30`, port })),
+    ],
   });
 }
 

@@ -3,12 +3,13 @@ import { RealClock } from '../../cluster/base/clock.js';
 import { openLog } from '../../cluster/base/log.js';
 import type { OidcSettings } from '../../firmware-config/schema/sign-in.js';
 import { OidcSignIn } from '../../web-admin/auth/oidc-sign-in.js';
+import { connector } from '../support/loopback-connector.js';
 import { PANEL_URL, startOidcProvider } from '../support/panel/test-oidc-provider.js';
 import { assert, assertRejects, spec } from '../support/spec.js';
 
 const log = openLog({ name: 'admin', destination: { write: () => undefined } });
 const open = (settings: OidcSettings): OidcSignIn =>
-  new OidcSignIn({ settings, clock: new RealClock(), log });
+  new OidcSignIn({ settings, connector, clock: new RealClock(), log });
 
 spec('OpenID Connect sign-in', { deadlineMs: 60_000 }, (it) => {
   it("returns the user's identity, groups and two-factor status", async (t) => {

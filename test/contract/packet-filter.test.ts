@@ -8,7 +8,9 @@ import { exampleSite } from '../../firmware-config/defaults/example-site.js';
 import { parseNode } from '../../firmware-config/load/parse-node.js';
 import { parseSite } from '../../firmware-config/load/parse-site.js';
 import { renderNftables } from '../../firmware-config/render/nftables.js';
+import { planServices } from '../../firmware-config/services/plan-services.js';
 import { diesWithParent, inNamespace, run } from '../../ops/lab/shell.js';
+import { uidOf, withUids } from '../support/service-uids.js';
 import { skipWithoutNamespaces } from '../support/single-mode.js';
 import { assert, assertRejects, spec, type TestContext } from '../support/spec.js';
 import { notYet, waitFor } from '../support/wait.js';
@@ -20,7 +22,7 @@ const wide = parseSite(exampleSite('two-two-one'));
 const example = parseExampleCalls(site).telephony;
 // The last two networks overlap the first, and one has host bits set; nft must accept that.
 const telephony = { ...example, phoneNetworks: ['10.77.0.128/26', '10.77.0.150', '10.77.0.130/27'] };
-const rules = renderNftables(site, parseNode({ version: 1, nodeId: 'a' }), telephony);
+const rules = withUids(renderNftables(site, parseNode({ version: 1, nodeId: 'a' }), telephony));
 
 const NODE = '10.77.0.1';
 const SERVICE = '10.77.0.11';
@@ -156,7 +158,7 @@ spec('packet filter syntax', (it, before) => {
     [wide, 'w'],
   ] as const) {
     it(`nft accepts the rules of node ${nodeId} (${of.layout})`, async () => {
-      const input = renderNftables(of, parseNode({ version: 1, nodeId }), telephony);
+      const input = withUids(renderNftables(of, parseNode({ version: 1, nodeId }), telephony));
       assert.is(await run(['unshare', '--net', 'nft', '-c', '-f', '-'], { clock, input }), '');
     });
   }
@@ -190,6 +192,30 @@ spec('a node behind its packet filter', { deadlineMs: 20_000 }, (it, before) => 
     await listenTcp(t, NODE, site.ports.redisOwn);
     await assertRejects(connect(PARTNER, NODE, site.ports.redisOwn), /timed out/i);
   });
+
+  const { rtpengineHttp, dtmfLog, rqliteRaft, recorderRtp } = site.ports;
+  const users = [
+    ...new Set(planServices(site, parseNode({ version: 1, nodeId: 'a' })).map(({ user }) => user)),
+  ];
+  for (const [protocol, address, port, allowed] of [
+    ['TCP', '127.0.0.1', rtpengineHttp, ['root', 'wardline-calls', 'wardline-node']],
+    ['UDP', '127.0.0.1', rtpengineHttp, ['root', 'wardline-calls']],
+    ['UDP', '127.0.0.1', dtmfLog, ['root', 'rtpengine']],
+    ['TCP', '127.0.1.101', rqliteRaft + 1, ['root', 'rqlite']],
+    ['UDP', '127.0.0.31', recorderRtp, users.filter((user) => user !== 'wardline-sip')],
+  ] as const)
+    it(`opens ${protocol} ${address}:${port} only to the users that need it`, async (t) => {
+      if (protocol === 'TCP') await listenTcp(t, address, port);
+      const target =
+        protocol === 'TCP' ? `TCP:${address}:${port},connect-timeout=0.5` : `UDP-SENDTO:${address}:${port}`;
+      const attempts = users.map((user) =>
+        inNode('setpriv', `--reuid=${uidOf(user)}`, 'socat', '-u', 'OPEN:/dev/zero,readbytes=1', target).then(
+          () => [user],
+          () => [],
+        ),
+      );
+      assert.equal((await Promise.all(attempts)).flat().toSorted(), allowed.toSorted());
+    });
 
   it('allows every voter to reach the store, and blocks unknown hosts', async (t) => {
     await listenTcp(t, NODE, site.ports.rqliteRaft);

@@ -8,6 +8,7 @@ import type { ChannelInput } from '../../web-admin/features/alerts/api.js';
 import { sendMessage } from '../../web-admin/features/alerts/send-message.js';
 import { findFreePortRange } from '../support/free-port.js';
 import { PYTHON_PACKAGES } from '../support/interop/tools.js';
+import { connector } from '../support/loopback-connector.js';
 import { makeLoopbackCertificate } from '../support/panel/loopback-certificate.js';
 import { assert, spec, type TestContext } from '../support/spec.js';
 import { makeFolder } from '../support/store/make-folder.js';
@@ -78,7 +79,13 @@ const MAIL = { kind: 'email' as const, host: '127.0.0.1', from: 'w@example.org',
 type Settings = Omit<ChannelInput, keyof typeof BASE>;
 
 async function outcomeOf(settings: Settings, deadlineMs?: number): Promise<string> {
-  const problem = await sendMessage({ ...BASE, ...settings }, MESSAGE, 1_800_000_000_000, deadlineMs);
+  const problem = await sendMessage(
+    connector,
+    { ...BASE, ...settings },
+    MESSAGE,
+    1_800_000_000_000,
+    deadlineMs,
+  );
   return problem?.kind ?? 'sent';
 }
 

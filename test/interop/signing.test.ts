@@ -12,6 +12,7 @@ import type { ConsentSettings } from '../../firmware-config/schema/consents.js';
 import { createDemoSigningCa } from '../../firmware-config/secrets/demo-signing-ca.js';
 import { exampleConsent } from '../support/business/example-consent.js';
 import { PYHANKO_PYTHON } from '../support/interop/tools.js';
+import { connector } from '../support/loopback-connector.js';
 import { BASE_SETTINGS } from '../support/pki/signing-peers.js';
 import { assert, spec } from '../support/spec.js';
 import { makeFolder } from '../support/store/make-folder.js';
@@ -112,6 +113,7 @@ spec('signing with third-party software', { deadlineMs: 120_000 }, (it) => {
       const document = { kind: 'consent', consent: exampleConsent(nowWallMs) } as const;
       const job = {
         job: 'sign',
+        policy: connector.options.policy,
         config: { settings, demoCa },
         document,
         isRetry: false,

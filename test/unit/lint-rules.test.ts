@@ -79,6 +79,21 @@ globalThis.setTimeout(() => undefined, 1); // !no-restricted-properties
 await pause(1);
 process.exit(1); // !no-restricted-properties
 `,
+  'appliance/business/new-feature/client.ts': `
+import { request } from 'node:https'; // !no-restricted-imports
+import { Socket } from 'node:net'; // !no-restricted-imports
+import * as tls from 'node:tls'; // !no-restricted-imports
+import http from 'node:http'; // !no-restricted-imports
+import { createSocket } from 'node:dgram'; // !no-restricted-imports
+import { isIP, type Server } from 'net';
+export const clients = [request, Socket, tls, http, createSocket, isIP];
+export type Listener = Server;
+setTimeout(() => undefined, 1); // !no-restricted-globals
+`,
+  'web-admin/features/new-feature/client.ts': `
+export const first = fetch('https://example.org'); // !no-restricted-globals
+export const second = globalThis.fetch('https://example.org'); // !no-restricted-properties
+`,
   'ops/drill/tested.ts': `
 import { test } from 'uvu'; // !no-restricted-imports
 import * as assert from 'uvu/assert'; // !no-restricted-imports

@@ -3,7 +3,6 @@
  * imports openid-client.
  */
 import { readFile } from 'node:fs/promises';
-import { request } from 'node:https';
 import {
   authorizationCodeGrant,
   buildAuthorizationUrl,
@@ -20,6 +19,8 @@ import {
 import type { Clock } from '../../cluster/base/clock.js';
 import { describeErrorChain } from '../../cluster/base/errors.js';
 import type { Log } from '../../cluster/base/log.js';
+import type { Connector } from '../../cluster/outbound/connector.js';
+import { sendHttp } from '../../cluster/outbound/http.js';
 import type { OidcSettings } from '../../firmware-config/schema/sign-in.js';
 import { panelErrors } from '../errors.js';
 import type { ExternalUser, SsoPort, SignInPending } from './enterprise-port.js';
@@ -33,34 +34,24 @@ const TWO_FACTORS = 'mfa';
 
 type Claims = Readonly<Record<string, unknown>>;
 
-/**
- * Returns a `fetch` that trusts the hospital's CA, which Node's built-in `fetch` does not. It always uses TLS, because
- * node:https rejects other protocols.
- */
-function fetchTrusting(ca: string | undefined): CustomFetch {
-  return (url, { method, headers, body, signal }) =>
-    new Promise((resolve, reject) => {
-      const options = { method, headers, ...(ca === undefined ? {} : { ca }), ...(signal ? { signal } : {}) };
-      const outgoing = request(url, options, (response) => {
-        const chunks: Buffer[] = [];
-        let bytes = 0;
-        response.on('error', reject);
-        response.on('data', (chunk: Buffer) => {
-          chunks.push(chunk);
-          bytes += chunk.length;
-          if (bytes > RESPONSE_BYTES_MAX) response.destroy(new Error('the answer is too long'));
-        });
-        response.on('end', () => {
-          const { statusCode = 500, headers: given } = response;
-          const known = Object.entries(given).flatMap(([name, value]) =>
-            typeof value === 'string' ? [[name, value] as [string, string]] : [],
-          );
-          resolve(new Response(Buffer.concat(chunks), { status: statusCode, headers: known }));
-        });
-      });
-      outgoing.on('error', reject);
-      outgoing.end(body instanceof URLSearchParams ? body.toString() : (body as string | undefined));
-    });
+/** Returns a `fetch` that uses the connector, because the provider's metadata supplies the endpoints. */
+function fetchThrough(connector: Connector, ca: string | undefined): CustomFetch {
+  return async (url, { method, headers, body, signal }) => {
+    const request = {
+      method: method === 'POST' ? 'POST' : 'GET',
+      url: new URL(url),
+      headers,
+      body: body instanceof URLSearchParams ? body.toString() : (body as string | undefined),
+      tls: { ca },
+      signal: signal ?? AbortSignal.timeout(RESPONSE_TIMEOUT_SECONDS * 1000),
+    } as const;
+    if (request.url.protocol !== 'https:') throw new Error('the endpoint does not use TLS');
+    const response = await sendHttp(connector, request, RESPONSE_BYTES_MAX);
+    const known = Object.entries(response.headers).flatMap(([name, value]) =>
+      typeof value === 'string' ? [[name, value] as [string, string]] : [],
+    );
+    return new Response(new Uint8Array(response.body), { status: response.status, headers: known });
+  };
 }
 
 const textOf = (value: unknown): string => (typeof value === 'string' ? value.trim() : '');
@@ -86,6 +77,7 @@ function isRefusal(error: unknown): boolean {
 
 export interface OidcSignInOptions {
   readonly settings: OidcSettings;
+  readonly connector: Connector;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -161,7 +153,7 @@ export class OidcSignIn implements SsoPort {
         readFile(clientSecretFile, 'utf8'),
       ]);
       const provider = await discovery(new URL(issuer), clientId, secret.trim(), undefined, {
-        [customFetch]: fetchTrusting(ca),
+        [customFetch]: fetchThrough(this.#options.connector, ca),
         timeout: RESPONSE_TIMEOUT_SECONDS,
       });
       this.#known = { provider, atMs: nowMs };

@@ -3,6 +3,7 @@ import type { FastifyInstance, FastifyReply, FastifyRequest } from 'fastify';
 import Type from 'typebox';
 import type { AuditPort } from '../../cluster/audit/audit-port.js';
 import type { Clock } from '../../cluster/base/clock.js';
+import type { Connector } from '../../cluster/outbound/connector.js';
 import type { CdrReadPort } from '../../cluster/store/cdr/cdr-read-port.js';
 import type { Log } from '../../cluster/base/log.js';
 import type { Credentials } from '../../cluster/pki/credentials.js';
@@ -71,6 +72,7 @@ export interface PanelDependencies {
   readonly schedule: (task: Task) => void;
   /** True on the one node that currently runs the site's singleton tasks. */
   readonly isTaskRunner: () => boolean;
+  readonly connector: Connector;
   readonly clock: Clock;
   readonly log: Log;
 }

@@ -1,6 +1,7 @@
 /** What the business process gives each of its features, and what it expects of them. */
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
+import type { Connector } from '../../../cluster/outbound/connector.js';
 import type { DataKeyPort } from '../../../cluster/store/data-key-port.js';
 import type { BusinessStore } from './business-store.js';
 
@@ -15,6 +16,7 @@ export interface FeatureContext {
    * write nor contact another system on its own. It changes while the process runs.
    */
   readonly isServing: () => boolean;
+  readonly connector: Connector;
   readonly clock: Clock;
   readonly log: Log;
 }

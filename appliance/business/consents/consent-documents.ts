@@ -126,13 +126,15 @@ export class ConsentDocuments {
     job: Pick<SignJob, 'document' | 'isRetry'>,
     deadlineMs: number,
   ): Promise<SignedPdf | Failure> {
-    const { clock, timeZone } = this.#context;
+    const { connector, clock, timeZone } = this.#context;
+    const { policy, onRefused } = connector.options;
     if (this.#denied?.version === config.version) return this.#denied.failure;
     const result = await runSigner(
-      { ...job, job: 'sign', config, timeZone, nowWallMs: this.#nowWallMs },
+      { ...job, job: 'sign', config, policy, timeZone, nowWallMs: this.#nowWallMs },
       clock,
       deadlineMs,
     );
+    if ('problem' in result && result.refusal !== undefined) onRefused?.(result.refusal);
     if ('problem' in result && result.isDenied) this.#denied = { version: config.version, failure: result };
     return result;
   }

@@ -9,7 +9,7 @@ export async function createAdapter(config: InterfaceConfig, context: AdapterCon
       return (await import('./hl7/hl7-adapter.js')).createHl7Adapter(config, context);
 
     case 'http':
-      return new (await import('./http/json-adapter.js')).JsonAdapter(config);
+      return new (await import('./http/json-adapter.js')).JsonAdapter(config, context.connector);
 
     case 'fhir':
       return new (await import('./fhir/fhir-adapter.js')).FhirAdapter(config, context);

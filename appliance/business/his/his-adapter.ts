@@ -14,6 +14,7 @@ import type {
   Report,
   Slot,
 } from '../../../cluster/contracts/patient.js';
+import type { Connector } from '../../../cluster/outbound/connector.js';
 
 /**
  * - `refused`: the HIS understood the request and declined it. It had no effect, and the interface is healthy.
@@ -234,6 +235,7 @@ export interface AdapterContext {
   readonly listenAddress?: string | undefined;
   /** The hospital's IANA time zone, for times that have no offset. */
   readonly timeZone: string;
+  readonly connector: Connector;
   readonly clock: Clock;
   readonly log: Log;
   readonly tally?: Tally;

@@ -71,10 +71,10 @@ export class SmsSender {
   }
 
   async #open({ settings, countryCode }: Link, sink: InboundSink | undefined): Promise<SmsGateway> {
-    const { clock } = this.#context;
-    if (settings.gateway.kind !== 'smpp') return new HttpGateway(settings, countryCode, clock);
+    const { connector, clock } = this.#context;
+    if (settings.gateway.kind !== 'smpp') return new HttpGateway(settings, countryCode, clock, connector);
     const { SmppGateway } = await import('./gateways/smpp-gateway.js');
-    return new SmppGateway({ settings: settings.gateway, countryCode, sink, clock });
+    return new SmppGateway({ settings: settings.gateway, countryCode, sink, connector, clock });
   }
 
   #note(result: SubmitResult): SubmitResult {

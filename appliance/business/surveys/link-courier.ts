@@ -61,7 +61,7 @@ export class LinkCourier {
     const links = minutes >= fromHour * 60 && minutes < toHour * 60 ? await this.#links.listUnsent() : [];
     if (links.length === 0) return;
     if (isOutside) {
-      await exchange(active, links, []);
+      await exchange(this.#context.connector, active, links, []);
       this.contactedWallMs = clock.wallMs();
     }
     const messages = links.map(({ contactId, phone, token }) => {
@@ -83,7 +83,7 @@ export class LinkCourier {
     if (!active.settings.links.isOutside || !(await this.#links.hasOutsideLinks())) return;
     let received: readonly string[] = [];
     for (let round = 0; round < FETCH_ROUNDS_MAX; round += 1) {
-      const answers = await exchange(active, [], received);
+      const answers = await exchange(this.#context.connector, active, [], received);
       this.contactedWallMs = this.#context.clock.wallMs();
       if (answers.length === 0) return;
       await this.#store(active, answers);

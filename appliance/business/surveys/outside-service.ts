@@ -1,9 +1,10 @@
 /** The client of an outside survey service. This file builds everything that is sent to it. */
 import { array, findInvalidParam, object, text } from '../../../cluster/contracts/params.js';
+import type { Connector } from '../../../cluster/outbound/connector.js';
+import { findJson, sendHttp } from '../../../cluster/outbound/http.js';
 import { hashToken, type FetchedAnswers } from '../../../cluster/surveys/answers.js';
 import type { OutboundRequest } from '../../../firmware-config/schema/survey-types.js';
 import { businessErrors } from '../errors.js';
-import { findJson, sendHttp } from '../his/http/http-client.js';
 import { formQuestionsOf, type Link } from './survey-links.js';
 import type { ActiveSurveySettings } from './survey-settings.js';
 
@@ -18,9 +19,10 @@ export function withoutTrailingSlash(url = ''): string {
 /**
  * Publishes links and confirms stored answers. Safe to repeat.
  * @returns Some of the answers that are waiting.
- * @throws SURVEY_SERVICE_FAILED, or HisError if the service cannot be reached.
+ * @throws SURVEY_SERVICE_FAILED, or HttpError if the service cannot be reached.
  */
 export async function exchange(
+  connector: Connector,
   { settings, answerKeys }: ActiveSurveySettings,
   links: readonly Link[],
   received: readonly string[],
@@ -37,16 +39,14 @@ export async function exchange(
     })),
     received,
   };
-  const { status, body } = await sendHttp(
-    { ...(caCertificate !== undefined && { caCertificate }), secrets: {} },
-    {
-      method: 'POST',
-      url: new URL(`${withoutTrailingSlash(url)}/exchange`),
-      headers: { authorization: `Bearer ${key}`, 'content-type': 'application/json' },
-      body: JSON.stringify(request),
-      signal: AbortSignal.timeout(DEADLINE_MS),
-    },
-  );
+  const { status, body } = await sendHttp(connector, {
+    method: 'POST',
+    url: new URL(`${withoutTrailingSlash(url)}/exchange`),
+    headers: { authorization: `Bearer ${key}`, 'content-type': 'application/json' },
+    body: JSON.stringify(request),
+    tls: { ca: caCertificate },
+    signal: AbortSignal.timeout(DEADLINE_MS),
+  });
   const json = findJson(body.toString());
   if (status === 200 && findInvalidParam(RESPONSE, json) === undefined)
     return (json as FetchedAnswers).answers;

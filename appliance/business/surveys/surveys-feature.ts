@@ -79,7 +79,12 @@ export class SurveysFeature implements Feature {
       },
       testSurveyService: async () => {
         await refresh();
-        return { problem: await exchange(store.active, [], []).then(() => null, describeErrorChain) };
+        return {
+          problem: await exchange(this.#context.connector, store.active, [], []).then(
+            () => null,
+            describeErrorChain,
+          ),
+        };
       },
     };
   }

@@ -1,5 +1,6 @@
 /** Opens the archive of a node from its configuration. */
 import type { ReplicationContract } from '../../../cluster/contracts/recorder-replication.js';
+import { openConnector } from '../../../cluster/outbound/open-connector.js';
 import { mtlsClient } from '../../../cluster/pki/mtls-rpc.js';
 import { getNode, type Site } from '../../../firmware-config/derive/site-nodes.js';
 import { recorderFiles } from '../../../firmware-config/paths/recording-files.js';
@@ -51,6 +52,7 @@ export function openArchive(options: OpenArchiveOptions): Promise<Archive> {
     timeZone: site.timeZone,
     measureDisk: () => measureDisk(folder),
     captureStatus,
+    connector: openConnector({ site, nodeId: own.id, store, clock, log }),
     clock,
     log,
   });

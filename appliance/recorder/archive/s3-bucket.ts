@@ -1,12 +1,12 @@
 /** The three S3 requests that the archive needs. This is the only file that imports aws4fetch. */
 import { createReadStream } from 'node:fs';
-import { request as httpRequest, type IncomingMessage } from 'node:http';
-import { request as httpsRequest } from 'node:https';
+import type { IncomingMessage } from 'node:http';
 import { Readable } from 'node:stream';
-import { pipeline } from 'node:stream/promises';
 import { AwsV4Signer } from 'aws4fetch';
 import { describeErrorChain } from '../../../cluster/base/errors.js';
 import type { DatedS3Settings } from '../../../cluster/contracts/recorder-replication.js';
+import type { Connector } from '../../../cluster/outbound/connector.js';
+import { streamHttp } from '../../../cluster/outbound/http.js';
 import { archiveErrors } from './errors.js';
 
 export type BucketSettings = NonNullable<DatedS3Settings['settings']>;
@@ -46,9 +46,11 @@ function errorCodeOf({ body }: Response): string {
 /** Every method throws RECORDING_S3_FAILED. */
 export class S3Bucket {
   readonly #settings: BucketSettings;
+  readonly #connector: Connector;
 
-  constructor(settings: BucketSettings) {
+  constructor(settings: BucketSettings, connector: Connector) {
     this.#settings = settings;
+    this.#connector = connector;
   }
 
   /** Returns fewer bytes if the object is shorter or missing. */
@@ -79,7 +81,6 @@ export class S3Bucket {
     throw archiveErrors.RECORDING_S3_FAILED({ problem: problem.trim() });
   }
 
-  /** Uses Node's HTTP client instead of fetch, which cannot be given a private CA. */
   async #send({ method, key, headers = {}, openBody, responseBytesMax = 0 }: Request): Promise<Response> {
     const { endpoint, bucket, region, accessKeyId, secretAccessKey, caCertificate } = this.#settings;
     try {
@@ -94,18 +95,18 @@ export class S3Bucket {
         secretAccessKey,
       });
       const signed = Object.fromEntries((await signer.sign()).headers as Iterable<[string, string]>);
-      const options = { method, headers: signed, ca: caCertificate, timeout: IDLE_TIMEOUT_MS };
-      return await new Promise<Response>((resolve, reject) => {
-        const request = (url.protocol === 'https:' ? httpsRequest : httpRequest)(url, options, (message) => {
-          readBody(message, Math.max(responseBytesMax, ERROR_BYTES_MAX)).then(resolve, reject);
-        });
-        request.on('error', reject);
-        request.on('timeout', () =>
-          request.destroy(new Error(`no answer within ${String(IDLE_TIMEOUT_MS)} ms`)),
-        );
-        if (openBody === undefined) request.end();
-        else pipeline(openBody(), request).catch(reject);
-      });
+      const request = {
+        method,
+        url,
+        headers: signed,
+        body: openBody,
+        tls: { ca: caCertificate },
+        signal: AbortSignal.timeout(IDLE_TIMEOUT_MS),
+        idleTimeoutMs: IDLE_TIMEOUT_MS,
+      };
+      return await streamHttp(this.#connector, request, (message) =>
+        readBody(message, Math.max(responseBytesMax, ERROR_BYTES_MAX)),
+      );
     } catch (error) {
       throw archiveErrors.RECORDING_S3_FAILED({ problem: describeErrorChain(error) }, error);
     }

@@ -5,6 +5,7 @@
 import type { Clock } from '../../../cluster/base/clock.js';
 import { idTimeMs } from '../../../cluster/base/ids.js';
 import type { PartManifest } from '../../../cluster/contracts/recorder.js';
+import type { Connector } from '../../../cluster/outbound/connector.js';
 import {
   findSegments,
   rangeOf,
@@ -47,6 +48,7 @@ export interface S3TierOptions {
   readonly calls: CallStore;
   readonly changes: ChangeLog;
   readonly progress: Progress;
+  readonly connector: Connector;
   readonly clock: Clock;
 }
 
@@ -63,7 +65,7 @@ export class S3Tier {
    */
   async findSegments(range: SegmentRange): Promise<readonly Buffer[] | undefined> {
     const { settings } = this.#options.s3Config.current;
-    return settings === null ? undefined : findIn(new S3Bucket(settings), range);
+    return settings === null ? undefined : findIn(this.#bucketOf(settings), range);
   }
 
   /**
@@ -94,7 +96,7 @@ export class S3Tier {
       for (const partId of (await calls.find(callId))?.erased?.partIds ?? []) {
         // The lock puts the deletion after an upload that is under way.
         await calls.transfers.run(callId, () =>
-          new S3Bucket(settings).remove(segmentsName({ callId, partId })),
+          this.#bucketOf(settings).remove(segmentsName({ callId, partId })),
         );
       }
     }
@@ -117,14 +119,14 @@ export class S3Tier {
       return;
     for (const manifest of await this.#newestMoved()) {
       const last = rangeOf(manifest, manifest.segments.length - 1, 1);
-      if (settings === null || (await findIn(new S3Bucket(settings), last)) === undefined) {
+      if (settings === null || (await findIn(this.#bucketOf(settings), last)) === undefined) {
         throw archiveErrors.RECORDING_S3_IN_USE({ bucket: current.bucket });
       }
     }
   }
 
   async #testAccess(settings: BucketSettings, purpose: string): Promise<void> {
-    const bucket = new S3Bucket(settings);
+    const bucket = this.#bucketOf(settings);
     const key = `tests/${purpose}-${this.#options.nodeId}`;
     const content = Buffer.from('Wardline tests its access to this bucket.');
     await bucket.write(key, content, content.length);
@@ -158,7 +160,7 @@ export class S3Tier {
     const { calls, s3Config } = this.#options;
     for (const { manifest, isInS3 } of (await calls.find(callId))?.parts ?? []) {
       if (!isInS3) {
-        if (manifest.segments.length === 0 || !(await this.#upload(new S3Bucket(settings), manifest)))
+        if (manifest.segments.length === 0 || !(await this.#upload(this.#bucketOf(settings), manifest)))
           continue;
         await calls.update(callId, (record) => {
           if (s3Config.current.settings !== settings) {
@@ -189,5 +191,9 @@ export class S3Tier {
     throw archiveErrors.RECORDING_S3_FAILED({
       problem: 'an uploaded object was read back with other content',
     });
+  }
+
+  #bucketOf(settings: BucketSettings): S3Bucket {
+    return new S3Bucket(settings, this.#options.connector);
   }
 }

@@ -10,6 +10,7 @@ import {
   type PartManifest,
   type RecorderStatus,
 } from '../../../cluster/contracts/recorder.js';
+import type { Connector } from '../../../cluster/outbound/connector.js';
 import type { Credentials, ServiceName } from '../../../cluster/pki/credentials.js';
 import type { StorePort } from '../../../cluster/store/store-port.js';
 import type { ArchivePort } from './archive-port.js';
@@ -50,6 +51,7 @@ export interface ArchiveOptions {
   readonly measureDisk: () => Promise<DiskSize>;
   /** What the capture side adds to the `status` method. */
   readonly captureStatus: () => Pick<RecorderStatus, 'activeCalls' | 'cryptoProfile' | 'alarms'>;
+  readonly connector: Connector;
   readonly clock: Clock;
   readonly log: Log;
 }
@@ -75,7 +77,7 @@ function thenPause(work: () => Promise<unknown>): () => Promise<boolean> {
 
 /** Waits for the local disk, but never for the store, a peer or S3. */
 export async function startArchive(options: ArchiveOptions): Promise<Archive> {
-  const { folder, nodeId, peers, store, credentials, clock, log } = options;
+  const { folder, nodeId, peers, store, credentials, connector, clock, log } = options;
   await ensureFolder(folder);
   const tasks = new Tasks(clock, log);
   const disk = new DiskSpace(options.measureDisk);
@@ -86,7 +88,7 @@ export async function startArchive(options: ArchiveOptions): Promise<Archive> {
   const calls = new CallStore({ folder, changes, progress, clock, log });
   const openParts = await OpenParts.open({ folder: `${folder}/open`, nodeId, calls, credentials, log });
   const writers = new PartWriters({ nodeId, openParts, disk, clock, log });
-  const s3 = new S3Tier({ nodeId, s3Config, calls, changes, progress, clock });
+  const s3 = new S3Tier({ nodeId, s3Config, calls, changes, progress, connector, clock });
   const reader = new PartReader({ calls, openParts, s3 });
   const copier = new CallCopier({ calls, disk, ca: credentials?.ca ?? '' });
   const repair = new Repair({ calls, changes, progress, reader, copier, peers, tasks, clock, log });

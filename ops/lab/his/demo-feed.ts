@@ -2,14 +2,16 @@
 import type { Clock } from '../../../cluster/base/clock.js';
 import { readAcknowledgement, type Acknowledgement } from '../../../cluster/hl7/acknowledgement.js';
 import { decodeMessage, encodeText } from '../../../cluster/hl7/charset.js';
-import { MllpConnection, type MllpTarget } from '../../../cluster/hl7/mllp-client.js';
+import { MllpConnection } from '../../../cluster/hl7/mllp-client.js';
+import { Connector, type Target } from '../../../cluster/outbound/connector.js';
 
 export const DEMO_CHARSET = 'gb18030';
 const ACK_TIMEOUT_MS = 10_000;
 const RETRY_MS = 1000;
 
 export class DemoFeed {
-  readonly #targets: readonly MllpTarget[];
+  readonly #targets: readonly Target[];
+  readonly #connector: Connector;
   readonly #clock: Clock;
   readonly #stop: AbortSignal;
   #failures = 0;
@@ -18,8 +20,11 @@ export class DemoFeed {
   #last: Promise<unknown> = Promise.resolve();
 
   /** @param targets After a failure, the next one is tried. */
-  constructor(targets: readonly MllpTarget[], clock: Clock, stop: AbortSignal) {
+  constructor(targets: readonly Target[], clock: Clock, stop: AbortSignal) {
     this.#targets = targets;
+    // In single mode the site is on the loopback interface.
+    const exceptions = targets.map(({ host, port }) => ({ address: host, port }));
+    this.#connector = new Connector({ policy: { siteAddresses: [], exceptions } });
     this.#clock = clock;
     this.#stop = stop;
   }
@@ -59,7 +64,8 @@ export class DemoFeed {
       this.disconnect();
     });
     try {
-      const connection = this.#connection ?? (await MllpConnection.open(target, this.#link.signal));
+      const connection =
+        this.#connection ?? new MllpConnection(await this.#connector.connect(target, this.#link.signal));
       this.#connection = connection;
       connection.send(bytes);
       return readAcknowledgement(decodeMessage(await connection.receive(), DEMO_CHARSET));

@@ -15,9 +15,9 @@ import {
   readEnvelope,
 } from '../../../cluster/hl7/charset.js';
 import { Hl7Error, segment, type Message } from '../../../cluster/hl7/message.js';
-import type { MllpTarget } from '../../../cluster/hl7/mllp-client.js';
 import { listenMllp, type MllpServer } from '../../../cluster/hl7/mllp-server.js';
 import { Timestamps } from '../../../cluster/hl7/timestamp.js';
+import type { Target } from '../../../cluster/outbound/connector.js';
 import { DEMO_CHARSET, DemoFeed } from './demo-feed.js';
 import {
   clinicalMessages,
@@ -36,7 +36,7 @@ export interface DemoHisSettings {
   readonly host: string;
   readonly port: number;
   /** The site's listeners. */
-  readonly targets: readonly MllpTarget[];
+  readonly targets: readonly Target[];
   readonly timeZone: string;
 }
 

@@ -6,6 +6,7 @@ import { runSigner } from '../../../appliance/business/consents/signer/run-signe
 import { RealClock } from '../../../cluster/base/clock.js';
 import { createDemoSigningCa } from '../../../firmware-config/secrets/demo-signing-ca.js';
 import { exampleConsent } from '../../support/business/example-consent.js';
+import { connector } from '../../support/loopback-connector.js';
 import { SigningPeers } from '../../support/pki/signing-peers.js';
 import type { BenchContext } from '../frame.js';
 
@@ -24,6 +25,7 @@ export async function measureSignPdf({ add, signal }: BenchContext): Promise<voi
       const document = { kind: 'consent', consent: exampleConsent(nowWallMs) } as const;
       const job = {
         job: 'sign',
+        policy: connector.options.policy,
         config,
         document,
         isRetry: false,

@@ -34,6 +34,7 @@ import { mutated, mutatedValue } from '../../support/fuzz/mutate.js';
 import { HOST, httpSample, post, sendMutations, tally, type Target } from '../../support/fuzz/send.js';
 import { isFault, openWholePanel } from '../../support/fuzz/whole-panel.js';
 import { inboundOn } from '../../support/his/hl7-peer.js';
+import { connector } from '../../support/loopback-connector.js';
 import { makeLoopbackCertificate } from '../../support/panel/loopback-certificate.js';
 import { startSharingSite } from '../../support/sharing/sharing-site.js';
 import { REALISTIC } from '../../support/sip-corpus/realistic.js';
@@ -171,7 +172,8 @@ spec('fuzzing of the listeners', { deadlineMs: 120_000 }, (it, before) => {
     const config = { kind: 'hl7', id: 'his', name: 'HIS', uses: [], inbound: inboundOn(port) };
     await node.panel('putInterface', { config, by: 'test' });
     await node.business.tick();
-    const open = () => MllpConnection.open({ host: HOST, port }, AbortSignal.timeout(100_000));
+    const open = async () =>
+      new MllpConnection(await connector.connect({ host: HOST, port }, AbortSignal.timeout(100_000)));
     const exchange = async (connection: MllpConnection, bytes: Buffer): Promise<string> => {
       connection.send(bytes);
       const reply = (await connection.receive()).toString();

@@ -12,6 +12,7 @@ import { DemoSmsCentre } from '../../../ops/lab/sms/demo-sms-centre.js';
 import { DEMO_SMS_LOGIN } from '../../../ops/lab/sms/sms-centre-contract.js';
 import type { BusinessNode } from '../../support/business/business-node.js';
 import { HisScene, PATIENT } from '../../support/business/his-scene.js';
+import { connector } from '../../support/loopback-connector.js';
 import { assert, assertRejects, spec, type TestContext } from '../../support/spec.js';
 import { startRqlited } from '../../support/store/rqlited-group.js';
 import { dataKey } from '../../support/store/test-data-key.js';
@@ -34,7 +35,7 @@ function callControlOf({ business }: BusinessNode): Client<DialerContract & Load
 /** A third process, which queues calls as a campaign does. */
 function openDialer({ clock }: BusinessNode): DialerFeature {
   const log = openLog({ name: 'test', level: 'silent' });
-  const context = { nodeId: 'c', timeZone: 'UTC', dataKey, clock, log, isServing: () => true };
+  const context = { nodeId: 'c', timeZone: 'UTC', dataKey, connector, clock, log, isServing: () => true };
   return new DialerFeature({ ...context, store: new BusinessStore(store, clock) }, () =>
     Promise.resolve(new Map()),
   );

@@ -6,9 +6,9 @@ import { createServer } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { text as readText } from 'node:stream/consumers';
-import { sendHttp } from '../../../appliance/business/his/http/http-client.js';
 import { HospitalFolder } from '../../../appliance/survey-service/hospital-folder.js';
 import type { ChatView } from '../../../cluster/contracts/chat.js';
+import { sendHttp } from '../../../cluster/outbound/http.js';
 import { encryptCallNumbers } from '../../../cluster/store/cdr/call-numbers.js';
 import type { Row, Statement, StorePort } from '../../../cluster/store/store-port.js';
 import { hashToken } from '../../../cluster/surveys/answers.js';
@@ -17,6 +17,7 @@ import type { SurveySettings } from '../../../firmware-config/schema/surveys.js'
 import { DemoSmsCentre } from '../../../ops/lab/sms/demo-sms-centre.js';
 import { DEMO_SMS_LOGIN } from '../../../ops/lab/sms/sms-centre-contract.js';
 import { HOUR_MS, SmsScene } from '../../support/business/sms-scene.js';
+import { connector } from '../../support/loopback-connector.js';
 import { makeLoopbackCertificate } from '../../support/panel/loopback-certificate.js';
 import { openPanel } from '../../support/panel/open-panel.js';
 import { projectRoot } from '../../support/project-files.js';
@@ -146,10 +147,14 @@ async function startService(t: TestContext) {
       const headers = { authorization: `Bearer ${key}`, 'accept-language': 'en' };
       const method = body === undefined ? 'GET' : 'POST';
       const signal = AbortSignal.timeout(DEADLINE_MS);
-      const response = await sendHttp(
-        { caCertificate, secrets: {} },
-        { method, url: new URL(url), headers, body, signal },
-      );
+      const response = await sendHttp(connector, {
+        method,
+        url: new URL(url),
+        headers,
+        body,
+        tls: { ca: caCertificate },
+        signal,
+      });
       return `${String(response.status)} ${response.body.toString()}`;
     },
     /** Returns the name and content of every file, and the log. */

@@ -15,13 +15,14 @@ import { run } from '../../../ops/lab/shell.js';
 import { clock } from '../../support/box/test-box.js';
 import { parseExampleCalls } from '../../support/example-calls.js';
 import { RunningProgram } from '../../support/running-program.js';
+import { withUids } from '../../support/service-uids.js';
 import { assert, spec, type TestContext } from '../../support/spec.js';
 
 const log = openLog({ name: 'host', node: 'a', level: 'silent' });
 
 function rulesOf(layout: Layout, nodeId: string): string {
   const site = parseSite(labSite(layout));
-  return renderNftables(site, parseNode({ version: 1, nodeId }), parseExampleCalls(site).telephony);
+  return withUids(renderNftables(site, parseNode({ version: 1, nodeId }), parseExampleCalls(site).telephony));
 }
 
 async function openFirewall(t: TestContext) {

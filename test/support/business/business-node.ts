@@ -16,6 +16,7 @@ import type { StorePort } from '../../../cluster/store/store-port.js';
 import { exampleRouting } from '../../../firmware-config/defaults/example-routing.js';
 import { parseRouting } from '../../../firmware-config/load/parse-routing.js';
 import { sealConfig } from '../../../firmware-config/load/sealed-config.js';
+import { connector } from '../loopback-connector.js';
 import type { TestContext } from '../spec.js';
 import { dataKey } from '../store/test-data-key.js';
 
@@ -124,6 +125,7 @@ export class BusinessNode {
         store: new BusinessStore(faulty, this.clock),
         dataKey: key,
         isServing: () => this.isServing,
+        connector,
         clock: this.clock,
         log: openLog({ name: 'business', level: 'silent' }),
       },

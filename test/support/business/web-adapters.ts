@@ -13,6 +13,7 @@ import { FakeClock } from '../../../cluster/base/clock.js';
 import { openLog } from '../../../cluster/base/log.js';
 import type { InterfaceOfKind } from '../../../firmware-config/schema/interfaces.js';
 import { WST846_PRESET } from '../../../web-admin/features/his/model/wst846-preset.js';
+import { connector } from '../loopback-connector.js';
 import type { TestContext } from '../spec.js';
 
 export const NOW_WALL_MS = Date.parse('2027-03-01T08:00:00+08:00');
@@ -67,7 +68,7 @@ export async function serveHttp(
 
 export function createContext(): AdapterContext & { readonly clock: FakeClock } {
   const log = openLog({ name: 'business', destination: { write: () => undefined } });
-  return { timeZone: 'Asia/Shanghai', clock: new FakeClock({ wallMs: NOW_WALL_MS }), log };
+  return { timeZone: 'Asia/Shanghai', connector, clock: new FakeClock({ wallMs: NOW_WALL_MS }), log };
 }
 
 /** @returns An exchange whose `log` receives what the message log would. */

@@ -9,6 +9,7 @@ import { createHl7Adapter } from '../../../appliance/business/his/hl7/hl7-adapte
 import { RealClock } from '../../../cluster/base/clock.js';
 import { openLog } from '../../../cluster/base/log.js';
 import type { InterfaceOfKind } from '../../../firmware-config/schema/interfaces.js';
+import { connector } from '../loopback-connector.js';
 import type { TestContext } from '../spec.js';
 
 export type Hl7Config = InterfaceOfKind<'hl7'>;
@@ -52,7 +53,12 @@ export function openHl7Adapter(t: TestContext, config: Partial<Hl7Config>): Requ
       secrets: {},
       ...config,
     },
-    { timeZone: TIME_ZONE, clock: new RealClock(), log: openLog({ name: 'test', level: 'silent' }) },
+    {
+      timeZone: TIME_ZONE,
+      connector,
+      clock: new RealClock(),
+      log: openLog({ name: 'test', level: 'silent' }),
+    },
   );
   t.defer(() => adapter.close?.());
   return adapter as Required<HisAdapter>;

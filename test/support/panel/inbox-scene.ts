@@ -21,6 +21,7 @@ import { DEMO_SMS_LOGIN } from '../../../ops/lab/sms/sms-centre-contract.js';
 import { EXAMPLE_DIRECTORY } from '../browser/example-snapshot.js';
 import { SmsScene } from '../business/sms-scene.js';
 import { parseExampleCalls } from '../example-calls.js';
+import { connector } from '../loopback-connector.js';
 import type { TestContext } from '../spec.js';
 import { dataKey } from '../store/test-data-key.js';
 import { waitFor } from '../wait.js';
@@ -55,6 +56,7 @@ export async function openInboxScene(t: TestContext, store: StorePort, panel: Op
     store: new BusinessStore(store, nodes.a.clock),
     dataKey,
     isServing: () => true,
+    connector,
     clock,
     log: openLog({ name: 'business', level: 'silent' }),
   };

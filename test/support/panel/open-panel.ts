@@ -43,6 +43,7 @@ import {
   type Vaults,
 } from '../../../web-admin/site-state/service-group.js';
 import type { Credentials } from '../../../cluster/pki/credentials.js';
+import { connector } from '../loopback-connector.js';
 import { createTestCa } from '../pki/test-credentials.js';
 import { FakeStore } from '../fakes/fake-store.js';
 import { createFakeAudit } from './fake-audit.js';
@@ -385,7 +386,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
     store: database,
     dataKey: setup.dataKey ?? dataKey,
     file,
-    send: sendMessage,
+    send: (...message) => sendMessage(connector, ...message),
     commands,
     clock,
     log,
@@ -423,6 +424,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
       credentials: async () => (credentials ??= createTestCa()(`admin.${nodeId}`)),
       schedule: (task) => tasks.push(task),
       isTaskRunner: () => true,
+      connector,
     },
     {
       ...optionsOf(site, nodeId),

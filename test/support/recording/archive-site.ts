@@ -16,6 +16,7 @@ import type { Credentials } from '../../../cluster/pki/credentials.js';
 import { createMtlsServer, mtlsClient } from '../../../cluster/pki/mtls-rpc.js';
 import type { StorePort } from '../../../cluster/store/store-port.js';
 import { findFreePortRange } from '../free-port.js';
+import { connector } from '../loopback-connector.js';
 import { createTestCa } from '../pki/test-credentials.js';
 import type { TestContext } from '../spec.js';
 import { makeFolder } from '../store/make-folder.js';
@@ -116,6 +117,7 @@ export class ArchiveNode {
       timeZone: 'Asia/Shanghai',
       measureDisk: async () => ({ totalBytes: DISK_BYTES, availableBytes: this.availableBytes }),
       captureStatus: () => ({ activeCalls: 0, alarms: [] }),
+      connector,
       clock: site.clock,
       log,
     });

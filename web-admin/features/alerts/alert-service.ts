@@ -22,7 +22,7 @@ import {
   type PendingMessage,
   type Sighting,
 } from './model/alerts.js';
-import type { sendMessage } from './send-message.js';
+import type { SendMessage } from './send-message.js';
 import { sendSms } from './send-sms.js';
 import type { CommandsPort } from '../../site-state/commands-port.js';
 
@@ -35,7 +35,7 @@ export interface AlertServiceOptions {
   readonly dataKey: DataKeyPort;
   /** Keeps the channels and the recent alerts across a restart. */
   readonly file: { read(): Promise<string | undefined>; write(text: string): Promise<void> };
-  readonly send: typeof sendMessage;
+  readonly send: SendMessage;
   readonly commands: CommandsPort;
   readonly clock: Clock;
   readonly log: Log;

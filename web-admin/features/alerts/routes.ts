@@ -1,6 +1,7 @@
 /** Routes for alerts and their channels. */
 import { describeErrorChain } from '../../../cluster/base/errors.js';
 import { panelErrors } from '../../errors.js';
+import { checkDestinations } from '../../http/check-destinations.js';
 import type { ApiResponse } from '../../http/contract.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import type { AlertService } from './alert-service.js';
@@ -55,8 +56,10 @@ function auditDetailOf({ kind, severity, isEnabled, to, url }: ChannelInput): Re
   };
 }
 
-function addChannelRoutes(routes: RouteRegistry, { alerts, identity, peers, settings }: RouteParts): void {
+function addChannelRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { alerts, identity, peers, settings } = parts;
   const { channels } = alerts;
+  const addressesOf = (input: ChannelInput) => (input.isEnabled ? { host: input, url: input.url } : {});
 
   routes.add('GET /api/alert-channels', async () => {
     await channels.refresh();
@@ -64,12 +67,14 @@ function addChannelRoutes(routes: RouteRegistry, { alerts, identity, peers, sett
   });
 
   routes.add('POST /api/alert-channels', async ({ body, session }) => {
+    await checkDestinations(parts, session.account, addressesOf(body));
     const channelId = await channels.save(body);
     identity.audit(session.account.accountId, 'alertChannelSaved', body.name, 'done', auditDetailOf(body));
     return { channelId };
   });
 
   routes.add('POST /api/alert-channels/:channelId', async ({ params, body, session }) => {
+    await checkDestinations(parts, session.account, addressesOf(body));
     await channels.save(body, await channels.get(params.channelId));
     identity.audit(session.account.accountId, 'alertChannelSaved', body.name, 'done', auditDetailOf(body));
     return { done: true };

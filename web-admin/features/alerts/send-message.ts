@@ -1,12 +1,18 @@
 /** Sends one message by e-mail or webhook. Every attempt is bounded in time and in the size of the response. */
 import { createHmac } from 'node:crypto';
 import { once } from 'node:events';
-import { request as httpRequest, type IncomingMessage } from 'node:http';
-import { request as httpsRequest } from 'node:https';
-import { connect } from 'node:net';
-import { createTransport } from 'nodemailer';
+import type { IncomingMessage } from 'node:http';
+import type { Connector } from '../../../cluster/outbound/connector.js';
+import { HttpError, streamHttp } from '../../../cluster/outbound/http.js';
+import { sendMail } from '../../../cluster/outbound/mail.js';
 import type { ChannelInput, DeliveryProblem } from './api.js';
 import type { Message } from './compose-message.js';
+
+export type SendMessage = (
+  settings: ChannelInput,
+  message: Message,
+  nowWallMs: number,
+) => Promise<DeliveryProblem | null>;
 
 const DEADLINE_MS = 10_000;
 const RESPONSE_BYTES_MAX = 16 * 1024;
@@ -15,45 +21,17 @@ const DETAIL_LENGTH_MAX = 200;
 class RejectedError extends Error {}
 class PartlyRejectedError extends Error {}
 
-async function sendMail(settings: ChannelInput, message: Message, signal: AbortSignal): Promise<void> {
-  const {
-    host = '',
-    port = 0,
-    security,
-    username,
-    password = '',
-    caCertificate,
-    from = '',
-    to = [],
-  } = settings;
-  // The library has only idle timeouts. Owning the socket allows for an overall deadline.
-  const connection = connect({ host, port, signal }).on('error', () => undefined);
-  try {
-    await once(connection, 'connect');
-    const options = {
-      host,
-      port,
-      connection,
-      secure: security === 'tls',
-      requireTLS: security === 'starttls',
-      ignoreTLS: security === 'none',
-      maxResponseSize: RESPONSE_BYTES_MAX,
-      tls: caCertificate === undefined ? {} : { ca: caCertificate },
-      ...(username === undefined ? {} : { auth: { user: username, pass: password } }),
-    };
-    const { rejected } = await createTransport(options).sendMail({
-      from,
-      to,
-      subject: message.subject,
-      text: message.text,
-      attachments: [...(message.attachments ?? [])],
-      messageId: `<${message.id}.${from}>`,
-      headers: { 'Auto-Submitted': 'auto-generated' },
-    });
-    if (rejected.length > 0) throw new PartlyRejectedError(JSON.stringify(rejected));
-  } finally {
-    connection.destroy();
-  }
+async function postMail(
+  connector: Connector,
+  settings: ChannelInput,
+  message: Message,
+  signal: AbortSignal,
+): Promise<void> {
+  const { host = '', port = 0, from = '', to = [] } = settings;
+  const { id, subject, text, attachments = [] } = message;
+  const mail = { from, to, subject, text, attachments: [...attachments], messageId: `<${id}.${from}>` };
+  const rejected = await sendMail(connector, { ...settings, host, port }, mail, signal);
+  if (rejected.length > 0) throw new PartlyRejectedError(JSON.stringify(rejected));
 }
 
 /** Builds the request as docs/integrator/monitoring.md, or the robot documentation of WeCom or DingTalk, defines it. */
@@ -76,41 +54,39 @@ function planWebhook({ kind, url = '', secret }: ChannelInput, message: Message,
   return { target, body: JSON.stringify({ msgtype: 'text', text: { content: message.text } }), headers: {} };
 }
 
-/** WeCom and DingTalk report errors with status 200. */
-async function checkRobotResponse(response: IncomingMessage): Promise<void> {
+/** Returns the error that a response reports. WeCom and DingTalk report theirs with status 200. */
+async function findRejection({ kind }: ChannelInput, response: IncomingMessage): Promise<string | undefined> {
+  const { statusCode = 0 } = response;
+  if (statusCode < 200 || statusCode > 299) return `HTTP ${String(statusCode)}`;
+  if (kind === 'webhook') return undefined;
   let text = '';
   for await (const chunk of response.setEncoding('utf8') as AsyncIterable<string>) {
     text += chunk;
     if (text.length > RESPONSE_BYTES_MAX) break;
   }
   const errcode = /"errcode"\s*:\s*"?(-?\d+)/.exec(text)?.[1];
-  if (errcode !== '0') throw new RejectedError(`errcode ${errcode ?? 'missing'}`);
+  return errcode === '0' ? undefined : `errcode ${errcode ?? 'missing'}`;
 }
 
 /** Follows no redirect and reports no response text, so a channel cannot be used to read internal servers. */
 async function postWebhook(
+  connector: Connector,
   settings: ChannelInput,
   message: Message,
   nowWallMs: number,
   signal: AbortSignal,
 ): Promise<void> {
   const { target, body, headers } = planWebhook(settings, message, nowWallMs);
-  const request = (target.protocol === 'https:' ? httpsRequest : httpRequest)(target, {
+  const request = {
     method: 'POST',
+    url: target,
     headers: { 'content-type': 'application/json; charset=utf-8', ...headers },
-    agent: false,
+    body,
+    tls: { ca: settings.caCertificate },
     signal,
-    ...(settings.caCertificate === undefined ? {} : { ca: settings.caCertificate }),
-  });
-  try {
-    request.on('error', () => undefined).end(body);
-    const [response] = (await once(request, 'response', { signal })) as [IncomingMessage];
-    const { statusCode = 0 } = response;
-    if (statusCode < 200 || statusCode > 299) throw new RejectedError(`HTTP ${String(statusCode)}`);
-    if (settings.kind !== 'webhook') await checkRobotResponse(response);
-  } finally {
-    request.destroy();
-  }
+  } as const;
+  const rejection = await streamHttp(connector, request, (response) => findRejection(settings, response));
+  if (rejection !== undefined) throw new RejectedError(rejection);
 }
 
 function problemOf(error: Error & { code?: string; responseCode?: number }): DeliveryProblem {
@@ -118,12 +94,15 @@ function problemOf(error: Error & { code?: string; responseCode?: number }): Del
   if (error instanceof RejectedError) return { kind: 'rejected', detail };
   if (error instanceof PartlyRejectedError) return { kind: 'partial', detail };
   if (error.code === 'EAUTH') return { kind: 'login', detail };
-  if (error.code === 'ETLS' || /certificate|SSL routines/.test(error.message)) return { kind: 'tls', detail };
+  const tlsProblem =
+    error instanceof HttpError ? /CERT|ERR_SSL|UNABLE_TO_VERIFY/ : /certificate|SSL routines/;
+  if (error.code === 'ETLS' || tlsProblem.test(error.message)) return { kind: 'tls', detail };
   return { kind: error.responseCode === undefined ? 'connection' : 'rejected', detail };
 }
 
 /** Resolves to null if the receiver has accepted the message. Never rejects. */
 export async function sendMessage(
+  connector: Connector,
   settings: ChannelInput,
   message: Message,
   nowWallMs: number,
@@ -132,8 +111,8 @@ export async function sendMessage(
   const signal = AbortSignal.timeout(deadlineMs);
   const sending =
     settings.kind === 'email'
-      ? sendMail(settings, message, signal)
-      : postWebhook(settings, message, nowWallMs, signal);
+      ? postMail(connector, settings, message, signal)
+      : postWebhook(connector, settings, message, nowWallMs, signal);
   const problem = await Promise.race([
     sending.then(() => null, problemOf),
     once(signal, 'abort').then(() => null),

@@ -1,5 +1,6 @@
 /** Exports and imports the configuration as a readable JSON file in which only the secrets are encrypted. */
 import { createCipheriv, createDecipheriv, randomBytes, scrypt } from 'node:crypto';
+import { checkDestinations } from '../../http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import { deviceErrors } from '../phones/errors.js';
 import { rollOut } from '../phones/rollout.js';
@@ -95,6 +96,8 @@ export function addConfigFileRoutes(routes: RouteRegistry, parts: RouteParts): v
   routes.add(
     'POST /api/config-file/import',
     async ({ body: { file, passphrase = '' }, session: { account } }) => {
+      const hosts = file.trunks.map((trunk, index) => [`trunks[${String(index)}].host`, trunk] as const);
+      await checkDestinations(parts, account, Object.fromEntries(hosts));
       const secrets = file.secrets === undefined ? undefined : await decrypt(file.secrets, passphrase);
       const { realm } = await commands.ask('calls', 'exportConfig');
       const { version } = await commands.ask('calls', 'importConfig', {

@@ -1,6 +1,7 @@
 /** Routes for consent forms: settings, templates, sending, searching and verification. */
 import type { PatientCard } from '../../../cluster/contracts/business.js';
 import type { Session } from '../../auth/identity.js';
+import { checkDestinations } from '../../http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import { getAnsweredCall, notServed } from '../screen-pop/call-access.js';
 import { CallPatients } from '../screen-pop/call-patients.js';
@@ -18,6 +19,8 @@ function addSetUpRoutes(routes: RouteRegistry, parts: RouteParts): void {
   routes.add(
     'POST /api/consents/settings',
     async ({ body: { version, ...settings }, session: { account } }) => {
+      const { serviceUrl, timeStampUrl } = settings;
+      await checkDestinations(parts, account, { serviceUrl, timeStampUrl });
       const view = await commands.ask('business', 'putConsentSettings', {
         settings,
         version,

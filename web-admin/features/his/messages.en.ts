@@ -67,6 +67,8 @@ export const en: Record<keyof typeof zh, string> = {
   'interfaceHealth.disabled': 'Disabled',
   'interfaceHealth.standby': 'Standby',
 
+  'interfaceCause.outbound':
+    'Enter the address of another machine: Wardline does not connect to its own hosts. The administrator with root access can allow a local service with "outboundExceptions" in site.json.',
   'interfaceCause.name': "The host name cannot be resolved. Check its spelling and the node's DNS settings.",
   'interfaceCause.refused':
     'The connection was refused. Check the address and the port, and whether the service is running.',
@@ -374,6 +376,9 @@ export const en: Record<keyof typeof zh, string> = {
   'error.HIS_NO_SUCH_INTERFACE': 'This interface no longer exists.',
   'error.HIS_NOT_FOUND': 'This record has changed or expired. Reload the page.',
 
+  'error.OUTBOUND_REFUSED':
+    'The outbound address rule refuses this address. Enter the address of another machine: Wardline does not connect to its own hosts. The administrator with root access can allow a local service with "outboundExceptions" in site.json.',
+  'audit.outboundRefused': 'Used an address that the outbound address rule forbids',
   'audit.interfaceSaved': 'Saved a HIS interface',
   'audit.interfaceDeleted': 'Deleted a HIS interface',
   'audit.interfaceTested': 'Tested a HIS interface',

@@ -63,6 +63,8 @@ export const zh = {
   'interfaceHealth.disabled': '已停用',
   'interfaceHealth.standby': '待命',
 
+  'interfaceCause.outbound':
+    '请填写其他主机的地址：出站地址规则禁止连接 Wardline 自身的主机。如需使用本机服务，请联系有 root 权限的管理员在 site.json 的 outboundExceptions 中添加例外。',
   'interfaceCause.name': '无法解析主机名。请检查拼写和节点的 DNS 设置。',
   'interfaceCause.refused': '连接被拒绝。请检查地址、端口以及对方服务是否已启动。',
   'interfaceCause.network': '无法连通对方主机。请检查路由，以及防火墙是否放行本节点的地址。',
@@ -340,6 +342,9 @@ export const zh = {
   'error.HIS_NO_SUCH_INTERFACE': '该接口已不存在。',
   'error.HIS_NOT_FOUND': '该记录已变更或过期，请刷新页面。',
 
+  'error.OUTBOUND_REFUSED':
+    '请填写其他主机的地址：出站地址规则禁止连接 Wardline 自身的主机。如需使用本机服务，请联系有 root 权限的管理员在 site.json 的 outboundExceptions 中添加例外。',
+  'audit.outboundRefused': '使用出站地址规则禁止的地址',
   'audit.interfaceSaved': '保存 HIS 接口',
   'audit.interfaceDeleted': '删除 HIS 接口',
   'audit.interfaceTested': '测试 HIS 接口',

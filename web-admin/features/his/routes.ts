@@ -1,6 +1,8 @@
 /** Routes for the HIS interfaces, their message log and their outbox. */
-import type { InterfaceConfig } from '../../../firmware-config/schema/interfaces.js';
+import { HL7_PORTS } from '../../../firmware-config/defaults/hl7-ports.js';
+import type { InterfaceConfig, InterfaceOfKind } from '../../../firmware-config/schema/interfaces.js';
 import { isOperatingError } from '../../../cluster/base/errors.js';
+import { checkDestinations } from '../../http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import { BusinessMonitor } from './business-monitor.js';
 import { askEveryNode } from './business-nodes.js';
@@ -10,6 +12,13 @@ import { addReviewRoutes } from './review-routes.js';
 
 const PAGE_SIZE = 200;
 
+/** @param config Has not been validated yet. */
+function addressFieldsOf(config: object) {
+  const { url, oauth } = config as Partial<InterfaceOfKind<'fhir'>>;
+  const { outbound } = config as Partial<InterfaceOfKind<'hl7'>>;
+  return { url, 'oauth.tokenUrl': oauth?.tokenUrl, 'outbound.host': { port: HL7_PORTS.min, ...outbound } };
+}
+
 function addInterfaceRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const { commands, identity } = parts;
 
@@ -17,10 +26,12 @@ function addInterfaceRoutes(routes: RouteRegistry, parts: RouteParts): void {
   routes.add('GET /api/his/status', () => askEveryNode(parts, (ask) => ask('status')));
 
   routes.add('POST /api/his/interfaces', async ({ body, session: { account } }) => {
+    const { id, isEnabled = true } = body.config as Partial<InterfaceConfig>;
+    // An interface whose address is refused can still be disabled.
+    if (isEnabled) await checkDestinations(parts, account, addressFieldsOf(body.config));
     const { interfaces } = await commands.ask('business', 'putInterface', { ...body, by: account.name });
-    const { id } = body.config as InterfaceConfig;
     for (const { config } of interfaces.filter((one) => one.config.id === id))
-      identity.audit(account.accountId, 'interfaceSaved', id, 'done', {
+      identity.audit(account.accountId, 'interfaceSaved', config.id, 'done', {
         interfaceKind: config.kind,
         destination: destinationOf(config),
         interfaceUses: config.uses.join(', '),
@@ -55,6 +66,7 @@ function addInterfaceRoutes(routes: RouteRegistry, parts: RouteParts): void {
 
   // A firewall may let only some nodes through, and the DR site has its own route to the HIS.
   routes.add('POST /api/his/test', async ({ body, session: { account } }) => {
+    await checkDestinations(parts, account, addressFieldsOf(body.config));
     const errors: unknown[] = [];
     const results = await askEveryNode(parts, (ask) =>
       ask('testInterface', body).catch((error: unknown) => {

@@ -2,12 +2,14 @@
 import type { Static, TObject } from 'typebox';
 import { isOperatingError, OperatingError } from '../../../cluster/base/errors.js';
 import type { PhoneSecrets } from '../../../cluster/contracts/call-control-devices.js';
+import { TELEPHONY_DEFAULTS } from '../../../firmware-config/defaults/telephony-defaults.js';
 import {
   PhoneInputSchema,
   TrunkInputSchema,
   type DeviceChange,
 } from '../../../firmware-config/schema/devices.js';
 import type { Session } from '../../auth/identity.js';
+import { checkDestinations } from '../../http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import type { Answers, Applied, Credentials } from './api.js';
 import { deviceErrors } from './errors.js';
@@ -34,6 +36,14 @@ function credentialsOf(phone: PhoneSecrets): Credentials {
   return { id, extension, user, password, servers, drServers, port, isEncrypted, provisioningPath };
 }
 
+/** Returns the trunk hosts that a change enters, keyed by the paths with which call control reports problems. */
+function hostsOf(command: DeviceChange) {
+  const { port } = TELEPHONY_DEFAULTS.trunk;
+  if (command.kind === 'changeTrunk') return { host: { port, ...command.trunk } };
+  const trunks = command.kind === 'addTrunks' ? command.trunks : [];
+  return Object.fromEntries(trunks.map((trunk, index) => [`${String(index)}.host`, { port, ...trunk }]));
+}
+
 /** Saves a change, audits it, and waits briefly for the nodes to apply it. */
 async function change(
   parts: RouteParts,
@@ -42,6 +52,7 @@ async function change(
   [action, subject]: readonly [string, string],
 ): Promise<Changed> {
   const { commands, identity } = parts;
+  await checkDestinations(parts, account, hostsOf(command));
   const { version, phones } = await commands.ask('calls', 'changeDevices', {
     change: command,
     by: account.name,
@@ -57,7 +68,8 @@ function withPhone({ phones: [phone], ...applied }: Changed): Applied & Credenti
 
 /** Returns the problems of an addition, whose paths are `<index>.<field>`; undefined for any other error. */
 function problemsOf(error: unknown) {
-  if (!isOperatingError(error, 'CONFIG_INVALID')) return undefined;
+  if (!isOperatingError(error) || !['CONFIG_INVALID', 'OUTBOUND_REFUSED'].includes(error.code))
+    return undefined;
   const problems = error.details['problems'] as readonly { path: string; problem: string; fix: string }[];
   return problems.map(({ path, problem, fix }) => {
     const [, index, field = path] = /^(\d+)\.(.*)$/.exec(path) ?? [];

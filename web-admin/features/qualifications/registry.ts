@@ -1,7 +1,6 @@
 /** Checks licences against the hospital's registry endpoint (docs/integrator/licence-registry.md). */
-import { once } from 'node:events';
-import { request as httpRequest, type IncomingMessage } from 'node:http';
-import { request as httpsRequest } from 'node:https';
+import type { Connector } from '../../../cluster/outbound/connector.js';
+import { sendHttp } from '../../../cluster/outbound/http.js';
 import type { Statement } from '../../../cluster/store/store-port.js';
 import type { RegistryResult } from '../../../firmware-config/schema/qualifications.js';
 import type { RouteParts } from '../../http/route-registry.js';
@@ -45,34 +44,25 @@ export function saveRegistry(parts: RouteParts, registry: Registry): Promise<voi
   return write(parts, [planSetting(parts, 'registry', json)]);
 }
 
-/** Follows no redirect, so that the credentials go only to the configured address. */
-async function post({ url, authorization, caCertificate }: Registry, question: Question): Promise<string> {
-  const signal = AbortSignal.timeout(TIMEOUT_MS);
-  const request = (url.startsWith('https:') ? httpsRequest : httpRequest)(url, {
+export async function askRegistry(
+  connector: Connector,
+  { url, authorization, caCertificate }: Registry,
+  question: Question,
+): Promise<string> {
+  const request = {
     method: 'POST',
+    url: new URL(url),
     headers: {
       'content-type': 'application/json; charset=utf-8',
       ...(authorization !== '' && { authorization }),
     },
-    agent: false,
-    signal,
-    ...(caCertificate !== '' && { ca: caCertificate }),
-  });
-  try {
-    request.on('error', () => undefined).end(JSON.stringify(question));
-    const [response] = (await once(request, 'response', { signal })) as [IncomingMessage];
-    if (response.statusCode !== 200) throw new Error(`HTTP ${String(response.statusCode)}`);
-    let body = Buffer.alloc(0);
-    for await (const chunk of response as AsyncIterable<Buffer>) {
-      body = Buffer.concat([body, chunk]);
-      if (body.length > RESPONSE_BYTES_MAX) throw new Error('the response is larger than 64 KiB');
-    }
-    return body.toString();
-  } catch (error) {
-    throw signal.aborted ? new Error('no response within 5 s', { cause: error }) : error;
-  } finally {
-    request.destroy();
-  }
+    body: JSON.stringify(question),
+    tls: caCertificate === '' ? {} : { ca: caCertificate },
+    signal: AbortSignal.timeout(TIMEOUT_MS),
+  } as const;
+  const { status, body } = await sendHttp(connector, request, RESPONSE_BYTES_MAX);
+  if (status !== 200) throw new Error(`HTTP ${String(status)}`);
+  return body.toString();
 }
 
 /** The errors never quote the response, so the endpoint cannot be used to read other servers. */
@@ -112,7 +102,7 @@ export async function checkWithRegistry(
     scope: licence.scope,
     expiresOn: licence.expires_on,
   };
-  const { result, problem } = await post(registry, question)
+  const { result, problem } = await askRegistry(parts.connector, registry, question)
     .then((text) => ({ result: parseResult(text, question), problem: '' }))
     .catch((error: unknown) => ({
       result: 'failed' as const,

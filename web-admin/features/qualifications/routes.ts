@@ -2,6 +2,7 @@
 import { decideEligibility, type Queue } from '../../../cluster/qualifications/eligibility.js';
 import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
 import { panelErrors } from '../../errors.js';
+import { checkDestinations } from '../../http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import { badField } from '../recordings/access-rules.js';
 import { supervises } from '../supervision/model/supervised.js';
@@ -114,6 +115,7 @@ function addSettingRoutes(routes: RouteRegistry, parts: RouteParts): void {
         'it is not an address',
         'Enter an http or https address without a password, or leave it empty.',
       );
+    await checkDestinations(parts, account, { url });
     const before = await findRegistry(parts);
     const authorization = body.authorization ?? (before?.url === url ? before.authorization : '');
     await saveRegistry(parts, { url, authorization, caCertificate });

@@ -2,6 +2,7 @@
 import { isOperatingError, type OperatingError } from '../../../cluster/base/errors.js';
 import type { S3Settings } from '../../../cluster/contracts/recorder.js';
 import { panelErrors } from '../../errors.js';
+import { checkDestinations } from '../../http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import type { Archives } from '../../site-state/service-group.js';
 
@@ -38,7 +39,8 @@ async function changeS3(archives: Archives, request: S3Request): Promise<void> {
   await recorders[0].ask('setS3', request);
 }
 
-export function addRecordingStorageRoutes(routes: RouteRegistry, { archives, identity }: RouteParts): void {
+export function addRecordingStorageRoutes(routes: RouteRegistry, parts: RouteParts): void {
+  const { archives, identity } = parts;
   routes.add('GET /api/recording-storage', () =>
     archives.all
       .map(({ id, status, problem }) => ({
@@ -59,7 +61,8 @@ export function addRecordingStorageRoutes(routes: RouteRegistry, { archives, ide
     return { settings: newest.settings };
   });
 
-  routes.add('POST /api/recording-storage/s3/test', ({ body, session }) => {
+  routes.add('POST /api/recording-storage/s3/test', async ({ body, session }) => {
+    await checkDestinations(parts, session.account, { endpoint: body.endpoint });
     const detail = { endpoint: body.endpoint };
     identity.audit(session.account.accountId, 'recordingStorageTested', body.bucket, 'done', detail);
     const test = async (recorder: Recorder) => {
@@ -74,6 +77,7 @@ export function addRecordingStorageRoutes(routes: RouteRegistry, { archives, ide
   });
 
   routes.add('POST /api/recording-storage/s3', async ({ body, session }) => {
+    await checkDestinations(parts, session.account, { endpoint: body.endpoint });
     await changeS3(archives, { settings: body });
     identity.audit(session.account.accountId, 'recordingStorageChanged', body.bucket, 'done', {
       endpoint: body.endpoint,

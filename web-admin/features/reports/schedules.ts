@@ -140,7 +140,7 @@ export class Schedules {
       json: {},
       attachments: [attachment],
     };
-    return sendMessage({ ...server, to: [...to] }, message, clock.wallMs());
+    return sendMessage(this.#parts.connector, { ...server, to: [...to] }, message, clock.wallMs());
   }
 
   #nextDue(settings: ScheduleInput): number {

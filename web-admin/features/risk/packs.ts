@@ -1,6 +1,8 @@
 /** Receives rule packs from an upload or the feed, and lists them. */
 import { createHash } from 'node:crypto';
 import { describeErrorChain, isOperatingError } from '../../../cluster/base/errors.js';
+import type { Connector } from '../../../cluster/outbound/connector.js';
+import { isSuccess, sendHttp } from '../../../cluster/outbound/http.js';
 import { ACTIVE_PACK_ID } from '../../../cluster/risk/packs.js';
 import type { Statement } from '../../../cluster/store/store-port.js';
 import { planOpenTicket } from '../../../cluster/tickets/open-ticket.js';
@@ -150,20 +152,18 @@ export function receivePack(parts: RouteParts, file: string, accountId: string):
   });
 }
 
-/** The signature protects the pack, so plain HTTP is acceptable. A redirect could lead out of the hospital's network. */
-async function download(url: string): Promise<string> {
+/** The signature protects the pack, so plain HTTP is acceptable. */
+export async function downloadPack(connector: Connector, url: string): Promise<string> {
   try {
     if (url === '') throw new Error('no feed is configured');
-    const response = await fetch(url, { redirect: 'error', signal: AbortSignal.timeout(FEED_TIMEOUT_MS) });
-    const chunks: Uint8Array[] = [];
-    let bytes = 0;
-    for await (const chunk of (response.body ?? []) as AsyncIterable<Uint8Array>) {
-      chunks.push(chunk);
-      bytes += chunk.length;
-      if (bytes > PACK_BYTES_MAX) throw new Error('the response is larger than 1 MB');
-    }
-    if (!response.ok) throw new Error(`HTTP ${String(response.status)}`);
-    return Buffer.concat(chunks).toString();
+    const signal = AbortSignal.timeout(FEED_TIMEOUT_MS);
+    const { status, body } = await sendHttp(
+      connector,
+      { method: 'GET', url: new URL(url), headers: {}, signal },
+      PACK_BYTES_MAX,
+    );
+    if (!isSuccess(status)) throw new Error(`HTTP ${String(status)}`);
+    return body.toString();
   } catch (error) {
     throw riskErrors.RISK_FEED_UNAVAILABLE({ problem: describeErrorChain(error) });
   }
@@ -177,7 +177,7 @@ export async function checkFeed(parts: RouteParts): Promise<Received> {
   const { feedUrl } = (await readSettings(parts)).source;
   let error: string | null = null;
   try {
-    return await receivePack(parts, await download(feedUrl), '');
+    return await receivePack(parts, await downloadPack(parts.connector, feedUrl), '');
   } catch (problem) {
     error = isOperatingError(problem) ? problem.code : 'INTERNAL';
     throw problem;

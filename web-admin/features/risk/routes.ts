@@ -1,4 +1,5 @@
 /** Routes and scheduled tasks of the fraud and risk rules. */
+import { checkDestinations } from '../../http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import type { FeatureAlarm } from '../../site-state/service-alarms.js';
 import { badField } from '../recordings/access-rules.js';
@@ -72,6 +73,7 @@ export function addRiskRoutes(routes: RouteRegistry, parts: RouteParts): void {
   routes.add('POST /api/risk/feed', () => checkFeed(parts));
   routes.add('PUT /api/risk/source', async ({ body, session: { account } }) => {
     if (body.feedUrl !== '' && !isFeedUrl(body.feedUrl)) throw badField('feedUrl', 'is not valid', URL_FIX);
+    await checkDestinations(parts, account, { feedUrl: body.feedUrl });
     await write(parts, [planSetting(parts, 'source', body), planSetting(parts, 'feedCheck', null)]);
     identity.audit(
       account.accountId,

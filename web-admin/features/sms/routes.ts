@@ -1,5 +1,6 @@
 /** Routes for the SMS settings, messages and opt-outs. */
 import { OPERATOR_ROLES } from '../../auth/model/roles.js';
+import { checkDestinations } from '../../http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import { maskNumber, seesFullNumbers } from '../calls/model/mask-numbers.js';
 import { askEveryNode } from '../his/business-nodes.js';
@@ -34,8 +35,10 @@ function addSettingsRoutes(routes: RouteRegistry, parts: RouteParts): void {
   });
 
   routes.add('POST /api/sms/settings', async ({ body: { version, ...settings }, session: { account } }) => {
-    await commands.ask('business', 'putSmsSettings', { settings, version, by: account.name });
     const { kind, host, url = '' } = settings.gateway;
+    if (settings.isEnabled)
+      await checkDestinations(parts, account, { 'gateway.host': settings.gateway, 'gateway.url': url });
+    await commands.ask('business', 'putSmsSettings', { settings, version, by: account.name });
     const portal = settings.reportPortal?.url;
     identity.audit(
       account.accountId,

@@ -1,5 +1,6 @@
 /** Routes for the survey settings and results. */
 import { callerScopeOf } from '../../auth/model/roles.js';
+import { checkDestinations } from '../../http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import { ensureDemoSurveys } from './demo-surveys.js';
 import { listResponses, readResults } from './read-results.js';
@@ -12,12 +13,13 @@ export function addSurveyRoutes(routes: RouteRegistry, parts: RouteParts): void 
   routes.add(
     'POST /api/surveys/settings',
     async ({ body: { version, ...settings }, session: { account } }) => {
+      const { isOutside, url = '' } = settings.links;
+      if (isOutside) await checkDestinations(parts, account, { 'links.url': url });
       const view = await commands.ask('business', 'putSurveySettings', {
         settings,
         version,
         by: account.name,
       });
-      const { isOutside, url = '' } = settings.links;
       const details = isOutside ? { destination: url } : {};
       identity.audit(account.accountId, 'surveySettingsSaved', String(view.version), 'done', details);
       return view;

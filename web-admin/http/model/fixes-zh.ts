@@ -28,6 +28,8 @@ const FIXES: Readonly<Record<string, string>> = {
   ...SURVEY_FIXES,
   ...CONSENT_FIXES,
   ...STAFFING_FIXES,
+  'Enter the address of another machine: Wardline does not connect to its own hosts. The administrator with root access can allow a local service with "outboundExceptions" in site.json.':
+    '请填写其他主机的地址：出站地址规则禁止连接 Wardline 自身的主机。如需使用本机服务，请联系有 root 权限的管理员在 site.json 的 outboundExceptions 中添加例外。',
   // Recording storage.
   'Enter an address without a path, such as https://s3.example.org:9000.':
     '请填写不含路径的地址，例如 https://s3.example.org:9000。',

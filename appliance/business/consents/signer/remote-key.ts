@@ -1,7 +1,8 @@
 /** Signs through a CA's service with the Cloud Signature Consortium API, version 1.0.4. Only a hash leaves the node. */
 import { createHash, X509Certificate } from 'node:crypto';
+import type { Connector } from '../../../../cluster/outbound/connector.js';
+import { basicAuthorization, findJson, sendHttp } from '../../../../cluster/outbound/http.js';
 import type { ConsentSettings } from '../../../../firmware-config/schema/consents.js';
-import { basicAuthorization, findJson, sendHttp } from '../../his/http/http-client.js';
 import { OID, signatureAlgorithmOf } from './cms.js';
 import { DeniedError } from './jobs.js';
 import type { SigningKey } from './signing-key.js';
@@ -18,22 +19,21 @@ interface Answer {
 }
 
 async function post(
+  connector: Connector,
   settings: ConsentSettings,
   name: string,
   authorization: string | undefined,
   body: object,
 ): Promise<Answer> {
   const { serviceUrl = '' } = settings;
-  const response = await sendHttp(
-    { ...settings, secrets: {} },
-    {
-      method: 'POST',
-      url: new URL(`${serviceUrl.replace(/\/$/, '')}/${name}`),
-      headers: { 'content-type': 'application/json', ...(authorization !== undefined && { authorization }) },
-      body: JSON.stringify(body),
-      signal: AbortSignal.timeout(TIMEOUT_MS),
-    },
-  );
+  const response = await sendHttp(connector, {
+    method: 'POST',
+    url: new URL(`${serviceUrl.replace(/\/$/, '')}/${name}`),
+    headers: { 'content-type': 'application/json', ...(authorization !== undefined && { authorization }) },
+    body: JSON.stringify(body),
+    tls: { ca: settings.caCertificate },
+    signal: AbortSignal.timeout(TIMEOUT_MS),
+  });
   const answer = (findJson(response.body.toString()) ?? {}) as Answer;
   if (response.status === 200) return answer;
   const code = typeof answer.error === 'string' ? answer.error.slice(0, 40) : '';
@@ -48,13 +48,14 @@ function required<T>(value: T | undefined, field: string): T {
   return value;
 }
 
-export async function remoteKey(settings: ConsentSettings): Promise<SigningKey> {
+export async function remoteKey(connector: Connector, settings: ConsentSettings): Promise<SigningKey> {
   const { credentialId: credentialID, username, password, pin } = settings;
   const login =
-    username && (await post(settings, 'auth/login', basicAuthorization(username, password ?? ''), {}));
+    username &&
+    (await post(connector, settings, 'auth/login', basicAuthorization(username, password ?? ''), {}));
   const token = login ? required(login.access_token, 'access token') : password;
   const call = (name: string, body: object): Promise<Answer> =>
-    post(settings, name, token && `Bearer ${token}`, { credentialID, ...body });
+    post(connector, settings, name, token && `Bearer ${token}`, { credentialID, ...body });
   const { cert } = await call('credentials/info', { certificates: 'chain' });
   const [first, ...others] = (cert?.certificates ?? []).map(
     (one) => new X509Certificate(Buffer.from(one, 'base64')),

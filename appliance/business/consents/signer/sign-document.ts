@@ -1,6 +1,7 @@
 /** Makes a PAdES B-T document (ETSI EN 319 142-1): lays it out, signs it, time-stamps the signature and verifies the result. */
 import { Attribute, SignedAndUnsignedAttributes, type ContentInfo } from 'pkijs';
 import type { SignedPdf } from '../../../../cluster/contracts/consents.js';
+import type { Connector } from '../../../../cluster/outbound/connector.js';
 import type { ConsentSettings } from '../../../../firmware-config/schema/consents.js';
 import { OID, signCms, toContentInfo, toDer } from './cms.js';
 import type { SigningConfig, SignJob } from './jobs.js';
@@ -12,12 +13,12 @@ import { fetchTimeStamp } from './time-stamp.js';
 import { tokenKey } from './token-key.js';
 import { verifyPdf } from './verify-pdf.js';
 
-type OpenKey = (config: SigningConfig) => SigningKey | Promise<SigningKey>;
+type OpenKey = (config: SigningConfig, connector: Connector) => SigningKey | Promise<SigningKey>;
 
 const PROVIDERS: Readonly<Record<ConsentSettings['provider'], OpenKey>> = {
   demo: ({ demoCa }) => softwareKey(demoCa.signer, demoCa.root),
   pkcs11: ({ settings }) => tokenKey(settings),
-  remote: ({ settings }) => remoteKey(settings),
+  remote: ({ settings }, connector) => remoteKey(connector, settings),
 };
 
 async function step<T>(name: string, work: () => Promise<T>): Promise<T> {
@@ -29,15 +30,15 @@ async function step<T>(name: string, work: () => Promise<T>): Promise<T> {
 }
 
 /** @throws Unless the result is valid. */
-export async function signDocument(job: SignJob): Promise<SignedPdf> {
+export async function signDocument(job: SignJob, connector: Connector): Promise<SignedPdf> {
   const { config, isRetry, nowWallMs } = job;
   const { provider, trustedRoots = '' } = config.settings;
   const stamp = (data: Uint8Array): Promise<ContentInfo> =>
-    step('the time-stamp service', () => fetchTimeStamp(config, data, nowWallMs));
+    step('the time-stamp service', () => fetchTimeStamp(connector, config, data, nowWallMs));
   if (isRetry) await stamp(Buffer.from('connection test'));
   const file = await endWithSignature(await layOutDocument(job), nowWallMs, async (content) => {
     const { signed, signer } = await step('the signing provider', async () =>
-      signCms(await PROVIDERS[provider](config), content),
+      signCms(await PROVIDERS[provider](config, connector), content),
     );
     const token = await stamp(signer.signature.valueBlock.valueHexView);
     const attributes = [new Attribute({ type: OID.timeStampToken, values: [token.toSchema()] })];

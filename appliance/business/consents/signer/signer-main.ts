@@ -6,12 +6,16 @@
  */
 import { json } from 'node:stream/consumers';
 import { describeErrorChain, errorChain } from '../../../../cluster/base/errors.js';
+import { Connector, type Refusal } from '../../../../cluster/outbound/connector.js';
 import { DeniedError, type Failure, type SignJob, type VerifyJob } from './jobs.js';
 import { signDocument } from './sign-document.js';
 import { verifyPdf } from './verify-pdf.js';
 
+const refusals: Refusal[] = [];
+
 async function run(job: SignJob | VerifyJob): Promise<object> {
-  if (job.job === 'sign') return signDocument(job);
+  if (job.job === 'sign')
+    return signDocument(job, new Connector({ policy: job.policy, onRefused: (one) => refusals.push(one) }));
   return (await verifyPdf(Buffer.from(job.pdf, 'base64'), job.roots)).verification;
 }
 
@@ -19,6 +23,7 @@ const result = await run((await json(process.stdin)) as SignJob | VerifyJob).cat
   (error: unknown): Failure => ({
     problem: describeErrorChain(error),
     isDenied: errorChain(error).some((one) => one instanceof DeniedError),
+    refusal: refusals[0],
   }),
 );
 process.stdout.write(`\n${JSON.stringify(result)}\n`, () => process.exit(0));

@@ -10,7 +10,8 @@ import {
   TSTInfo,
   type ContentInfo,
 } from 'pkijs';
-import { basicAuthorization, sendHttp } from '../../his/http/http-client.js';
+import type { Connector } from '../../../../cluster/outbound/connector.js';
+import { basicAuthorization, sendHttp } from '../../../../cluster/outbound/http.js';
 import { OID, sha256Of, signCms, toContentInfo, toDer } from './cms.js';
 import type { SigningConfig } from './jobs.js';
 import { softwareKey } from './signing-key.js';
@@ -38,6 +39,7 @@ function imprintOf(hashedMessage: OctetString): MessageImprint {
 
 /** Returns a time-stamp token for `data`. Without a service, the demo CA stamps it with this node's time. */
 export async function fetchTimeStamp(
+  connector: Connector,
   { settings, demoCa }: SigningConfig,
   data: Uint8Array,
   nowWallMs: number,
@@ -61,19 +63,17 @@ export async function fetchTimeStamp(
     return toContentInfo(signed);
   }
   const nonce = randomInteger();
-  const { status, body } = await sendHttp(
-    { ...settings, secrets: {} },
-    {
-      method: 'POST',
-      url: new URL(timeStampUrl),
-      headers: {
-        'content-type': 'application/timestamp-query',
-        ...(username !== undefined && { authorization: basicAuthorization(username, timeStampPassword) }),
-      },
-      body: toDer(new TimeStampReq({ version: 1, messageImprint, nonce, certReq: true })),
-      signal: AbortSignal.timeout(TIMEOUT_MS),
+  const { status, body } = await sendHttp(connector, {
+    method: 'POST',
+    url: new URL(timeStampUrl),
+    headers: {
+      'content-type': 'application/timestamp-query',
+      ...(username !== undefined && { authorization: basicAuthorization(username, timeStampPassword) }),
     },
-  );
+    body: toDer(new TimeStampReq({ version: 1, messageImprint, nonce, certReq: true })),
+    tls: { ca: settings.caCertificate },
+    signal: AbortSignal.timeout(TIMEOUT_MS),
+  });
   if (status !== 200) throw new Error(`it answered HTTP ${String(status)}`);
   const { status: outcome, timeStampToken: token } = TimeStampResp.fromBER(new Uint8Array(body));
   if (token === undefined) throw new Error(`it refused the request with status ${String(outcome.status)}`);

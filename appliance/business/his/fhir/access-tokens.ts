@@ -1,8 +1,10 @@
 /** Obtains and caches access tokens with the OAuth2 client credentials grant (RFC 6749 section 4.4). */
 import type { Clock } from '../../../../cluster/base/clock.js';
+import type { Connector } from '../../../../cluster/outbound/connector.js';
+import { basicAuthorization, findJson } from '../../../../cluster/outbound/http.js';
 import type { InterfaceOfKind } from '../../../../firmware-config/schema/interfaces.js';
 import { HisError, type Exchange } from '../his-adapter.js';
-import { basicAuthorization, describeResponse, findJson, sendHttp } from '../http/http-client.js';
+import { describeResponse, sendToHis } from '../http/his-request.js';
 
 type Config = InterfaceOfKind<'fhir'>;
 type Settings = NonNullable<Config['oauth']>;
@@ -15,12 +17,14 @@ export class AccessTokens {
   readonly #config: Config;
   readonly #settings: Settings;
   readonly #clock: Clock;
+  readonly #connector: Connector;
   #cached: { readonly token: string; readonly renewAtMs: number } | undefined;
 
-  constructor(config: Config, settings: Settings, clock: Clock) {
+  constructor(config: Config, settings: Settings, clock: Clock, connector: Connector) {
     this.#config = config;
     this.#settings = settings;
     this.#clock = clock;
+    this.#connector = connector;
   }
 
   forget(): void {
@@ -48,7 +52,7 @@ export class AccessTokens {
     });
     const authorization = basicAuthorization(encodeURIComponent(clientId), encodeURIComponent(clientSecret));
     const trace = exchange.trace('POST token', `POST ${tokenUrl}`);
-    const { status, body } = await sendHttp(this.#config, {
+    const { status, body } = await sendToHis(this.#connector, this.#config, {
       method: 'POST',
       url: new URL(tokenUrl),
       headers: {

@@ -81,7 +81,7 @@ export class FhirAdapter implements HisAdapter {
   constructor(config: InterfaceOfKind<'fhir'>, context: AdapterContext) {
     this.#config = config;
     this.#context = context;
-    this.#client = new FhirClient(config, context.clock);
+    this.#client = new FhirClient(config, context.clock, context.connector);
   }
 
   /** The capability statement is usually public, so searches that match nothing check the permissions. */

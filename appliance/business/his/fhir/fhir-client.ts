@@ -1,17 +1,17 @@
 /** The FHIR R4 RESTful API (https://hl7.org/fhir/R4/http.html): read, search, conditional create and update. */
 import { randomUUID } from 'node:crypto';
 import type { Clock } from '../../../../cluster/base/clock.js';
-import type { InterfaceOfKind } from '../../../../firmware-config/schema/interfaces.js';
-import { HisError, type Exchange } from '../his-adapter.js';
+import type { Connector } from '../../../../cluster/outbound/connector.js';
 import {
-  describeResponse,
   failureOf,
   findJson,
   isSuccess,
-  sendHttp,
   type HttpRequest,
   type HttpResponse,
-} from '../http/http-client.js';
+} from '../../../../cluster/outbound/http.js';
+import type { InterfaceOfKind } from '../../../../firmware-config/schema/interfaces.js';
+import { HisError, type Exchange } from '../his-adapter.js';
+import { describeResponse, sendToHis } from '../http/his-request.js';
 import { present } from '../records.js';
 import { AccessTokens } from './access-tokens.js';
 import { findId, findResource, parseResource, type Resource, type ResourceType } from './resources.js';
@@ -96,11 +96,13 @@ function writtenOf(
 
 export class FhirClient {
   readonly #config: InterfaceOfKind<'fhir'>;
+  readonly #connector: Connector;
   readonly #tokens: AccessTokens | undefined;
 
-  constructor(config: InterfaceOfKind<'fhir'>, clock: Clock) {
+  constructor(config: InterfaceOfKind<'fhir'>, clock: Clock, connector: Connector) {
     this.#config = config;
-    this.#tokens = config.oauth && new AccessTokens(config, config.oauth, clock);
+    this.#connector = connector;
+    this.#tokens = config.oauth && new AccessTokens(config, config.oauth, clock, connector);
   }
 
   async capabilities(exchange: Exchange): Promise<Resource<'CapabilityStatement'>> {
@@ -210,7 +212,7 @@ export class FhirClient {
         : `Bearer ${await this.#tokens.get(exchange)}`;
     const text = body && JSON.stringify(body);
     const trace = exchange.trace(`${method} ${name}`, `${method} ${url.href}\n\n${text ?? ''}`);
-    const response = await sendHttp(this.#config, {
+    const response = await sendToHis(this.#connector, this.#config, {
       method,
       url,
       headers: {

@@ -203,7 +203,8 @@ export function createHl7Adapter(config: Hl7Config, context: AdapterContext): Hi
   const { inbound, outbound, assigningAuthority, patientIdType } = config;
   const timestamps = new Timestamps(context.timeZone);
   const dialect = { timestamps, assigningAuthority, patientIdType, tally: context.tally };
-  const sender = outbound && new Sender({ config, outbound, timestamps, clock: context.clock });
+  const { connector, clock } = context;
+  const sender = outbound && new Sender({ config, outbound, timestamps, connector, clock });
   return {
     ...(sender === undefined ? {} : createOperations(config, sender, dialect, context)),
     ...(inbound === undefined ? {} : createListener(config, inbound, dialect, context)),

@@ -15,6 +15,7 @@ import {
 import { Hl7Error, segment, type Message } from '../../../../cluster/hl7/message.js';
 import { MllpConnection } from '../../../../cluster/hl7/mllp-client.js';
 import type { Timestamps } from '../../../../cluster/hl7/timestamp.js';
+import type { Connector } from '../../../../cluster/outbound/connector.js';
 import type { InterfaceOfKind } from '../../../../firmware-config/schema/interfaces.js';
 import { HisError, type Exchange } from '../his-adapter.js';
 import type { Request } from './requests.js';
@@ -25,6 +26,7 @@ export interface SenderOptions {
   readonly config: Hl7Config;
   readonly outbound: NonNullable<Hl7Config['outbound']>;
   readonly timestamps: Timestamps;
+  readonly connector: Connector;
   readonly clock: Clock;
 }
 
@@ -56,11 +58,13 @@ export class Sender {
 
   /** @throws HisError `notSent` */
   async connect(signal: AbortSignal): Promise<MllpConnection> {
-    const { config, outbound } = this.#options;
+    const { config, outbound, connector } = this.#options;
     const { host, port, isTls } = outbound;
     const tls = { ca: config.caCertificate, cert: config.certificate, key: config.secrets.privateKey };
     try {
-      return await MllpConnection.open({ host, port, tls: isTls ? tls : undefined }, signal);
+      return new MllpConnection(
+        await connector.connect({ host, port, tls: isTls ? tls : undefined }, signal),
+      );
     } catch (error) {
       throw new HisError(
         'notSent',

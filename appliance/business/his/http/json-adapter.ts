@@ -1,7 +1,9 @@
 /** Sends the JSON requests of an IVR flow's HTTP request step. */
+import type { Connector } from '../../../../cluster/outbound/connector.js';
+import { failureOf, findJson, isSuccess } from '../../../../cluster/outbound/http.js';
 import type { InterfaceOfKind } from '../../../../firmware-config/schema/interfaces.js';
 import { HisError, type Exchange, type HisAdapter, type WriteExchange } from '../his-adapter.js';
-import { describeResponse, failureOf, findJson, isSuccess, sendHttp } from './http-client.js';
+import { describeResponse, sendToHis } from './his-request.js';
 
 /** Results are kept in the live state of the call. */
 const RESULT_LENGTH_MAX = 200;
@@ -24,9 +26,11 @@ function readResults(text: string, names: readonly string[]): Record<string, str
 
 export class JsonAdapter implements HisAdapter {
   readonly #config: InterfaceOfKind<'http'>;
+  readonly #connector: Connector;
 
-  constructor(config: InterfaceOfKind<'http'>) {
+  constructor(config: InterfaceOfKind<'http'>, connector: Connector) {
     this.#config = config;
+    this.#connector = connector;
   }
 
   /** The base URL need not be a resource, so a client error other than a failed login passes. */
@@ -69,7 +73,13 @@ export class JsonAdapter implements HisAdapter {
       ...('writeId' in exchange ? { 'idempotency-key': exchange.writeId } : {}),
     };
     const trace = exchange.trace(`${method} ${name}`, `${method} ${url.href}\n\n${body ?? ''}`);
-    const response = await sendHttp(this.#config, { method, url, headers, body, signal: exchange.signal });
+    const response = await sendToHis(this.#connector, this.#config, {
+      method,
+      url,
+      headers,
+      body,
+      signal: exchange.signal,
+    });
     const text = response.body.toString();
     trace(describeResponse(response.status, text));
     return { status: response.status, text };

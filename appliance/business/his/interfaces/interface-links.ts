@@ -70,11 +70,12 @@ export class InterfaceLinks {
   }
 
   async #open(config: InterfaceConfig): Promise<InterfaceLink> {
-    const { timeZone, clock, isServing } = this.#context;
+    const { timeZone, connector, clock, isServing } = this.#context;
     const { createAdapter, storeInbound, messages, reviews, counts, breakerOpenMs } = this.#options;
     const log = this.#context.log.child({ interface: config.id });
     const adapter = await createAdapter(config, {
       timeZone,
+      connector,
       clock,
       log,
       tally: counts.tallyOf(config.id),

@@ -140,13 +140,14 @@ function createOperations(
 /** The adapter has only the operations for which the interface has a template. */
 export function createSoapAdapter(
   config: SoapConfig,
-  { timeZone, clock, tally }: AdapterContext,
+  { timeZone, connector, clock, tally }: AdapterContext,
 ): HisAdapter {
   const timestamps = new Timestamps(timeZone);
   const operations = createOperations(async (name, values, exchange) => {
     const operation = config.operations.find((one) => one.name === name);
     if (operation === undefined) throw new HisError('notSent', `the operation ${name} has no template`);
     const response = await callSoap(
+      connector,
       config,
       operation,
       { ...values, now: clock.wallMs() },

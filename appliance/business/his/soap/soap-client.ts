@@ -3,10 +3,12 @@ import { randomUUID } from 'node:crypto';
 import type { Node } from '@xmldom/xmldom';
 import { encodeText } from '../../../../cluster/hl7/charset.js';
 import type { Timestamps } from '../../../../cluster/hl7/timestamp.js';
+import type { Connector } from '../../../../cluster/outbound/connector.js';
+import { basicAuthorization, failureOf, isSuccess } from '../../../../cluster/outbound/http.js';
 import type { InterfaceOfKind } from '../../../../firmware-config/schema/interfaces.js';
 import { SOAP_OPERATIONS } from '../../../../firmware-config/schema/soap-operations.js';
 import { HisError, type Exchange, type WriteExchange } from '../his-adapter.js';
-import { basicAuthorization, describeResponse, failureOf, isSuccess, sendHttp } from '../http/http-client.js';
+import { describeResponse, sendToHis } from '../http/his-request.js';
 import { escapeXml, renderRequest, type Values } from './template.js';
 import { decodeXml, parseXml, selectNodes, selectText } from './xml.js';
 
@@ -79,6 +81,7 @@ function unwrap(envelope: Node, payloadPath: string | undefined): Node {
  * @throws HisError
  */
 export async function callSoap(
+  connector: Connector,
   config: SoapConfig,
   operation: SoapOperation,
   values: Values,
@@ -96,7 +99,7 @@ export async function callSoap(
       timestamps,
     );
   const trace = exchange.trace(action === '' ? name : action, render(HIDDEN));
-  const { status, headers, body } = await sendHttp(config, {
+  const { status, headers, body } = await sendToHis(connector, config, {
     method: 'POST',
     url: new URL(config.url),
     headers: headersOf(config, action),

@@ -1,7 +1,7 @@
 /** Builds and signs the SendSms requests of Aliyun and Tencent Cloud. Pure. */
 import { createHash, createHmac } from 'node:crypto';
+import type { HttpRequest } from '../../../../cluster/outbound/http.js';
 import type { SmsGatewaySettings } from '../../../../firmware-config/schema/sms.js';
-import type { HttpRequest } from '../../his/http/http-client.js';
 import { gatewayNumber, type SmsContent } from './sms-gateway.js';
 
 export type PlannedRequest = Omit<HttpRequest, 'signal'>;

@@ -1,10 +1,10 @@
 /** Sends through an HTTP gateway such as Kannel, or through Aliyun or Tencent Cloud. */
 import { randomUUID } from 'node:crypto';
 import type { Clock } from '../../../../cluster/base/clock.js';
+import type { Connector } from '../../../../cluster/outbound/connector.js';
+import { failureOf, findJson, HttpError, sendHttp } from '../../../../cluster/outbound/http.js';
 import { fillVariables } from '../../../../firmware-config/sms/model/sms-text.js';
 import type { SmsSettings } from '../../../../firmware-config/schema/sms.js';
-import { HisError } from '../../his/his-adapter.js';
-import { failureOf, findJson, sendHttp } from '../../his/http/http-client.js';
 import { planAliyun, planTencent, type PlannedRequest } from './cloud-requests.js';
 import {
   DELIVERED,
@@ -38,11 +38,13 @@ export class HttpGateway implements SmsGateway {
   readonly #settings: SmsSettings;
   readonly #countryCode: string;
   readonly #clock: Clock;
+  readonly #connector: Connector;
 
-  constructor(settings: SmsSettings, countryCode: string, clock: Clock) {
+  constructor(settings: SmsSettings, countryCode: string, clock: Clock, connector: Connector) {
     this.#settings = settings;
     this.#countryCode = countryCode;
     this.#clock = clock;
+    this.#connector = connector;
   }
 
   async submit(id: string, content: SmsContent): Promise<SubmitResult> {
@@ -51,16 +53,16 @@ export class HttpGateway implements SmsGateway {
     if (isCloud && content.providerId === undefined)
       return { outcome: 'refused', problem: "the template has no provider's code" };
     try {
-      const tls = {
-        secrets: {},
-        ...(gateway.caCertificate !== undefined && { caCertificate: gateway.caCertificate }),
-      };
       const request = isCloud ? this.#planCloud(content) : this.#planGeneric(id, content);
-      const { status, body } = await sendHttp(tls, { ...request, signal: AbortSignal.timeout(DEADLINE_MS) });
+      const { status, body } = await sendHttp(this.#connector, {
+        ...request,
+        tls: { ca: gateway.caCertificate },
+        signal: AbortSignal.timeout(DEADLINE_MS),
+      });
       const failure = isCloud ? judgeCloud(status, body.toString()) : this.#judge(status, body.toString());
       return failure ?? { outcome: 'sent', gatewayIds: [id] };
     } catch (error) {
-      return error instanceof HisError
+      return error instanceof HttpError
         ? { outcome: error.failure, problem: error.message }
         : { outcome: 'refused', problem: 'the request could not be built' };
     }

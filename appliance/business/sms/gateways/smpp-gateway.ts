@@ -2,6 +2,8 @@
 import { randomInt } from 'node:crypto';
 import smpp, { type Pdu, type Session } from 'smpp';
 import type { Clock } from '../../../../cluster/base/clock.js';
+import { isOperatingError } from '../../../../cluster/base/errors.js';
+import type { Connector } from '../../../../cluster/outbound/connector.js';
 import { encodeParts, findPart, receiptTextOf, textOf } from '../../../../cluster/sms/smpp-text.js';
 import type { SmsGatewaySettings } from '../../../../firmware-config/schema/sms.js';
 import { splitSms } from '../../../../firmware-config/sms/model/sms-text.js';
@@ -20,6 +22,7 @@ export interface SmppOptions {
   readonly countryCode: string;
   /** Without it the session is bound as a transmitter, and receives nothing. */
   readonly sink: InboundSink | undefined;
+  readonly connector: Connector;
   readonly clock: Clock;
 }
 
@@ -124,10 +127,38 @@ export class SmppGateway implements SmsGateway {
     return this.#bound;
   }
 
+  /** @returns The session, or why there is none. */
+  async #openSession(): Promise<Session | string> {
+    const { settings, connector, clock } = this.#options;
+    const { host = '', port = 0, isTls, caCertificate: ca } = settings;
+    const deadline = new AbortController();
+    const timer = clock.schedule(RESPONSE_MS, () => {
+      deadline.abort();
+    });
+    try {
+      const socket = await connector.connect(
+        { host, port, tls: isTls === true ? { ca } : undefined },
+        deadline.signal,
+      );
+      if (!this.#isClosed) return new smpp.Session({ socket });
+      socket.destroy();
+      return 'the settings have changed';
+    } catch (error) {
+      const { code, message } = error as NodeJS.ErrnoException;
+      return isOperatingError(error) ? message : (code ?? message);
+    } finally {
+      timer.cancel();
+    }
+  }
+
   async #bind(): Promise<string | null> {
     const { settings, sink } = this.#options;
-    const { host = '', port, isTls, caCertificate: ca } = settings;
-    const session = smpp.connect({ host, port, tls: isTls, ca, noDelay: true });
+    const { host = '' } = settings;
+    const session = await this.#openSession();
+    if (typeof session === 'string') {
+      this.#bound = undefined;
+      return `cannot connect to ${host}: ${session}`;
+    }
     let cause = 'no response to the bind request';
     this.#session = session;
     session.on('pdu', (pdu: Pdu) => void this.#handle(session, pdu));

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { connect, type Socket } from 'node:net';
 import { FakeClock } from '../../../../cluster/base/clock.js';
-import { MllpConnection, type MllpTarget } from '../../../../cluster/hl7/mllp-client.js';
+import { MllpConnection } from '../../../../cluster/hl7/mllp-client.js';
 import { frame, FRAME_BYTES_MAX, FrameReader } from '../../../../cluster/hl7/mllp-frames.js';
 import {
   CONNECTIONS_MAX,
@@ -9,6 +9,8 @@ import {
   STALL_TIMEOUT_MS,
   type MllpServerOptions,
 } from '../../../../cluster/hl7/mllp-server.js';
+import type { Target } from '../../../../cluster/outbound/connector.js';
+import { connector } from '../../../support/loopback-connector.js';
 import { createTestCa } from '../../../support/pki/test-credentials.js';
 import { assert, assertRejects, spec, type TestContext } from '../../../support/spec.js';
 import { waitFor } from '../../../support/wait.js';
@@ -35,8 +37,10 @@ async function startEcho(t: TestContext, more: Partial<MllpServerOptions> = {}) 
   t.defer(() => server.close());
   const dial = (localAddress = '127.0.0.1'): Socket =>
     connect({ host: '127.0.0.1', port: server.port, localAddress });
-  const echo = async (tls?: MllpTarget['tls']): Promise<string> => {
-    const connection = await MllpConnection.open({ host: 'localhost', port: server.port, tls }, t.signal);
+  const echo = async (tls?: Target['tls']): Promise<string> => {
+    const connection = new MllpConnection(
+      await connector.connect({ host: 'localhost', port: server.port, tls }, t.signal),
+    );
     connection.send(Buffer.from('a complete message'));
     return String(
       await connection.receive().finally(() => {

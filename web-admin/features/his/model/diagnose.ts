@@ -2,6 +2,7 @@
 
 /** The first match wins. Each cause has a text `interfaceCause.<cause>` with the next action. */
 const CAUSES = [
+  ['outbound', /outbound address rule/],
   ['name', /ENOTFOUND|EAI_AGAIN/],
   ['refused', /ECONNREFUSED/],
   ['network', /EHOSTUNREACH|ENETUNREACH|ETIMEDOUT|cannot connect.*(timed out|deadline)/],

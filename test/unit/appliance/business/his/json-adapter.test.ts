@@ -9,12 +9,13 @@ import {
   serveHttp,
   type Reply,
 } from '../../../../support/business/web-adapters.js';
+import { connector } from '../../../../support/loopback-connector.js';
 import { makeLoopbackCertificate } from '../../../../support/panel/loopback-certificate.js';
 import { assert, spec } from '../../../../support/spec.js';
 import { makeFolder } from '../../../../support/store/make-folder.js';
 
 const write = (config: ReturnType<typeof httpConfig>, exchange = createExchange()): Promise<string> =>
-  outcomeOf(new JsonAdapter(config).request('write', {}, exchange));
+  outcomeOf(new JsonAdapter(config, connector).request('write', {}, exchange));
 const diagnose = (outcome: string) => [outcome.split(':')[0], findCause(outcome)];
 
 spec('JSON adapter', (it) => {
@@ -22,6 +23,7 @@ spec('JSON adapter', (it) => {
     const { url, received } = await serveHttp(t, () => ({ body: { position: 3, name: '王芳' } }));
     const adapter = new JsonAdapter(
       httpConfig(`${url}/api/`, { secrets: { authorization: 'Bearer s3cret' } }),
+      connector,
     );
     const exchange = createExchange();
     assert.equal(await adapter.request('read', { ticket: '1&a=#' }, exchange), { position: '3', room: '' });
