@@ -26,6 +26,8 @@ import { businessErrors } from './errors.js';
 import { HisFeature, type HisOptions } from './his/his-feature.js';
 import { InboxFeature } from './inbox/inbox-feature.js';
 import { RiskFeature } from './risk/risk-feature.js';
+import { OneTimeCodes } from './sms/one-time-codes.js';
+import { PatientMessages } from './sms/patient-messages.js';
 import { SmsFeature } from './sms/sms-feature.js';
 import { SurgeFeature } from './surge/surge-feature.js';
 import { SurveysFeature } from './surveys/surveys-feature.js';
@@ -56,7 +58,12 @@ export function composeBusiness(
   const sms = new SmsFeature(context, check);
   const readConsentPdf = async (key: DocumentKey): Promise<string> =>
     (await consents.documents.read(key)).pdf;
-  const his = new HisFeature(context, options.his, sms.sendReportLink.bind(sms), readConsentPdf);
+  const codes = new OneTimeCodes(context, sms, (query) => his.panel.patientCards(query));
+  const his: HisFeature = new HisFeature(context, options.his, {
+    patientMessages: new PatientMessages(context, sms, codes),
+    sendReportLink: sms.sendReportLink.bind(sms),
+    readConsentPdf,
+  });
   const consents = new ConsentsFeature(context, sms, his);
   const surveys = new SurveysFeature(context, sms);
   const conversations = new Conversations(context, options.signal);
@@ -64,9 +71,8 @@ export function composeBusiness(
   const dialer = new DialerFeature(context, check);
   const chat = new ChatFeature(context, {
     conversations,
-    sms,
+    codes,
     selfService: his.selfService,
-    findPatients: his.panel.patientCards,
     queue: inbox,
     offerRating: (conversation) => surveys.inviteChat(conversation),
   });
@@ -110,7 +116,7 @@ export function composeBusiness(
   };
   return {
     callMethods: {
-      ...implement(SELF_SERVICE_CONTRACT, his.selfService, invalidParam),
+      ...implement(SELF_SERVICE_CONTRACT, his.selfService.handlers, invalidParam),
       ...implement(CALL_SURVEY_CONTRACT, surveys.calls, invalidParam),
       ...implement(DIALER_CONTRACT, dialer.callMethods, invalidParam),
       ...implement(LOAD_CONTRACT, surge.callMethods, invalidParam),

@@ -39,11 +39,26 @@ interface Unavailable {
   readonly outcome: 'unavailable';
 }
 
-/** The result of an operation that needs `verifyIdentity` to have succeeded in this call. */
-export type Personal<Result> = Result | Unavailable | { readonly outcome: 'notVerified' };
+/**
+ * - `matched`: the patient's details, from a registered caller ID. Details can be known and a caller ID forged.
+ * - `verified`: the patient's details, and a code that was sent to a registered mobile number.
+ */
+export type IdentityLevel = 'matched' | 'verified';
+
+/** The caller's level is too low, so nothing was read or changed. */
+export type Unproven =
+  /** Ask for the SMS code, and pass it to `enterCode`. An operation can then be repeated. */
+  | { readonly outcome: 'needsCode' }
+  /** The level cannot be raised in this call. The caller goes to an agent. */
+  | { readonly outcome: 'notVerified' };
+
+/** The result of an operation that needs an identity level. */
+export type Personal<Result> = Result | Unavailable | Unproven;
 
 export type IdentityResult =
+  | { readonly outcome: 'matched'; readonly patientRef: string }
   | { readonly outcome: 'verified'; readonly patientRef: string }
+  | Unproven
   /** Also for an unknown number, so that a caller cannot find out who is a patient. */
   | { readonly outcome: 'mismatch'; readonly attemptsLeft: number }
   /** The attempts of this call or this number are used up. */
@@ -70,7 +85,8 @@ const deadlineMs = optional(integer(100));
 /** These methods report failures as outcomes. The client treats an error as `unavailable`, or `unknown` for a write. */
 export const SELF_SERVICE_CONTRACT = {
   /**
-   * Checks the caller's identity. After `verified`, the other methods act for that patient in this call.
+   * Checks the caller's identity. After `matched`, the other methods act for that patient in this call. A caller at
+   * another phone gets `needsCode` whether or not the details are right; the code is sent only if they are.
    * `number` is the calling number or one that the caller has entered, in any format.
    * `digits` is the date of birth as `YYYYMMDD`, or the last six digits of the ID number. For an ID number that ends in
    * X, the six digits before the X are entered.
@@ -79,12 +95,19 @@ export const SELF_SERVICE_CONTRACT = {
     callId,
     requestKey,
     number: text(40),
+    /** The caller ID of the call itself, never a flow's variable. */
+    callerNumber: optional(string),
     proof: oneOf('birthDate', 'idDigits'),
     digits: text(32),
     deadlineMs,
   }).returns<IdentityResult>(),
 
-  /** Returns up to five future appointments that are booked or confirmed, earliest first. */
+  /** Raises the call's last check to `verified`. A code is valid for five minutes and three guesses, and works once. */
+  enterCode: method({ callId, requestKey, code: text(32), deadlineMs }).returns<
+    { readonly outcome: 'verified' | 'wrong' | 'notVerified' } | Unavailable
+  >(),
+
+  /** Returns up to five future appointments that are booked or confirmed, earliest first. `matched` gets only the times. */
   nextAppointments: method({ callId, deadlineMs }).returns<
     Personal<
       Freshness & { readonly outcome: 'ok'; readonly appointments: readonly Referenced<Appointment>[] }
@@ -108,7 +131,7 @@ export const SELF_SERVICE_CONTRACT = {
   >(),
 
   /**
-   * Sends an expiring link to the report portal by SMS, to a registered mobile number of the verified patient.
+   * Sends an expiring link to the report portal by SMS, to a registered mobile number of the patient.
    * `callerNumber` is preferred if it is one.
    */
   sendReportLink: method({ callId, requestKey, callerNumber: string, deadlineMs }).returns<WriteResult>(),
@@ -137,8 +160,9 @@ export interface PatientCard extends Freshness {
   /** The refs of the duplicate records that were merged into this one. */
   readonly mergedRefs: readonly string[];
   readonly patient: Patient;
-  /** True if the caller proved to be this patient in the IVR. */
+  /** Whether the caller has that `IdentityLevel` for this patient. At most one is true. */
   readonly isVerified: boolean;
+  readonly isMatched?: boolean;
   /** Up to 20 of each, latest first. */
   readonly appointments: readonly Referenced<Appointment>[];
   readonly reports: readonly Referenced<Omit<Report, 'text'>>[];

@@ -137,3 +137,15 @@ export function planClearCard(ref: string, person: string, wallMs: number): read
     [unmerge, wallMs, wallMs, ref, ref],
   ];
 }
+
+/**
+ * `claimed_ref` is the patient whose details were entered. It becomes `patient_ref` once the check has a `level`.
+ * `code_request` is the key of the request that used the code.
+ */
+export const IDENTITY_LEVELS = [
+  'level TEXT',
+  'claimed_ref TEXT',
+  'code_wall_ms INTEGER',
+  'code_guesses INTEGER NOT NULL DEFAULT 0',
+  'code_request TEXT',
+].map((column) => `ALTER TABLE his_identity_checks ADD COLUMN ${column}`);

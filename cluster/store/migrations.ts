@@ -10,7 +10,13 @@ import { isOperatingError } from '../base/errors.js';
 import { CONVERSATION_TABLES } from './conversation-tables.js';
 import { CAMPAIGN_TABLES } from './campaign-tables.js';
 import { CONSENT_TABLES } from './consent-tables.js';
-import { HIS_MERGE_TABLES, HIS_REVIEW_PARTS, HIS_REVIEW_TABLES, HIS_TABLES } from './his-tables.js';
+import {
+  HIS_MERGE_TABLES,
+  HIS_REVIEW_PARTS,
+  HIS_REVIEW_TABLES,
+  HIS_TABLES,
+  IDENTITY_LEVELS,
+} from './his-tables.js';
 import { DIALER_TABLES } from './dialer-tables.js';
 import { KNOWLEDGE_TABLES, PUBLIC_ARTICLES } from './knowledge-tables.js';
 import { REPORT_TABLES } from './report-tables.js';
@@ -522,6 +528,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 38, statements: SITE_MERGES },
   { version: 39, statements: VOICEMAIL_LISTENERS },
   { version: 40, statements: [...HIS_MERGE_TABLES, ...HIS_REVIEW_PARTS, RELEASED_REMINDERS] },
+  { version: 41, statements: IDENTITY_LEVELS },
 ];
 
 const SCHEMA_VERSION =

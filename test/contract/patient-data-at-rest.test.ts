@@ -4,7 +4,7 @@ import { createAdapter } from '../../appliance/business/his/adapters.js';
 import { DemoHis } from '../../ops/lab/his/demo-his.js';
 import { demoPatient } from '../../ops/lab/his/demo-patients.js';
 import { demoInterface } from '../../ops/lab/his/lab-his.js';
-import { BusinessNode, resetStore } from '../support/business/business-node.js';
+import { BusinessNode, resetStore, skipCode } from '../support/business/business-node.js';
 import { findFreePortRange } from '../support/free-port.js';
 import { assert, spec } from '../support/spec.js';
 import { startRqlited } from '../support/store/rqlited-group.js';
@@ -39,9 +39,11 @@ spec('a copy of the store', { deadlineMs: 60_000 }, (it) => {
       ...call,
       requestKey: '1',
       number,
+      callerNumber: number,
       proof: 'birthDate',
       digits: birthDate,
     });
+    await skipCode(rqlited.client, 'call');
     const [card] = (await node.panel('patientCards', { number, refresh: true })).cards;
     assert.ok(card !== undefined);
     assert.is(card.patient.name, family + given);

@@ -4,8 +4,6 @@
  */
 import { randomInt, randomUUID } from 'node:crypto';
 import { findDate, plainText } from '../../../cluster/base/written-text.js';
-import type { SelfServiceContract } from '../../../cluster/contracts/business.js';
-import type { Handlers } from '../../../cluster/contracts/contract.js';
 import type {
   Conversation,
   ConversationLanguage,
@@ -13,8 +11,9 @@ import type {
 } from '../../../cluster/contracts/conversations.js';
 import type { ChatSettings } from '../../../firmware-config/schema/chat.js';
 import type { FeatureContext } from '../base/feature.js';
+import type { SelfService } from '../his/self-service/self-service.js';
+import { CODE_VALID_MS, type CodeRequest, type OneTimeCodes } from '../sms/one-time-codes.js';
 import { BOT_TEXTS, type BotTexts } from './bot-texts.js';
-import { CODE_VALID_MS, type CodeRequest, type OneTimeCodes } from './one-time-codes.js';
 import type { PublicArticle, PublicArticles } from './public-articles.js';
 
 type Lookup = 'appointments' | 'reports';
@@ -57,7 +56,7 @@ export interface BotTurn {
 interface Parts {
   readonly articles: PublicArticles;
   readonly codes: OneTimeCodes;
-  readonly selfService: Handlers<SelfServiceContract>;
+  readonly selfService: SelfService;
 }
 
 export const IDLE: BotState = { step: 'idle' };
@@ -199,7 +198,7 @@ export class Bot {
   /** The IVR's identity check counts the attempts. The conversation's ID takes the place of the call ID. */
   async #takeBirthDate(input: BotInput, lookup: Lookup, phone: string, digits: string): Promise<BotTurn> {
     const texts = BOT_TEXTS[input.language];
-    const result = await this.#parts.selfService.verifyIdentity({
+    const result = await this.#parts.selfService.identifyHolder({
       callId: input.conversation.id,
       requestKey: input.id,
       number: phone,
@@ -216,7 +215,7 @@ export class Bot {
 
   async #lookUp(input: BotInput, lookup: Lookup): Promise<BotTurn> {
     const { conversation, language, settings } = input;
-    const { selfService } = this.#parts;
+    const selfService = this.#parts.selfService.handlers;
     const texts = BOT_TEXTS[language];
     const request = { callId: conversation.id };
     const result = await (lookup === 'reports'

@@ -1,9 +1,5 @@
 /** Web chat: the public listener's methods, the settings, and the upkeep of conversations (docs/developer/chat.md). */
-import type {
-  BusinessContract,
-  BusinessStatus,
-  SelfServiceContract,
-} from '../../../cluster/contracts/business.js';
+import type { BusinessStatus } from '../../../cluster/contracts/business.js';
 import type { ChatContract, ChatStatus, PublicContract } from '../../../cluster/contracts/chat.js';
 import type { Handlers } from '../../../cluster/contracts/contract.js';
 import { planEndConversation } from '../../../cluster/conversations/conversation-rows.js';
@@ -11,17 +7,16 @@ import type { Statement } from '../../../cluster/store/store-port.js';
 import type { ChatSettings } from '../../../firmware-config/schema/chat.js';
 import type { Feature, FeatureContext } from '../base/feature.js';
 import { businessErrors } from '../errors.js';
-import type { SmsFeature } from '../sms/sms-feature.js';
+import type { SelfService } from '../his/self-service/self-service.js';
+import type { OneTimeCodes } from '../sms/one-time-codes.js';
 import { Bot } from './bot.js';
 import { ChatSettingsStore } from './chat-settings.js';
-import { OneTimeCodes } from './one-time-codes.js';
 import { conversationIdOf, PatientChats, type PatientChatsParts } from './patient-chats.js';
 import { PublicArticles } from './public-articles.js';
 
 interface Parts extends Pick<PatientChatsParts, 'conversations' | 'queue' | 'offerRating'> {
-  readonly sms: SmsFeature;
-  readonly selfService: Handlers<SelfServiceContract>;
-  readonly findPatients: Handlers<BusinessContract>['patientCards'];
+  readonly codes: OneTimeCodes;
+  readonly selfService: SelfService;
 }
 
 const UPKEEP_INTERVAL_MS = 30_000;
@@ -45,10 +40,9 @@ export class ChatFeature implements Feature {
   #refused = 0;
 
   constructor(context: FeatureContext, parts: Parts) {
-    const { conversations, queue, offerRating, sms, selfService, findPatients } = parts;
+    const { conversations, queue, offerRating, codes, selfService } = parts;
     const settings = new ChatSettingsStore(context.store.configVersions);
     const articles = new PublicArticles(context);
-    const codes = new OneTimeCodes(context, sms, findPatients);
     const bot = new Bot(context, { articles, codes, selfService });
     this.#context = context;
     this.#parts = parts;

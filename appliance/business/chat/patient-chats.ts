@@ -14,9 +14,9 @@ import type { Statement } from '../../../cluster/store/store-port.js';
 import type { FeatureContext } from '../base/feature.js';
 import type { Conversations } from '../conversations/conversations.js';
 import { businessErrors } from '../errors.js';
+import type { OneTimeCodes } from '../sms/one-time-codes.js';
 import { IDLE, maskProof, type Bot, type BotState } from './bot.js';
 import type { ChatSettingsStore } from './chat-settings.js';
-import type { OneTimeCodes } from './one-time-codes.js';
 
 /** The queue's side of a chat. Each method is safe to repeat. */
 export interface ChatQueue {

@@ -7,7 +7,7 @@ import type { Consent } from '../../../cluster/contracts/consents.js';
 import type { Statement } from '../../../cluster/store/store-port.js';
 import type { ConsentSettings } from '../../../firmware-config/schema/consents.js';
 import type { FeatureContext } from '../base/feature.js';
-import { CODE_VALID_MS, type OneTimeCodes } from '../chat/one-time-codes.js';
+import { CODE_VALID_MS, type OneTimeCodes } from '../sms/one-time-codes.js';
 import type { SmsFeature } from '../sms/sms-feature.js';
 
 export interface Link {

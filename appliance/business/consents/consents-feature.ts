@@ -5,8 +5,8 @@ import type { Consent, ConsentPageContract, ConsentsContract } from '../../../cl
 import type { Handlers, ParamsOf, ResultOf } from '../../../cluster/contracts/contract.js';
 import type { ConsentSettings } from '../../../firmware-config/schema/consents.js';
 import type { Feature, FeatureContext } from '../base/feature.js';
-import { OneTimeCodes } from '../chat/one-time-codes.js';
 import type { HisFeature } from '../his/his-feature.js';
+import { OneTimeCodes } from '../sms/one-time-codes.js';
 import type { SmsFeature } from '../sms/sms-feature.js';
 import { ConsentDocuments, sha256Of } from './consent-documents.js';
 import { ConsentLinks } from './consent-links.js';

@@ -1,10 +1,5 @@
 /** Wires the HIS integration: interfaces, patient index, outbox and self-service. */
-import type {
-  BusinessContract,
-  BusinessStatus,
-  InterfaceList,
-  SelfServiceContract,
-} from '../../../cluster/contracts/business.js';
+import type { BusinessContract, BusinessStatus, InterfaceList } from '../../../cluster/contracts/business.js';
 import type { ChatContract } from '../../../cluster/contracts/chat.js';
 import type { CampaignsContract } from '../../../cluster/contracts/campaigns.js';
 import type { ConsentsContract } from '../../../cluster/contracts/consents.js';
@@ -19,6 +14,7 @@ import { BackgroundTask } from '../base/background-task.js';
 import type { Feature, FeatureContext } from '../base/feature.js';
 import { NumberPlanSource } from '../base/number-plan-source.js';
 import { businessErrors } from '../errors.js';
+import type { PatientMessages } from '../sms/patient-messages.js';
 import type { BulkParts } from './bulk/bulk-load.js';
 import type { InboundMessage } from './his-adapter.js';
 import { decideAlarms, describeInterface } from './his-status.js';
@@ -42,11 +38,17 @@ import { SelfService, type SendReportLink } from './self-service/self-service.js
 
 export type HisOptions = Pick<InterfaceLinksOptions, 'createAdapter' | 'breakerOpenMs'>;
 
+interface Parts {
+  readonly patientMessages: PatientMessages;
+  readonly sendReportLink: SendReportLink;
+  readonly readConsentPdf: ReadConsentPdf;
+}
+
 const UPKEEP_INTERVAL_MS = 60_000;
 const DONE = { done: true } as const;
 
 export class HisFeature implements Feature {
-  readonly selfService: Handlers<SelfServiceContract>;
+  readonly selfService: SelfService;
   readonly outreach: OutreachIndex;
   readonly #context: FeatureContext;
   readonly #configs: InterfaceConfigs;
@@ -72,8 +74,7 @@ export class HisFeature implements Feature {
   constructor(
     context: FeatureContext,
     options: HisOptions,
-    sendReportLink: SendReportLink,
-    readConsentPdf: ReadConsentPdf,
+    { patientMessages, sendReportLink, readConsentPdf }: Parts,
   ) {
     this.#context = context;
     this.#configs = new InterfaceConfigs(context);
@@ -100,9 +101,17 @@ export class HisFeature implements Feature {
       storeInbound: (interfaceId, message) => this.#storeInbound(interfaceId, message),
     });
     const directory = new PatientDirectory(context, { keys, writer, ingest, reviews, links });
-    const identity = new IdentityChecks(context, keys, directory);
+    const identity = new IdentityChecks(context, { keys, directory, patientMessages });
     const table = new OutboxStore(context);
-    const outbox = new WriteOutbox(context, { table, keys, writer, links, directory, readConsentPdf });
+    const outbox = new WriteOutbox(context, {
+      table,
+      keys,
+      writer,
+      links,
+      directory,
+      patientMessages,
+      readConsentPdf,
+    });
     this.#keys = keys;
     this.#ingest = ingest;
     this.#reviews = reviews;
@@ -120,7 +129,7 @@ export class HisFeature implements Feature {
       identity,
       outbox,
       sendReportLink,
-    }).handlers;
+    });
     this.outreach = new OutreachIndex(context, {
       keys,
       conflicts: new IndexConflicts(context, keys),

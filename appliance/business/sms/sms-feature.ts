@@ -174,8 +174,20 @@ export class SmsFeature implements Feature {
     return this.#settings.active.settings.templates.find(({ id }) => id === templateId)?.text ?? '';
   }
 
+  /** Whether a message with this template can be expected to go out now. */
+  canSend(templateId: string = TEXT_TEMPLATE.id): boolean {
+    const { gateway, templates } = this.#settings.active.settings;
+    const isCloud = gateway.kind === 'aliyun' || gateway.kind === 'tencent';
+    if (isCloud && templates.find(({ id }) => id === templateId)?.providerId === undefined) return false;
+    return ['up', 'unknown'].includes(this.status.health);
+  }
+
+  listMobileNumbers(phones: readonly string[]): readonly string[] {
+    return phones.flatMap((phone) => this.#findNumber(phone) ?? []).filter(isMobileNumber);
+  }
+
   /**
-   * Sends a verified patient the link to the report portal. It goes only to a registered mobile number, which is the
+   * Sends a patient the link to the report portal. It goes only to a registered mobile number, which is the
    * calling number if that is one.
    * @returns `refused` if there is no portal, gateway or mobile number, or the number has reached its daily limit.
    */
@@ -187,9 +199,7 @@ export class SmsFeature implements Feature {
       validMinutes = REPORT_LINK_MINUTES,
       templateId,
     } = this.#findLink()?.settings.reportPortal ?? {};
-    const mobiles = (patient.phones ?? [])
-      .flatMap((phone) => this.#findNumber(phone) ?? [])
-      .filter(isMobileNumber);
+    const mobiles = this.listMobileNumbers(patient.phones ?? []);
     const number = mobiles.find((one) => one === this.#findNumber(callerNumber)) ?? mobiles[0];
     if (url === undefined || portalKey === undefined || number === undefined || this.status.health === 'down')
       return 'refused';

@@ -20,6 +20,10 @@ export interface ActiveSettings {
 /** The template of free text. */
 export const TEXT_TEMPLATE = { id: 'text', name: '自由文本 Free text', text: '{text}' };
 
+/** The IDs of the templates of self-service. Without them, it sends free text. */
+export const CODE_TEMPLATE = 'identity-code';
+export const CHANGE_TEMPLATE = 'appointment-change';
+
 const INITIAL: ActiveSettings = {
   version: 0,
   callbackToken: '',
@@ -63,7 +67,12 @@ function isCertificate(pem: string): boolean {
 function findProblems({ isEnabled, gateway, signature, templates }: SmsSettings): readonly Problem[] {
   const problems: Problem[] = [];
   const add = (path: string, problem: string, fix: string): number => problems.push({ path, problem, fix });
-  templates.forEach(({ id }, index) => {
+  templates.forEach(({ id, text }, index) => {
+    const [path, variables] = [`templates[${String(index)}].text`, listVariables(text)];
+    if (id === CODE_TEMPLATE && variables.join() !== 'code')
+      add(path, 'has missing or unknown variables', 'Use {code}, and no other variable.');
+    if (id === CHANGE_TEMPLATE && variables.some((name) => !['date', 'time', 'change'].includes(name)))
+      add(path, 'has unknown variables', 'Use no other variables than {date}, {time} and {change}.');
     if (templates.findIndex((other) => other.id === id) < index)
       add(`templates[${String(index)}].id`, 'is used twice', 'Choose another ID.');
   });

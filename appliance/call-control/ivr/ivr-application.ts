@@ -136,7 +136,7 @@ export class IvrApplication implements CallApplication<IvrState, IvrAction, Flow
       case 'listen':
         return listener.listen(call, this.#audioOf(action.speech, action.language), action.waitMs, stopped);
       case 'request':
-        return selfService.ask(call.state.callId, action.request);
+        return selfService.ask(call.state.callId, this.#callerNumberOf(call.state), action.request);
       case 'record': {
         const { step, speech, language } = action;
         const queuePosition = destinations.positionOf(call.state, step);
@@ -161,22 +161,25 @@ export class IvrApplication implements CallApplication<IvrState, IvrAction, Flow
     call: CallState,
   ): FlowTransition {
     const { dialPlan, callbacks, listener } = this.#options;
-    const { caller, dialled, fallback } = call;
+    const { dialled, fallback } = call;
     const context: FlowContext = {
       isOpen: (id = fallback?.departmentId ?? '') => dialPlan.closedUntil(id) === undefined,
       canCallBack: () => callbacks.canCallBack(call),
       canListen: () => listener.isAvailable,
     };
     if (position === undefined) {
-      const number = caller.party.kind === 'trunk' ? caller.party.number : '';
       return startFlow(
         flow,
-        { caller: dialPlan.normalise(number), dialled: dialPlan.normalise(dialled) },
+        { caller: this.#callerNumberOf(call), dialled: dialPlan.normalise(dialled) },
         context,
       );
     }
     if (event.kind === 'ready') return nextFlowState(flow, position, { kind: 'resumed' }, context);
     return nextFlowState(flow, position, event.kind === 'key' ? event : event.result, context);
+  }
+
+  #callerNumberOf({ caller: { party } }: CallState): string {
+    return this.#options.dialPlan.normalise(party.kind === 'trunk' ? party.number : '');
   }
 
   /** @throws If a prompt is missing, because the rest of the announcement could mislead the caller. */

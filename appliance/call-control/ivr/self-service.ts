@@ -43,12 +43,18 @@ export class SelfService {
   }
 
   /** Never rejects: any failure is the exit `unavailable`. */
-  async ask(callId: string, request: FlowRequest): Promise<FlowAnswer> {
+  async ask(callId: string, callerNumber: string, request: FlowRequest): Promise<FlowAnswer> {
     const params = { callId, requestKey: `${callId}:${request.visit}`, deadlineMs: BUSINESS_DEADLINE_MS };
     try {
       if (request.kind === 'identify') {
         const { number, proof, digits } = request;
-        return answerIdentity(await this.#client('verifyIdentity', { ...params, number, proof, digits }));
+        return answerIdentity(
+          await this.#client('verifyIdentity', { ...params, number, callerNumber, proof, digits }),
+        );
+      }
+      if (request.kind === 'code') {
+        const { outcome } = await this.#client('enterCode', { ...params, code: request.code });
+        return { kind: 'answered', exit: outcome };
       }
       const { step, variables } = request;
       return await (step.kind === 'http'
@@ -80,16 +86,16 @@ export class SelfService {
       return answerWrite(await this.#client(operation, { ...params, ref }));
     }
     const list = await this.#list(step, variables, params);
-    if (list === undefined) return UNAVAILABLE;
+    if ('exit' in list) return list;
     return answerLookup(list, operation.startsWith('next') ? variables : undefined, localTimeOf);
   }
 
-  /** @returns Undefined unless the data is current, because a caller cannot judge the age of cached data. */
+  /** @returns An exit unless the data is current, because a caller cannot judge the age of cached data. */
   async #list(
     { operation, hisDepartment }: StepOf<'his'>,
     variables: Variables,
     { callId, deadlineMs }: Params,
-  ): Promise<ItemList | undefined> {
+  ): Promise<ItemList | FlowAnswer> {
     const params = { callId, deadlineMs };
     if (operation === 'firstSlot' || operation === 'nextSlot') {
       const code = (operation === 'firstSlot' ? hisDepartment : variables['slot.search']) ?? '';
@@ -97,7 +103,7 @@ export class SelfService {
         'freeSlots',
         code === '' ? params : { ...params, departmentCode: code },
       );
-      if (result.outcome !== 'ok') return undefined;
+      if (result.outcome !== 'ok') return UNAVAILABLE;
       const items = result.slots
         .map(toItem)
         .map((item) => ({ ...item, fields: { ...item.fields, search: code } }));
@@ -105,7 +111,8 @@ export class SelfService {
     }
     if (operation === 'firstReport' || operation === 'nextReport') {
       const result = await this.#client('reportStatus', params);
-      if (result.outcome !== 'ok' || result.isStale) return undefined;
+      if (result.outcome !== 'ok') return { kind: 'answered', exit: result.outcome };
+      if (result.isStale) return UNAVAILABLE;
       const items = result.reports.flatMap(({ status, wallMs }) =>
         status === 'cancelled'
           ? []
@@ -114,7 +121,8 @@ export class SelfService {
       return { name: 'report', items };
     }
     const result = await this.#client('nextAppointments', params);
-    if (result.outcome !== 'ok' || result.isStale) return undefined;
+    if (result.outcome !== 'ok') return { kind: 'answered', exit: result.outcome };
+    if (result.isStale) return UNAVAILABLE;
     return { name: 'appointment', items: result.appointments.map(toItem) };
   }
 }

@@ -4,6 +4,9 @@
  *
  * Invariants, which hold even for a flow that has not been validated: the emergency key works in every step; no step
  * uses personal data before the identity check; and a fault sends the caller to an agent.
+ *
+ * The business process may answer any request with `needsCode`. The interpreter then asks for the SMS code itself and
+ * resumes the step, so a flow can neither omit nor redraw that dialogue.
  */
 import type { SpeechSegment } from '../../speech/model/speech-segment.js';
 import {
@@ -35,6 +38,8 @@ const PROOFS = {
   birthDate: { prompt: 'ivrEnterBirthDate', digits: 8 },
   idDigits: { prompt: 'ivrEnterIdDigits', digits: 6 },
 } as const;
+/** The first wait allows for the SMS to arrive and be read. */
+const CODE = { digits: 6, attempts: 3, firstWaitMs: 30_000, digitWaitMs: 10_000 } as const;
 
 type EntryStep = StepOf<'collect' | 'identify'>;
 
@@ -121,6 +126,7 @@ class Run {
 
   #handle(event: FlowEvent): FlowAction | undefined {
     const step = this.#getStep(this.#state.stepId);
+    if (this.#state.verification !== undefined) return this.#onVerification(step, event);
     switch (event.kind) {
       case 'key':
         return this.#onKey(step, event.key);
@@ -313,7 +319,62 @@ class Run {
       : this.#onEntered(step, entry);
   }
 
+  #askCode(failures: number, ...first: readonly string[]): FlowAction {
+    if (failures >= CODE.attempts) return this.#failVerification();
+    this.#change({ verification: 'asking', failures, entry: undefined });
+    return {
+      kind: 'say',
+      speech: prompts(...first, 'ivrEnterCode', 'ivrEmergencyStar'),
+      waitMs: CODE.firstWaitMs,
+    };
+  }
+
+  #failVerification(): FlowAction {
+    this.#change({ verification: 'failed', entry: undefined });
+    return { kind: 'say', speech: prompts('ivrNotVerified'), waitMs: 0 };
+  }
+
+  #onVerification(step: FlowStep, event: FlowEvent): FlowAction | undefined {
+    const { verification, failures, entry } = this.#state;
+    if (event.kind === 'key') return this.#onCodeKey(step, event.key);
+    if (verification === 'failed') return leave({ kind: 'agent' });
+    if (event.kind === 'finished') return this.#onCodeEntered(step, entry?.digits ?? '');
+    if (event.kind !== 'answered') return this.#askCode(failures);
+    if (event.exit === 'wrong') return this.#askCode(failures + 1, 'ivrInvalid');
+    if (event.exit !== 'verified') return this.#failVerification();
+    this.#change({ verification: undefined, entry: undefined });
+    return step.kind === 'identify' ? this.#onAnswer(step, 'verified', {}) : this.#perform(step);
+  }
+
+  #onCodeKey(step: FlowStep, key: string): FlowAction | undefined {
+    const { verification, entry = { digits: '' } } = this.#state;
+    if (
+      key === RESERVED_KEYS.emergencyInEntry ||
+      (verification === 'failed' && key === RESERVED_KEYS.emergency)
+    )
+      return leave({ kind: 'emergency', key });
+    if (verification === 'failed' || entry.isComplete === true) return undefined;
+    if (key === END_KEY && entry.digits !== '') return this.#onCodeEntered(step, entry.digits);
+    if (!/^\d$/.test(key)) return undefined;
+    const digits = entry.digits + key;
+    if (digits.length === CODE.digits) return this.#onCodeEntered(step, digits);
+    this.#change({ entry: { digits } });
+    return { kind: 'say', speech: [], waitMs: CODE.digitWaitMs };
+  }
+
+  #onCodeEntered(step: FlowStep, code: string): FlowAction {
+    const { failures } = this.#state;
+    if (code === RESERVED_KEYS.agent) return leave({ kind: 'agent' });
+    if (code.length < CODE.digits)
+      return this.#askCode(failures + 1, code === '' ? 'ivrNoInput' : 'ivrInvalid');
+    this.#change({ entry: { digits: '', isComplete: true } });
+    const visit = `${this.#visitOf(step)}:code:${String(failures)}`;
+    return { kind: 'request', request: { kind: 'code', visit, code } };
+  }
+
   #onAnswer(step: FlowStep, exit: string, received: Variables): FlowAction {
+    if (exit === 'needsCode') return this.#askCode(0);
+    if (exit === 'notVerified') return this.#failVerification();
     if (step.kind === 'identify' && exit === 'wrong') return this.#retry(step, 'ivrIdentityWrong');
     if (exit !== exitsOf(step)[0]) return this.#take(step, exit);
     if (variablesSet(step).some((name) => !Object.hasOwn(received, name)))

@@ -14,6 +14,8 @@ export interface FlowState {
   /** Also holds the opaque IDs that answers have returned, under names with a dot. */
   readonly variables: Variables;
   readonly isIdentified: boolean;
+  /** Set while the step waits for the SMS code, or tells the caller that an agent takes over. */
+  readonly verification?: 'asking' | 'failed' | undefined;
   /** The digits entered in this step so far. They are never saved: a resumed step asks again. */
   readonly entry?: FlowEntry | undefined;
 }
@@ -46,6 +48,7 @@ export type FlowRequest =
       readonly proof: StepOf<'identify'>['proof'];
       readonly digits: string;
     }
+  | { readonly kind: 'code'; readonly visit: string; readonly code: string }
   | {
       readonly kind: 'step';
       readonly step: StepOf<'his' | 'http'>;
@@ -90,7 +93,10 @@ export type FlowEvent =
   | { readonly kind: 'spoken'; readonly intent: SpokenIntent | undefined }
   | { readonly kind: 'key'; readonly key: string }
   | { readonly kind: 'finished' }
-  /** @property exit An exit of the step or, for an identity check, `wrong` if the caller may try again. */
+  /**
+   * @property exit An exit of the step, or one that the interpreter handles: `wrong` if the caller may repeat an identity
+   *   check or a code, `needsCode` and `notVerified`. A right code is `verified`.
+   */
   | { readonly kind: 'answered'; readonly exit: string; readonly variables?: Variables }
   /** Another process continues the call and repeats the current step. */
   | { readonly kind: 'resumed' };

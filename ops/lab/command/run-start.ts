@@ -399,7 +399,7 @@ class BoxStart {
       ],
       [
         'IVR',
-        `dial ${IVR_NUMBER} as patient ${family}${given}: press 2, then ${phones[0] ?? ''}# and ${birthDate}`,
+        `dial ${IVR_NUMBER} as patient ${family}${given}: press 2, then ${phones[0] ?? ''}#, ${birthDate} and the SMS code on the hospital page`,
       ],
       ['HIS', 'npm run lab -- his hung        or: down, garbage, up, received'],
       [

@@ -139,14 +139,14 @@ spec('screen pop in a browser', { deadlineMs: 120_000 }, (it, before) => {
     assert.equal(agent.errors, []);
   });
 
-  it('preselects the patient who was verified in the IVR', async () => {
+  it('preselects the patient who was matched in the IVR', async () => {
     await reset();
     const { lab } = site;
     const leg = await site.dial(IVR_NUMBER, SHARED_NUMBER);
     await lab.until(lab.trunk, 'carrier', leg, ({ audio }) => audio.received > 0, 'the IVR speaks');
     await lab.trunk.command({ do: 'press', call: leg, keys: `2#${demoPatient(7).birthDate}` });
     await waitFor(
-      'the caller is verified',
+      'the caller is matched',
       async () => {
         const [call] = await box.requestCallControl('a', 'calls');
         return call?.applicationStep === 'services' || notYet(call);
@@ -154,7 +154,7 @@ spec('screen pop in a browser', { deadlineMs: 120_000 }, (it, before) => {
       { deadlineMs: 15_000 },
     );
     await lab.trunk.command({ do: 'press', call: leg, keys: '0' });
-    await card(agent, 7).getByText('已通过身份验证').waitFor();
+    await card(agent, 7).getByText('来电号码与信息匹配').waitFor();
     await button(agent, nameOf(6)).waitFor();
     await agent.screenshot('screen-pop-verified');
   });

@@ -12,6 +12,7 @@ import { demoPatient, type DemoPatient } from '../../../ops/lab/his/demo-patient
 import { LabHis } from '../../../ops/lab/his/lab-his.js';
 import { machineLayout } from '../../../ops/lab/machine/machine-layout.js';
 import { CallLab, CARRIER_HZ, rings, type Phone } from '../../support/box/call-lab.js';
+import { untilCodePrompt } from '../../support/box/code-prompt.js';
 import {
   clock,
   makeTestBox,
@@ -76,6 +77,7 @@ spec('IVR self-service', { deadlineMs: 90_000 }, (it, before) => {
     lab = await CallLab.start(t, box);
     t.defer(() => his.stop());
     await his.start();
+    await his.connectSms();
     await his.ask('feed', { patients: PATIENTS });
     const config = { version: 1, flows: [{ ...HOSPITAL_FLOW, id: rule.flowId }] };
     const { version } = await box.requestCallControl('a', 'proposeFlows', { config, by: 'test' });
@@ -83,7 +85,8 @@ spec('IVR self-service', { deadlineMs: 90_000 }, (it, before) => {
     await waitFor(
       'both nodes have the flow and the interface',
       async () => {
-        const { interfaces } = await box.requestBusiness('b', 'status');
+        const { interfaces, sms } = await box.requestBusiness('b', 'status');
+        if (sms?.health !== 'up') return false;
         return (await box.requestCallControl('b', 'flows')).version === version && interfaces.length > 0;
       },
       STEP_TIMEOUT,
@@ -128,9 +131,32 @@ spec('IVR self-service', { deadlineMs: 90_000 }, (it, before) => {
     return caller;
   }
 
+  function untilSms({ patient }: Caller, pattern: RegExp): Promise<string> {
+    const find = async () => {
+      const own = (await his.ask('smsReceived')).filter(({ to }) =>
+        patient.phones.some((phone) => phone.endsWith(to)),
+      );
+      return pattern.exec(own.map(({ text }) => text).join())?.[0] ?? notYet(own);
+    };
+    return waitFor('the SMS has arrived', find, STEP_TIMEOUT);
+  }
+
+  /** Asks for the reports, which makes the IVR ask for the SMS code, and returns to the menu. */
+  async function verify(index: number): Promise<Caller> {
+    const caller = await identify(index);
+    await press(caller, '4');
+    const code = await untilSms(caller, /\d{6}/);
+    await untilCodePrompt(lab, carrier, caller.leg);
+    await press(caller, code);
+    await untilStep(caller, 'reportReady', 'reportPending');
+    await press(caller, '5');
+    await untilStep(caller, 'services');
+    return caller;
+  }
+
   /** Takes a caller to the question whether to cancel the next appointment. */
   async function askToCancel(index: number): Promise<Caller> {
-    const caller = await identify(index);
+    const caller = await verify(index);
     await press(caller, '2');
     await untilStep(caller, 'appointment');
     await press(caller, '3');
@@ -215,7 +241,6 @@ spec('IVR self-service', { deadlineMs: 90_000 }, (it, before) => {
       const values = [
         { kind: 'date', date },
         { kind: 'time', time: '09:30' },
-        { kind: 'text', text: '内分泌科' },
       ] as const;
       return shareHeard(voice.speakValues(values, 'zh') ?? Buffer.alloc(0), readFileSync(file));
     };
@@ -226,7 +251,7 @@ spec('IVR self-service', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('lets a caller confirm an appointment, book a slot and hear the status of a report', async () => {
-    const caller = await identify(12);
+    const caller = await verify(12);
     for (const [key, ...steps] of [
       ['2', 'appointment'],
       ['2', 'services'],
@@ -247,8 +272,7 @@ spec('IVR self-service', { deadlineMs: 90_000 }, (it, before) => {
   });
 
   it('sends a verified caller the link to the report portal', async () => {
-    await his.connectSms();
-    const caller = await identify(14);
+    const caller = await verify(14);
     await press(caller, '4');
     const { applicationStep } = await untilStep(caller, 'reportReady', 'reportPending');
     if (applicationStep === 'reportPending') await press(caller, '2');
@@ -256,13 +280,7 @@ spec('IVR self-service', { deadlineMs: 90_000 }, (it, before) => {
     await press(caller, '3');
     await untilStep(caller, 'linkSent');
     await lab.trunk.command({ do: 'hangUp', call: caller.leg });
-    const { to, text } = await waitFor(
-      'the SMS has arrived',
-      async () => (await his.ask('smsReceived'))[0] ?? notYet('no SMS'),
-      STEP_TIMEOUT,
-    );
-    assert.ok(numberOf(caller.patient).endsWith(to));
-    assert.match(text, /https:\/\/reports\.hospital\.example\/open\?t=eyJ/);
+    await untilSms(caller, /https:\/\/reports\.hospital\.example\/open\?t=eyJ/);
   });
 
   it('keeps each position and cancels exactly once when the node is killed', async () => {

@@ -186,7 +186,7 @@ spec('the patient index', { deadlineMs: 30_000 }, (it, before) => {
     scene.b.isServing = true;
     await scene.b.business.tick();
     assert.is(scene.his.sinks.size, 2);
-    assert.is((await scene.verify('call', '19800517', scene.b)).outcome, 'verified');
+    assert.is((await scene.verify('call', '19800517', scene.b)).outcome, 'matched');
   });
 
   it('deletes expired messages, checks and items, and keeps patients and future appointments', async (t) => {

@@ -1,6 +1,7 @@
 /** Self-service and the outbox on a real store, with two nodes and a HIS that fails in every way. */
 import type { OutboxEntry } from '../../../cluster/contracts/business.js';
 import type { StorePort } from '../../../cluster/store/store-port.js';
+import { skipCode } from '../../support/business/business-node.js';
 import {
   APPOINTMENT,
   DAY_MS,
@@ -58,7 +59,8 @@ spec('self-service', { deadlineMs: 30_000 }, (it, before) => {
     ] as const)
       assert.equal(await scene.a.call(method, request), { outcome: 'notVerified' });
     scene.his.patients = [PATIENT, { id: 'P2', birthDate: '2010-01-01', phones: ['13800138000'] }];
-    assert.is((await scene.verify('other', '20100101')).outcome, 'verified');
+    assert.is((await scene.verify('other', '20100101')).outcome, 'matched');
+    await skipCode(store, 'other');
     assert.equal(await scene.a.call('cancelAppointment', request), { outcome: 'refused' });
     assert.is(scene.his.count('cancel'), 0);
   });
@@ -67,10 +69,10 @@ spec('self-service', { deadlineMs: 30_000 }, (it, before) => {
     const scene = await HisScene.open(t, store);
     scene.his.patients = [PATIENT, { ...PATIENT, id: 'twin', idNumber: '110101198005171258' }];
     assert.is((await scene.verify('one')).outcome, 'ambiguous');
-    assert.is((await scene.verify('one', '517123')).outcome, 'verified');
+    assert.is((await scene.verify('one', '517123')).outcome, 'matched');
     const { cards } = await scene.b.panel('patientCards', { number: NUMBER, callId: 'one', refresh: false });
     assert.equal(
-      cards.map((card) => [card.patient.id, card.isVerified]),
+      cards.map((card) => [card.patient.id, card.isMatched]),
       [
         ['P1', true],
         ['twin', false],
@@ -86,6 +88,7 @@ spec('self-service', { deadlineMs: 30_000 }, (it, before) => {
       callId: 'first',
       requestKey: 'same',
       number: NUMBER,
+      callerNumber: NUMBER,
       proof: 'birthDate',
       digits: '19000101',
     } as const;
@@ -107,7 +110,7 @@ spec('self-service', { deadlineMs: 30_000 }, (it, before) => {
     ]);
     assert.is((await scene.verify('later')).outcome, 'locked');
     scene.a.clock.shiftMs = DAY_MS + 1000;
-    assert.is((await scene.verify('tomorrow')).outcome, 'verified');
+    assert.is((await scene.verify('tomorrow')).outcome, 'matched');
   });
 
   it('does not claim that there is no report or patient if no interface supplies them', async (t) => {
@@ -179,7 +182,7 @@ spec('self-service', { deadlineMs: 30_000 }, (it, before) => {
   it('reports a booking as done only when the HIS has confirmed it', async (t) => {
     const scene = await HisScene.open(t, store);
     scene.his.slots = [{ id: 'S1', startWallMs: Date.now() + 2 * DAY_MS }];
-    await scene.verify('call');
+    await scene.verifyFully('call');
     const offer = await scene.a.call('freeSlots', { callId: 'call' });
     const ref = offer.outcome === 'ok' ? (offer.slots[0]?.ref ?? '') : '';
     const book = async (requestKey: string): Promise<string> =>
@@ -227,7 +230,7 @@ spec('self-service', { deadlineMs: 30_000 }, (it, before) => {
 
   it('holds call notes while the HIS is down, and then sends each once', async (t) => {
     const scene = await HisScene.open(t, store);
-    await scene.verify('call');
+    await scene.verifyFully('call');
     scene.his.mode = 'down';
     const texts = ['one', 'two', 'three', 'one'];
     for (const text of texts) await writeNote(scene, text);
@@ -242,7 +245,7 @@ spec('self-service', { deadlineMs: 30_000 }, (it, before) => {
 
   it('keeps a refused call note as a dead letter until it is discarded', async (t) => {
     const scene = await HisScene.open(t, store);
-    await scene.verify('call');
+    await scene.verifyFully('call');
     scene.his.mode = 'refusing';
     const { id } = await writeNote(scene, 'note');
     await waitForStates(scene, 'note', 'dead');
@@ -272,7 +275,7 @@ spec('self-service', { deadlineMs: 30_000 }, (it, before) => {
     assert.equal(await send('hours'), { outcome: 'ok', values: {} });
     assert.equal(await send('other'), { outcome: 'unavailable' });
     assert.equal(await send('refill'), { outcome: 'notVerified' });
-    await scene.verify('call');
+    await scene.verifyFully('call');
     for (let repeats = 0; repeats < 2; repeats += 1)
       assert.equal(await send('refill'), { outcome: 'ok', values: { patientId: 'P1' } });
     assert.is(scene.his.count('http refill'), 1);

@@ -1,11 +1,12 @@
+import { untilCodePrompt } from '../../support/box/code-prompt.js';
 import { PATIENTS } from '../../support/site/hospital.js';
 import { story } from '../../support/site/story.js';
 import { assert } from '../../support/spec.js';
 
 const IVR_NUMBER = '01065129100';
 
-story('a verified caller cancels the next appointment in the IVR', async (site) => {
-  const { lab } = site;
+story('a caller cancels the next appointment in the IVR with an SMS code, and is notified', async (site) => {
+  const { lab, hospital } = site;
   const patient = PATIENTS.ivr;
   const call = await site.dial(IVR_NUMBER, patient.phone);
   await lab.until(lab.trunk, 'carrier', call, ({ audio }) => audio.received > 0, 'the IVR speaks');
@@ -14,7 +15,7 @@ story('a verified caller cancels the next appointment in the IVR', async (site) 
     [`2#${patient.birthDate}`, /^services$/],
     ['2', /^appointment$/],
     ['3', /^askCancel$/],
-    ['2', /^(cancelled|services)$/],
+    ['2', /^cancel$/],
   ] as const) {
     await lab.trunk.command({ do: 'press', call, keys });
     await site.untilCall(patient.phone, `is at ${String(step)}`, ({ applicationStep = '' }) =>
@@ -22,6 +23,13 @@ story('a verified caller cancels the next appointment in the IVR', async (site) 
     );
   }
 
+  const code = await hospital.untilSms(patient.phone, /(?<=自助服务验证码是)\d{6}/);
+  await untilCodePrompt(lab, 'carrier', call);
+  const received = await hospital.his.ask('received');
+  assert.not(received.some(({ type, patientId }) => type === 'SRM^S04' && patientId === patient.id));
+  await lab.trunk.command({ do: 'press', call, keys: code });
+
   const nextAppointmentId = `A${patient.id.slice(1)}-1`;
-  assert.match(await site.hospital.untilHisMessage('SRM^S04', patient), nextAppointmentId);
+  assert.match(await hospital.untilHisMessage('SRM^S04', patient), nextAppointmentId);
+  await hospital.untilSms(patient.phone, /已取消/);
 });

@@ -83,6 +83,12 @@ export async function resetStore(store: StorePort): Promise<void> {
   await versions.addFirst('routing', sealConfig('routing', parseRouting(exampleRouting)), 'test');
 }
 
+/** Raises a matched caller to `verified`, for tests that are not about the SMS code. */
+export function skipCode(store: StorePort, callId: string): Promise<void> {
+  const sql = "UPDATE his_identity_checks SET level = 'verified' WHERE call_id = ? AND level = 'matched'";
+  return store.execute([[sql, callId]], DEADLINE_MS);
+}
+
 export function clientOf<C extends Contract>(methods: RpcMethods): Client<C> {
   return createClient<C>(
     async (name, params) => JSON.parse(JSON.stringify(await methods[name]?.(params))) as unknown,

@@ -4,7 +4,7 @@ import type { IdentityResult, PatientCard } from '../../../cluster/contracts/bus
 import type { Appointment, Patient } from '../../../cluster/contracts/patient.js';
 import type { StorePort } from '../../../cluster/store/store-port.js';
 import type { TestContext } from '../spec.js';
-import { BusinessNode, resetStore } from './business-node.js';
+import { BusinessNode, resetStore, skipCode } from './business-node.js';
 import { FakeHis } from './fake-his.js';
 
 export const DAY_MS = 86_400_000;
@@ -35,6 +35,7 @@ export class HisScene {
   readonly his = new FakeHis();
   readonly a: BusinessNode;
   readonly b: BusinessNode;
+  readonly #store: StorePort;
   #sequence = 0;
 
   static async open(t: TestContext, store: StorePort, hasFeed = false): Promise<HisScene> {
@@ -49,6 +50,7 @@ export class HisScene {
   private constructor(t: TestContext, store: StorePort, hasFeed: boolean) {
     const open = (): BusinessNode =>
       new BusinessNode(t, store, () => Promise.resolve(this.his.createAdapter(hasFeed)));
+    this.#store = store;
     this.a = open();
     this.b = open();
     this.his.patients = [PATIENT];
@@ -75,12 +77,25 @@ export class HisScene {
 
   verify(callId: string, digits = '19800517', node = this.a, number = NUMBER): Promise<IdentityResult> {
     const proof = digits.length === 8 ? 'birthDate' : 'idDigits';
-    return node.call('verifyIdentity', { callId, requestKey: this.#nextKey(), number, proof, digits });
+    return node.call('verifyIdentity', {
+      callId,
+      requestKey: this.#nextKey(),
+      number,
+      callerNumber: number,
+      proof,
+      digits,
+    });
+  }
+
+  /** Gives the caller the level `verified` at a site without SMS. */
+  async verifyFully(callId: string): Promise<void> {
+    await this.verify(callId);
+    await skipCode(this.#store, callId);
   }
 
   /** Verifies the caller, and returns a request for the next appointment. */
   async reachAppointment(callId: string): Promise<Readonly<Record<'callId' | 'requestKey' | 'ref', string>>> {
-    await this.verify(callId);
+    await this.verifyFully(callId);
     const result = await this.a.call('nextAppointments', { callId });
     const ref = result.outcome === 'ok' ? result.appointments[0]?.ref : undefined;
     if (ref === undefined) throw new Error(`no appointment: ${result.outcome}`);

@@ -30,7 +30,13 @@ export function inboundCall(
   if (patient === undefined) return [call];
   return [
     call,
-    ["INSERT INTO his_identity_checks VALUES (?1, ?1, '', ?2, '', ?3 IS NULL, ?3)", callId, wallMs, patient],
+    [
+      `INSERT INTO his_identity_checks (id, call_id, number_key, wall_ms, outcome, is_failure, claimed_ref)
+      VALUES (?1, ?1, '', ?2, '', ?3 IS NULL, ?3)`,
+      callId,
+      wallMs,
+      patient,
+    ],
   ];
 }
 

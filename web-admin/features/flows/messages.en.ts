@@ -127,7 +127,7 @@ export const en: Record<keyof typeof zh, string> = {
   'flowHelp.hours': 'Branches on whether a department is open. Its hours are set on the Routing page.',
   'flowHelp.condition': 'Branches by comparing a variable with a value.',
   'flowHelp.identify':
-    'Verifies the patient’s phone number and date of birth or ID digits. Required before anything personal is spoken.',
+    'Verifies the patient’s phone number and date of birth or ID digits. Required before anything personal is spoken. An SMS code is asked for automatically from another phone, and before cancelling, booking or reports.',
   'flowHelp.his':
     'Looks up or changes the verified patient’s appointments, or checks report status. Results are never read out.',
   'flowHelp.http': 'Sends a request that is configured in an HTTP interface.',
@@ -212,6 +212,7 @@ export const en: Record<keyof typeof zh, string> = {
   'flowExit.noInput': 'No valid input',
   'flowExit.entered': 'Entered',
   'flowExit.verified': 'Verified',
+  'flowExit.needsCode': 'Ask for the SMS code',
   'flowExit.wrong': 'Wrong details',
   'flowExit.failed': 'Failed',
   'flowExit.unavailable': 'Unavailable',

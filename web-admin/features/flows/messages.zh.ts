@@ -117,7 +117,8 @@ export const zh = {
   'flowHelp.collect': '接收一串数字，以 # 结束。此时按 * 转急救。',
   'flowHelp.hours': '按科室当前是否在工作时间分流。工作时间在路由页面设置。',
   'flowHelp.condition': '将变量与一个值比较后分流。',
-  'flowHelp.identify': '核验患者的电话号码和出生日期或身份证号。播报个人信息前必须通过此步骤。',
+  'flowHelp.identify':
+    '核验患者的电话号码和出生日期或身份证号。播报个人信息前必须通过此步骤。使用非登记电话，或取消、预约、查询报告时，系统会自动要求短信验证码。',
   'flowHelp.his': '查询或修改已核验患者的预约，或查询报告进度。不会播报报告内容。',
   'flowHelp.http': '发送 HTTP 接口中已配置的请求。',
   'flowHelp.queue': '让来电者排队等待坐席。',
@@ -198,6 +199,7 @@ export const zh = {
   'flowExit.noInput': '无有效按键',
   'flowExit.entered': '输入完成',
   'flowExit.verified': '核验通过',
+  'flowExit.needsCode': '要求短信验证码',
   'flowExit.wrong': '信息不符',
   'flowExit.failed': '核验失败',
   'flowExit.unavailable': '不可用',

@@ -379,6 +379,9 @@ export const en: Record<keyof typeof zh, string> = {
   'error.OUTBOUND_REFUSED':
     'The outbound address rule refuses this address. Enter the address of another machine: Wardline does not connect to its own hosts. The administrator with root access can allow a local service with "outboundExceptions" in site.json.',
   'audit.outboundRefused': 'Used an address that the outbound address rule forbids',
+  'audit.callerNotIdentified': 'Self-service without an identity check',
+  'audit.callerCodeNotSent': 'Self-service that needs an SMS code, which could not be sent',
+  'audit.callerCodeFailed': 'Self-service with a wrong or expired SMS code',
   'audit.interfaceSaved': 'Saved a HIS interface',
   'audit.interfaceDeleted': 'Deleted a HIS interface',
   'audit.interfaceTested': 'Tested a HIS interface',

@@ -345,6 +345,9 @@ export const zh = {
   'error.OUTBOUND_REFUSED':
     '请填写其他主机的地址：出站地址规则禁止连接 Wardline 自身的主机。如需使用本机服务，请联系有 root 权限的管理员在 site.json 的 outboundExceptions 中添加例外。',
   'audit.outboundRefused': '使用出站地址规则禁止的地址',
+  'audit.callerNotIdentified': '未经身份核验使用自助服务',
+  'audit.callerCodeNotSent': '自助服务需要短信验证码，但无法发送',
+  'audit.callerCodeFailed': '自助服务的短信验证码错误或已过期',
   'audit.interfaceSaved': '保存 HIS 接口',
   'audit.interfaceDeleted': '删除 HIS 接口',
   'audit.interfaceTested': '测试 HIS 接口',

@@ -20,7 +20,12 @@ const PatientSummary = Type.Object({
   phones: Type.Array(Type.String({ description: 'Masked.' })),
   isDeceased: Type.Optional(Type.Literal(true)),
   deathDate: Type.Optional(Type.String({ description: 'YYYY-MM-DD, YYYY-MM or YYYY.' })),
-  isVerified: Type.Boolean({ description: 'The patient proved this identity in the IVR or the chat.' }),
+  isVerified: Type.Boolean({
+    description: 'The patient proved this identity with an SMS code, in the IVR or the chat.',
+  }),
+  isMatched: Type.Boolean({
+    description: "The caller ID and the entered details are this patient's, which proves nothing.",
+  }),
 });
 export type PatientSummary = Frozen<Static<typeof PatientSummary>>;
 

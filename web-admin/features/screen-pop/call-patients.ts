@@ -60,7 +60,9 @@ export class CallPatients {
           (await commands.ask('business', 'patientCard', { patientRef: chosenRef, refresh })));
     const cards =
       chosen === undefined || found.cards.includes(chosen) ? found.cards : [chosen, ...found.cards];
-    const selected = chosen ?? cards.find(({ isVerified }) => isVerified || cards.length === 1);
+    const selected =
+      chosen ??
+      cards.find(({ isVerified, isMatched = false }) => isVerified || isMatched || cards.length === 1);
     return { cards, selected, isStale: found.isStale || selected?.isStale === true };
   }
 

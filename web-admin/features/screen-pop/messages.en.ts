@@ -10,6 +10,7 @@ export const en: Record<keyof typeof zh, string> = {
   'patient.deceasedHint':
     'The HIS has recorded the death of this patient. You may be speaking to a relative.',
   'patient.verified': 'Identity verified',
+  'patient.matched': 'Caller ID and details match',
   'patient.notVerified': 'Identity not verified',
   'patient.id': 'Patient ID',
   'patient.idNumber': 'ID card',

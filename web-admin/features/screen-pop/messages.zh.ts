@@ -7,6 +7,7 @@ export const zh = {
   'patient.deceased': '已故',
   'patient.deceasedHint': 'HIS 已登记该患者死亡，对方可能是家属。',
   'patient.verified': '已通过身份验证',
+  'patient.matched': '来电号码与信息匹配',
   'patient.notVerified': '身份未验证',
   'patient.id': '患者编号',
   'patient.idNumber': '身份证',

@@ -46,7 +46,8 @@ export const en: Record<keyof typeof zh, string> = {
   'sms.portalTemplate': 'Template ID (optional)',
   'auditDetail.reportPortal': 'report portal {value}',
   'sms.templates': 'Templates',
-  'sms.templateHelp': 'Write variables in braces, such as {example}. Alerts use the template “text”.',
+  'sms.templateHelp':
+    'Write variables in braces, such as {example}. Alerts use the template “text”. IVR self-service uses “identity-code” and “appointment-change” if they exist; a cloud provider needs both.',
   'sms.addTemplate': 'Add a template',
   'sms.removeTemplate': 'Remove',
   'sms.test': 'Send a test message',

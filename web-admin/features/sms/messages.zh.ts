@@ -43,7 +43,8 @@ export const zh = {
   'sms.portalTemplate': '模板编号（可选）',
   'auditDetail.reportPortal': '报告门户 {value}',
   'sms.templates': '模板',
-  'sms.templateHelp': '变量写在花括号中，例如 {example}。告警使用模板 text。',
+  'sms.templateHelp':
+    '变量写在花括号中，例如 {example}。告警使用模板 text。IVR 自助服务优先使用模板 identity-code 和 appointment-change；使用云服务商时必须添加这两个模板。',
   'sms.addTemplate': '添加模板',
   'sms.removeTemplate': '删除',
   'sms.test': '发送测试短信',

@@ -19,7 +19,13 @@ import type { HisFailure } from '../his-adapter.js';
 export type Values = Readonly<Record<string, string>>;
 
 export type Write =
-  | { readonly kind: 'confirm' | 'cancel'; readonly patient: Patient; readonly appointment: Appointment }
+  | {
+      readonly kind: 'confirm' | 'cancel';
+      readonly patient: Patient;
+      readonly appointment: Appointment;
+      /** The patient is not notified by SMS. */
+      readonly isSilent?: boolean;
+    }
   | { readonly kind: 'book'; readonly patient: Patient; readonly slot: Slot }
   | { readonly kind: 'callNote'; readonly patient: Patient; readonly note: CallNote }
   /** `pdf` is added for each attempt, which keeps the rows small. */

@@ -11,6 +11,7 @@ import { BackgroundTask } from '../../base/background-task.js';
 import { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
 import { businessErrors } from '../../errors.js';
+import type { PatientMessages } from '../../sms/patient-messages.js';
 import { HisError, type HisAdapter, type HisEvent, type WriteExchange } from '../his-adapter.js';
 import type { InterfaceLink } from '../interfaces/interface-link.js';
 import type { InterfaceLinks } from '../interfaces/interface-links.js';
@@ -28,6 +29,7 @@ export type ReadConsentPdf = (record: ConsentRecord) => Promise<string>;
 
 interface Parts {
   readonly readConsentPdf: ReadConsentPdf;
+  readonly patientMessages: PatientMessages;
   readonly table: OutboxStore;
   readonly keys: IndexKeys;
   readonly writer: IndexWriter;
@@ -232,6 +234,7 @@ export class WriteOutbox {
     const { table, writer } = this.#parts;
     for (let attempt = 1; ; attempt += 1) {
       try {
+        if (ending.state === 'done') await this.#notify(claimed);
         await table.end(claimed, ending, writer.planAnswer(events));
         return;
       } catch (error) {
@@ -243,6 +246,19 @@ export class WriteOutbox {
         await this.#context.clock.sleep(FOLLOW_INTERVAL_MS);
       }
     }
+  }
+
+  /** Call it before the write is marked as done, so that a node that fails in between loses no notice. */
+  async #notify({ entry, write }: StoredWrite): Promise<void> {
+    if (write.kind === 'http' || write.kind === 'callNote' || write.kind === 'consent') return;
+    if (write.kind !== 'book' && write.isSilent === true) return;
+    const { startWallMs } = write.kind === 'book' ? write.slot : write.appointment;
+    await this.#parts.patientMessages.sendChange(
+      write.patient.phones ?? [],
+      `change ${entry.id}`,
+      write.kind,
+      startWallMs,
+    );
   }
 
   /** Waits for the process that holds the claim. That process may be dead, so the HIS's own data counts as well. */
@@ -270,6 +286,7 @@ export class WriteOutbox {
     if (patient === undefined) return false;
     const { items } = await directory.listItems(patient, 'appointment', deadline);
     if (!items.some(({ item }) => showsEffect(write, item))) return false;
+    await this.#notify(stored);
     await table.end(stored, { state: 'done' }, []);
     return true;
   }

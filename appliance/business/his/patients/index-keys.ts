@@ -62,6 +62,13 @@ export class IndexKeys {
     return number && this.hash('phone', number);
   }
 
+  /** Whether a number is among those that the HIS has registered for a patient. */
+  isRegistered(number: string, phones: readonly string[] = []): boolean {
+    const wanted = this.#findPublicNumber(number);
+    const { numberPlan } = this.#getSettings();
+    return wanted !== undefined && phones.some((phone) => findPhones(phone, numberPlan).includes(wanted));
+  }
+
   /** Formats a number as a HIS stores it, such as `13800138000` or `01065123456`. */
   nationalForm(written: string): string {
     const plan = this.#getSettings().numberPlan;

@@ -142,7 +142,7 @@ export class OutreachIndex {
   /**
    * Stores a patient's answer to a reminder in the outbox. Safe to repeat with the same key.
    * @returns The ID of the write, or an empty string if the HIS already has that status. Undefined if no interface is
-   *   used for booking, or if the appointment is unknown, closed or moved.
+   *   used for booking, if the appointment is unknown, closed or moved, or if the number is not the patient's.
    */
   async writeAnswer(answer: {
     readonly key: string;
@@ -158,10 +158,12 @@ export class OutreachIndex {
     const schedule = await this.#fetchSchedule(link, number);
     const appointment = schedule?.appointments.find(({ id }) => id === link.id);
     if (schedule === undefined || appointment?.startWallMs !== link.startWallMs) return undefined;
+    // Only a call to a registered number verifies the patient, and an uploaded list may name any number.
+    if (!keys.isRegistered(number, schedule.patient.phones)) return undefined;
     if (appointment.status === (kind === 'cancel' ? 'cancelled' : 'confirmed')) return '';
     if (!isOpen(appointment)) return undefined;
     const target = keys.hash('target', kind, schedule.ref, appointment.id);
-    const write = { kind, patient: schedule.patient, appointment };
+    const write = { kind, patient: schedule.patient, appointment, isSilent: kind === 'confirm' };
     return (await outbox.enqueue({ id: outbox.idOf(key), interfaceId, callId, target, write })).id;
   }
 

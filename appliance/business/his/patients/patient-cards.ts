@@ -1,6 +1,6 @@
 /** Builds the patient cards of the screen pop. */
 import { plainText } from '../../../../cluster/base/written-text.js';
-import type { PatientCard, Referenced } from '../../../../cluster/contracts/business.js';
+import type { IdentityLevel, PatientCard, Referenced } from '../../../../cluster/contracts/business.js';
 import type { Report } from '../../../../cluster/contracts/patient.js';
 import { Deadline } from '../../base/deadline.js';
 import type { FeatureContext } from '../../base/feature.js';
@@ -56,22 +56,24 @@ export class PatientCards {
     const { keys, directory, identity } = this.#parts;
     if (!keys.isReady) return { cards: [], isStale: false };
     const deadline = this.#deadlineFor(refresh);
-    const [verified, byNumber, byId] = await Promise.all([
+    const [identified, byNumber, byId] = await Promise.all([
       callId === undefined ? undefined : identity.findForDisplay(callId),
       number === undefined ? undefined : directory.findByNumber(number, deadline),
       identifier === undefined ? [] : this.#findByIdentifier(identifier),
     ]);
-    const found = [verified ?? [], byId, byNumber?.patients ?? []].flat();
+    const found = [identified ?? [], byId, byNumber?.patients ?? []].flat();
     const patients = [...new Map(found.map((one) => [one.ref, one])).values()].slice(0, CARDS_MAX);
     const cards = await Promise.all(
-      patients.map((one) => this.#build(one, one.ref === verified?.ref, deadline)),
+      patients.map((one) =>
+        this.#build(one, one.ref === identified?.ref ? identified.level : undefined, deadline),
+      ),
     );
     return { cards, isStale: byNumber?.isStale ?? false };
   }
 
   /** @throws HIS_NOT_FOUND */
   async get(patientRef: string, refresh: boolean): Promise<PatientCard> {
-    return this.#build(await this.getPatient(patientRef), false, this.#deadlineFor(refresh));
+    return this.#build(await this.getPatient(patientRef), undefined, this.#deadlineFor(refresh));
   }
 
   /** @throws HIS_NOT_FOUND */
@@ -107,7 +109,7 @@ export class PatientCards {
 
   async #build(
     indexed: IndexedPatient,
-    isVerified: boolean,
+    level: IdentityLevel | undefined,
     deadline: Deadline | undefined,
   ): Promise<PatientCard> {
     const { directory } = this.#parts;
@@ -125,7 +127,8 @@ export class PatientCards {
       ref: indexed.ref,
       mergedRefs: indexed.mergedRefs,
       patient: indexed.patient,
-      isVerified,
+      isVerified: level === 'verified',
+      isMatched: level === 'matched',
       appointments: latestFirst(appointments.items.map(referenced), ({ startWallMs }) => startWallMs),
       reports: latestFirst(reports.items.map(referenced), ({ wallMs }) => wallMs),
       medication: latestFirst(medication.items.map(referenced), ({ wallMs }) => wallMs),

@@ -1,8 +1,14 @@
 /**
- * The operations that IVR flows call. The identity check is enforced here, so a wrongly drawn flow cannot obtain or change
+ * The operations that IVR flows call. The identity levels are enforced here, so a wrongly drawn flow cannot obtain or change
  * personal data. Every operation answers within its deadline and reports a failure as an outcome.
  */
-import type { Personal, SelfServiceContract, WriteResult } from '../../../../cluster/contracts/business.js';
+import type {
+  IdentityLevel,
+  IdentityResult,
+  Personal,
+  SelfServiceContract,
+  WriteResult,
+} from '../../../../cluster/contracts/business.js';
 import type { Handlers, ParamsOf, ResultOf } from '../../../../cluster/contracts/contract.js';
 import type { Patient, Slot } from '../../../../cluster/contracts/patient.js';
 import { Deadline } from '../../base/deadline.js';
@@ -18,7 +24,7 @@ import { referenced } from '../patients/patient-cards.js';
 import type { PatientDirectory } from '../patients/patient-directory.js';
 import { isVoid } from '../patients/report-history.js';
 import { isOpen } from '../records.js';
-import type { IdentityChecks } from './identity-checks.js';
+import type { IdentifiedPatient, IdentityChecks, IdentityClaim } from './identity-checks.js';
 
 export type SendReportLink = (
   patient: Patient,
@@ -63,30 +69,44 @@ export class SelfService {
 
   /** A write that fails unexpectedly is `unknown`, because a failed node may have sent it. */
   get handlers(): Handlers<SelfServiceContract> {
-    const { identity, directory, links } = this.#parts;
     return {
-      verifyIdentity: (params) =>
-        this.#answer(params, UNAVAILABLE, async (deadline) =>
-          directory.hasFeed || links.findFor('patients') !== undefined
-            ? identity.verify(params, deadline.less(STORE_RESERVE_MS))
-            : UNAVAILABLE,
+      verifyIdentity: (params) => this.#identify(params, false),
+      enterCode: (params) =>
+        this.#answer(params, UNAVAILABLE, () =>
+          this.#parts.identity.enterCode(params.callId, params.requestKey, params.code),
         ),
       nextAppointments: (params) =>
-        this.#forPatient(params, UNAVAILABLE, (patient, deadline) =>
+        this.#forPatient('matched', params, UNAVAILABLE, (patient, deadline) =>
           this.#nextAppointments(patient, deadline),
         ),
       reportStatus: (params) =>
-        this.#forPatient(params, UNAVAILABLE, (patient, deadline) => this.#reportStatus(patient, deadline)),
+        this.#forPatient('verified', params, UNAVAILABLE, (patient, deadline) =>
+          this.#reportStatus(patient, deadline),
+        ),
       freeSlots: (params) => this.#answer(params, UNAVAILABLE, () => this.#freeSlots(params)),
       confirmAppointment: (params) => this.#change('confirm', params),
       cancelAppointment: (params) => this.#change('cancel', params),
       bookSlot: (params) => this.#book(params),
       sendReportLink: (params) =>
-        this.#forPatient(params, UNKNOWN, async ({ patient }) => ({
+        this.#forPatient('matched', params, UNKNOWN, async ({ patient }) => ({
           outcome: await this.#parts.sendReportLink(patient, params.callerNumber, params.requestKey),
         })),
       httpRequest: (params) => this.#httpRequest(params),
     };
+  }
+
+  /** For the chat, which has checked a code that it sent to the number. Call control has no access to this. */
+  identifyHolder(claim: IdentityClaim): Promise<IdentityResult> {
+    return this.#identify(claim, true);
+  }
+
+  #identify(params: Params<'verifyIdentity'>, holdsNumber: boolean): Promise<IdentityResult> {
+    const { identity, directory, links } = this.#parts;
+    return this.#answer(params, UNAVAILABLE, async (deadline) =>
+      directory.hasFeed || links.findFor('patients') !== undefined
+        ? identity.verify(params, holdsNumber, deadline.less(STORE_RESERVE_MS))
+        : UNAVAILABLE,
+    );
   }
 
   /** @param failure The result if the work throws or is late. */
@@ -107,17 +127,21 @@ export class SelfService {
   }
 
   #forPatient<Answer, Failure>(
+    level: IdentityLevel,
     params: Params<'nextAppointments'>,
     failure: Failure,
-    work: (patient: IndexedPatient, deadline: Deadline) => Promise<Answer>,
+    work: (patient: IdentifiedPatient, deadline: Deadline) => Promise<Answer>,
   ): Promise<Personal<Answer | Failure>> {
     return this.#answer(params, failure, async (deadline) => {
-      const patient = await this.#parts.identity.findVerified(params.callId);
-      return patient === undefined ? { outcome: 'notVerified' as const } : work(patient, deadline);
+      const patient = await this.#parts.identity.require(params.callId, level);
+      return 'outcome' in patient ? patient : work(patient, deadline);
     });
   }
 
-  async #nextAppointments(patient: IndexedPatient, deadline: Deadline): Promise<Result<'nextAppointments'>> {
+  async #nextAppointments(
+    patient: IdentifiedPatient,
+    deadline: Deadline,
+  ): Promise<Result<'nextAppointments'>> {
     const nowWallMs = this.#context.clock.wallMs();
     const found = await this.#parts.directory.listItems(
       patient,
@@ -128,6 +152,13 @@ export class SelfService {
     const appointments = items
       .filter(({ item }) => isOpen(item) && item.startWallMs >= nowWallMs)
       .map(referenced)
+      // A department or a doctor says what the patient is being treated for.
+      .map(({ ref, status, startWallMs, ...details }) => ({
+        ref,
+        status,
+        startWallMs,
+        ...(patient.level === 'verified' && details),
+      }))
       .toSorted((a, b) => a.startWallMs - b.startWallMs)
       .slice(0, LISTED_MAX);
     return appointments.length === 0 && !this.#isComplete('appointments', isStale)
@@ -171,7 +202,7 @@ export class SelfService {
   }
 
   #change(kind: 'confirm' | 'cancel', request: WriteRequest): Promise<WriteResult> {
-    return this.#write(request, async (indexed) => {
+    return this.#write(kind === 'confirm' ? 'matched' : 'verified', request, async (indexed) => {
       const appointments = await this.#parts.directory.latest.listItems(indexed, 'appointment');
       const appointment = appointments.find(({ ref }) => ref === request.ref)?.item;
       if (appointment?.status === (kind === 'cancel' ? 'cancelled' : 'confirmed')) return 'done';
@@ -181,7 +212,7 @@ export class SelfService {
   }
 
   #book(request: WriteRequest): Promise<WriteResult> {
-    return this.#write(request, ({ patient }) => {
+    return this.#write('verified', request, ({ patient }) => {
       // `decrypt` would return a text in clear as it is.
       if (!request.ref.startsWith('enc:')) return 'refused';
       const slot = JSON.parse(this.#context.dataKey.decrypt(SLOT_FIELD, request.ref)) as Slot;
@@ -191,6 +222,7 @@ export class SelfService {
 
   /** @param prepare Returns the write, or the outcome if nothing needs to be sent. */
   #write(
+    level: IdentityLevel,
     request: WriteRequest,
     prepare: (
       patient: IndexedPatient,
@@ -198,7 +230,7 @@ export class SelfService {
   ): Promise<WriteResult> {
     const { keys, links, outbox } = this.#parts;
     const { callId, requestKey } = request;
-    return this.#forPatient(request, UNKNOWN, async (patient, deadline) => {
+    return this.#forPatient(level, request, UNKNOWN, async (patient, deadline) => {
       const id = outbox.idOf(requestKey);
       const earlier = await outbox.findEarlier(id, deadline);
       if (earlier !== undefined) return { outcome: earlier.outcome };
@@ -254,7 +286,7 @@ export class SelfService {
     };
     const failure = isWrite ? UNKNOWN : UNAVAILABLE;
     const result = await (request.needsIdentity
-      ? this.#forPatient(params, failure, run)
+      ? this.#forPatient('verified', params, failure, run)
       : this.#answer(params, failure, (deadline) => run(undefined, deadline)));
     return result.outcome === 'done' ? { outcome: 'ok', values: result.values } : { outcome: result.outcome };
   }

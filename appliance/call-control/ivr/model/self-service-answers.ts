@@ -21,14 +21,17 @@ export interface ItemList {
 }
 
 export function answerIdentity({ outcome, ...result }: IdentityResult): FlowAnswer {
-  if (outcome === 'verified' || outcome === 'unavailable') return { kind: 'answered', exit: outcome };
+  // A flow has one exit for both levels.
+  if (outcome === 'matched') return { kind: 'answered', exit: 'verified' };
+  if (['verified', 'needsCode', 'notVerified', 'unavailable'].includes(outcome))
+    return { kind: 'answered', exit: outcome };
   const mayRetry = 'attemptsLeft' in result && result.attemptsLeft > 0;
   return { kind: 'answered', exit: mayRetry ? 'wrong' : 'failed' };
 }
 
 /** A write whose outcome is unknown is never announced as done or as refused. */
 export function answerWrite({ outcome }: WriteResult): FlowAnswer {
-  return outcome === 'done' || outcome === 'refused' ? { kind: 'answered', exit: outcome } : UNAVAILABLE;
+  return outcome === 'unknown' ? UNAVAILABLE : { kind: 'answered', exit: outcome };
 }
 
 /**

@@ -129,6 +129,7 @@ const TIMES = ['09:30', '14:00', '10:15'];
 export function findQuestion(flow: Flow, call: SimulatedCall, nowWallMs: number): Question | undefined {
   const step = findStep(flow, call.state.stepId);
   if (step === undefined || (call.waitsFor !== 'request' && call.waitsFor !== 'record')) return undefined;
+  if (call.state.verification === 'asking') return { exits: ['verified', 'wrong'], variables: {} };
   const turn = call.transcript.filter(({ kind }) => kind === 'answer').length;
   const invent = (name: string): string => {
     const [item, field = ''] = name.split('.');
@@ -142,7 +143,7 @@ export function findQuestion(flow: Flow, call: SimulatedCall, nowWallMs: number)
     return values[field] ?? '1';
   };
   return {
-    exits: step.kind === 'identify' ? exitsOf(step).toSpliced(1, 0, 'wrong') : exitsOf(step),
+    exits: step.kind === 'identify' ? exitsOf(step).toSpliced(1, 0, 'wrong', 'needsCode') : exitsOf(step),
     variables: Object.fromEntries(variablesSet(step).map((name) => [name, invent(name)])),
   };
 }

@@ -26,7 +26,10 @@ function ageOf(birthDate: string, today: string): number | null {
 }
 
 /** The date of birth and the ID number's last digits are what the IVR accepts as proof of identity, so neither is sent. */
-export function summaryOf({ ref, patient, isVerified }: PatientCard, today: string): PatientSummary {
+export function summaryOf(
+  { ref, patient, isVerified, isMatched = false }: PatientCard,
+  today: string,
+): PatientSummary {
   const {
     id,
     name = '',
@@ -47,5 +50,6 @@ export function summaryOf({ ref, patient, isVerified }: PatientCard, today: stri
     phones: phones.map(maskNumber),
     ...(isDeceased && { isDeceased, ...(deathDate !== undefined && { deathDate }) }),
     isVerified,
+    isMatched,
   };
 }

@@ -28,7 +28,7 @@ export function useMinuteText(): (wallMs: number) => string {
 /** The name, sex and age, and whether the caller has proved this identity. */
 export function PatientName({ patient }: { readonly patient: PatientSummary }): ReactNode {
   const t = useTexts();
-  const { name, sex, age, isVerified, isDeceased, deathDate } = patient;
+  const { name, sex, age, isVerified, isMatched, isDeceased, deathDate } = patient;
   const facts = [sex === null ? [] : t(`patientSex.${sex}`), age === null ? [] : t('patient.age', { age })];
   return (
     <>
@@ -40,6 +40,7 @@ export function PatientName({ patient }: { readonly patient: PatientSummary }): 
         </Tag>
       )}
       {isVerified ? <Tag color="green">{t('patient.verified')}</Tag> : null}
+      {isMatched ? <Tag color="blue">{t('patient.matched')}</Tag> : null}
     </>
   );
 }

@@ -51,4 +51,6 @@ export const SMS_FIXES: Readonly<Record<string, string>> = {
   'Enter a number of minutes from 1 to 4320.': '请填写 1 至 4320 之间的分钟数。',
   'Choose whether the number opts out.': '请选择该号码是否退订。',
   'Enter 1 to 20 mobile numbers.': '请填写 1 至 20 个手机号码。',
+  'Use {code}, and no other variable.': '请使用 {code}，且不含其他变量。',
+  'Use no other variables than {date}, {time} and {change}.': '只能使用变量 {date}、{time} 和 {change}。',
 };

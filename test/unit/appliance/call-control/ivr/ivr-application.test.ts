@@ -14,6 +14,7 @@ import { FakeCallNode } from '../../../../support/fakes/fake-call-node.js';
 import {
   AGENT,
   CANCELLATION_FLOW,
+  collect,
   flowOf,
   HANG_UP,
   play,
@@ -58,12 +59,14 @@ function openNode(flow: Flow = CANCELLATION_FLOW, id: 'a' | 'b' = 'a', clock = n
     findRevision: (revision) => (revision === flow.start ? flow : undefined),
   };
   const requests: string[] = [];
+  const callerNumbers: unknown[] = [];
   const answers: Record<string, () => Promise<object>> = {
-    verifyIdentity: () => Promise.resolve({ outcome: 'verified', patientRef: 'p1' }),
+    verifyIdentity: () => Promise.resolve({ outcome: 'matched', patientRef: 'p1' }),
     nextAppointments: () => Promise.resolve({ outcome: 'ok', isStale: false, appointments: [APPOINTMENT] }),
     cancelAppointment: () => Promise.resolve({ outcome: 'done' }),
   };
-  node.selfService = createClient<SelfServiceContract>((name, { requestKey, ref }) => {
+  node.selfService = createClient<SelfServiceContract>((name, { requestKey, ref, callerNumber }) => {
+    if (name === 'verifyIdentity') callerNumbers.push(callerNumber);
     requests.push([name, requestKey, ref].join(' ').trim());
     return answers[name]!();
   });
@@ -75,6 +78,7 @@ function openNode(flow: Flow = CANCELLATION_FLOW, id: 'a' | 'b' = 'a', clock = n
     node,
     clock,
     requests,
+    callerNumbers,
     answers,
     published,
     wait,
@@ -148,6 +152,52 @@ spec('the IVR', (it) => {
     assert.equal([steps('ivrExit'), node.records.get('a1')], [['test bye hangUp'], 'selfService']);
     assert.equal([node.recorded, node.triggers], [['200 a1-0', 'end a1-0'], []]);
     assert.not.match(published.join(), BIRTH_DATE.slice(0, 4));
+  });
+
+  it('asks for the SMS code in a flow that has no step for it, also across a takeover, and saves no digit', async () => {
+    const first = openNode();
+    first.answers['cancelAppointment'] = () => Promise.resolve({ outcome: 'needsCode' });
+    await first.dial();
+    await first.press(`${IDENTITY}310973`);
+    assert.not.match(first.published.join(), '10973');
+    const second = await takeOver(first);
+    assert.equal([second.node.played.at(-1), second.requests], ['ivrEnterCode', []]);
+    const outcomes = ['wrong', 'verified'];
+    second.answers['enterCode'] = () => Promise.resolve({ outcome: outcomes.shift() });
+    await second.press('000000#109735');
+    await second.wait(2 * PROMPT_MS);
+    assert.equal(second.requests, [
+      'enterCode a1:cancel:1:code:0',
+      'enterCode a1:cancel:1:code:1',
+      'cancelAppointment a1:cancel:1 r1',
+    ]);
+    assert.equal(second.steps('ivrExit'), ['test bye hangUp']);
+  });
+
+  for (const [title, outcome, keys, exit] of [
+    ['continues after the code of a caller at another phone', 'needsCode', '1097353', 'bye hangUp'],
+    ['takes * as the emergency key while it asks for the code', 'needsCode', '10*', 'identity emergency'],
+    ['connects an agent on 0#', 'needsCode', '0#', 'identity agent'],
+    ['connects an agent if no code is entered', 'needsCode', '', 'identity agent'],
+    ['connects an agent if no code can be sent', 'notVerified', '', 'identity agent'],
+    ['takes 1 as the emergency key while it says so', 'notVerified', '1', 'identity emergency'],
+  ] as const)
+    it(title, async () => {
+      const { dial, press, wait, answers, steps } = openNode();
+      answers['verifyIdentity'] = () => Promise.resolve({ outcome });
+      answers['enterCode'] = () => Promise.resolve({ outcome: 'verified' });
+      await dial();
+      await press(IDENTITY + keys);
+      await wait(110_000);
+      assert.equal(steps('ivrExit'), [`test ${exit}`]);
+    });
+
+  it('reports the real caller ID even if a flow overwrites its variable', async () => {
+    const overwrite = { ...collect('number', 'main'), variable: 'caller', digitsMax: 11 };
+    const { dial, press, callerNumbers } = openNode(flowOf(overwrite, ...CANCELLATION_FLOW.steps));
+    await dial();
+    await press(`13700137000${IDENTITY}`);
+    assert.equal(callerNumbers, ['+8613800138000']);
   });
 
   it('continues at the same step after a takeover, and repeats a write with the same key', async () => {

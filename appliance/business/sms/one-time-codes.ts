@@ -4,8 +4,8 @@ import type { BusinessContract } from '../../../cluster/contracts/business.js';
 import type { Handlers } from '../../../cluster/contracts/contract.js';
 import type { FeatureContext } from '../base/feature.js';
 import { NumberPlanSource } from '../base/number-plan-source.js';
-import type { SmsFeature } from '../sms/sms-feature.js';
-import { idOf } from '../sms/sms-inbox.js';
+import type { SmsFeature } from './sms-feature.js';
+import { idOf } from './sms-inbox.js';
 
 export interface CodeRequest {
   /** Unique for each code. */
@@ -23,8 +23,8 @@ export const CODE_VALID_MS = 300_000;
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 /** The daily limits leave room for reminders within the SMS settings' default limit per number. */
-const CHAT_LIMITS = { numberPerHour: 3, numberPerDay: 5, sitePerHour: 300 };
-/** Anyone can request chat codes for a number, which must not keep its owner from signing or withdrawing a consent. */
+export const ANONYMOUS_LIMITS = { numberPerHour: 3, numberPerDay: 5, sitePerHour: 300 };
+/** Anyone can request chat or IVR codes for a number, which must not keep its owner from signing or withdrawing a consent. */
 const SIGNING_LIMITS = { numberPerHour: 6, numberPerDay: 8, sitePerHour: 600 };
 /** Further requests use only the patient index, so that a flood cannot load the HIS that callers also need. */
 const HIS_QUERIES_MAX = 2;
@@ -33,8 +33,7 @@ const SENT = `SELECT
   (SELECT COUNT(*) FROM sms_messages WHERE purpose = 'code' AND created_wall_ms > ?) AS site_hour,
   COALESCE(SUM(created_wall_ms > ?), 0) AS hour, COUNT(*) AS day
   FROM sms_messages WHERE number_hash = ? AND purpose = 'code' AND created_wall_ms > ?`;
-const WAS_SENT =
-  "SELECT 1 FROM sms_messages WHERE id = ? AND state IN ('sending', 'sent', 'delivered', 'unknown')";
+const SENT_STATES = ['sending', 'sent', 'delivered', 'unknown'];
 
 export class OneTimeCodes {
   readonly #context: FeatureContext;
@@ -72,7 +71,11 @@ export class OneTimeCodes {
 
   /** A code that was not sent must not be accepted, or the limits would not restrict guessing. */
   async wasSent(key: string): Promise<boolean> {
-    return (await this.#context.store.read([WAS_SENT, idOf(`out ${key}`)])).length > 0;
+    return SENT_STATES.includes(await this.#readState(key));
+  }
+
+  async wasQueued(key: string): Promise<boolean> {
+    return ['waiting', ...SENT_STATES].includes(await this.#readState(key));
   }
 
   /**
@@ -86,8 +89,16 @@ export class OneTimeCodes {
     return queued;
   }
 
+  async #readState(key: string): Promise<string> {
+    const [row] = await this.#context.store.read([
+      'SELECT state FROM sms_messages WHERE id = ?',
+      idOf(`out ${key}`),
+    ]);
+    return String(row?.['state']);
+  }
+
   async #send(request: CodeRequest): Promise<void> {
-    if (await this.#isRegistered(request.phone)) await this.queue(request, CHAT_LIMITS);
+    if (await this.#isRegistered(request.phone)) await this.queue(request, ANONYMOUS_LIMITS);
   }
 
   async #isRegistered(number: string): Promise<boolean> {
@@ -103,7 +114,7 @@ export class OneTimeCodes {
 
   async #queue(
     { key, phone, code, text, templateId }: CodeRequest,
-    limits: typeof CHAT_LIMITS,
+    limits: typeof ANONYMOUS_LIMITS,
   ): Promise<boolean> {
     const { store, dataKey, clock, log } = this.#context;
     const nowWallMs = Math.floor(clock.wallMs());
