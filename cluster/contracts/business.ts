@@ -314,10 +314,14 @@ export const BUSINESS_CONTRACT = {
     version: optional(integer(0)),
     by: text(200),
   }).returns<InterfaceList>(),
+  /** Validates as `putInterface` does, and describes the destination if a second person must approve it. */
+  checkInterface: method({ config: anyValue, version: integer(0) }).returns<{
+    readonly newDestination: string | null;
+  }>(),
   /** @throws HIS_NO_SUCH_INTERFACE */
   removeInterface: method({ id: text(32), by: text(200) }).returns<InterfaceList>(),
   /**
-   * Tests the outbound connection of a config that need not be saved. Secrets are completed as in `putInterface`.
+   * Tests the outbound connection of a config that need not be saved. Saved secrets go only to the saved destination.
    * @throws CONFIG_INVALID
    */
   testInterface: method({ config: anyValue }).returns<InterfaceTest>(),

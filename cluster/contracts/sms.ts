@@ -63,6 +63,10 @@ export const SMS_CONTRACT = {
    * @throws CONFIG_INVALID, SMS_SETTINGS_CHANGED
    */
   putSmsSettings: method({ settings: anyValue, version: integer(0), by: text(200) }).returns<Done>(),
+  /** Validates as `putSmsSettings` does, and describes the destination if a second person must approve it. */
+  checkSmsSettings: method({ settings: anyValue, version: integer(0) }).returns<{
+    readonly newDestination: string | null;
+  }>(),
 
   /**
    * Stores up to 500 messages for sending. A key that was used before has no further effect.

@@ -184,6 +184,9 @@ export class HisFeature implements Feature {
         await configs.readAtLeader().catch(() => configs.poll());
         return configs.list();
       },
+      checkInterface: async ({ config, version }) => ({
+        newDestination: await configs.findNewDestination(config, version),
+      }),
       putInterface: ({ config, version, by }) => this.#afterChange(configs.put(config, version, by)),
       removeInterface: ({ id, by }) => this.#afterChange(configs.remove(id, by)),
       testInterface: async ({ config }) => links.test(await configs.complete(config)),

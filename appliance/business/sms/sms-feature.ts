@@ -108,6 +108,9 @@ export class SmsFeature implements Feature {
         await settings.readAtLeader().catch(() => settings.poll());
         return settings.view;
       },
+      checkSmsSettings: async ({ settings: input, version }) => ({
+        newDestination: await settings.findNewDestination(input as SmsSettings, version),
+      }),
       putSmsSettings: async ({ settings: input, version, by }) => {
         await settings.put(input as SmsSettings, version, by);
         await this.#numberPlan.poll();

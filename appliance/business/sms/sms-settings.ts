@@ -7,6 +7,7 @@ import { encryptedConfigVersions } from '../../../cluster/store/config/encrypted
 import type { SmsGatewaySettings, SmsSettings } from '../../../firmware-config/schema/sms.js';
 import { invalidConfig, type Problem } from '../../../firmware-config/validate/problems.js';
 import type { FeatureContext } from '../base/feature.js';
+import { describeNewDestination, type Receiver } from '../base/new-destination.js';
 import { businessErrors } from '../errors.js';
 
 const KIND = 'sms';
@@ -51,8 +52,16 @@ const REQUIRED: Readonly<Record<SmsGatewaySettings['kind'], readonly (keyof SmsG
 };
 const PLACEHOLDERS = ['number', 'text', 'id', 'account', 'secret', 'sender'];
 
-function addressOf({ kind, host, port, url = '' }: SmsGatewaySettings): string {
-  return [kind, host, port, URL.canParse(url) ? new URL(url).origin : url].join(' ');
+const originOf = (url = ''): string => (URL.canParse(url) ? new URL(url).origin : '');
+
+function addressOf({ kind, host, port, url }: SmsGatewaySettings): string {
+  return [kind, host, port, originOf(url)].join(' ');
+}
+
+/** Another account or secret at the same provider is another reader, and a request can name another recipient. */
+function receiverOf({ gateway, reportPortal }: SmsSettings): Receiver {
+  const { hasCountryCode, successText, ...receiver } = gateway;
+  return { ...receiver, reportPortal: reportPortal?.url };
 }
 
 function isCertificate(pem: string): boolean {
@@ -118,10 +127,12 @@ function findPortalProblems({ reportPortal = {}, templates }: SmsSettings): read
 
 export class SmsSettingsStore {
   readonly #versions: ConfigVersionsPort;
+  readonly #dataKey: FeatureContext['dataKey'];
   active = INITIAL;
 
   constructor({ store, dataKey }: FeatureContext) {
     this.#versions = encryptedConfigVersions(store.configVersions, dataKey);
+    this.#dataKey = dataKey;
   }
 
   get view(): SmsSettingsView {
@@ -153,19 +164,8 @@ export class SmsSettingsStore {
   /** @throws CONFIG_INVALID, SMS_SETTINGS_CHANGED */
   async put(input: SmsSettings, editedVersion: number, by: string): Promise<void> {
     const rewrite = async (): Promise<string> => {
-      await this.readAtLeader();
-      const { version, settings: saved, callbackToken } = this.active;
-      if (version !== editedVersion) throw businessErrors.SMS_SETTINGS_CHANGED();
-      // Sending the saved secret to a new address would disclose it.
-      const secret = addressOf(input.gateway) === addressOf(saved.gateway) ? saved.gateway.secret : undefined;
-      const key = input.reportPortal?.url === saved.reportPortal?.url ? saved.reportPortal?.key : undefined;
-      const settings = {
-        ...input,
-        gateway: { ...(secret !== undefined && { secret }), ...input.gateway },
-        reportPortal: { ...(key !== undefined && { key }), ...input.reportPortal },
-      };
-      const problems = [...findProblems(settings), ...findPortalProblems(settings)];
-      if (problems.length > 0) throw invalidConfig('SMS', problems);
+      const settings = await this.#complete(input, editedVersion);
+      const { callbackToken } = this.active;
       return JSON.stringify({
         settings,
         callbackToken: callbackToken === '' ? randomBytes(24).toString('hex') : callbackToken,
@@ -173,6 +173,38 @@ export class SmsSettingsStore {
     };
     await this.#versions.change(KIND, rewrite, by);
     await this.readAtLeader();
+  }
+
+  /** @throws CONFIG_INVALID, SMS_SETTINGS_CHANGED */
+  async findNewDestination(input: SmsSettings, editedVersion: number): Promise<string | null> {
+    const settings = await this.#complete(input, editedVersion);
+    const { kind, host, port, url, account } = settings.gateway;
+    const address = kind === 'smpp' ? [host, port].join(':') : originOf(url);
+    const shown = [kind, address, account, originOf(settings.reportPortal?.url)];
+    return describeNewDestination(
+      this.#dataKey,
+      shown,
+      receiverOf(this.active.settings),
+      receiverOf(settings),
+    );
+  }
+
+  /** Validates the input and adds the saved secrets that it keeps. */
+  async #complete(input: SmsSettings, editedVersion: number): Promise<SmsSettings> {
+    await this.readAtLeader();
+    const { version, settings: saved } = this.active;
+    if (version !== editedVersion) throw businessErrors.SMS_SETTINGS_CHANGED();
+    // Sending the saved secret to a new address would disclose it.
+    const secret = addressOf(input.gateway) === addressOf(saved.gateway) ? saved.gateway.secret : undefined;
+    const key = input.reportPortal?.url === saved.reportPortal?.url ? saved.reportPortal?.key : undefined;
+    const settings = {
+      ...input,
+      gateway: { ...(secret !== undefined && { secret }), ...input.gateway },
+      reportPortal: { ...(key !== undefined && { key }), ...input.reportPortal },
+    };
+    const problems = [...findProblems(settings), ...findPortalProblems(settings)];
+    if (problems.length > 0) throw invalidConfig('SMS', problems);
+    return settings;
   }
 
   #take(stored: StoredConfig | undefined): void {

@@ -14,6 +14,7 @@ import { startRqlited } from '../../support/store/rqlited-group.js';
 const TIME = '20250301080000';
 const METHODS = [
   'interfaces',
+  'checkInterface',
   'putInterface',
   'inputCounts',
   'reviews',
@@ -97,17 +98,17 @@ spec('hospital inputs in the panel', { deadlineMs: 120_000 }, (it, before) => {
     assert.equal(audited, ['hisReviewReplayed', 'hisReviewAssigned', 'hisReviewDiscarded']);
   });
 
-  it("shows a death, and withdrawn and corrected reports, on the agent's card", async (t) => {
+  it("shows a matched caller, a death, and withdrawn and corrected reports, on the agent's card", async (t) => {
     const { pages, page, shoot } = await open(t, 'agent');
     await site.store('ADT^A08', pid(`${demoPatient(0).id}^^^DEMO`, '', { 29: '202503' }));
-    const card = await site.card(demoPatient(0).id);
+    const card = { ...(await site.card(demoPatient(0).id)), isMatched: true };
     const { show } = await prepareScreenPop(pages.panel);
     await show([callOf('c1', talkingAt('8001'))], [seatOf('8001', { state: 'talking', callId: 'c1' })]);
     pages.panel.answers.set('patientCards', { cards: [card], isStale: false }).set('patientCard', card);
     await pages.goTo('seat');
     for (const [language, ...texts] of [
-      ['zh', '已故 2025-03', '已撤回', '已更正'],
-      ['en', 'Deceased 2025-03', 'Withdrawn', 'Corrected'],
+      ['zh', '已故 2025-03', '已撤回', '已更正', '来电号码与信息匹配'],
+      ['en', 'Deceased 2025-03', 'Withdrawn', 'Corrected', 'Caller ID and details match'],
     ] as const) {
       await pages.setLanguage(language);
       const { seats, calls } = pages.panel.live.siteSnapshot();

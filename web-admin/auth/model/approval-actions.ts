@@ -89,6 +89,17 @@ const DECIDERS = [
   'securityAdministrator',
 ] as const;
 
+/** A destination receives patient data or one-time codes. */
+function destinationAction(summary: ApprovalAction['summary']) {
+  return {
+    requesters: OPERATOR_ROLES,
+    approvers: DECIDERS,
+    summary,
+    isRepeated: true,
+    isAllowedInSetUp: true,
+  } as const;
+}
+
 export const APPROVAL_ACTIONS = {
   general: { requesters: DECIDERS, approvers: DECIDERS, summary: (subject) => subject },
   /**
@@ -181,6 +192,8 @@ export const APPROVAL_ACTIONS = {
     execute: (agreementId, { agreements }, approverId, requesterId) =>
       agreements.sign(agreementId, approverId, requesterId),
   },
+  hisDestination: destinationAction((destination) => `send patient data to the HIS interface ${destination}`),
+  smsDestination: destinationAction((destination) => `send SMS through ${destination}`),
   /** Requested only from the screen pop, which checks that the agent is serving the patient. */
   patientRecord: {
     requesters: [],

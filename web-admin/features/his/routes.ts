@@ -2,6 +2,7 @@
 import { HL7_PORTS } from '../../../firmware-config/defaults/hl7-ports.js';
 import type { InterfaceConfig, InterfaceOfKind } from '../../../firmware-config/schema/interfaces.js';
 import { isOperatingError } from '../../../cluster/base/errors.js';
+import { withApproval } from '../../auth/approvals.js';
 import { checkDestinations } from '../../http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import { BusinessMonitor } from './business-monitor.js';
@@ -29,7 +30,11 @@ function addInterfaceRoutes(routes: RouteRegistry, parts: RouteParts): void {
     const { id, isEnabled = true } = body.config as Partial<InterfaceConfig>;
     // An interface whose address is refused can still be disabled.
     if (isEnabled) await checkDestinations(parts, account, addressFieldsOf(body.config));
-    const { interfaces } = await commands.ask('business', 'putInterface', { ...body, by: account.name });
+    const { newDestination: subject } = await commands.ask('business', 'checkInterface', body);
+    const save = () => commands.ask('business', 'putInterface', { ...body, by: account.name });
+    const { interfaces } = await (subject === null
+      ? save()
+      : withApproval(identity, account, { kind: 'hisDestination', subject }, save));
     for (const { config } of interfaces.filter((one) => one.config.id === id))
       identity.audit(account.accountId, 'interfaceSaved', config.id, 'done', {
         interfaceKind: config.kind,

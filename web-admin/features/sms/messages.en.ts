@@ -121,6 +121,7 @@ export const en: Record<keyof typeof zh, string> = {
   'error.SMS_SETTINGS_CHANGED':
     'Another user has changed the SMS settings. Reload the page and make your change again.',
   'error.SMS_NOT_FOUND': 'This message no longer exists.',
+  'approvalAction.smsDestination': 'Send SMS, including one-time codes, through {subject}',
   'audit.smsSettingsSaved': 'Saved the SMS settings',
   'audit.smsTested': 'Sent a test SMS',
   'audit.smsQueued': 'Queued an SMS notice',

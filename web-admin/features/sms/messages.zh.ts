@@ -115,6 +115,7 @@ export const zh = {
   'error.SMS_DISABLED': '短信尚未启用。请运维人员在“短信”页启用。',
   'error.SMS_SETTINGS_CHANGED': '其他用户已修改短信设置。请刷新页面后重新修改。',
   'error.SMS_NOT_FOUND': '这条短信已不存在。',
+  'approvalAction.smsDestination': '通过此网关发送短信（含验证码）：{subject}',
   'audit.smsSettingsSaved': '保存短信设置',
   'audit.smsTested': '发送测试短信',
   'audit.smsQueued': '发送短信通知',

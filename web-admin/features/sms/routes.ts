@@ -1,4 +1,5 @@
 /** Routes for the SMS settings, messages and opt-outs. */
+import { withApproval } from '../../auth/approvals.js';
 import { OPERATOR_ROLES } from '../../auth/model/roles.js';
 import { checkDestinations } from '../../http/check-destinations.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
@@ -38,7 +39,14 @@ function addSettingsRoutes(routes: RouteRegistry, parts: RouteParts): void {
     const { kind, host, url = '' } = settings.gateway;
     if (settings.isEnabled)
       await checkDestinations(parts, account, { 'gateway.host': settings.gateway, 'gateway.url': url });
-    await commands.ask('business', 'putSmsSettings', { settings, version, by: account.name });
+    const { newDestination: subject } = await commands.ask('business', 'checkSmsSettings', {
+      settings,
+      version,
+    });
+    const save = () => commands.ask('business', 'putSmsSettings', { settings, version, by: account.name });
+    await (subject === null
+      ? save()
+      : withApproval(identity, account, { kind: 'smsDestination', subject }, save));
     const portal = settings.reportPortal?.url;
     identity.audit(
       account.accountId,

@@ -5,6 +5,7 @@ import type { ConfigVersionsPort } from '../../../../cluster/store/config/config
 import { encryptedConfigVersions } from '../../../../cluster/store/config/encrypted-config-versions.js';
 import type { InterfaceConfig } from '../../../../firmware-config/schema/interfaces.js';
 import type { FeatureContext } from '../../base/feature.js';
+import { describeNewDestination, listChangedFields, showUrl } from '../../base/new-destination.js';
 import { businessErrors } from '../../errors.js';
 
 const KIND = 'interfaces';
@@ -28,12 +29,34 @@ async function parse(input: unknown, saved: readonly InterfaceConfig[]): Promise
   return parseInterface(input, saved);
 }
 
+function receiverOf(config: InterfaceConfig | undefined): {
+  readonly url?: string;
+  readonly tokenUrl?: string | undefined;
+  readonly host?: string;
+  readonly isTls?: boolean;
+  readonly caCertificate?: string | undefined;
+} {
+  if (config === undefined) return {};
+  const { caCertificate } = config;
+  if (config.kind !== 'hl7')
+    return {
+      url: config.url,
+      tokenUrl: config.kind === 'fhir' ? config.oauth?.tokenUrl : undefined,
+      caCertificate,
+    };
+  if (config.outbound === undefined) return {};
+  const { host, port, isTls } = config.outbound;
+  return { host: `${host}:${String(port)}`, isTls, caCertificate };
+}
+
 export class InterfaceConfigs {
   readonly #versions: ConfigVersionsPort;
+  readonly #dataKey: FeatureContext['dataKey'];
   #active: ActiveInterfaces | undefined;
 
   constructor({ store, dataKey }: Pick<FeatureContext, 'store' | 'dataKey'>) {
     this.#versions = encryptedConfigVersions(store.configVersions, dataKey);
+    this.#dataKey = dataKey;
   }
 
   /** Undefined until an interface has been saved and this process has read it. */
@@ -69,11 +92,27 @@ export class InterfaceConfigs {
   }
 
   /**
-   * Validates a config and completes it with its saved secrets.
+   * Validates a config for a connection test. It gets its saved secrets only if its destination is the approved one.
    * @throws CONFIG_INVALID
    */
-  complete(input: unknown): Promise<InterfaceConfig> {
-    return parse(input, this.#active?.interfaces ?? []);
+  async complete(input: unknown): Promise<InterfaceConfig> {
+    const all = this.#active?.interfaces ?? [];
+    const config = await parse(input, all);
+    const saved = all.find(({ id }) => id === config.id);
+    const isApproved = listChangedFields(receiverOf(saved), receiverOf(config)).length === 0;
+    return isApproved ? config : parse(input, []);
+  }
+
+  /** @throws CONFIG_INVALID, HIS_CONFIG_CHANGED */
+  async findNewDestination(input: unknown, editedVersion: number): Promise<string | null> {
+    await this.readAtLeader();
+    const { version = 0, interfaces = [] } = this.#active ?? {};
+    if (editedVersion !== version) throw businessErrors.HIS_CONFIG_CHANGED();
+    const config = await parse(input, interfaces);
+    const saved = receiverOf(interfaces.find(({ id }) => id === config.id));
+    const next = receiverOf(config);
+    const shown = [`${config.id}:`, next.host, showUrl(next.url), showUrl(next.tokenUrl)];
+    return describeNewDestination(this.#dataKey, shown, saved, next);
   }
 
   /** @throws CONFIG_INVALID, HIS_CONFIG_CHANGED */

@@ -29,6 +29,7 @@ spec('HIS interface routes', (it, before) => {
 
   it('audits a change without its secrets, and passes on the invalid fields of a test', async () => {
     const config = fhirConfig('https://his/fhir?key=s3cret', { secrets: { authorization: 's3cret' } });
+    panel.answers.set('checkInterface', { newDestination: null });
     panel.answers.set('putInterface', { version: 1, interfaces: [{ config, secretNames: [] }] });
     assert.is((await send('operations', '/api/his/interfaces', { config, version: 0 })).statusCode, 200);
     assert.equal(lastAudit(), {
