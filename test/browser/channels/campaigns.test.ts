@@ -185,7 +185,11 @@ spec('campaigns in the panel', { deadlineMs: 200_000 }, (it, before) => {
         body: '{"decision":"approve"}' }).then((response) => response.text())`,
     );
     assert.match(own, 'PANEL_APPROVAL_REFUSED');
-    assert.equal(scene.centre.smsReceived(), []);
+    // The patient who declined a reminder above has been notified of the cancellation.
+    assert.equal(
+      scene.centre.smsReceived().filter(({ text }) => !text.includes('已取消')),
+      [],
+    );
     assert.is((await post(['complianceOfficer'], url, { decision: 'approve' })).statusCode, 200);
     await scene.until(id, { delivered: 120 }, 'finished');
     await see('120 / 120');

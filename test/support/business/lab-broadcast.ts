@@ -80,8 +80,10 @@ export class LabBroadcast {
     return waitFor(what, probe, { deadlineMs, intervalMs: 500 });
   }
 
-  /** Returns the number of each message that the SMS centre has received, in national format. */
+  /** Returns the number of each broadcast message that the SMS centre has received, in national format. */
   async listReceived(): Promise<readonly string[]> {
-    return (await this.#his.ask('smsReceived')).map(({ to }) => to);
+    return (await this.#his.ask('smsReceived'))
+      .filter(({ text }) => text.includes('高温'))
+      .map(({ to }) => to);
   }
 }
