@@ -12,7 +12,8 @@
  * A malformed line gets an error response and the connection stays open. A line longer than `REQUEST_BYTES_MAX` closes
  * only that connection. Every call has a deadline.
  */
-import { createConnection, createServer, type Server, type Socket } from 'node:net';
+import { closeSync, constants, existsSync, openSync } from 'node:fs';
+import { createConnection, createServer, Socket, type Server } from 'node:net';
 import { chmod, rm } from 'node:fs/promises';
 import { baseErrors } from './base-errors.js';
 import type { Clock } from './clock.js';
@@ -161,6 +162,25 @@ function readAnswer(line: string): unknown {
   throw new OperatingError({ code, message, action, retryable, details });
 }
 
+/** Linux's flag of open(2), which Node does not export. */
+const O_PATH = 0o10_000_000;
+
+/**
+ * A service could replace its socket with a link to one that only root may use. Root therefore opens the entry itself,
+ * and connects through the descriptor. /proc/self is missing only for a command that has entered a lab machine.
+ */
+function connect(path: string): Socket {
+  if (process.geteuid?.() !== 0 || !existsSync('/proc/self/fd')) return createConnection(path);
+  try {
+    const fd = openSync(path, O_PATH | constants.O_NOFOLLOW);
+    return createConnection(`/proc/self/fd/${String(fd)}`).once('close', () => {
+      closeSync(fd);
+    });
+  } catch (error) {
+    return new Socket().destroy(error as Error);
+  }
+}
+
 /**
  * Sends one request over a new connection.
  * @throws The server's `OperatingError`, or RPC_UNREACHABLE or RPC_TIMEOUT from this side.
@@ -168,7 +188,7 @@ function readAnswer(line: string): unknown {
 export function callRpc(call: RpcCall): Promise<unknown> {
   const { path, method } = call;
   return new Promise((resolve, reject) => {
-    const socket = createConnection(path);
+    const socket = connect(path);
     const finish = (settle: () => void): void => {
       timer.cancel();
       socket.destroy();

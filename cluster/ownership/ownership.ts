@@ -8,7 +8,6 @@
  * While beacons pass in both directions, records are written and read only when they change or are refreshed.
  * Otherwise both happen on every poll.
  */
-import { renameSync, writeFileSync } from 'node:fs';
 import type { Clock, Timer } from '../base/clock.js';
 import type { Log } from '../base/log.js';
 import { clusterErrors } from '../errors.js';
@@ -36,6 +35,7 @@ import {
   type OwnershipView,
 } from './ownership-state.js';
 import type { ServiceAddressPort } from './service-address-port.js';
+import { overwriteFile } from './overwrite-file.js';
 
 /**
  * Interval for polling and sending beacons. It is shorter than the VRRP advertisement interval, so that the partner
@@ -364,10 +364,7 @@ class AddressOwnership {
     if (weight === this.#weight && nowMs - this.#weightMs < WEIGHT_INTERVAL_MS) return;
     const { weightFile } = this.address;
     try {
-      // Replace the file by renaming, because keepalived creates it as root if it is missing. keepalived notices a
-      // rename too.
-      writeFileSync(`${weightFile}.new`, `${String(weight)}\n`);
-      renameSync(`${weightFile}.new`, weightFile);
+      overwriteFile(weightFile, `${String(weight).padEnd('-254'.length)}\n`);
       this.#weight = weight;
       this.#weightMs = nowMs;
       this.#isWeightFailing = false;

@@ -4,13 +4,14 @@
  *
  * Invariant: the last state of each instance is known again after this process restarts. keepalived holds the FIFO open
  * for reading and writing, so notifications sent meanwhile wait there. States read earlier are saved in a file that is
- * removed when keepalived starts.
+ * emptied when keepalived starts.
  */
-import { constants, closeSync, openSync, renameSync, writeFileSync } from 'node:fs';
+import { constants, closeSync, openSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { Socket } from 'node:net';
 import type { Clock } from '../base/clock.js';
 import type { Log } from '../base/log.js';
+import { overwriteFile } from './overwrite-file.js';
 
 export type VrrpState = 'MASTER' | 'BACKUP' | 'FAULT' | 'STOP';
 
@@ -130,10 +131,11 @@ export class VrrpNotify {
   /** Synchronous, because the write takes microseconds on tmpfs. */
   #save(): void {
     const { memory, log } = this.#options;
-    const text = [...this.#states].map(([instance, state]) => `INSTANCE "${instance}" ${state} 0\n`).join('');
+    const text = [...this.#states]
+      .map(([instance, state]) => `INSTANCE "${instance}" ${state.padEnd('MASTER'.length)} 0\n`)
+      .join('');
     try {
-      writeFileSync(`${memory}.new`, text);
-      renameSync(`${memory}.new`, memory);
+      overwriteFile(memory, text);
     } catch (error) {
       log.warn({ err: error }, 'could not save the keepalived states for a restart');
     }

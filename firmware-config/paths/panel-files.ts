@@ -5,6 +5,8 @@ export interface PanelFiles {
   /** On disk, and private to the panel. */
   readonly folder: string;
   readonly runFolder: string;
+  /** On tmpfs. Root writes it, and the panel reads it. */
+  readonly secretsFolder: string;
   /** Serves the `wardline` command. Only root and the panel can open it. */
   readonly socket: string;
   /** The drills and other operations that this node has run recently. */
@@ -47,16 +49,18 @@ export interface PanelFiles {
 
 export function panelFiles(node: NodeConfig): PanelFiles {
   const [folder, runFolder] = [`${node.paths.data}/admin`, `${node.paths.run}/admin`];
+  const secretsFolder = `${node.paths.run}/admin-secrets`;
   return {
     folder,
     runFolder,
+    secretsFolder,
     socket: `${runFolder}/admin.sock`,
     operations: `${folder}/operations.json`,
     tokenKey: `${folder}/token-key.pem`,
     tlsKey: `${folder}/tls-key.pem`,
     tlsCertificate: `${folder}/tls-certificate.pem`,
-    hospitalKey: `${folder}/hospital-key.pem`,
-    hospitalCertificate: `${folder}/hospital-certificate.pem`,
+    hospitalKey: `${node.paths.config}/hospital-panel-key.pem`,
+    hospitalCertificate: `${node.paths.config}/hospital-panel-certificate.pem`,
     siteTlsKey: `${node.paths.config}/panel-key.pem`,
     siteTlsCertificate: `${node.paths.config}/panel-certificate.pem`,
     auditLog: `${folder}/audit/log`,
@@ -66,7 +70,7 @@ export function panelFiles(node: NodeConfig): PanelFiles {
     accountsCache: `${folder}/accounts.json`,
     recordings: `${node.paths.data}/prompts`,
     recordingsIndex: `${node.paths.data}/prompts/index.json`,
-    firstCodeKey: `${runFolder}/first-code-key`,
+    firstCodeKey: `${secretsFolder}/first-code-key`,
     siteFirstCodeKey: `${node.paths.config}/panel-first-code-key`,
   };
 }

@@ -40,7 +40,7 @@ export function sipEngineFiles({ paths }: NodeConfig): SipEngineFiles {
     peers: `${dataFolder}/peers.json`,
     tlsKey: `${dataFolder}/tls-key.pem`,
     tlsCertificate: `${dataFolder}/tls-certificate.pem`,
-    controlSecret: `${folder}/control-secret`,
+    controlSecret: `${paths.run}/sip-control/secret`,
     adminSocket: `${folder}/admin.sock`,
   };
 }

@@ -7,7 +7,7 @@ export interface VrrpFiles {
   readonly childPid: string;
   /** keepalived writes its state changes here, one per line. */
   readonly notifyFifo: string;
-  /** The last states that the node service read from the FIFO. Deleted when keepalived starts. */
+  /** The last states that the node service read from the FIFO. Emptied when keepalived starts. */
   readonly lastStates: string;
   /** Holds the reason why keepalived must not start here (services/reject-duplicate-node.ts). Empty if it may start. */
   readonly verdict: string;
@@ -16,7 +16,8 @@ export interface VrrpFiles {
 }
 
 export function vrrpFiles(node: NodeConfig): VrrpFiles {
-  const folder = `${node.paths.run}/vrrp`;
+  // Not `vrrp`: in 1.0 that folder belonged to the node service, and it survives an upgrade with any links in it.
+  const folder = `${node.paths.run}/keepalived`;
   return {
     folder,
     pid: `${folder}/keepalived.pid`,

@@ -4,8 +4,9 @@
  * config, and recently added emergency numbers would stop working.
  */
 import { existsSync } from 'node:fs';
-import { readFile } from 'node:fs/promises';
+import { RealClock } from '../../cluster/base/clock.js';
 import { isOperatingError } from '../../cluster/base/errors.js';
+import { runAsOwner } from '../../cluster/base/run-as-owner.js';
 import { checkTogether } from '../validate/check-together.js';
 import { configErrors } from '../errors.js';
 import { devicesOf } from '../derive/devices.js';
@@ -22,7 +23,8 @@ async function readAccepted(
 ): Promise<unknown> {
   const path = `${folder}/accepted-${kind}.json`;
   if (!existsSync(path)) return given;
-  const { content } = JSON.parse(await readFile(path, 'utf8')) as { readonly content: string };
+  const text = await runAsOwner(folder, ['cat', path], { clock: new RealClock() });
+  const { content } = JSON.parse(text) as { readonly content: string };
   const { json } = JSON.parse(content) as { readonly json: string };
   return openSealed(kind, JSON.parse(json)).config;
 }

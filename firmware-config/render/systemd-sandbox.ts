@@ -74,6 +74,10 @@ const NEEDS: Readonly<Record<SandboxNeed, Relaxation>> = {
     reason: 'arping drops its other privileges at start-up and exits if it cannot (measured).',
     lines: ['SystemCallFilter=capset setuid'],
   },
+  changeUser: {
+    reason: "Root uses a service's folder only as that service.",
+    lines: ['SystemCallFilter=@setuid capset'],
+  },
   otherProcesses: {
     reason: "The service reports whether other users' processes are running.",
     lines: ['ProtectProc=default'],

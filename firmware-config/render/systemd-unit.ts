@@ -3,6 +3,7 @@
  * `ServiceSpec`, so the units match its behaviour wherever systemd offers a choice. Pure.
  */
 import type { NodeConfig } from '../schema/node.js';
+import { NODE_USER } from '../services/service-defaults.js';
 import type { Command, DirectorySpec, ServiceSpec } from '../services/service-spec.js';
 import { restartFolder } from '../paths/restart-commands.js';
 import { RESTARTABLE } from '../schema/restartable.js';
@@ -98,6 +99,7 @@ function processLines(spec: ServiceSpec): string[] {
     ...groups,
     ...environment,
     ...[...spec.directories.map(makeDirectory), ...spec.prepare].map((one) => asRoot('ExecStartPre', one)),
+    ...spec.prepareAsService.map((one) => `ExecStartPre=${commandLine(one)}`),
     `ExecStart=${commandLine(spec.command)}`,
     ...spec.cleanUp.map((one) => asRoot('ExecStopPost', one)),
     'Restart=always',
@@ -178,10 +180,12 @@ export function renderRevivalUnits(services: readonly ServiceSpec[]): readonly N
 /** Renders the units that execute restart requests from the panel (restart-commands.ts). */
 export function renderRestartUnits(node: NodeConfig): readonly NamedUnit[] {
   const folder = restartFolder(node);
+  const asNode = ['setpriv', `--reuid=${NODE_USER}`, `--regid=${NODE_USER}`, '--clear-groups'];
+  const take = [...asNode, 'find', folder, '-mindepth', '1', '-delete', '-printf', '%P\\n'];
   // Without reset-failed, systemd would refuse to restart a service that has hit its start limit.
   const restart = 'systemctl reset-failed "$unit"; systemctl restart --no-block "$unit"';
   const script =
-    'for file in "$0"/*; do name=${file##*/}; unit="wardline-$name.service"; rm -rf "$file"; ' +
+    '"$@" | while read -r name; do unit="wardline-$name.service"; ' +
     `case "$name" in ${RESTARTABLE.join('|')}) ${restart};; esac; done`;
   const service = [
     '[Unit]',
@@ -189,8 +193,13 @@ export function renderRestartUnits(node: NodeConfig): readonly NamedUnit[] {
     '',
     '[Service]',
     'Type=oneshot',
-    `ExecStart=${commandLine(['/bin/sh', '-c', script, folder])}`,
-    ...sandboxLines({ user: 'root', capabilities: [], needs: [], writablePaths: [folder] }),
+    `ExecStart=${commandLine(['/bin/sh', '-c', script, 'sh', ...take])}`,
+    ...sandboxLines({
+      user: 'root',
+      capabilities: ['setuid', 'setgid'],
+      needs: ['changeUser'],
+      writablePaths: [folder],
+    }),
   ];
   const path = [
     '[Unit]',

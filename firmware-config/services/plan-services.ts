@@ -19,6 +19,7 @@ import { vrrpFiles, vrrpInstance } from '../paths/vrrp-files.js';
 import { panelFiles } from '../paths/panel-files.js';
 import { restartFolder } from '../paths/restart-commands.js';
 import { rqlitedFiles } from '../paths/store-files.js';
+import { installCertificate } from './own-certificate.js';
 import { planBusiness } from './plan-business.js';
 import { planHost } from './plan-host.js';
 import { planMixer } from './plan-mixer.js';
@@ -37,14 +38,13 @@ import {
   grantSecrets,
   grantStoreLogin,
   NICENESS,
+  NODE_USER,
   ONE_HELPER_THREAD,
   ourCommand,
   OUT_OF_MEMORY,
   WATCHDOG_SECONDS,
 } from './service-defaults.js';
 import type { Command, DirectorySpec, ServiceSpec } from './service-spec.js';
-
-const NODE_USER = 'wardline-node';
 
 function planRedis(node: NodeConfig, which: 'own' | 'partner', hasPartner: boolean): ServiceSpec {
   const directory = `${node.paths.run}/live-state/${which}`;
@@ -161,25 +161,26 @@ function dropServiceAddresses(site: Site, node: NodeConfig): Command[] {
   );
 }
 
-/**
- * The group is root, because keepalived runs as root without the capability to bypass file modes and must write here
- * too.
- */
+/** It belongs to root, because keepalived runs as root and opens files here. */
 function vrrpFolder(node: NodeConfig): DirectorySpec {
-  return { path: vrrpFiles(node).folder, mode: 0o770, owner: NODE_USER, group: 'root' };
+  return { path: vrrpFiles(node).folder, mode: 0o750, owner: 'root', group: NODE_USER };
 }
 
 /**
- * Creates the FIFO for whichever service starts first. It must already exist, because keepalived deletes a FIFO that it
- * created itself.
+ * Creates the files that the node service may write in that folder, for whichever service starts first. The FIFO must
+ * already exist, because keepalived deletes a FIFO that it created itself.
  */
-function makeNotifyFifo(node: NodeConfig): Command[] {
-  const fifo = vrrpFiles(node).notifyFifo;
-  return [
-    ['sh', '-c', '[ -p "$1" ] || mkfifo "$1"', 'sh', fifo],
-    ['chown', `${NODE_USER}:root`, fifo],
-    ['chmod', '660', fifo],
-  ];
+function makeVrrpFiles(site: Site, node: NodeConfig): Command {
+  const files = vrrpFiles(node);
+  const weights = homeNodeIdsOf(site, node).map((homeNodeId) => files.weight(homeNodeId));
+  const script =
+    'set -e; mkfifo "$1" 2>/dev/null || [ -p "$1" ]; for file; do [ -e "$file" ] || : >>"$file"; done; ' +
+    `chgrp ${NODE_USER} "$@"; chmod 660 "$@"`;
+  return ['sh', '-c', script, 'sh', files.notifyFifo, files.lastStates, ...weights];
+}
+
+function homeNodeIdsOf(site: Site, node: NodeConfig): string[] {
+  return [node.nodeId, findPartner(site, node.nodeId)?.id ?? node.nodeId].toSorted();
 }
 
 /**
@@ -188,14 +189,16 @@ function makeNotifyFifo(node: NodeConfig): Command[] {
  * a reader.
  */
 function notifyStopped(site: Site, node: NodeConfig): Command {
-  const homeNodeIds = [node.nodeId, findPartner(site, node.nodeId)?.id ?? node.nodeId].toSorted();
-  const lines = homeNodeIds.map((homeNodeId) => `INSTANCE "${vrrpInstance(homeNodeId)}" STOP 0`);
+  const lines = homeNodeIdsOf(site, node).map(
+    (homeNodeId) => `INSTANCE "${vrrpInstance(homeNodeId)}" STOP 0`,
+  );
   const script = 'fifo="$1"; shift; [ ! -p "$fifo" ] || for line; do echo "$line"; done 1<>"$fifo"';
   return ['sh', '-c', script, 'sh', vrrpFiles(node).notifyFifo, ...lines];
 }
 
 function planKeepalived(site: Site, node: NodeConfig): ServiceSpec {
   const files = vrrpFiles(node);
+  const forgetStates: Command = ['truncate', '--no-create', '--size=0', files.lastStates];
   return {
     ...COMMON,
     name: 'keepalived',
@@ -214,12 +217,13 @@ function planKeepalived(site: Site, node: NodeConfig): ServiceSpec {
     ],
     prepare: [
       // A PID file left after SIGKILL blocks the next start ("daemon is already running", measured).
-      ['rm', '-f', files.pid, files.childPid, files.lastStates],
-      ...makeNotifyFifo(node),
+      ['rm', '-f', files.pid, files.childPid],
+      forgetStates,
+      makeVrrpFiles(site, node),
       ...dropServiceAddresses(site, node),
       rejectDuplicateNode(site, node),
     ],
-    cleanUp: [...dropServiceAddresses(site, node), ['rm', '-f', files.lastStates], notifyStopped(site, node)],
+    cleanUp: [...dropServiceAddresses(site, node), forgetStates, notifyStopped(site, node)],
     user: 'root',
     group: 'root',
     // Needed for addresses, VRRP and ARP packets, real-time priority and locked memory respectively (keepalived.conf).
@@ -235,7 +239,7 @@ function planKeepalived(site: Site, node: NodeConfig): ServiceSpec {
   };
 }
 
-function planNodeService(node: NodeConfig, hasPartner: boolean): ServiceSpec {
+function planNodeService(site: Site, node: NodeConfig, hasPartner: boolean): ServiceSpec {
   const { run } = node.paths;
   return {
     ...COMMON,
@@ -245,7 +249,7 @@ function planNodeService(node: NodeConfig, hasPartner: boolean): ServiceSpec {
     prepare: [
       ...grantRead(NODE_USER, liveStateFiles(node).passwordOfNode),
       grantStoreLogin(node, 'node', NODE_USER),
-      ...(hasPartner ? makeNotifyFifo(node) : []),
+      ...(hasPartner ? [makeVrrpFiles(site, node)] : []),
     ],
     user: NODE_USER,
     group: NODE_USER,
@@ -263,7 +267,7 @@ function planNodeService(node: NodeConfig, hasPartner: boolean): ServiceSpec {
       // The socket inherits the directory's group, so that the panel can request address moves.
       { path: `${run}/node`, mode: 0o2755, owner: NODE_USER, group: ADMIN_USER },
       { path: epochFiles(node).folder, mode: 0o755, owner: NODE_USER, group: NODE_USER },
-      { path: restartFolder(node), mode: 0o770, owner: NODE_USER, group: 'root' },
+      { path: restartFolder(node), mode: 0o700, owner: NODE_USER, group: NODE_USER },
       ...(hasPartner ? [vrrpFolder(node)] : []),
     ],
     writablePaths: [
@@ -276,29 +280,49 @@ function planNodeService(node: NodeConfig, hasPartner: boolean): ServiceSpec {
 }
 
 /**
- * Installs the panel's certificate at every start, because the site certificate changes with the site's addresses. The
- * hospital's own certificate takes precedence.
+ * Installs the panel's certificate at every start, because the site certificate changes with the site's addresses.
+ *
+ * Release 1.0 took the hospital's certificate from the panel's folder, and one there still comes before the site's. If
+ * only root can read it, the copy that 1.0 made stays in use.
  */
-function installCertificate(node: NodeConfig): Command[] {
-  const { hospitalKey, hospitalCertificate, siteTlsKey, siteTlsCertificate, tlsKey, tlsCertificate } =
-    panelFiles(node);
-  const script = 'umask 077; [ -s "$6" ] && set -- "$1" "$2" "$5" "$6"; cp "$3" "$1" && cp "$4" "$2"';
-  const site = [siteTlsKey, siteTlsCertificate];
-  return [
-    ['sh', '-c', script, 'sh', tlsKey, tlsCertificate, ...site, hospitalKey, hospitalCertificate],
-    ['chown', `${ADMIN_USER}:${ADMIN_USER}`, tlsKey, tlsCertificate],
+function planPanelCertificate(node: NodeConfig): Readonly<Record<'asRoot' | 'asService', Command>> {
+  const files = panelFiles(node);
+  const copy = [`${files.secretsFolder}/key.pem`, `${files.secretsFolder}/certificate.pem`] as const;
+  const former = [`${files.folder}/hospital-key.pem`, `${files.folder}/hospital-certificate.pem`];
+  const script =
+    'umask 077; if [ -s "$6" ] && cmp -s "$4" "$7"; then ' +
+    'if [ -r "$5" ] && [ -r "$6" ]; then set -- "$1" "$2" "$5" "$6"; ' +
+    'else echo "cannot read $5 or its certificate; move them to $8 and $9" >&2; [ ! -r "$1" ] || exit 0; fi; fi; ' +
+    'rm -f "$1" "$2" && cat "$3" >"$1" && cat "$4" >"$2"';
+  const hospital = [files.hospitalKey, files.hospitalCertificate] as const;
+  const paths = [
+    files.tlsKey,
+    files.tlsCertificate,
+    ...copy,
+    ...former,
+    files.siteTlsCertificate,
+    ...hospital,
   ];
+  return {
+    asRoot: installCertificate(ADMIN_USER, {
+      copy,
+      site: [files.siteTlsKey, files.siteTlsCertificate],
+      hospital,
+    }),
+    asService: ['sh', '-c', script, 'sh', ...paths],
+  };
 }
 
 /** Copies the key for the panel's user, because the rendered file is readable only by root. */
 function installFirstCodeKey(node: NodeConfig): Command {
   const { siteFirstCodeKey, firstCodeKey } = panelFiles(node);
-  return ['install', '-m', '0400', '-o', ADMIN_USER, '-g', ADMIN_USER, siteFirstCodeKey, firstCodeKey];
+  return ['install', '-m', '0440', '-g', ADMIN_USER, siteFirstCodeKey, firstCodeKey];
 }
 
 function planAdmin(site: Site, node: NodeConfig): ServiceSpec {
-  const { folder, runFolder, recordings } = panelFiles(node);
-  const folders = [folder, `${folder}/journal`, runFolder];
+  const { folder, runFolder, secretsFolder, recordings } = panelFiles(node);
+  const folders = [folder, runFolder];
+  const certificate = planPanelCertificate(node);
   const gateway = getNode(site, node.nodeId).location === 'dr' ? [shadowGatewayFolder(node)] : [];
   return {
     ...COMMON,
@@ -307,11 +331,8 @@ function planAdmin(site: Site, node: NodeConfig): ServiceSpec {
     // Nightly jobs run in the hospital's time zone.
     environment: { TZ: site.timeZone },
     command: ourCommand(node, 'admin'),
-    prepare: [
-      ...installCertificate(node),
-      installFirstCodeKey(node),
-      grantStoreLogin(node, 'admin', ADMIN_USER),
-    ],
+    prepare: [certificate.asRoot, installFirstCodeKey(node), grantStoreLogin(node, 'admin', ADMIN_USER)],
+    prepareAsService: [certificate.asService],
     user: ADMIN_USER,
     group: ADMIN_USER,
     needs: ['nodejs', 'interfaces'],
@@ -323,6 +344,7 @@ function planAdmin(site: Site, node: NodeConfig): ServiceSpec {
     after: ['node'],
     directories: [
       ...folders.map((path) => ({ path, mode: 0o700, owner: ADMIN_USER, group: ADMIN_USER })),
+      { path: secretsFolder, mode: 0o750, owner: 'root', group: ADMIN_USER },
       // World-readable, because rtpengine plays the recordings and call control selects them.
       { path: recordings, mode: 0o755, owner: ADMIN_USER, group: ADMIN_USER },
       ...gateway,
@@ -348,7 +370,7 @@ export function planServices(site: Site, node: NodeConfig): readonly ServiceSpec
     planRecorder(node),
     ...(hasPartner ? [planKeepalived(site, node)] : []),
     planHost(node),
-    planNodeService(node, hasPartner),
+    planNodeService(site, node, hasPartner),
     ...(findVault(site, node.nodeId) === undefined ? [] : [planVault(node)]),
     ...(location === 'dr' ? [planShadow(node)] : []),
     planSpeech(node),

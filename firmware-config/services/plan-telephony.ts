@@ -1,4 +1,5 @@
 /** Plans the two signalling processes: the SIP engine and its application, call control. Pure. */
+import { dirname } from 'node:path';
 import { findPartner, type Site } from '../derive/site-nodes.js';
 import type { NodeConfig } from '../schema/node.js';
 import { liveStateFiles } from '../paths/live-state-files.js';
@@ -49,8 +50,8 @@ export function planSipEngine(site: Site, node: NodeConfig): ServiceSpec {
     prepare: [
       ...grantRead(ENGINE_USER, files.users, files.nonceKey, files.ticketKeys, files.proxyKey, ...liveState),
       ...makeControlSecret(files.controlSecret),
-      ...makeCertificate(site, node, { key: tlsKey, certificate: tlsCertificate, user: ENGINE_USER }),
     ],
+    prepareAsService: [makeCertificate(site, node, { key: tlsKey, certificate: tlsCertificate })],
     user: ENGINE_USER,
     group: ENGINE_USER,
     // The engine reads the interfaces to learn which service addresses it serves.
@@ -67,6 +68,7 @@ export function planSipEngine(site: Site, node: NodeConfig): ServiceSpec {
     directories: [
       { path: folder, mode: 0o2750, owner: ENGINE_USER, group: CALLS_USER },
       { path: dataFolder, mode: 0o700, owner: ENGINE_USER, group: ENGINE_USER },
+      { path: dirname(files.controlSecret), mode: 0o755, owner: 'root', group: 'root' },
     ],
     writablePaths: [folder, dataFolder],
   };

@@ -47,6 +47,7 @@ export const NICENESS = {
  */
 export const COMMON = {
   prepare: [],
+  prepareAsService: [],
   cleanUp: [],
   moreGroups: [],
   capabilities: [],
@@ -68,6 +69,8 @@ export const COMMON = {
  * The panel's user. It can use the other services' admin sockets, because their directories have its group (setgid).
  */
 export const ADMIN_USER = 'wardline-admin';
+
+export const NODE_USER = 'wardline-node';
 
 /** A Wardline process that fails its own liveness check for this long is restarted. */
 export const WATCHDOG_SECONDS = 10;

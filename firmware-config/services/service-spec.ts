@@ -19,6 +19,7 @@ export interface DirectorySpec {
  * - interfaces: queries or changes network interfaces.
  * - packets: sends link-layer or raw packets.
  * - arping: runs arping, which drops its other privileges at start.
+ * - changeUser: runs a command as another user.
  * - otherProcesses: checks whether other users' processes are running.
  * - privateNetwork: must have no network but its own loopback interface. The lab enforces this too.
  * - loopbackOnly: must exchange packets only with this machine's loopback addresses.
@@ -31,6 +32,7 @@ export type SandboxNeed =
   | 'interfaces'
   | 'packets'
   | 'arping'
+  | 'changeUser'
   | 'otherProcesses'
   | 'privateNetwork'
   | 'loopbackOnly'
@@ -47,8 +49,13 @@ export interface ServiceSpec {
   readonly command: Command;
   /** An optional service runs only if this file exists (ConditionPathExists=). */
   readonly enabledBy?: string;
-  /** Commands run in order as root before each start (ExecStartPre=+). */
+  /**
+   * Commands run in order as root before each start (ExecStartPre=+). They must use no path in a folder that a service
+   * can write to, because root would follow a link there.
+   */
   readonly prepare: readonly Command[];
+  /** Commands run after `prepare`, as the service's user and in its sandbox. */
+  readonly prepareAsService: readonly Command[];
   /** Commands run as root after each exit, including a crash (ExecStopPost=+). */
   readonly cleanUp: readonly Command[];
   readonly user: string;
@@ -80,7 +87,7 @@ export interface ServiceSpec {
   readonly stopTimeoutSeconds: number;
   /** Services on the same node that start before this one. */
   readonly after: readonly string[];
-  /** Created before each start. */
+  /** Created by root before each start, so none may lie in a folder that a service can write to. */
   readonly directories: readonly DirectorySpec[];
   /** Directories that the process may write to. Everything else is read-only. */
   readonly writablePaths: readonly string[];

@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { createReadStream, existsSync } from 'node:fs';
 import { rename, rm, writeFile } from 'node:fs/promises';
 import type { Command } from 'commander';
-import { digestFile } from '../backup/backup-folder.js';
+import { digestFile, ID_PATTERN } from '../backup/backup-folder.js';
 import { CHUNK_BYTES, type BackupContract, type ListedBackup } from '../backup/contract.js';
 import { backupErrors } from '../backup/errors.js';
 import { addKitCommands, addKitOptions, importKit, type KitOptions } from './recovery-kit.js';
@@ -45,7 +45,8 @@ async function list(options: PanelOptions): Promise<void> {
 
 async function download(wanted: string, options: PanelOptions & { readonly out?: string }): Promise<void> {
   const panel = panelClient<BackupContract>(options);
-  const backups = await panel('backups');
+  // The ID becomes the name of a file that root writes.
+  const backups = (await panel('backups')).filter(({ backupId }) => ID_PATTERN.test(backupId));
   const backup = wanted === 'latest' ? backups[0] : backups.find(({ backupId }) => backupId === wanted);
   if (backup === undefined) throw backupErrors.BACKUP_NOT_FOUND({ backupId: wanted });
   const { backupId, sha256 } = backup;

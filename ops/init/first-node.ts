@@ -6,6 +6,7 @@ import { formatCode } from '../../cluster/base/base32.js';
 import type { Clock } from '../../cluster/base/clock.js';
 import { createDataKeyFile } from '../../cluster/base/data-key-file.js';
 import { describeErrorChain } from '../../cluster/base/errors.js';
+import { runAsOwner } from '../../cluster/base/run-as-owner.js';
 import { runCommand } from '../../cluster/base/run-command.js';
 import type { AccountsContract } from '../../cluster/contracts/accounts.js';
 import type { CallControlContract } from '../../cluster/contracts/call-control.js';
@@ -131,8 +132,8 @@ async function holdCeremony(
     isReplacingLostToken: false,
   });
   if (keys.isPinStored) {
-    const script = 'umask 077 && cat > "$0/pin" && chown --reference="$0" "$0/pin"';
-    await runCommand(['sh', '-c', script, folder], { clock, input: keys.pin });
+    const script = 'umask 077 && cat > "$0/pin"';
+    await runAsOwner(folder, ['sh', '-c', script, folder], { clock, input: keys.pin });
   }
   return formatCeremony(record);
 }

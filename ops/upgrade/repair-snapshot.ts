@@ -1,10 +1,9 @@
 /** Makes it safe to stop an rqlited whose snapshot may lack rows (cluster/base/snapshot-fault.ts). */
 import { existsSync } from 'node:fs';
-import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { findFileText } from '../../cluster/audit/durable-file.js';
 import type { Clock } from '../../cluster/base/clock.js';
 import { describeErrorChain } from '../../cluster/base/errors.js';
+import { runAsOwner } from '../../cluster/base/run-as-owner.js';
 import { runCommand } from '../../cluster/base/run-command.js';
 import { downloadDatabase } from '../../cluster/store/database-file.js';
 import { openStoreNode, readStoreEndpoint } from '../../cluster/store/open-store.js';
@@ -26,8 +25,9 @@ const RETRY_MS = 2000;
  * @throws UPGRADE_SNAPSHOT_FAILED
  */
 export async function repairSnapshot(site: Site, node: NodeConfig, clock: Clock): Promise<boolean> {
-  const launched = await findFileText(epochFiles(node).launched);
-  if (launched === undefined) return false;
+  const files = epochFiles(node);
+  if (!existsSync(files.launched)) return false;
+  const launched = await runAsOwner(files.runFolder, ['cat', files.launched], { clock });
   const version = await runCommand(['sh', '-c', '"$0" -version 2>&1', node.paths.rqlited], { clock });
   if (!FAULTY_RQLITED.test(version)) return false;
 
@@ -41,8 +41,7 @@ export async function repairSnapshot(site: Site, node: NodeConfig, clock: Clock)
     try {
       // A snapshot needs a new log entry. A strong read adds one, and a witness has no user that may write.
       await store.query(['SELECT 1'], 'strong', QUERY_DEADLINE_MS);
-      // Root must not follow a link in the service's folder.
-      if (!existsSync(flag)) await writeFile(flag, '', { flag: 'wx' });
+      if (!existsSync(flag)) await runAsOwner(files.runFolder, ['touch', flag], { clock });
       // rqlited takes a snapshot before it sends the first byte of a backup.
       (await downloadDatabase(await readStoreEndpoint(own, options), signal)).destroy();
       if (!existsSync(flag)) return true;

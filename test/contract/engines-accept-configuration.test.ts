@@ -5,7 +5,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir, mkdtemp, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { RealClock } from '../../cluster/base/clock.js';
 import { exampleSite } from '../../firmware-config/defaults/example-site.js';
 import { parseNode } from '../../firmware-config/load/parse-node.js';
@@ -130,10 +130,11 @@ spec('rendered daemon configs', { deadlineMs: 30_000 }, (it, before) => {
   it('the SIP engine listens with its config, without Redis', async (t) => {
     const directory = await rendered(t);
     const files = sipEngineFiles(nodeIn(directory));
-    for (const path of [files.folder, files.dataFolder]) await mkdir(path, { recursive: true });
+    for (const path of [files.folder, files.dataFolder, dirname(files.controlSecret)])
+      await mkdir(path, { recursive: true });
     await writeFile(files.controlSecret, 'secret');
-    const own = { key: files.tlsKey, certificate: files.tlsCertificate, user: 'root' };
-    for (const command of makeCertificate(site, nodeIn(directory), own)) await run(command, { clock });
+    const own = { key: files.tlsKey, certificate: files.tlsCertificate };
+    await run(makeCertificate(site, nodeIn(directory), own), { clock });
     const engine = join(projectRoot, 'dist/appliance/sip-engine/main.js');
     const program = startIsolated(t, [process.execPath, engine, '--config', files.configuration]);
     await waitForOutput(program, /^sip-engine ready .*tcp\/10\.77\.0\.12:5060,tls\/10\.77\.0\.12:5061/m);

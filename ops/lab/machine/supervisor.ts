@@ -186,7 +186,10 @@ class SupervisedService {
       // mkdir ignores the set-group-ID bit and applies the umask.
       await chmod(path, mode);
     }
-    for (const command of spec.prepare) await run(command, { clock: this.#options.clock });
+    const asService = spec.prepareAsService.map((command) =>
+      this.#wrapped(['env', '-i', `PATH=${PATH}`, ...command]),
+    );
+    for (const command of [...spec.prepare, ...asService]) await run(command, { clock: this.#options.clock });
     if (this.#receiver?.isOpen !== true) {
       this.#receiver = await openNotifyReceiver(
         `${this.#options.sockets}/${spec.name}.sock`,
@@ -203,7 +206,7 @@ class SupervisedService {
   /** @throws A system error if the log file cannot be opened. */
   async #spawn(notifySocket: string): Promise<void> {
     const log = await open(this.logPath, 'a');
-    const [program, ...args] = this.#wrapped();
+    const [program, ...args] = this.#wrapped(this.spec.command);
     const { watchdogSeconds, environment } = this.spec;
     const watchdog =
       watchdogSeconds === undefined ? {} : { WATCHDOG_USEC: String(watchdogSeconds * 1_000_000) };
@@ -265,8 +268,8 @@ class SupervisedService {
   }
 
   /** Returns the command wrapped with the service's limits and user. */
-  #wrapped(): Command {
-    const { openFilesMax, niceness, user, group, moreGroups, capabilities, command } = this.spec;
+  #wrapped(command: Command): Command {
+    const { openFilesMax, niceness, user, group, moreGroups, capabilities } = this.spec;
     const openFiles = Math.min(openFilesMax ?? Infinity, this.#options.openFilesHardMax);
     const files = openFilesMax === undefined ? [] : ['prlimit', `--nofile=${String(openFiles)}`];
     const network = this.spec.needs.includes('privateNetwork') ? PRIVATE_NETWORK : [];

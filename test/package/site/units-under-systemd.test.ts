@@ -24,6 +24,13 @@ import { planServices } from '../../../firmware-config/services/plan-services.js
 import { REALTIME } from '../../../firmware-config/services/realtime.js';
 import { bootSystemd, type BootedSystemd } from '../../support/booted-systemd.js';
 import { parseExampleCalls } from '../../support/example-calls.js';
+import {
+  LIST_SERVICE_ENTRIES,
+  MAKE_TARGETS,
+  OBSERVE_TARGETS,
+  plantLinks,
+  USED_BY_RELEASE_1_0,
+} from '../../support/planted-links.js';
 import { projectRoot } from '../../support/project-files.js';
 import { assert, spec } from '../../support/spec.js';
 import { notYet, waitFor } from '../../support/wait.js';
@@ -171,7 +178,7 @@ spec('node units under systemd', { deadlineMs: 60_000 }, (it, before) => {
       'rtpengine.conf',
       'redis-own.conf',
     ].map((name) => `/etc/wardline/${name}`);
-    const secret = '/run/wardline/sip-engine/control-secret';
+    const secret = '/run/wardline/sip-control/secret';
     const access = await systemd.run('stat', '-c', '%a %U:%G', ...files, secret);
     const groups = ['wardline-sip', 'wardline-sip', 'redis', 'rtpengine', 'redis'];
     const lines = [...groups.map((group) => `640 root:${group}`), '640 wardline-sip:wardline-calls'];
@@ -211,7 +218,7 @@ spec('node units under systemd', { deadlineMs: 60_000 }, (it, before) => {
   });
 
   it('lock keepalived into memory', async () => {
-    const pid = (await systemd.run('cat', '/run/wardline/vrrp/vrrp.pid')).trim();
+    const pid = (await systemd.run('cat', '/run/wardline/keepalived/vrrp.pid')).trim();
     const status = await systemd.run('cat', `/proc/${pid}/status`);
     assert.ok(Number(/VmLck:\s+(\d+) kB/.exec(status)?.[1]) > 1000, status);
   });
@@ -277,7 +284,11 @@ spec('node units under systemd', { deadlineMs: 60_000 }, (it, before) => {
     assert.ok((await askHost('measureCapacity')).callsMax > 0);
     assert.match((await askHost('readLog', { service: 'node', lines: 50 })).text, /ownership changed/);
     assert.ok((await askHost('hostFacts')).cores > 0);
-    assert.equal((await askHost('hostStatus')).firewall, { problem: null, repairedWallMs: null });
+    assert.equal((await askHost('hostStatus')).firewall, {
+      problem: null,
+      repairedWallMs: null,
+      isUnused: false,
+    });
     const [sample] = await waitFor(
       'there is a usage sample',
       async () => {
@@ -338,6 +349,32 @@ spec('node units under systemd', { deadlineMs: 60_000 }, (it, before) => {
     );
     const repeat = () => askHost('restartMachine', { scope: 'services', startId: startIds.services });
     assert.equal(await waitFor('the host service answers', repeat, PATIENT), { isDone: true });
+  });
+
+  it("neither change nor copy root's files when every entry of the services' folders is a link", async () => {
+    const shell = (script: string): Promise<string> => systemd.run('sh', '-c', script);
+    const attacked = services.flatMap(({ name }) => (name === 'host' ? [] : unitName(name)));
+    await systemd.run('systemctl', 'start', ...attacked);
+    const existing = (await shell(LIST_SERVICE_ENTRIES)).trim().split('\n');
+    assert.ok(existing.includes('/var/lib/wardline/sip-engine/tls-key.pem'), existing.join());
+    const entries = [...existing, ...USED_BY_RELEASE_1_0, '/run/wardline/restart/request'];
+    await systemd.run('systemctl', 'stop', ...attacked);
+    // The unprivileged programs would crash without their files. Every other step of their units still runs.
+    const idle = '[Service]\nType=exec\nWatchdogSec=0\nExecStart=\nExecStart=sleep infinity';
+    for (const { name } of services.filter(({ user }) => user !== 'root')) {
+      const folder = `/etc/systemd/system/${unitName(name)}.d`;
+      await shell(`mkdir ${folder} && echo '${idle}' > ${folder}/idle.conf`);
+    }
+    await shell(`systemctl daemon-reload; install -d -o wardline-node /run/wardline/vrrp; ${MAKE_TARGETS}`);
+    const before = await shell(OBSERVE_TARGETS);
+    for (const target of ['file', 'folder', 'missing'] as const) {
+      await shell(plantLinks(target, entries));
+      const failure = await systemd.run('systemctl', 'start', ...attacked).catch(String);
+      await systemd.run('systemctl', 'stop', ...attacked);
+      assert.is(await shell(OBSERVE_TARGETS), before, target);
+      // A step that fails would hide the steps after it.
+      assert.is(failure, '', await shell('journalctl --no-pager -o cat -p warning -n 20'));
+    }
   });
 
   it('let the host service reboot the machine', async () => {

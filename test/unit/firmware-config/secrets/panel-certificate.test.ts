@@ -66,19 +66,26 @@ spec('panel certificate', (it) => {
   it("is replaced by the hospital's certificate at the next start", (t) => {
     const plain = parseNode({ version: 1, nodeId: 'a' });
     const folder = makeFolder(t);
-    const node = { ...plain, paths: { ...plain.paths, data: folder, config: folder } };
+    const node = { ...plain, paths: { ...plain.paths, data: folder, config: folder, run: folder } };
     const files = panelFiles(node);
-    const [install = ['false']] =
-      planServices(site, node).find(({ name }) => name === 'admin')?.prepare ?? [];
+    const admin = planServices(site, node).find(({ name }) => name === 'admin');
+    const steps = [...(admin?.prepare.slice(0, 1) ?? []), ...(admin?.prepareAsService ?? [])];
     const start = (): readonly string[] => {
-      const [program, ...words] = install;
-      execFileSync(program, words);
+      // The panel's group exists only on a node.
+      for (const [program, ...words] of steps)
+        execFileSync(
+          program,
+          words.map((word) => word.replaceAll(' -g wardline-admin', '')),
+        );
       return [files.tlsKey, files.tlsCertificate].map((path) => readFileSync(path, 'utf8'));
     };
-    mkdirSync(files.folder);
+    for (const path of [files.folder, files.secretsFolder]) mkdirSync(path);
     writeFileSync(files.siteTlsKey, 'key of the site');
     writeFileSync(files.siteTlsCertificate, 'certificate of the site');
     assert.equal(start(), ['key of the site', 'certificate of the site']);
+    for (const name of ['key', 'certificate'])
+      writeFileSync(`${files.folder}/hospital-${name}.pem`, `${name} of 1.0`);
+    assert.equal(start(), ['key of 1.0', 'certificate of 1.0']);
     writeFileSync(files.hospitalKey, 'key of the hospital');
     writeFileSync(files.hospitalCertificate, 'certificate of the hospital');
     assert.equal(start(), ['key of the hospital', 'certificate of the hospital']);

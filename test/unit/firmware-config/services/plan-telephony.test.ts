@@ -29,7 +29,6 @@ spec('the signalling processes', (it) => {
     assert.equal(given(engine), [
       `root:wardline-sip ${files.users} ${files.nonceKey} ${files.ticketKeys} ${files.proxyKey} ${passwordOfEngine}`,
       `wardline-sip:wardline-calls ${files.controlSecret}`,
-      `wardline-sip:wardline-sip ${files.tlsKey} ${files.tlsCertificate}`,
     ]);
     assert.equal(given(calls), ['root:wardline-calls /etc/wardline/telephony.json']);
     const [folder] = engine.directories;
