@@ -62,10 +62,10 @@ export class ContainerSite {
   }
 
   /** Builds a signed package from the current `artefacts`. */
-  async buildPackage(later?: LaterRelease): Promise<BuiltPackage> {
+  async buildPackage(later?: LaterRelease, build = buildPackage): Promise<BuiltPackage> {
     const project = later === undefined ? projectRoot : `${this.folder}/release-${String(later.minor)}`;
     if (later !== undefined) await writeLaterRelease(project, later);
-    const { version, path } = await buildPackage({
+    const { version, path } = await build({
       project,
       outputFolder: `${this.folder}/shared`,
       signingKey: this.#signingKey,

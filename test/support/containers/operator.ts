@@ -58,7 +58,7 @@ export class Operator {
   readonly #cookies: string;
   #founderCode: string | undefined;
 
-  private constructor(site: ContainerSite, joinKey: string, name = ANSWERS.administrator.name) {
+  constructor(site: ContainerSite, joinKey: string, name = ANSWERS.administrator.name) {
     this.#site = site;
     this.#cookies = `${site.folder}/cookies-${name}`;
     this.joinKey = joinKey;

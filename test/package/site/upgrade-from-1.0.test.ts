@@ -1,0 +1,17 @@
+/** The real release 1.0 upgrades a pair of Debian containers to this checkout. */
+import { startRelease10Site, type Release10Site } from '../../support/containers/release-1.0-site.js';
+import { spec } from '../../support/spec.js';
+
+spec('an upgrade from 1.0', { deadlineMs: 480_000 }, (it, before) => {
+  let site: Release10Site;
+
+  before({ deadlineMs: 1_200_000 }, async (t) => {
+    site = await startRelease10Site(t);
+  });
+
+  it('passes, and follows no link that a service planted before', () => site.upgrade());
+
+  it('locks nobody out, and answers a call', () => site.assertInService(site.current));
+
+  it('gives the business process its own store login', () => site.assertOwnBusinessLogin());
+});
