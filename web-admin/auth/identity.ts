@@ -97,7 +97,7 @@ export class Identity {
   readonly #strength = new PasswordStrength();
   readonly options: IdentityOptions;
   #attempts: LoginAttempts = new Map();
-  /** The last accepted TOTP time step, by account ID. Each code is valid once (RFC 6238 section 5.2). */
+  /** The last accepted TOTP time step, by account ID and secret. Each code is valid once (RFC 6238 section 5.2). */
   readonly #usedSteps = new Map<string, number>();
   /** The number of password checks in progress, by subject. */
   readonly #checksInProgress = new Map<string, number>();
@@ -616,8 +616,9 @@ export class Identity {
   #isCodeRight(accountId: string, key: string, code: string): boolean {
     decodeBase32(key);
     const step = findTotpStep(key, code, this.options.clock.wallMs());
-    if (step === undefined || step <= (this.#usedSteps.get(accountId) ?? -1)) return false;
-    this.#usedSteps.set(accountId, step);
+    const factor = `${accountId} ${key}`;
+    if (step === undefined || step <= (this.#usedSteps.get(factor) ?? -1)) return false;
+    this.#usedSteps.set(factor, step);
     return true;
   }
 

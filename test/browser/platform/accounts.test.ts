@@ -11,10 +11,10 @@ import {
 import { HOST_NAME, PanelBrowser, PASSWORD, readFirstCode } from '../../support/browser/panel-browser.js';
 import { assert, spec } from '../../support/spec.js';
 import { notYet, waitFor } from '../../support/wait.js';
+import { wardline } from '../../support/backup/backup-commands.js';
 
 const URL_NAMED = `https://${HOST_NAME}:8443/`;
 const URL_B = `https://${SERVICE_ADDRESSES.b}:8443/`;
-const GIVEN = 'chosen by an administrator';
 const AT_ONCE_MS = 2000;
 /** Remaining lifetime of the approval request, long enough to observe it as pending. */
 const LEFT_MS = 6000;
@@ -190,30 +190,18 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
     isClean(first());
   });
 
-  it('creates a second account, whose user logs in on the other node and changes the initial password', async () => {
-    const { page } = first();
-    await first().goTo('accounts');
-    await page.getByRole('button', { name: '新建账号' }).click();
-    await page.getByLabel('用户名').fill('wang.lei');
-    await page.getByLabel('姓名').fill('王磊');
-    await page.getByLabel('角色').click();
-    await page.getByTitle('运维', { exact: true }).click();
-    await page.keyboard.press('Escape');
-    await page.getByLabel('初始密码').fill(GIVEN);
-    await page.getByRole('button', { name: /保\s*存/ }).click();
-    await page.getByRole('cell', { name: 'wang.lei' }).waitFor();
+  it('ends the set-up when the second founder enrols on the other node with a code from the console', async () => {
+    const warning = first().page.locator('.strip', { hasText: '初始化尚未完成' });
+    await warning.waitFor();
+    const [, code = ''] = /Second founder.* code (\S+)/.exec(await wardline(box, 'b', 'account', 'founders')) ?? [];
     wang = await first().openOther();
     await wang.page.goto(URL_B);
-    await waitFor('node B has the new account', async () => {
-      await passPassword(second(), 'wang.lei', GIVEN);
-      const key = second().page.locator('.key');
-      await key.or(second().page.getByText('用户名或密码不正确', { exact: false })).waitFor();
-      return (await key.count()) > 0;
-    });
+    await wang.page.getByRole('button', { name: '我有初始管理员代码' }).click();
+    await wang.page.fill('#code', code);
+    await wang.page.fill('#displayName', '王磊');
+    await passPassword(wang, 'wang.lei', PASSWORD);
     await wang.submitTotpCode((await wang.page.locator('.key').innerText()).trim());
-    await wang.page.fill('#old', GIVEN);
-    await wang.page.fill('#password', PASSWORD);
-    await wang.page.getByRole('button', { name: '修改密码' }).click();
+    await warning.waitFor({ state: 'detached' });
     await wang.page.locator('.site-light').first().waitFor();
     isClean(first(), second());
   });

@@ -4,6 +4,7 @@ import { PanelBrowser } from '../../support/browser/panel-browser.js';
 import { makeFolder } from '../../support/store/make-folder.js';
 import { assert, spec } from '../../support/spec.js';
 import { waitFor } from '../../support/wait.js';
+import { PanelSession } from '../../support/site/panel-session.js';
 
 const ENGLISH = { language: 'en', theme: 'light', width: 1440, height: 1000 };
 const PASSPHRASE = 'correct horse battery staple';
@@ -34,7 +35,7 @@ async function untilPassed(browser: PanelBrowser, name: string): Promise<void> {
 }
 
 spec('backups in the browser', { deadlineMs: 250_000 }, (it) => {
-  it('one person saves the kit, and two others back up and restore', async (t) => {
+  it('two people save the kit, download a backup and restore it', async (t) => {
     const folder = makeFolder(t);
     const { box } = makeTestBox({ hasDemoLogin: true });
     t.defer(() => box.stop());
@@ -43,8 +44,20 @@ spec('backups in the browser', { deadlineMs: 250_000 }, (it) => {
     const first = await PanelBrowser.open(box);
     t.defer(() => first.close());
 
+    const getApproval = async (button: string): Promise<void> => {
+      await click(first, button);
+      await first.page.fill('#reason', 'For the safe');
+      await click(first, 'Submit');
+      await first.page.getByRole('button', { name: 'Awaiting approval' }).waitFor();
+      await first.screenshot('backups-awaiting');
+      const manager = await PanelSession.logIn(box, SERVICE_ADDRESSES.a, 'dutyManager');
+      const [request] = await manager.get<{ approvalId: string }[]>('approvals');
+      await manager.post(`approvals/${request!.approvalId}/decision`, { decision: 'approve' });
+    };
+
     await logIn(first, 'Security', SERVICE_ADDRESSES.a);
     await first.screenshot('backups-empty');
+    await getApproval('Request the kit');
     await click(first, 'Save the kit');
     await first.page.fill('#passphrase', PASSPHRASE);
     await first.page.fill('#repeated', PASSPHRASE);
@@ -64,6 +77,7 @@ spec('backups in the browser', { deadlineMs: 250_000 }, (it) => {
     await first.page.getByText('Keeps the last 14 daily').waitFor();
     await click(first, 'Back up now');
     await untilPassed(first, 'backups-progress');
+    await getApproval('Request download');
     await downloadBy(
       first,
       () => first.page.getByRole('link', { name: 'Download' }).click(),

@@ -103,15 +103,28 @@ export class PagesBrowser {
     return pages;
   }
 
-  async #answer(route: Route): Promise<void> {
+  /** Opens the login page in another browser profile. */
+  async openLoggedOut(): Promise<Page> {
+    const page = await this.#browser.newPage({ reducedMotion: 'reduce' });
+    const jar = new Map<string, string>();
+    page.setDefaultTimeout(scaledMs(STEP_MS));
+    await page.addInitScript(STREAM);
+    await page.route(`${PANEL}/**`, (route) => this.#answer(route, jar));
+    await page.goto(PANEL);
+    return page;
+  }
+
+  async #answer(route: Route, jar?: Map<string, string>): Promise<void> {
+    const cookie = jar === undefined ? this.#cookie : [...jar].map((pair) => pair.join('=')).join('; ');
     const request = route.request();
     const body = request.postDataBuffer();
     const answer = await this.panel.server.inject({
       method: request.method() as 'GET',
       url: request.url().slice(PANEL.length),
-      headers: { ...request.headers(), host: new URL(PANEL).host, cookie: this.#cookie },
+      headers: { ...request.headers(), host: new URL(PANEL).host, cookie },
       ...(body === null ? {} : { payload: body }),
     });
+    for (const { name, value } of answer.cookies) jar?.set(name, value);
     const headers = Object.fromEntries(
       Object.entries(answer.headers).map(([name, value]) => [name, String(value)]),
     );

@@ -52,7 +52,8 @@ export class Person {
     return Person.at(panel, name, { cookie: await panel.logIn(roles) });
   }
 
-  static inLab(box: Box, address: string, name: string): Person {
+  /** @param resolve Returns the address to which the panel's host name currently leads. */
+  static inLab(box: Box, resolve: () => string, name: string): Person {
     const jar = `${box.stateFolder}/cookies-${name}`;
     const curl = ['curl', '-skS', '-m', '30', '-b', jar, '-c', jar, '-H', 'X-Wardline: 1'];
     return new Person(name, {
@@ -61,7 +62,7 @@ export class Person {
         const data = body === undefined ? [] : ['--json', JSON.stringify(body)];
         return box.runIn(
           'his',
-          [...curl, '-X', method, ...data, `https://${address}:8443/api/${path}`],
+          [...curl, '-X', method, ...data, `https://${resolve()}:8443/api/${path}`],
           35_000,
         );
       },

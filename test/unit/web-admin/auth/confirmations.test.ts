@@ -18,6 +18,7 @@ import {
 } from '../../../support/panel/open-panel.js';
 import { Person } from '../../../support/panel/person.js';
 import { assert, assertRejects, spec } from '../../../support/spec.js';
+import type { Operation } from '../../../../ops/runner/plan.js';
 
 const HOUR_MS = 3_600_000;
 const RESET = { resetSecondFactor: true };
@@ -41,9 +42,8 @@ async function openClinic(setup: PanelSetup = {}) {
   return { panel, li, wang, codes };
 }
 
-async function recover(panel: OpenedPanel, admin: Person, owner: Person): Promise<void> {
+async function recover(admin: Person, owner: Person): Promise<void> {
   const { enrolmentCode } = await admin.change(owner.name, RESET);
-  await panel.clock.advance(60_000);
   await owner.enrol(enrolmentCode);
 }
 
@@ -84,7 +84,6 @@ spec('a lost phone', (it) => {
     const earlier = await chen.request('general', 'x');
     const { enrolmentCode } = await li.change('chen', RESET);
     assert.is(await chen.attempt('live'), 'PANEL_NOT_LOGGED_IN');
-    await panel.clock.advance(60_000);
     chen.password = 'a chosen password 8';
     await chen.enrol(enrolmentCode);
     await assertRejects(Person.at(panel, 'chen').logIn(), /PANEL_ACCOUNT_RESET.*by li/);
@@ -104,7 +103,7 @@ spec('a lost phone', (it) => {
 
   it('is recovered in a two-person clinic at the console, with an alarm that lasts until the other closes it', async () => {
     const { panel, li, wang } = await openClinic();
-    await recover(panel, li, wang);
+    await recover(li, wang);
     const review = await confirmAtConsole(panel, wang, 'LI');
     assert.is(await li.approve(review), 'PANEL_APPROVAL_REFUSED');
     assert.is(
@@ -121,7 +120,6 @@ spec('a lost phone', (it) => {
   it('is recovered at the console alone, and a third person rather than the owner closes the alarm', async () => {
     const { panel, li, wang } = await openClinic();
     await li.change('wang', { isDisabled: true });
-    await panel.clock.advance(60_000);
     await wang.enrol((await consoleOf(panel)('resetAccount', { name: 'wang' })).code);
     const review = await confirmAtConsole(panel, wang, 'an engineer');
     assert.equal([await wang.approve(review), await li.approve(review)], ['PANEL_APPROVAL_REFUSED', 'ok']);
@@ -139,7 +137,6 @@ spec('a lost phone', (it) => {
     await assertRejects(owner.logIn(), /PANEL_ACCOUNT_RESET/);
     await assertRejects(owner.enrol(code), /PANEL_MANAGED_EXTERNALLY/);
     assert.match(await owner.send('session/enrolment', { name: 'li.na', code }), /"state":"none"/);
-    await panel.clock.advance(60_000);
     await owner.logIn();
     for (const one of [li, wang]) await one.vouchFor(owner);
     assert.equal((await (await owner.logIn()).account()).roles, ['operations']);
@@ -155,7 +152,7 @@ spec('a vote for an account', (it) => {
     const chen = await Person.at(panel, 'chen').enrol(enrolmentCode);
     for (const tamper of [
       () => li.change('chen', { roles: ['dutyManager'] }),
-      () => recover(panel, li, chen),
+      () => recover(li, chen),
     ]) {
       const { checkCode } = await chen.account();
       assert.is(await wang.vouchFor(chen), 'ok');
@@ -196,5 +193,27 @@ spec('the approval of an exact request', (it) => {
     panel.store.isUnavailable = false;
     await li.change('wang', { isDisabled: true });
     await assertRejects(run(), /waiting for another person/);
+  });
+});
+
+spec('root at the console', (it) => {
+  it('promotes and restores as one person, with an alarm that the actor cannot close', async () => {
+    const { panel, li, wang } = await openClinic();
+    const { operations, store } = panel;
+    const started: unknown[] = [];
+    operations.start = async ({ participants }) => ({ operationId: String(started.push(participants)) }) as Operation;
+    const status = { isDrNode: true, layout: 'pair+dr', own: { phase: 'waiting' }, peers: [] };
+    panel.answers.set('drStatus', { ...status, hasLeader: false, storeBytes: 0, freeBytes: 2 ** 40 });
+    store.isUnavailable = true;
+    await operations.commands['startDrOperation']!({ action: 'promote', participants: ['li', 'wang'] });
+    await operations.commands['startRestore']!({ backupId: 'b1', participants: ['li'] });
+    assert.equal(started, [['li'], ['li']]);
+    const acts = store.entries.filter(({ action }) => action === 'consoleOverride');
+    assert.equal(acts.map(({ actor }) => actor), ['root', 'root']);
+    for (const { subject } of acts) {
+      assert.equal(await alarmsOf(panel), ['consoleOverride']);
+      assert.equal([await li.approve(subject), await wang.approve(subject)], ['PANEL_APPROVAL_REFUSED', 'ok']);
+    }
+    assert.equal(await alarmsOf(panel), []);
   });
 });
