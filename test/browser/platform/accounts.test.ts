@@ -193,7 +193,8 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
   it('ends the set-up when the second founder enrols on the other node with a code from the console', async () => {
     const warning = first().page.locator('.strip', { hasText: '初始化尚未完成' });
     await warning.waitFor();
-    const [, code = ''] = /Second founder.* code (\S+)/.exec(await wardline(box, 'b', 'account', 'founders')) ?? [];
+    const [, code = ''] =
+      /Second founder.* code (\S+)/.exec(await wardline(box, 'b', 'account', 'founders')) ?? [];
     wang = await first().openOther();
     await wang.page.goto(URL_B);
     await wang.page.getByRole('button', { name: '我有初始管理员代码' }).click();

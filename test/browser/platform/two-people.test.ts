@@ -8,10 +8,16 @@ import { assert, spec } from '../../support/spec.js';
 
 spec('confirming an account in the browser', { deadlineMs: 120_000 }, (it) => {
   it('leads from the enrolment code to the check code, and explains the console in both languages', async (t) => {
-    const pages = await PagesBrowser.open({ roles: ['securityAdministrator'], displayName: '李娜', height: 1000 });
+    const pages = await PagesBrowser.open({
+      roles: ['securityAdministrator'],
+      displayName: '李娜',
+      height: 1000,
+    });
     t.defer(() => pages.close());
     const { page, panel } = pages;
-    const pathOf = (name: string) => ({ path: `${projectRoot}/artefacts/screenshots/two-people-${name}.png` });
+    const pathOf = (name: string) => ({
+      path: `${projectRoot}/artefacts/screenshots/two-people-${name}.png`,
+    });
     await pages.goTo('accounts');
     await page.getByRole('button', { name: '新建账号' }).click();
     await page.getByLabel('用户名').fill('wang.lei');
@@ -46,7 +52,10 @@ spec('confirming an account in the browser', { deadlineMs: 120_000 }, (it) => {
     await page.getByRole('button', { name: /^确\s*认$/ }).click();
     await page.getByLabel('核对码').fill(checkCode);
     await page.screenshot(pathOf('confirm'));
-    await page.getByRole('dialog').getByRole('button', { name: /^确\s*认$/ }).click();
+    await page
+      .getByRole('dialog')
+      .getByRole('button', { name: /^确\s*认$/ })
+      .click();
     await page.getByText('1/2 李娜').waitFor();
 
     await admin.create('chen.jie', ['supervisor']);

@@ -60,7 +60,10 @@ async function setUpPeople(): Promise<void> {
   await wang.found(await codeOf('founders'));
   await wang.enrol(await codeOf('reset', wang.name));
   const { checkCode = '' } = await wang.account();
-  assert.match(await wardline(box, 'a', 'account', 'confirm', wang.name, '--by', li.name, '--check-code', checkCode), /is confirmed as/);
+  assert.match(
+    await wardline(box, 'a', 'account', 'confirm', wang.name, '--by', li.name, '--check-code', checkCode),
+    /is confirmed as/,
+  );
 }
 
 /** One person requests the action, and another approves it. */
@@ -68,10 +71,7 @@ async function approve(kind: PromotionView['action']): Promise<void> {
   await wang.call(`approvals/${await li.request(kind, 'd')}/decision`, { decision: 'approve' });
 }
 
-function viewWhen(
-  what: string,
-  fits: (view: PromotionView) => boolean,
-): Promise<PromotionView> {
+function viewWhen(what: string, fits: (view: PromotionView) => boolean): Promise<PromotionView> {
   return waitFor(
     what,
     async () => {
@@ -167,9 +167,7 @@ spec('DR promotion and failback', { deadlineMs: 120_000 }, (it, before) => {
     panelAddress = SERVICE_ADDRESSES.a;
     await approve('failback');
     panelAddress = DR_ADDRESS;
-    const { steps } = await operationWhen(
-      ({ kind, state }) => kind === 'failback' && state !== 'running',
-    );
+    const { steps } = await operationWhen(({ kind, state }) => kind === 'failback' && state !== 'running');
     assert.equal(
       steps.filter(({ state }) => state !== 'done'),
       [],

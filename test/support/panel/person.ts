@@ -1,8 +1,11 @@
 /** A person with a browser and an authenticator app, who uses only the public API of a panel outside demo mode. */
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Box } from '../../../ops/lab/box.js';
 import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/auth/totp.js';
 import type { AccountView, SessionView } from '../../../web-admin/features/login/api.js';
 import type { OpenedPanel } from './open-panel.js';
+
+const TICK_MS = 100;
 
 type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
@@ -34,12 +37,18 @@ export class Person {
         // A revocation covers its own millisecond.
         await panel.clock.advance(1);
         const cookie = [...cookies].map((pair) => pair.join('=')).join('; ');
-        const response = await panel.server.inject({
-          method,
-          url: `/api/${path}`,
-          headers: { ...panel.headers(cookie), ...headers },
-          ...(body && { payload: body }),
-        });
+        const pending = Promise.resolve(
+          panel.server.inject({
+            method,
+            url: `/api/${path}`,
+            headers: { ...panel.headers(cookie), ...headers },
+            ...(body && { payload: body }),
+          }),
+        );
+        // Some handlers sleep on the panel's clock, so time passes there too while a response is outstanding.
+        while ((await Promise.race([pending, sleep(TICK_MS)])) === undefined)
+          await panel.clock.advance(TICK_MS);
+        const response = await pending;
         for (const one of response.cookies) cookies.set(one.name, one.value);
         return response.body;
       },

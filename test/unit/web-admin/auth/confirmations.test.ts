@@ -150,10 +150,7 @@ spec('a vote for an account', (it) => {
     const path = `accounts/${accountId}/confirmation`;
     assert.is(await wang.attempt(path, { checkCode: 'x' }), 'PANEL_NOT_ENROLLED');
     const chen = await Person.at(panel, 'chen').enrol(enrolmentCode);
-    for (const tamper of [
-      () => li.change('chen', { roles: ['dutyManager'] }),
-      () => recover(li, chen),
-    ]) {
+    for (const tamper of [() => li.change('chen', { roles: ['dutyManager'] }), () => recover(li, chen)]) {
       const { checkCode } = await chen.account();
       assert.is(await wang.vouchFor(chen), 'ok');
       await tamper();
@@ -201,7 +198,8 @@ spec('root at the console', (it) => {
     const { panel, li, wang } = await openClinic();
     const { operations, store } = panel;
     const started: unknown[] = [];
-    operations.start = async ({ participants }) => ({ operationId: String(started.push(participants)) }) as Operation;
+    operations.start = async ({ participants }) =>
+      ({ operationId: String(started.push(participants)) }) as Operation;
     const status = { isDrNode: true, layout: 'pair+dr', own: { phase: 'waiting' }, peers: [] };
     panel.answers.set('drStatus', { ...status, hasLeader: false, storeBytes: 0, freeBytes: 2 ** 40 });
     store.isUnavailable = true;
@@ -209,10 +207,16 @@ spec('root at the console', (it) => {
     await operations.commands['startRestore']!({ backupId: 'b1', participants: ['li'] });
     assert.equal(started, [['li'], ['li']]);
     const acts = store.entries.filter(({ action }) => action === 'consoleOverride');
-    assert.equal(acts.map(({ actor }) => actor), ['root', 'root']);
+    assert.equal(
+      acts.map(({ actor }) => actor),
+      ['root', 'root'],
+    );
     for (const { subject } of acts) {
       assert.equal(await alarmsOf(panel), ['consoleOverride']);
-      assert.equal([await li.approve(subject), await wang.approve(subject)], ['PANEL_APPROVAL_REFUSED', 'ok']);
+      assert.equal(
+        [await li.approve(subject), await wang.approve(subject)],
+        ['PANEL_APPROVAL_REFUSED', 'ok'],
+      );
     }
     assert.equal(await alarmsOf(panel), []);
   });

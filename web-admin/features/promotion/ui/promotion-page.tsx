@@ -11,6 +11,7 @@ import { OperationPreview, OperationProgress } from '../../operations/ui/operati
 import type { PromotionView } from '../api.ts';
 import { HeldWork } from './held-work.tsx';
 import { TwoPeople } from './two-people.tsx';
+import { TwoPeopleHelp } from '../../accounts/ui/confirmations.tsx';
 
 interface Props {
   readonly view: PromotionView;
@@ -161,6 +162,7 @@ export default function PromotionPage(): ReactNode {
       <div className="page-head">
         <h1>{t('nav.promotion')}</h1>
       </div>
+      <TwoPeopleHelp />
       <QueryResult query={query}>{(view) => <Promotion view={view} />}</QueryResult>
     </>
   );
