@@ -1,5 +1,5 @@
 /** The parts of merging or restoring the patient index that need no data key. */
-import { planClearCard } from '../store/his-tables.js';
+import { findDifferentTrait, planClearCard } from '../store/his-tables.js';
 import type { Row, SqlValue, Statement, StorePort } from '../store/store-port.js';
 
 const PAGE_ROWS = 500;
@@ -11,6 +11,12 @@ const ADD_CONFLICT = `INSERT OR IGNORE INTO his_conflicts (ref, patient_ref, fie
 const CHAINED_MERGES = `SELECT DISTINCT p.ref, p.merged_into FROM his_patients merged
     JOIN his_patients survivor ON survivor.ref = merged.merged_into JOIN his_patients p ON p.ref IN (merged.ref, survivor.ref)
   WHERE merged.merged_into IS NOT NULL AND survivor.merged_into IS NOT NULL ORDER BY p.merged_wall_ms DESC, p.ref`;
+const DROP_CARD = [
+  'DELETE FROM his_items WHERE patient_ref = ?',
+  'DELETE FROM his_conflicts WHERE patient_ref = ?',
+  'UPDATE his_patients SET merged_into = NULL, merged_wall_ms = 0 WHERE merged_into = ?',
+  'DELETE FROM his_patients WHERE ref = ?',
+];
 
 type Removal = Row & { readonly ref: string; readonly person: string | null; readonly wallMs: number };
 
@@ -58,6 +64,44 @@ export async function dropRemoved(ledger: StorePort, target: StorePort, sinceWal
     const byRef = new Map(known.map((one) => [one.ref, one]));
     const statements = page.flatMap((one) => planRemoval(one, byRef.get(one.ref)));
     if (statements.length > 0) await target.execute(statements, DEADLINE_MS);
+    after = refs[PAGE_ROWS - 1];
+  }
+}
+
+/**
+ * Removes from `source` the cards whose ID `target` knows as another person's, so that nothing of them is merged. The
+ * business process finds each among the conflicts, and puts it on the review list.
+ */
+export async function dropOtherPeople(
+  source: StorePort,
+  target: StorePort,
+  sinceWallMs: number,
+): Promise<void> {
+  const traits = "SELECT ref, json_object('traits', fields -> 'traits') AS fields FROM his_patients WHERE";
+  const read = (store: StorePort, ...statement: Statement) => store.query(statement, 'weak', DEADLINE_MS);
+  for (let after: string | undefined = ''; after !== undefined;) {
+    const changed = `${traits} changed_wall_ms >= ? AND ref > ? ORDER BY ref LIMIT ?`;
+    const page: readonly Row[] = await read(source, changed, sinceWallMs, after, PAGE_ROWS);
+    const fields = new Map(page.map((row) => [String(row['ref']), row['fields']]));
+    const refs = [...fields.keys()];
+    const known = await read(
+      target,
+      `${traits} ref IN (SELECT value FROM json_each(?))`,
+      JSON.stringify(refs),
+    );
+    for (const one of known) {
+      const ref = String(one['ref']);
+      if (findDifferentTrait(fields.get(ref), one['fields']) === undefined) continue;
+      const rows = await read(source, 'SELECT * FROM his_patients WHERE ref = ?', ref);
+      await target.execute(
+        rows.flatMap((row) => planConflict('his_patients', row, undefined)),
+        DEADLINE_MS,
+      );
+      await source.execute(
+        DROP_CARD.map((sql) => [sql, ref]),
+        DEADLINE_MS,
+      );
+    }
     after = refs[PAGE_ROWS - 1];
   }
 }

@@ -6,7 +6,7 @@
 import type { Row, SqlValue, Statement, StorePort } from '../store/store-port.js';
 import type { SalvageReport, UnmergedRows } from './epoch-state.js';
 import { HOLD_UNFINISHED, OUTBOX_RANK, RECIPIENT_RANK } from './held-work.js';
-import { dropRemoved, flattenMerges, planConflict } from './merge-patients.js';
+import { dropOtherPeople, dropRemoved, flattenMerges, planConflict } from './merge-patients.js';
 import { dropErased, planAccount } from './merge-protections.js';
 
 export interface MergeRule {
@@ -334,6 +334,7 @@ export async function salvageRecords(
   if (tables.some(({ name }) => name === 'his_removals')) {
     await dropRemoved(current, outdated, sinceWallMs);
     await dropRemoved(outdated, current, sinceWallMs);
+    await dropOtherPeople(outdated, current, sinceWallMs);
   }
   let mergedRows = 0;
   const unmerged: UnmergedRows[] = [];

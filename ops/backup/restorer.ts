@@ -4,7 +4,7 @@
  */
 import type { Clock } from '../../cluster/base/clock.js';
 import { isOperatingError } from '../../cluster/base/errors.js';
-import { dropRemoved, flattenMerges } from '../../cluster/dr/merge-patients.js';
+import { dropOtherPeople, dropRemoved, flattenMerges } from '../../cluster/dr/merge-patients.js';
 import { dropErased } from '../../cluster/dr/merge-protections.js';
 import { comparePages, MERGE_RULES, planMerge, readTables, type Table } from '../../cluster/dr/salvage.js';
 import { RESTART_REENCRYPTION } from '../../cluster/sm/profile.js';
@@ -198,6 +198,7 @@ export class Restorer {
     await dropErased(this.#store, backup, createdWallMs - CLOCK_MARGIN_MS);
     await dropRemoved(this.#store, backup, createdWallMs - CLOCK_MARGIN_MS);
     await dropRemoved(backup, this.#store, 0);
+    await dropOtherPeople(backup, this.#store, 0);
     // A callback that was waiting at the time of the backup must not ring the patient days later.
     const open = "queue_entries WHERE state IN ('waiting', 'calling')";
     const waiting = await backup.query([`SELECT entry_id FROM ${open}`], 'weak', DEADLINE_MS);

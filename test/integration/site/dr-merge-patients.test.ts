@@ -168,6 +168,35 @@ spec('merging two patient indexes', { deadlineMs: 60_000 }, (it, before) => {
     });
   }
 
+  for (const way of ['merge', 'restore'] as const) {
+    it(`keeps two people apart whom the stores know under one ID, in a ${way}`, async (t) => {
+      const { site, at, split, [way]: combine } = await open(t);
+      await split();
+      const people = {
+        current: ['1', '2', '3'].map((id) => pid(id, ZHAO, { 7: '19800101' })),
+        outdated: [pid('1', QIAN, { 13: MOBILE }), pid('2', ZHAO, { 7: '20100101' }), pid('3', ZHAO)],
+      };
+      for (const name of ['current', 'outdated'] as const)
+        for (const person of people[name]) {
+          await at(name).store(REGISTER, person);
+          await site.store(RESULT, person, obr('F', { 3: name }), obx(name, '1', 'F'));
+        }
+      await combine();
+      assert.equal(
+        [await site.reports('1'), await site.reports('2'), await site.idsOf({ number: MOBILE })],
+        [['final current: 1'], ['final current: 1'], []],
+      );
+      assert.is((await site.reports('3')).length, 2, 'the same person has both reports');
+      await site.a.business.tick();
+      const reasons = await waitFor('both are in the review list', async () => {
+        const { entries } = await site.a.panel('reviews');
+        return entries.length === 2 && entries.map(({ reason }) => reason).toSorted();
+      });
+      assert.equal(reasons, ['birthDate', 'name']);
+      assert.is((await site.card('1')).patient.name, '赵东');
+    });
+  }
+
   it('joins the cards that both stores have replaced with the same person', async (t) => {
     const { site, at, split, merge } = await open(t);
     await site.store(REGISTER, pid('1', ZHAO));

@@ -93,7 +93,7 @@ export function findContradiction(
   return rules.corrects === 'all' || (rules.corrects === 'one' && isIdentified) ? undefined : different[0];
 }
 
-function identityOf({ id, authority, name, sex, birthDate, idNumber }: Identity): Identity {
+export function identityOf({ id, authority, name, sex, birthDate, idNumber }: Identity): Identity {
   return { id, ...present({ authority, name, sex, birthDate, idNumber }) };
 }
 

@@ -1,8 +1,11 @@
 /** Joins the versions of a patient or an item that two sites have written. A DR merge cannot, because it has no data key. */
 import { randomInt } from 'node:crypto';
 import { isOperatingError } from '../../../../cluster/base/errors.js';
+import { findDifferentTrait, type Traits } from '../../../../cluster/store/his-tables.js';
 import type { Row, Statement } from '../../../../cluster/store/store-port.js';
 import type { FeatureContext } from '../../base/feature.js';
+import { ReviewStore } from '../review/review-store.js';
+import { identityOf } from './decide-identity.js';
 import type { IndexKeys } from './index-keys.js';
 import {
   decryptFields,
@@ -14,7 +17,7 @@ import {
 } from './index-rows.js';
 import { CLOCK_MARGIN_MS, dayOf } from './index-writer.js';
 import { joinHistories } from './report-history.js';
-import { joinRecords } from './update-patient.js';
+import { joinRecords, patientOf } from './update-patient.js';
 
 interface Joined {
   readonly fields: object;
@@ -29,6 +32,13 @@ const READ = `SELECT c.*, i.kind, IFNULL(i.fields, p.fields) AS own_fields,
     IFNULL(i.event_wall_ms, p.event_wall_ms) AS own_event, IFNULL(i.changed_wall_ms, p.changed_wall_ms) AS own_changed
   FROM his_conflicts c LEFT JOIN his_items i ON i.ref = c.ref LEFT JOIN his_patients p ON p.ref = c.ref LIMIT 50`;
 const REMOVE = 'DELETE FROM his_conflicts WHERE ref = ? AND changed_wall_ms = ?';
+const OTHER_PERSON =
+  "a DR merge or a restore found another person under this ID and left that card out; have that person's data sent again";
+
+const ownRowOf = (conflict: Row): Row => ({
+  fields: conflict['own_fields'],
+  event_wall_ms: conflict['own_event'],
+});
 
 /** Takes each value of an appointment or a medication from the version that stated it last. */
 function joinItems(earlier: ItemFields, later: ItemFields): ItemFields {
@@ -73,7 +83,10 @@ export class IndexConflicts {
   #plan(conflict: Row): readonly Statement[] {
     const { ref, kind, own_fields: ownFields, changed_wall_ms: changedWallMs } = conflict;
     const key = [String(ref), Number(changedWallMs)] as const;
-    const joined = ownFields === null ? undefined : this.#findJoined(conflict);
+    if (ownFields === null) return [[REMOVE, ...key]];
+    const trait = findDifferentTrait(conflict['fields'], ownFields);
+    if (trait !== undefined) return [this.#planReview(conflict, trait), [REMOVE, ...key]];
+    const joined = this.#ifReadable(conflict, () => this.#joinInOrder(conflict));
     if (joined === undefined) return [[REMOVE, ...key]];
     const [target, ...day]: Statement =
       kind === null ? ['his_patients SET'] : ['his_items SET day = ?,', dayOf(joined.wallMs)];
@@ -92,12 +105,34 @@ export class IndexConflicts {
     ];
   }
 
-  /** Undefined for a row that cannot be decrypted, which must not stop the others. */
-  #findJoined(other: Row): Joined | undefined {
-    const own = { fields: other['own_fields'], event_wall_ms: other['own_event'] };
+  #planReview(other: Row, reason: keyof Traits): Statement {
+    const { dataKey, clock } = this.#context;
+    const read = (row: Row) => identityOf(patientOf(readPatientRecord(dataKey, row)));
+    return new ReviewStore(this.#context).planPut({
+      id: this.#keys.hash('conflict', String(other['ref'])),
+      interfaceId: '',
+      type: 'Patient',
+      reason,
+      problem: OTHER_PERSON,
+      wallMs: clock.wallMs(),
+      content: {
+        text: '',
+        ...this.#ifReadable(other, () => ({ stated: read(other) })),
+        ...this.#ifReadable(other, () => ({ stored: read(ownRowOf(other)) })),
+      },
+    });
+  }
+
+  #joinInOrder(other: Row): Joined {
+    const own = ownRowOf(other);
     const isOwnLater = Number(other['own_changed']) >= Number(other['changed_wall_ms']);
+    return isOwnLater ? this.#join(other['kind'], other, own) : this.#join(other['kind'], own, other);
+  }
+
+  /** Undefined for a row that cannot be decrypted, which must not stop the others. */
+  #ifReadable<T>(other: Row, read: () => T): T | undefined {
     try {
-      return isOwnLater ? this.#join(other['kind'], other, own) : this.#join(other['kind'], own, other);
+      return read();
     } catch (error) {
       if (!isOperatingError(error, 'DATA_KEY_DAMAGED_VALUE') && !isOperatingError(error, 'DATA_KEY_WRONG'))
         throw error;
@@ -113,7 +148,7 @@ export class IndexConflicts {
     const { dataKey } = this.#context;
     if (kind === null) {
       const record = joinRecords(readPatientRecord(dataKey, earlier), readPatientRecord(dataKey, later));
-      return encodePatient(dataKey, this.#keys, record);
+      return encodePatient(dataKey, this.#keys, record, [earlier, later]);
     }
     const eventWallMs = Math.max(Number(earlier['event_wall_ms']), Number(later['event_wall_ms']));
     if (kind === 'report') {

@@ -2,12 +2,16 @@
  * The format of the column `fields`: a JSON object with one ciphertext for each value that a card shows. Its member
  * `state` has what the next update needs. That is an array, because release 1.0 shows every string.
  */
+import { foldWords } from '../../../../cluster/base/written-text.js';
 import type { Patient, Report } from '../../../../cluster/contracts/patient.js';
 import type { DataKeyPort, EncryptedField } from '../../../../cluster/store/data-key-port.js';
+import { findTraits, TRAITS, type Traits } from '../../../../cluster/store/his-tables.js';
 import type { Row } from '../../../../cluster/store/store-port.js';
 import type { IndexKeys } from './index-keys.js';
 import { historyOf, reportOf, type ReportHistory } from './report-history.js';
 import { patientOf, updatePatient, type PatientRecord } from './update-patient.js';
+
+const TRAIT_CHARACTERS = 6;
 
 /** The `fields` of an appointment or a medication. */
 export type ItemFields = Row & {
@@ -72,12 +76,34 @@ export function readReportHistory(dataKey: DataKeyPort, row: Row): ReportHistory
   );
 }
 
-/** Triggers copy `phoneKeys` and `idKeys` to the table his_lookup. */
+/** The hashes include the ID, so that equal values of different patients cannot be linked. */
+function traitsOf(
+  keys: IndexKeys,
+  { values: { id, name = '', birthDate = '', sex = '' } }: PatientRecord,
+): Traits {
+  const hash = (value: string) =>
+    value === '' ? [] : [keys.hash('trait', id, value).slice(0, TRAIT_CHARACTERS)];
+  return {
+    name: hash(foldWords(name).join('')),
+    birthDate: hash(birthDate.length === 'YYYY-MM-DD'.length ? birthDate : ''),
+    sex: hash(sex),
+  };
+}
+
+/**
+ * Triggers copy `phoneKeys` and `idKeys` to the table his_lookup.
+ * @param earlierRows The versions of this person's card that the record continues.
+ */
 export function encodePatient(
   dataKey: DataKeyPort,
   keys: IndexKeys,
   record: PatientRecord,
+  earlierRows: readonly Row[],
 ): { readonly fields: object; readonly eventWallMs: number } {
+  const history = [
+    ...earlierRows.map((row) => findTraits(row['fields']) ?? traitsOf(keys, readPatientRecord(dataKey, row))),
+    traitsOf(keys, record),
+  ];
   const patient = patientOf(record);
   const eventWallMs = Math.max(0, ...Object.values(record.statedWallMs));
   const fields = {
@@ -87,6 +113,9 @@ export function encodePatient(
     vitalWallMs: record.statedWallMs.isDeceased,
     phoneKeys: patient.phones?.flatMap((phone) => keys.findPhoneKey(phone) ?? []),
     idKeys: keys.idNumberKeys(patient.idNumber ?? '').slice(0, 1),
+    traits: Object.fromEntries(
+      TRAITS.map((trait) => [trait, [...new Set(history.flatMap((one) => one[trait] ?? []))]]),
+    ),
   };
   return { fields, eventWallMs };
 }

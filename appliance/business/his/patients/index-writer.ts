@@ -380,7 +380,9 @@ export class IndexWriter {
   }
 
   #putPatient(ref: string, record: PatientRecord, draft: Draft): Statement {
-    const { fields, eventWallMs } = encodePatient(this.#context.dataKey, this.#keys, record);
+    const row = draft.findRow(ref);
+    const earlierRows = row === undefined || draft.verdict === 'replace' ? [] : [row];
+    const { fields, eventWallMs } = encodePatient(this.#context.dataKey, this.#keys, record, earlierRows);
     return [PUT_PATIENT, ref, ...this.#revise(ref, fields, eventWallMs, draft)];
   }
 
