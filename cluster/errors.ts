@@ -79,6 +79,22 @@ export const clusterErrors = defineErrors({
       'It was changed outside Wardline. Find out who had access to the store, and restore the value from a backup.',
     retryable: false,
   },
+  SEAL_KEY_MISSING: {
+    message: 'cannot load the seal key: {problem}',
+    action:
+      'Run "wardline apply" on this node, or issue its files with "wardline ca issue". Then restart its panel.',
+    retryable: false,
+  },
+  SEAL_KEYS_DIFFER: {
+    message: 'the panels have different seal keys',
+    action: 'Nothing was changed. Finish the key rotation, or issue the files of all nodes from one CA.',
+    retryable: false,
+  },
+  SEAL_NOT_REPAIRED: {
+    message: 'the store does not keep the sealed rows that the panel writes',
+    action: 'Stop the process that changes them, and remove any trigger that it has added. Then try again.',
+    retryable: true,
+  },
   STORE_CONTENDED: {
     message: 'too many concurrent changes to the {kind} config',
     action: 'Nothing was changed. Try again in a moment.',

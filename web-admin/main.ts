@@ -41,7 +41,7 @@ import { RqliteIdentity } from '../cluster/store/identity/rqlite-identity.js';
 import { RqliteRecordUpkeep } from '../cluster/store/cdr/rqlite-cdr-upkeep.js';
 import { vaultsOf } from '../firmware-config/derive/vaults.js';
 import { pkiFiles } from '../firmware-config/paths/recording-files.js';
-import { dataKeyFile, storeLogin } from '../firmware-config/paths/store-files.js';
+import { dataKeyFile, sealKeyFile, storeLogin } from '../firmware-config/paths/store-files.js';
 import { panelFiles } from '../firmware-config/paths/panel-files.js';
 import { readConfigs, type Configs } from '../firmware-config/load/read-config.js';
 import { shadowFiles } from '../firmware-config/paths/shadow-files.js';
@@ -55,6 +55,8 @@ import { serveGateway } from '../ops/shadow/gateway.js';
 import { AlertService } from './features/alerts/alert-service.js';
 import { sendMessage } from './features/alerts/send-message.js';
 import type { StorePort } from '../cluster/store/store-port.js';
+import type { Seals } from '../cluster/store/seals/seals.js';
+import { SealKey } from '../cluster/store/seals/seal-key.js';
 import { answersHealthz } from './http/answers-healthz.js';
 import { panelErrors } from './errors.js';
 import { FileStatusSource } from './site-state/file-status-source.js';
@@ -64,6 +66,7 @@ import { IdentityCache } from './auth/identity-cache.js';
 import { Identity, type IdentityProviders } from './auth/identity.js';
 import { LdapDirectory } from './auth/ldap-directory.js';
 import { OidcSignIn } from './auth/oidc-sign-in.js';
+import { openSeals } from './auth/open-seals.js';
 import { webAuthnPasskeys } from './auth/passkeys.js';
 import { argon2Passwords } from './auth/passwords.js';
 import { SessionTokens } from './auth/session-tokens.js';
@@ -82,7 +85,8 @@ import { watchedServices } from './site-state/service-alarms.js';
 import { openLocalCommands } from './site-state/local-commands.js';
 import { MachineMonitor } from './site-state/host-facts.js';
 import { HostMonitor } from './site-state/host-monitor.js';
-import { openPanelKeys, PublicKeys, retryUntilDone } from './auth/panel-keys.js';
+import { openPanelKeys, PublicKeys, keepRepeating } from './auth/panel-keys.js';
+import { PanelNodes } from './auth/panel-nodes.js';
 import { Operations } from './features/operations/operations.js';
 import { PromptStore } from './features/prompts/prompt-store.js';
 import { PromptFolder } from './features/prompts/prompt-folder.js';
@@ -111,7 +115,8 @@ interface Parts extends Configs {
   readonly hasDemoLogin: boolean;
 }
 
-async function openJournal({ node, clock, rng, log }: Parts, store: FailoverStore): Promise<Outbox> {
+async function openJournal({ node, clock, rng, log }: Parts, seals: Seals): Promise<Outbox> {
+  const { store } = seals.options;
   const files = new DiskJournalFiles(`${panelFiles(node).folder}/journal`);
   const outbox = await Outbox.open({ files, clock, log });
   const writer = new BatchingWriter({
@@ -120,7 +125,7 @@ async function openJournal({ node, clock, rng, log }: Parts, store: FailoverStor
     clock,
     rng,
     log,
-    plan: planPanelStatements,
+    plan: (entry) => planPanelStatements(entry, seals),
     gatherMs: GATHER_MS,
     migrate: async () => {
       await applyMigrations(store, { nowWallMs: clock.wallMs(), deadlineMs: RECORDS_TIMEOUT_MS });
@@ -149,7 +154,7 @@ interface OpenedIdentity {
 
 async function openIdentity(
   parts: Parts,
-  store: FailoverStore,
+  seals: Seals,
   auditLog: LocalLog,
   stop: AbortSignal,
 ): Promise<OpenedIdentity> {
@@ -161,7 +166,12 @@ async function openIdentity(
     readFile(files.tlsCertificate, 'utf8'),
     readFile(files.firstCodeKey, 'utf8'),
   ]);
-  const accounts = new RqliteIdentity({ store, clock, deadlineMs: STORE_TIMEOUT_MS });
+  const panelNodes = new PanelNodes({
+    memberIds: site.nodes.filter(({ role }) => role === 'full').map(({ id }) => id),
+    readCredentials: () => readCredentials(pkiFiles(node, 'admin')),
+    isOpen: () => seals.isOpen,
+  });
+  const accounts = new RqliteIdentity({ seals, selectTrusted: (nodes) => panelNodes.selectTrusted(nodes) });
   const cache = new IdentityCache({
     store: accounts,
     file: new IdentityCacheFile(files.accountsCache),
@@ -181,14 +191,12 @@ async function openIdentity(
       },
     },
   });
-  void retryUntilDone(
-    async () => {
-      await applyMigrations(store, { nowWallMs: clock.wallMs(), deadlineMs: RECORDS_TIMEOUT_MS });
-      await accounts.putNode({ nodeId: own.id, tokenKey: keys.publicKey, certificate: cert });
-    },
-    clock,
-    stop,
-  );
+  const ownRecord = { nodeId: own.id, tokenKey: keys.publicKey, certificate: cert };
+  const putNode: typeof accounts.putNode = async (record) => {
+    await applyMigrations(seals.options.store, { nowWallMs: clock.wallMs(), deadlineMs: RECORDS_TIMEOUT_MS });
+    await accounts.putNode(record);
+  };
+  void keepRepeating(() => panelNodes.publish({ putNode }, ownRecord, cache.findNode(own.id)), clock, stop);
   const firstCode = new FirstCode(firstCodeKey);
   const identity = new Identity({
     node: own.id,
@@ -196,11 +204,12 @@ async function openIdentity(
     cache,
     store: accounts,
     dataKey: parts.dataKey,
+    totpCipher: seals,
     tokens,
     firstCode,
     clock,
     rng,
-    journal: new OutboxIdentity(await openJournal(parts, store)),
+    journal: new OutboxIdentity(await openJournal(parts, seals)),
     auditLog,
     passwords: argon2Passwords,
     passkeys: webAuthnPasskeys,
@@ -320,7 +329,12 @@ function openAudit(
 
 function openAlerts(
   { site, node, own, dataKey, connector, clock, log }: Parts,
-  needs: { readonly store: StorePort; readonly peers: HttpsPeers; readonly live: LiveMonitor },
+  needs: {
+    readonly store: StorePort;
+    readonly seals: Seals;
+    readonly peers: HttpsPeers;
+    readonly live: LiveMonitor;
+  },
 ): AlertService {
   const path = panelFiles(node).alerts;
   return new AlertService({
@@ -411,7 +425,9 @@ async function main(): Promise<void> {
   const connector = openConnector({ site, nodeId: own.id, store, clock, log });
   const parts: Parts = { ...configs, clock, rng, log, dataKey, connector, hasDemoLogin };
   const local = await LocalLog.open({ folder: panelFiles(node).auditLog, node: own.id, clock, rng, log });
-  const { identity, tls, firstCode } = await openIdentity(parts, store, local, stop.signal);
+  const key = await SealKey.read(sealKeyFile(node));
+  const seals = await openSeals(panelFiles(node), { node: own.id, store, key, dataKey, clock }, log);
+  const { identity, tls, firstCode } = await openIdentity(parts, seals, local, stop.signal);
   const { cache, tokens } = identity.options;
   const status = new FileStatusSource({ path: `${node.paths.run}/node/status.json`, clock });
   const commands = openLocalCommands({ runFolder: node.paths.run, clock });
@@ -443,7 +459,7 @@ async function main(): Promise<void> {
   live.addAlarms(() => host.alarms());
   const audit = openAudit(parts, { local, store, peers, vaults, certificate });
   live.addAlarms(() => audit.alarms());
-  const alerts = openAlerts(parts, { store, peers, live });
+  const alerts = openAlerts(parts, { store, seals, peers, live });
   const records = new RqliteCdrs({ store, dataKey, deadlineMs: RECORDS_TIMEOUT_MS });
   // Only the serving site runs these tasks. A partitioned DR site sees no other node, and the carrier would deliver its
   // test calls to the primary site as real emergencies.
@@ -463,7 +479,7 @@ async function main(): Promise<void> {
       read: () => findFileText(files.operations),
       write: (text) => replaceFile(files.operations, text),
     },
-    store,
+    seals,
     identity,
     audit,
     peers,
@@ -486,6 +502,7 @@ async function main(): Promise<void> {
       backupHost: backupHostOf(parts),
       attachmentFolder: files.attachments,
       store,
+      seals,
       dataKey,
       operations,
       vaults,
@@ -546,7 +563,7 @@ async function main(): Promise<void> {
     clock.schedule(STOP_TIMEOUT_MS, () => process.exit(1));
     void server
       .close()
-      .then(() => audit.stop())
+      .then(() => Promise.all([audit.stop(), seals.options.ledger.save()]))
       .then(() => process.exit(0));
   });
 }

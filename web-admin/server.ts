@@ -22,6 +22,7 @@ import { findBrowserId } from './auth/known-browser.js';
 import { findCookie, guardRoutes, SECURITY_SCHEMES } from './http/access.js';
 import { VIEWERS_AND_API_CLIENTS } from './http/endpoint.js';
 import type { SettingsView } from './features/settings/api.js';
+import { addSealRoutes } from './features/seals/routes.js';
 import { sendError, sendNotFound } from './http/error-responses.js';
 import { lazySerializer, lazyValidator } from './http/lazy-compilers.js';
 import { panelErrors } from './errors.js';
@@ -298,6 +299,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
       partnerListener.close();
     });
     addRiskRoutes(routes, parts);
+    addSealRoutes(routes, parts);
     addSurgeRoutes(routes, parts);
     addSurveyRoutes(routes, parts);
     addConsentRoutes(routes, parts);

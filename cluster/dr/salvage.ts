@@ -8,6 +8,7 @@ import type { SalvageReport, UnmergedRows } from './epoch-state.js';
 import { HOLD_UNFINISHED, OUTBOX_RANK, RECIPIENT_RANK } from './held-work.js';
 import { dropOtherPeople, dropRemoved, flattenMerges, planConflict } from './merge-patients.js';
 import { dropErased, planAccount } from './merge-protections.js';
+import { planCopySeal, readSealedTest } from './merge-seals.js';
 
 export interface MergeRule {
   /** Selects the rows since a time, which is the parameter. */
@@ -59,6 +60,13 @@ function planRecipient(row: Row, known: Row | undefined, usual: readonly Stateme
 
 /** In the order of merging: protections, then what may have been sent, then the history. */
 export const MERGE_RULES: Readonly<Record<string, MergeRule>> = {
+  // The panels verify these versions, decide between them, and then update the plain rows.
+  sealed_rows: {
+    since: ALWAYS,
+    key: ['seal'],
+    pageRows: 100,
+    plan: (row, known) => (known === undefined ? [planCopySeal(row)] : []),
+  },
   legal_holds: {
     since: ALWAYS,
     isListed: (row, known) =>
@@ -336,6 +344,7 @@ export async function salvageRecords(
     await dropRemoved(outdated, current, sinceWallMs);
     await dropOtherPeople(outdated, current, sinceWallMs);
   }
+  const isSealed = await readSealedTest(outdated);
   let mergedRows = 0;
   const unmerged: UnmergedRows[] = [];
   for (const table of tables) {
@@ -343,12 +352,14 @@ export async function salvageRecords(
     const rule = MERGE_RULES[table.name];
     const keys: string[] = [];
     for await (const page of comparePages(stores, table, sinceWallMs)) {
-      const listed = page.filter((pair) =>
+      const unsealed = page.filter(([row]) => !isSealed(table.name, row));
+      // A release is the one sealed change that the panels do not merge.
+      const listed = (table.name === 'legal_holds' ? page : unsealed).filter((pair) =>
         rule === undefined ? isUnmerged(...pair) : rule.isListed?.(...pair) === true,
       );
       keys.push(...listed.map(([row]) => valuesOf(row, table.key).join('/').slice(0, 80)));
       if (rule === undefined) continue;
-      const plans = page
+      const plans = unsealed
         .map(([row, known]) => {
           const usual = planMerge(
             table,

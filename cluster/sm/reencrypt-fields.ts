@@ -6,6 +6,7 @@
 import { isOperatingError } from '../base/errors.js';
 import { CIPHERTEXT, ENCRYPTED_FIELDS, type DataKeyPort } from '../store/data-key-port.js';
 import type { Row, SqlValue, Statement, StorePort } from '../store/store-port.js';
+import { isSealedTable } from '../store/seals/sealed-tables.js';
 import type { CryptoProfile } from './profile.js';
 
 export interface FieldProgress {
@@ -39,6 +40,9 @@ const TRIGGERS = "SELECT name, sql FROM sqlite_master WHERE type = 'trigger' AND
 /** A chat compares this ciphertext to detect a concurrent answer. It is cleared when the chat ends. */
 const SKIPPED_COLUMN = 'conversations.bot';
 
+/** A change in SQL would break the seals, so `reencryptSealed` converts these tables. */
+const isLeftToPanel = (table: string): boolean => isSealedTable(table) || table === 'sealed_rows';
+
 const quote = (name: string): string => `"${name}"`;
 
 function query({ store }: ReencryptOptions, ...statement: Statement): Promise<readonly Row[]> {
@@ -51,6 +55,7 @@ export async function startReencryption(options: ReencryptOptions): Promise<Fiel
   let rows = 0;
   for (const row of await query(options, TABLES)) {
     const table = String(row['name']);
+    if (isLeftToPanel(table)) continue;
     const [counted] = await query(options, `SELECT COUNT(*) AS count FROM ${quote(table)}`);
     const count = Number(counted?.['count']);
     if (count > 0) tables.push(table);
@@ -113,7 +118,9 @@ async function readPage(options: ReencryptOptions, table: string, after: readonl
     columns,
     isRow: `(${keyList}) = (${marks})`,
     keyOf: (row: Row) => key.map((_, index) => row[`key_${String(index)}`] as SqlValue),
-    rows: described.length === 0 ? [] : await query(options, sql, ...after, PAGE_ROWS),
+    // A pass that release 1.0 started lists the sealed tables too.
+    rows:
+      described.length === 0 || isLeftToPanel(table) ? [] : await query(options, sql, ...after, PAGE_ROWS),
   };
 }
 

@@ -7,7 +7,6 @@ import type { Log } from '../base/log.js';
 import { PersistentErrorLog } from '../base/persistent-error-log.js';
 import { encryptCallNumbers } from './cdr/call-numbers.js';
 import type { DataKey } from './data-key.js';
-import type { AccountRecord } from './identity/identity-port.js';
 import { IN_CLEAR } from './migrations.js';
 import type { Row, Statement, StorePort } from './store-port.js';
 
@@ -26,10 +25,9 @@ const BATCH = 200;
 const BUSY_PAUSE_MS = 500;
 const IDLE_PAUSE_MS = 15_000;
 
-const TOTP = "json_extract(json, '$.totpKey')";
 const KEYS_IN_USE = `SELECT DISTINCT substr(value, 5, 8) AS id FROM (
-  SELECT * FROM (SELECT iif(number_hashes IS NULL, '', caller) AS value FROM calls ORDER BY opened_wall_ms DESC LIMIT 1000)
-  UNION ALL SELECT ${TOTP} FROM accounts) WHERE value GLOB 'enc:*'`;
+  SELECT iif(number_hashes IS NULL, '', caller) AS value FROM calls ORDER BY opened_wall_ms DESC LIMIT 1000)
+  WHERE value GLOB 'enc:*'`;
 
 interface Conversion {
   readonly find: string;
@@ -37,18 +35,6 @@ interface Conversion {
 }
 
 const CONVERSIONS: readonly Conversion[] = [
-  {
-    find: `SELECT json FROM accounts WHERE ${TOTP} NOT GLOB 'enc:*'`,
-    // The new revision makes each panel replace the copy in its cache file.
-    plan: (row, dataKey) => {
-      const json = String(row['json']);
-      const account = JSON.parse(json) as AccountRecord;
-      const revision = account.revision + 1;
-      const totpKey = dataKey.encrypt('accounts.totpKey', account.totpKey ?? '');
-      const sql = 'UPDATE accounts SET revision = ?, json = ? WHERE account_id = ? AND json = ?';
-      return [sql, revision, JSON.stringify({ ...account, totpKey, revision }), account.accountId, json];
-    },
-  },
   {
     find: `SELECT call_id, revision, caller, dialled FROM calls WHERE ${IN_CLEAR.calls}`,
     plan: (row, dataKey) => {
@@ -91,7 +77,7 @@ export class FieldUpkeep {
     this.#options = options;
   }
 
-  /** IDs of the keys that the accounts or the latest 1,000 calls use and that this node lacks. */
+  /** IDs of the keys that the latest 1,000 calls use and that this node lacks. */
   get unknownKeyIds(): readonly string[] {
     return this.#unknownKeyIds;
   }

@@ -30,6 +30,7 @@ import { SUPERVISION_TABLES } from './supervision-tables.js';
 import { SURGE_TABLES } from './surge-tables.js';
 import { SURVEY_TABLES } from './survey-tables.js';
 import { TICKET_TABLES, VOICEMAIL_LISTENERS } from './ticket-tables.js';
+import { OPERATION_START } from './seals/sealed-tables.js';
 
 export interface Migration {
   readonly version: number;
@@ -445,6 +446,26 @@ const SITE_MERGES = [
   "CREATE INDEX campaign_recipients_held ON campaign_recipients (result) WHERE result = 'held'",
 ];
 
+/** The authentic versions of the rows that grant authority (cluster/store/seals). */
+const SEALS = [
+  `CREATE TABLE sealed_rows (
+  seq INTEGER PRIMARY KEY AUTOINCREMENT,
+  table_name TEXT NOT NULL,
+  row_id TEXT NOT NULL,
+  body TEXT NOT NULL,
+  seal TEXT NOT NULL UNIQUE
+)`,
+  'CREATE INDEX sealed_rows_row ON sealed_rows (table_name, row_id)',
+  `CREATE INDEX operations_started ON operations (${OPERATION_START})`,
+  'ALTER TABLE panel_nodes ADD COLUMN signature TEXT',
+  `CREATE TABLE phone_approvals (
+  mac TEXT NOT NULL PRIMARY KEY,
+  address TEXT NOT NULL,
+  key_id TEXT NOT NULL,
+  until_wall_ms INTEGER NOT NULL
+)`,
+];
+
 export const MIGRATIONS: readonly Migration[] = [
   {
     version: 1,
@@ -529,6 +550,7 @@ export const MIGRATIONS: readonly Migration[] = [
   { version: 39, statements: VOICEMAIL_LISTENERS },
   { version: 40, statements: [...HIS_MERGE_TABLES, ...HIS_REVIEW_PARTS, RELEASED_REMINDERS] },
   { version: 41, statements: IDENTITY_LEVELS },
+  { version: 42, statements: SEALS },
 ];
 
 const SCHEMA_VERSION =

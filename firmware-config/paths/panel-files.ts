@@ -30,6 +30,8 @@ export interface PanelFiles {
   readonly attachments: string;
   /** The last known accounts, including password hashes. */
   readonly accountsCache: string;
+  /** The folder with the last valid version of each sealed row. */
+  readonly sealedRows: string;
   /**
    * Custom recordings that replace built-in prompts, named by content as `<sha256>.wav`. Call control and rtpengine
    * read them.
@@ -68,6 +70,7 @@ export function panelFiles(node: NodeConfig): PanelFiles {
     alerts: `${folder}/alerts.json`,
     attachments: `${folder}/attachments`,
     accountsCache: `${folder}/accounts.json`,
+    sealedRows: `${folder}/sealed-rows`,
     recordings: `${node.paths.data}/prompts`,
     recordingsIndex: `${node.paths.data}/prompts/index.json`,
     firstCodeKey: `${secretsFolder}/first-code-key`,

@@ -18,6 +18,11 @@ export function dataKeyFile(node: NodeConfig, user: 'calls' | 'business' | 'admi
   return `${pkiFolder(node)}/${user}-data-key`;
 }
 
+/** Only the panel may read it. */
+export function sealKeyFile(node: NodeConfig): string {
+  return `${pkiFolder(node)}/admin-seal-key`;
+}
+
 type TlsFiles = ReturnType<typeof pkiFiles>;
 
 export function rqlitedFiles(node: NodeConfig): {

@@ -6,6 +6,7 @@ import type { StoreUser } from '../paths/store-files.js';
 import { certifyKey, deriveKey, deriveRaftCa, issueCertificate, RAFT_NAME } from '../secrets/cluster-ca.js';
 import type { DerivedCertificate } from '../secrets/deterministic-certificate.js';
 import { deriveStorePassword, renderStoreUsers } from '../secrets/store-users.js';
+import { deriveSealKey } from '../secrets/seal-key.js';
 import type { RenderedFile } from './render-node.js';
 
 export interface PkiRequest {
@@ -21,6 +22,8 @@ export interface PkiRequest {
   readonly publicKeys?: Readonly<Record<PkiService, string>>;
   /** The private key from which the Raft CA and the store's passwords are derived. Default: the CA's. */
   readonly storeKey?: string;
+  /** The content of the seal key's file. By default, it is derived from the CA's key. */
+  readonly sealKey?: string | undefined;
 }
 
 /**
@@ -36,6 +39,7 @@ export function renderPki({
   nowWallMs,
   publicKeys,
   storeKey = ca.key,
+  sealKey = deriveSealKey(ca),
 }: PkiRequest): readonly RenderedFile[] {
   const { role } = getHost(site, hostId);
   const secret = (name: string, content: string): RenderedFile => ({
@@ -73,6 +77,7 @@ export function renderPki({
     ...(role === 'full'
       ? ['calls', 'business', 'admin'].map((user) => secret(`${user}-data-key`, dataKey))
       : []),
+    ...(role === 'full' ? [secret('admin-seal-key', sealKey)] : []),
     secret('store-users.json', renderStoreUsers({ key: storeKey })),
     ...users.flatMap((user) => [
       ...issue(user),

@@ -1,5 +1,5 @@
 /** Settings shared by the services of a node. Pure. */
-import { dataKeyFile, storeLogin, type StoreUser } from '../paths/store-files.js';
+import { dataKeyFile, sealKeyFile, storeLogin, type StoreUser } from '../paths/store-files.js';
 import type { NodeConfig } from '../schema/node.js';
 import type { Command, ServiceSpec } from './service-spec.js';
 
@@ -98,7 +98,7 @@ export function grantStoreLogin(node: NodeConfig, user: StoreUser, group: string
   const { key, password } = storeLogin(node, user);
   const dataKey =
     user === 'calls' || user === 'business' || user === 'admin' ? [dataKeyFile(node, user)] : [];
-  return grantSecrets(group, key, password, ...dataKey);
+  return grantSecrets(group, key, password, ...dataKey, ...(user === 'admin' ? [sealKeyFile(node)] : []));
 }
 
 /**

@@ -1,6 +1,6 @@
 /**
  * Writes and opens backup files. A backup is a signed and encrypted OpenPGP message that holds a gzipped tar archive of
- * `manifest.json`, `prompts/<SHA-256>.wav` and `store.sqlite`, in that order.
+ * `manifest.json`, `sealed-rows.json`, `prompts/<SHA-256>.wav` and `store.sqlite`, in that order.
  */
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
@@ -18,6 +18,9 @@ import { downloadDatabase } from '../../cluster/store/database-file.js';
 import { applyMigrations } from '../../cluster/store/migrations.js';
 import { readLogin } from '../../cluster/store/open-store.js';
 import type { StorePort } from '../../cluster/store/store-port.js';
+import type { Seals } from '../../cluster/store/seals/seals.js';
+import { exportSealed, readUnsealed } from '../../cluster/store/seals/seal-upkeep.js';
+import type { RowVersion } from '../../cluster/store/seals/row-version.js';
 import { ID_PATTERN, type BackupFolder } from './backup-folder.js';
 import type { BackupHost } from './backup-host.js';
 import { backupErrors } from './errors.js';
@@ -35,6 +38,7 @@ export interface BackupFileOptions {
   readonly host: BackupHost;
   readonly folder: BackupFolder;
   readonly prompts: PromptFiles;
+  readonly seals: Seals;
   readonly release: string;
   readonly clock: Clock;
 }
@@ -48,6 +52,8 @@ const MANIFEST = {
   /** The SHA-256 of the cluster CA's certificate. */
   ca: schema.text(64),
   storeBytes: schema.integer(0),
+  /** Absent in a backup of release 1.0. */
+  sealedBytes: schema.optional(schema.integer(0)),
   prompts: schema.array(schema.text(64)),
 };
 type Manifest = schema.ObjectOf<typeof MANIFEST>;
@@ -58,6 +64,8 @@ export interface OpenedBackup {
   readonly isOfOtherCa: boolean;
   /** A copy with this release's schema, which may be changed. */
   readonly store: StorePort;
+  /** The rows that grant authority, as the panel had verified them. The copy's own may be forged. */
+  readonly sealed: readonly RowVersion[];
   readonly calls: number;
   readonly accounts: number;
   readonly readPrompt: (sha256: string) => Promise<Buffer>;
@@ -106,7 +114,7 @@ async function readCa({ login }: BackupHost): Promise<string> {
  * @throws STORE_UNAVAILABLE
  */
 export async function writeBackupFile(
-  { host, prompts, release }: BackupFileOptions,
+  { host, prompts, seals, release }: BackupFileOptions,
   request: Pick<Manifest, 'backupId' | 'createdWallMs'> & { readonly key: BackupKey; readonly work: string },
   signal: AbortSignal,
 ): Promise<string> {
@@ -124,6 +132,8 @@ export async function writeBackupFile(
     await writeFile(`${work}/prompts/${sha256}.wav`, wav);
     included.push(sha256);
   }
+  const sealed = JSON.stringify(await exportSealed(seals));
+  await writeFile(`${work}/sealed-rows.json`, sealed, { mode: 0o600 });
   const manifest: Manifest = {
     format: FORMAT,
     backupId,
@@ -132,10 +142,14 @@ export async function writeBackupFile(
     createdWallMs,
     ca: await readCa(host),
     storeBytes: (await stat(`${work}/store.sqlite`)).size,
+    sealedBytes: Buffer.byteLength(sealed),
     prompts: included,
   };
   await writeFile(`${work}/manifest.json`, `${JSON.stringify(manifest, null, 2)}\n`);
-  const archive = tar(['-czf', '-', '-C', work, 'manifest.json', 'prompts', 'store.sqlite'], signal);
+  const archive = tar(
+    ['-czf', '-', '-C', work, 'manifest.json', 'sealed-rows.json', 'prompts', 'store.sqlite'],
+    signal,
+  );
   const file = createWriteStream(`${work}/backup`, { mode: 0o600, flush: true });
   await pipeline((await loadOpenPgp()).encryptBackup(archive, key), file, { signal });
   await rm(`${work}/store.sqlite`);
@@ -230,9 +244,13 @@ export async function openBackupFile(
     trial = await startTrialStore(host, work, clock);
     await trial.load(member('store.sqlite', manifest.storeBytes), signal);
     const counts = await checkDatabase(trial.store, clock);
+    const sealed =
+      manifest.sealedBytes === undefined
+        ? await readUnsealed(trial.store, manifest.createdWallMs)
+        : (JSON.parse(await text(member('sealed-rows.json', manifest.sealedBytes))) as readonly RowVersion[]);
     const isOfOtherCa = manifest.ca !== (await readCa(host));
     signal.throwIfAborted();
-    return { ...counts, manifest, keyId, isOfOtherCa, store: trial.store, readPrompt, close };
+    return { ...counts, manifest, keyId, isOfOtherCa, store: trial.store, sealed, readPrompt, close };
   } catch (error) {
     await close();
     throw explain(error);

@@ -254,6 +254,8 @@ export function restorePlan(services: BackupServices): Plan {
     const former = keys.map((key) => key.dataKey).join('\n');
     const restorer = new Restorer({
       backup: backup.store,
+      sealed: backup.sealed,
+      seals: services.seals,
       createdWallMs: backup.manifest.createdWallMs,
       formerKey: former.trim() === '' ? undefined : DataKey.parse(former),
       store,

@@ -3,6 +3,8 @@
  * others are kept.
  */
 import type { MergeRule } from '../../cluster/dr/salvage.js';
+import type { Row } from '../../cluster/store/store-port.js';
+import { OVERRIDE_ID_PREFIX, type ApprovalRecord } from '../../cluster/store/identity/identity-port.js';
 
 /** These tables describe the present, or have their own procedure. */
 export const NOT_COPIED: readonly string[] = [
@@ -17,6 +19,7 @@ export const NOT_COPIED: readonly string[] = [
   'his_lookup',
   'his_messages',
   'panel_nodes',
+  'phone_approvals',
   'provisioning_requests',
   'replica_checks',
   'replica_samples',
@@ -30,6 +33,7 @@ export const NOT_COPIED: readonly string[] = [
   'report_trunk_days',
   'risk_revision',
   'schema_version',
+  'sealed_rows',
   'seat_logins',
   'sip_login_failures',
   'site_lease',
@@ -63,7 +67,6 @@ export const PROTECTIONS: readonly string[] = [
 /** Orders the versions of a row, in addition to the rules of cluster/dr/salvage.ts. The later version stays. */
 export const VERSIONS: Readonly<Record<string, Omit<MergeRule, 'since'>>> = {
   approvals: { version: ['revision'] },
-  legal_holds: { version: ['released_wall_ms'] },
 };
 
 const PLANNED = 'SELECT fingerprint FROM key_destructions WHERE certificate IS NULL';
@@ -82,8 +85,6 @@ export const DROP_UNFINISHED: readonly string[] = [
   "UPDATE sms_messages SET state = 'unknown', problem = 'restored from a backup' WHERE state IN ('waiting', 'sending')",
   "UPDATE outbound_calls SET state = 'unknown', problem = 'restored from a backup' WHERE state IN ('waiting', 'calling')",
   "UPDATE conversations SET state = 'ended', ended_by = 'timeout', ended_wall_ms = changed_wall_ms, callback = NULL WHERE state <> 'ended'",
-  // The backup may lack a revocation or a withdrawn consent, so a lost agreement needs two people's approval again.
-  'UPDATE sharing_agreements SET hospital_signature = NULL, changed_wall_ms = 0 WHERE revoked_wall_ms IS NULL',
   'UPDATE report_schedules SET due_wall_ms = 0',
   "UPDATE surges SET ended_wall_ms = COALESCE(ended_wall_ms, started_wall_ms), notified = 'end'",
   `UPDATE campaign_recipients SET news = NULL, delivery_id = NULL, state = 'unknown', result = 'noOutcome',
@@ -94,3 +95,17 @@ export const DROP_UNFINISHED: readonly string[] = [
   "DELETE FROM backup_settings WHERE name <> 'schedule'",
   "UPDATE alerts SET body = json_set(body, '$.clearedWallMs', raised_wall_ms) WHERE json_extract(body, '$.clearedWallMs') IS NULL",
 ];
+
+/** Like `DROP_UNFINISHED`, for a sealed row that the store lacks. Returns undefined if it must not be restored. */
+export function findRestorable(table: string, row: Row, nowWallMs: number): Row | undefined {
+  if (table === 'approvals' && !String(row['approval_id']).startsWith(OVERRIDE_ID_PREFIX)) {
+    // It may have been used or withdrawn since.
+    const approval = JSON.parse(String(row['json'])) as ApprovalRecord;
+    const expiresWallMs = Math.min(approval.expiresWallMs, Math.floor(nowWallMs));
+    return { ...row, json: JSON.stringify({ ...approval, expiresWallMs }) };
+  }
+  if (table === 'operations' && (row['state'] === 'running' || row['state'] === 'undoing')) return undefined;
+  // The backup may lack a revocation or a withdrawn consent, so a lost agreement needs two people's approval again.
+  const isInForce = table === 'sharing_agreements' && row['revoked_wall_ms'] === null;
+  return isInForce ? { ...row, hospital_signature: null, changed_wall_ms: 0 } : row;
+}

@@ -18,13 +18,33 @@ import {
 import type { AccountRecord } from '../../cluster/store/identity/identity-port.js';
 import { retryDuringElection } from '../../cluster/store/retry-during-election.js';
 import type { Row, SqlValue, Statement, StorePort } from '../../cluster/store/store-port.js';
+import type { Seals } from '../../cluster/store/seals/seals.js';
+import {
+  accountOf,
+  accountRowOf,
+  isHistory,
+  isSealedTable,
+  renameAccount,
+} from '../../cluster/store/seals/sealed-tables.js';
+import { checkSeals } from '../../cluster/store/seals/seal-upkeep.js';
+import { includes, mergeRows, type RowVersion } from '../../cluster/store/seals/row-version.js';
 import type { Findings } from '../runner/plan.js';
-import { DROP_UNFINISHED, NOT_COPIED, PROTECTIONS, SETTINGS, VERSIONS } from './restore-rules.js';
 import { decideRestored } from '../../cluster/store/identity/account-trust.js';
+import {
+  DROP_UNFINISHED,
+  findRestorable,
+  NOT_COPIED,
+  PROTECTIONS,
+  SETTINGS,
+  VERSIONS,
+} from './restore-rules.js';
 
 export interface RestorerOptions {
   /** The temporary copy, which is changed. */
   readonly backup: StorePort;
+  /** The backup's sealed rows. */
+  readonly sealed: readonly RowVersion[];
+  readonly seals: Seals;
   readonly createdWallMs: number;
   readonly store: StorePort;
   readonly dataKey: DataKeyPort;
@@ -38,10 +58,6 @@ const DEADLINE_MS = 600_000;
 /** A write blocks all others, and a large Raft entry delays the heartbeats. */
 const BATCH_BYTES = 256 * 1024;
 const CLOCK_MARGIN_MS = 86_400_000;
-const NAME_LENGTH_KEPT = 24;
-
-const accountsOf = (rows: readonly Row[]): AccountRecord[] =>
-  rows.map((row) => JSON.parse(String(row['json'])) as AccountRecord);
 
 function planInsert(
   { name, columns }: Table,
@@ -91,12 +107,13 @@ export class Restorer {
    * @param cached The accounts in this panel's cache, which outlives a lost store.
    */
   async restoreAccess(cached: readonly AccountRecord[]): Promise<Findings> {
-    const { backup, createdWallMs } = this.#options;
+    const { sealed, seals, createdWallMs } = this.#options;
+    // What the panel still has is later than the backup.
+    await checkSeals(seals, () => undefined);
     const restoredRows = await this.#copyTables((name) => PROTECTIONS.includes(name));
-    const read = (store: StorePort): Promise<readonly Row[]> =>
-      store.query(['SELECT json FROM accounts'], 'weak', DEADLINE_MS);
-    const saved = accountsOf((await read(backup)).map((row) => this.#convert(row)));
-    const present = accountsOf(await read(this.#store));
+    const versions = sealed.filter(({ table }) => table === 'accounts');
+    const saved = versions.flatMap(({ row }) => (row === null ? [] : accountOf(this.#convert(row))));
+    const present = (await seals.read('accounts', 'latest')).map(accountOf);
     const latest = new Map<string, AccountRecord>();
     for (const account of [...saved, ...present, ...cached])
       if (account.revision >= (latest.get(account.accountId)?.revision ?? 0))
@@ -105,21 +122,24 @@ export class Restorer {
     const all = decideRestored([...present, ...cached], [...latest.values()]);
     const renamed: string[] = [];
     const accounts = all.map((account) => {
-      const { name, revision, accountId } = account;
-      if (all.find((one) => one.name === name) === account) return account;
-      const newName = `${name.slice(0, NAME_LENGTH_KEPT)}-${accountId.slice(-4).toLowerCase()}`;
-      renamed.push(newName);
-      return { ...account, name: newName, revision: revision + 1 };
+      if (all.find((one) => one.name === account.name) === account) return account;
+      const next = renameAccount(account);
+      renamed.push(next.name);
+      return next;
     });
     const changed = accounts.filter(
       ({ accountId, revision }) =>
         !present.some((one) => one.accountId === accountId && one.revision >= revision),
     );
-    const sql = `INSERT INTO accounts (account_id, name, revision, json) VALUES (?, ?, ?, ?) ON CONFLICT (account_id)
-      DO UPDATE SET name = excluded.name, revision = excluded.revision, json = excluded.json WHERE excluded.revision > revision`;
     for (const account of changed.toReversed()) {
-      const { accountId, name, revision } = account;
-      await this.#store.execute([[sql, accountId, name, revision, JSON.stringify(account)]], DEADLINE_MS);
+      const row = accountRowOf(account);
+      const after = versions.find((one) => one.row?.['account_id'] === account.accountId)?.counters ?? {};
+      await seals.update(
+        'accounts',
+        row,
+        (known) => (Number(known?.['revision'] ?? 0) < account.revision ? row : known),
+        { after },
+      );
     }
     return this.#withProblems({
       restoredAccounts: changed.length,
@@ -243,9 +263,39 @@ export class Restorer {
   }
 
   /** @returns The number of rows that were added or changed. */
+  async #copySealed(isWanted: (name: string) => boolean): Promise<number> {
+    const { sealed, seals, clock, signal } = this.#options;
+    let count = 0;
+    for (const { table, id, counters, row } of sealed) {
+      signal.throwIfAborted();
+      if (
+        row === null ||
+        !isWanted(table) ||
+        NOT_COPIED.includes(table) ||
+        isHistory(table, row, clock.wallMs())
+      )
+        continue;
+      const isSuperseded = (): boolean =>
+        includes(seals.options.ledger.entries(table).get(id)?.version.counters ?? {}, counters);
+      const isSettings = SETTINGS.includes(table);
+      if (!isSettings && !seals.isOpen && isSuperseded()) continue;
+      const saved = findRestorable(table, this.#convert(row), clock.wallMs());
+      if (saved === undefined) continue;
+      let before: Row | undefined;
+      const change = (known: Row | undefined): Row => {
+        before = known;
+        if (known === undefined || isSettings) return saved;
+        return seals.isOpen || isSuperseded() ? known : (mergeRows(table, known, saved) ?? known);
+      };
+      if ((await seals.update(table, saved, change, { after: counters })) !== before) count += 1;
+    }
+    return count;
+  }
+
+  /** @returns The number of rows that were added or changed. */
   async #copyTables(isWanted: (name: string) => boolean): Promise<number> {
     const stores = { outdated: this.#options.backup, current: this.#store };
-    let count = 0;
+    let count = await this.#copySealed(isWanted);
     const present = await readTables(stores.current);
     for (const saved of await readTables(stores.outdated)) {
       const { name } = saved;
@@ -259,6 +309,7 @@ export class Restorer {
       const rule = VERSIONS[name] ?? MERGE_RULES[name] ?? {};
       for await (const page of comparePages(stores, table)) {
         const differing = page
+          .filter(([row]) => !isSealedTable(name) || isHistory(name, row, this.#options.clock.wallMs()))
           .filter(
             ([row, known]) => known === undefined || columns.some((column) => row[column] !== known[column]),
           )

@@ -9,8 +9,10 @@ import { RqliteCdrs } from '../../cluster/store/cdr/rqlite-cdrs.js';
 import { RqliteSiteRecovery } from '../../cluster/store/cdr/rqlite-site-recovery.js';
 import { DataKey } from '../../cluster/store/data-key.js';
 import { FieldUpkeep } from '../../cluster/store/field-upkeep.js';
-import { RqliteIdentity } from '../../cluster/store/identity/rqlite-identity.js';
+import type { RqliteIdentity } from '../../cluster/store/identity/rqlite-identity.js';
 import { applyMigrations } from '../../cluster/store/migrations.js';
+import type { Seals } from '../../cluster/store/seals/seals.js';
+import { reencryptSealed } from '../../cluster/store/seals/seal-upkeep.js';
 import { LATEST_NUMBERS, withPlainNumbers } from '../../ops/cli/plain-numbers.js';
 import { FIRST_CODE, openPanel } from '../support/panel/open-panel.js';
 import { post, totpCodeOf } from '../support/panel/visit.js';
@@ -19,6 +21,7 @@ import { makeFolder } from '../support/store/make-folder.js';
 import { openCdrs } from '../support/store/open-call-records.js';
 import { startRqlited, type Rqlited } from '../support/store/rqlited-group.js';
 import { dataKey } from '../support/store/test-data-key.js';
+import { createSeals, identityOver } from '../support/store/test-seals.js';
 import { waitFor } from '../support/wait.js';
 
 const clock = new RealClock();
@@ -106,12 +109,14 @@ function openUpkeep(key: DataKey): FieldUpkeep {
 }
 
 spec('field encryption', { deadlineMs: 30_000 }, (it, before) => {
+  let seals: Seals;
   let accounts: RqliteIdentity;
 
   before({ deadlineMs: 30_000 }, async (t) => {
     rqlited = await startRqlited(t);
     await applyMigrations(rqlited.client, { nowWallMs: 0, deadlineMs });
-    accounts = new RqliteIdentity({ store: rqlited.client, clock, deadlineMs });
+    seals = createSeals(rqlited.client);
+    accounts = identityOver(seals);
   });
 
   it("keeps a caller's number and a TOTP secret out of the journal and the database file", async (t) => {
@@ -183,15 +188,16 @@ spec('field encryption', { deadlineMs: 30_000 }, (it, before) => {
     assert.equal(wrong.unknownKeyIds, dataKey.ids);
     assert.equal(await readNumbers('old', noKey), Array(3).fill('13700001111'));
     assert.is(await find('1111'), 'old');
-    assert.is((await dump('sql')).match(/13700001111|GEZDGNBV/g)?.length, 4);
+    assert.is((await dump('sql')).match(/13700001111|GEZDGNBV/g)?.length, 5);
 
     await openUpkeep(dataKey).turn();
+    await reencryptSealed(seals);
     assert.not.match(await dump('sql'), /13700001111|GEZDGNBV/);
     assert.equal(await readNumbers('old'), Array(3).fill('13700001111'));
     assert.is(await find('1111'), 'old');
     const converted = await accounts.findAccount('old');
     assert.equal(
-      [dataKey.decrypt('accounts.totpKey', converted?.totpKey ?? ''), converted?.revision],
+      [seals.decrypt('accounts.totpKey', converted?.totpKey ?? ''), converted?.revision],
       ['GEZDGNBVGY3TQOJQ', 2],
     );
   });

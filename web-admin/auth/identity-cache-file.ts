@@ -20,9 +20,15 @@ export class IdentityCacheFile implements CacheFilePort {
     }
   }
 
+  /** Returns the content if release 1.0 wrote it. That release drops the marker, also after a rollback. */
+  async findUnsealed(): Promise<IdentitySnapshot | undefined> {
+    const snapshot = await this.read();
+    return snapshot === undefined || 'hasSeals' in snapshot ? undefined : snapshot;
+  }
+
   /** Writes are serialised because they share one temporary file. */
   write(snapshot: IdentitySnapshot): Promise<void> {
-    const next = this.#last.then(() => this.#replace(JSON.stringify(snapshot)));
+    const next = this.#last.then(() => this.#replace(JSON.stringify({ ...snapshot, hasSeals: true })));
     this.#last = next.catch(() => undefined);
     return next;
   }

@@ -53,6 +53,7 @@ export interface IdentityOptions {
   readonly cache: IdentityCache;
   readonly store: IdentityPort;
   readonly dataKey: DataKeyPort;
+  readonly totpCipher: Pick<DataKeyPort, 'encrypt' | 'decrypt'>;
   readonly journal: Omit<IdentityJournalPort, 'audit'>;
   readonly auditLog: Pick<AuditPort, 'append'>;
   readonly tokens: SessionTokens;
@@ -270,18 +271,18 @@ export class Identity {
     const { account, claims } = session;
     const subjects = this.#subjects(account.name, address);
     this.#refuseLocked(subjects);
-    const { dataKey } = this.options;
+    const { totpCipher } = this.options;
     const enrolled =
       account.totpKey === undefined
         ? (await this.#findStep(claims, step)).totpKey
-        : dataKey.decrypt('accounts.totpKey', account.totpKey);
+        : totpCipher.decrypt('accounts.totpKey', account.totpKey);
     if (enrolled === undefined || !this.#isCodeRight(account.accountId, enrolled, code)) {
       this.#recordFailure(subjects);
       this.audit(account.accountId, 'login', account.name, 'refused', { factor: 'totp' });
       throw panelErrors.PANEL_WRONG_CODE();
     }
     if (account.totpKey !== undefined) return this.#open(session, 'totp', subjects);
-    const totpKey = dataKey.encrypt('accounts.totpKey', enrolled);
+    const totpKey = totpCipher.encrypt('accounts.totpKey', enrolled);
     const changed = await this.change(account, { totpKey }, account.accountId);
     return this.#open({ account: changed, claims }, 'totp', subjects);
   }
@@ -323,12 +324,12 @@ export class Identity {
     relyingParty: RelyingParty,
     address: string,
   ): Promise<boolean> {
-    const { dataKey, passkeys } = this.options;
+    const { totpCipher, passkeys } = this.options;
     const subjects = this.#subjects(account.name, address);
     this.#refuseLocked(subjects);
     let isRight: boolean;
     if (typeof proof === 'string') {
-      const key = account.totpKey && dataKey.decrypt('accounts.totpKey', account.totpKey);
+      const key = account.totpKey && totpCipher.decrypt('accounts.totpKey', account.totpKey);
       isRight = key !== undefined && this.#isCodeRight(account.accountId, key, proof);
     } else {
       const { challenge } = await this.#findStep(claims, proof.step);

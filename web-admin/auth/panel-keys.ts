@@ -22,23 +22,20 @@ export async function openPanelKeys(path: string): Promise<PanelKeys> {
 }
 
 const RETRY_MS = 2000;
+const REPEAT_MS = 10_000;
 
-/**
- * Retries `work` until it succeeds or `signal` is aborted. Used to publish this panel's keys, which the other panels
- * need, in the store.
- */
-export async function retryUntilDone(
+/** Repeats `work` until `signal` is aborted, and sooner after a failure. It keeps this panel's keys published. */
+export async function keepRepeating(
   work: () => Promise<void>,
   clock: Clock,
   signal: AbortSignal,
 ): Promise<void> {
   while (!signal.aborted) {
-    try {
-      await work();
-      return;
-    } catch {
-      await clock.sleep(RETRY_MS, signal).catch(() => undefined);
-    }
+    const pauseMs = await work().then(
+      () => REPEAT_MS,
+      () => RETRY_MS,
+    );
+    await clock.sleep(pauseMs, signal).catch(() => undefined);
   }
 }
 

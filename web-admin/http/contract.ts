@@ -48,6 +48,7 @@ import { INBOX_API } from '../features/inbox/api.js';
 import { SCREEN_POP_API } from '../features/screen-pop/api.js';
 import { SESSION_API } from '../features/login/api.js';
 import { SETTINGS_API } from '../features/settings/api.js';
+import { SEALS_API } from '../features/seals/api.js';
 import { SPEECH_API } from '../features/speech/api.js';
 import { SITE_API } from '../features/nodes/api.js';
 import { TICKETS_API } from '../features/tickets/api.js';
@@ -62,6 +63,7 @@ export const CONTRACT = {
   ...ACCESS_REPORT_API,
   ...SHARING_API,
   ...RISK_API,
+  ...SEALS_API,
   ...SURGE_API,
   ...SURVEYS_API,
   ...CONSENTS_API,

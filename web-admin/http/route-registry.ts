@@ -8,6 +8,7 @@ import type { CdrReadPort } from '../../cluster/store/cdr/cdr-read-port.js';
 import type { Log } from '../../cluster/base/log.js';
 import type { Credentials } from '../../cluster/pki/credentials.js';
 import type { StorePort } from '../../cluster/store/store-port.js';
+import type { Seals } from '../../cluster/store/seals/seals.js';
 import type { PromptFiles } from '../../ops/backup/backup-file.js';
 import type { BackupHost } from '../../ops/backup/backup-host.js';
 import type { Task } from '../../ops/schedule/schedule.js';
@@ -56,6 +57,8 @@ export interface PanelDependencies {
   readonly store: StorePort;
   /** For patient data in those tables. */
   readonly dataKey: DataKeyPort;
+  /** For the tables whose rows grant authority. */
+  readonly seals: Seals;
   /** Runs drills, DR promotion and other plans. */
   readonly operations: Operations;
   /** Returns the store of one node, without failover to another. */

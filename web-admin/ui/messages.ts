@@ -104,6 +104,8 @@ import { en as settingsEn } from '../features/settings/messages.en.js';
 import { zh as settingsZh } from '../features/settings/messages.zh.js';
 import { en as setupEn } from '../features/setup/messages.en.js';
 import { zh as setupZh } from '../features/setup/messages.zh.js';
+import { en as sealsEn } from '../features/seals/messages.en.js';
+import { zh as sealsZh } from '../features/seals/messages.zh.js';
 import { en as speechEn } from '../features/speech/messages.en.js';
 import { zh as speechZh } from '../features/speech/messages.zh.js';
 import { en as staffingEn } from '../features/staffing/messages.en.js';
@@ -128,6 +130,7 @@ export const zh = {
   ...accessReportZh,
   ...sharingZh,
   ...riskZh,
+  ...sealsZh,
   ...surgeZh,
   ...surveysZh,
   ...consentsZh,
@@ -188,6 +191,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...accessReportEn,
   ...sharingEn,
   ...riskEn,
+  ...sealsEn,
   ...surgeEn,
   ...surveysEn,
   ...consentsEn,

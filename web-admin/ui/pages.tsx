@@ -42,6 +42,7 @@ import {
   RollbackOutlined,
   SaveOutlined,
   ScheduleOutlined,
+  SecurityScanOutlined,
   SettingOutlined,
   ShareAltOutlined,
   SignatureOutlined,
@@ -69,6 +70,7 @@ import { CAMPAIGN_VIEWERS } from '../features/campaigns/model/roles.ts';
 import { SMS_VIEWERS } from '../features/sms/model/roles.ts';
 import { SHARING_READERS } from '../features/sharing/model/roles.ts';
 import { RISK_VIEWERS } from '../features/risk/model/roles.ts';
+import { SEAL_READERS } from '../features/seals/model/roles.ts';
 import { SURGE_MANAGERS } from '../features/surge/model/roles.ts';
 import { SURVEY_VIEWERS } from '../features/surveys/model/roles.ts';
 import { CONSENT_VIEWERS } from '../features/consents/model/roles.ts';
@@ -507,6 +509,14 @@ export const PAGES: readonly Page[] = [
     icon: <FileDoneOutlined />,
     component: lazyPage(() => import('../features/compliance/ui/compliance-page.tsx')),
     roles: COMPLIANCE_READERS,
+  },
+  {
+    route: 'integrity',
+    group: 'compliance',
+    title: 'nav.seals',
+    icon: <SecurityScanOutlined />,
+    component: lazyPage(() => import('../features/seals/ui/seals-page.tsx')),
+    roles: SEAL_READERS,
   },
   {
     route: 'keys',

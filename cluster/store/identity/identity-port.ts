@@ -2,6 +2,7 @@
  * Panel accounts and related data, shared by all nodes. Reads use the local replica, so they may be stale but work
  * without a leader. Times are wall-clock milliseconds.
  */
+import type { Signature } from '../../pki/signature.js';
 
 export interface PasskeyRecord {
   /** base64url */
@@ -71,7 +72,7 @@ export interface AccountRecord {
   readonly isPasswordGiven?: boolean;
   /** Undefined for a local account. */
   readonly origin?: AccountOrigin;
-  /** In base 32, encrypted with the site data key. Undefined until the user has enrolled. */
+  /** In base 32, encrypted with the seal key. Undefined until the user has enrolled. */
   readonly totpKey?: string | undefined;
   readonly passkeys: readonly PasskeyRecord[];
   /** For an API account: the SHA-256 of its API key, in hexadecimal. */
@@ -90,6 +91,8 @@ export interface PanelNodeRecord {
   readonly tokenKey: string;
   /** Certificate that verifies the node's TLS connections (PEM). */
   readonly certificate: string;
+  /** By the panel's cluster key, over the other fields. Release 1.0 has none. */
+  readonly signature?: Signature;
 }
 
 /** Revokes the tokens of one session, or of all sessions of an account, that were issued before `beforeWallMs`. */
@@ -140,7 +143,7 @@ export interface IdentitySnapshot {
   readonly approvals: readonly ApprovalRecord[];
 }
 
-/** Cut-off times. Older records are omitted. */
+/** Cut-off times. Older records may be omitted. */
 export interface SnapshotSince {
   /** Applies to session revocations. Account revocations are few and are always read. */
   readonly revokedWallMs: number;

@@ -1,32 +1,39 @@
-/** Stores accounts, the panels' node keys, revocations and approvals in rqlite. */
-import type { Clock } from '../../base/clock.js';
-import {
-  OVERRIDE_ID_PREFIX,
-  type AccountRecord,
-  type ApprovalRecord,
-  type SnapshotSince,
-  type IdentitySnapshot,
-  type IdentityPort,
-  type PanelNodeRecord,
+/** Stores accounts, the panels' node keys, revocations and approvals as sealed rows. */
+import type { Signature } from '../../pki/signature.js';
+import { isSameRow } from '../seals/row-version.js';
+import { accountOf, accountRowOf } from '../seals/sealed-tables.js';
+import type { Seals } from '../seals/seals.js';
+import type { Row, Statement } from '../store-port.js';
+import type {
+  AccountRecord,
+  ApprovalRecord,
+  SnapshotSince,
+  IdentitySnapshot,
+  IdentityPort,
+  PanelNodeRecord,
 } from './identity-port.js';
-import { retryDuringElection } from '../retry-during-election.js';
-import type { ReadLevel, Row, Statement, StorePort } from '../store-port.js';
 
 export interface RqliteIdentityOptions {
-  readonly store: StorePort;
-  readonly clock: Clock;
-  /** Timeout for each request. */
-  readonly deadlineMs: number;
+  readonly seals: Seals;
+  /** Returns the records that belong to the site's panels. */
+  readonly selectTrusted: (nodes: readonly PanelNodeRecord[]) => Promise<readonly PanelNodeRecord[]>;
 }
 
-/** An account is stored as JSON, because it is always read whole and is searched only by name. */
-const ADD = 'INSERT INTO accounts (account_id, name, revision, json)';
-const CONFLICT = 'ON CONFLICT DO NOTHING';
-const REVOKED = `SELECT * FROM session_revocations
-  WHERE before_wall_ms >= ? OR subject IN (SELECT account_id FROM accounts)`;
-const APPROVALS = `SELECT json FROM approvals WHERE requested_wall_ms >= ? OR approval_id GLOB '${OVERRIDE_ID_PREFIX}*'`;
+/** An old revocation has no seal. It can only end a wallboard's session. */
+const OF_ACCOUNTS: Statement = [
+  'SELECT * FROM session_revocations WHERE subject IN (SELECT account_id FROM accounts)',
+];
 
-const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
+const approvalOf = (row: Row): ApprovalRecord => JSON.parse(String(row['json'])) as ApprovalRecord;
+
+function nodeOf({ node_id, token_key, certificate, signature }: Row): PanelNodeRecord {
+  return {
+    nodeId: String(node_id),
+    tokenKey: String(token_key),
+    certificate: String(certificate),
+    ...(typeof signature === 'string' ? { signature: JSON.parse(signature) as Signature } : {}),
+  };
+}
 
 export class RqliteIdentity implements IdentityPort {
   readonly #options: RqliteIdentityOptions;
@@ -35,86 +42,77 @@ export class RqliteIdentity implements IdentityPort {
     this.#options = options;
   }
 
-  async readSnapshot({ revokedWallMs, requestedWallMs }: SnapshotSince): Promise<IdentitySnapshot> {
+  async readSnapshot({ revokedWallMs }: SnapshotSince): Promise<IdentitySnapshot> {
+    const { seals, selectTrusted } = this.#options;
     const [accounts, nodes, revocations, approvals] = await Promise.all([
-      this.#query(['SELECT json FROM accounts ORDER BY name'], 'none'),
-      this.#query(['SELECT node_id, token_key, certificate FROM panel_nodes'], 'none'),
-      this.#query([REVOKED, revokedWallMs], 'none'),
-      this.#query([APPROVALS, requestedWallMs], 'none'),
+      seals.read('accounts', 'none'),
+      seals.read('panel_nodes', 'none'),
+      seals.readWithHistory('session_revocations', OF_ACCOUNTS),
+      seals.read('approvals', 'none'),
     ]);
+    const accountIds = new Set(accounts.map((row) => row['account_id']));
     return {
-      accounts: accounts.map((row) => JSON.parse(textOf(row['json'])) as AccountRecord),
-      nodes: nodes.map((row) => ({
-        nodeId: textOf(row['node_id']),
-        tokenKey: textOf(row['token_key']),
-        certificate: textOf(row['certificate']),
-      })),
-      revocations: revocations.map((row) => ({
-        subject: textOf(row['subject']),
-        beforeWallMs: Number(row['before_wall_ms']),
-      })),
-      approvals: approvals.map((row) => JSON.parse(textOf(row['json'])) as ApprovalRecord),
+      accounts: accounts.map(accountOf),
+      nodes: await selectTrusted(nodes.map(nodeOf)),
+      revocations: revocations
+        .map((row) => ({ subject: String(row['subject']), beforeWallMs: Number(row['before_wall_ms']) }))
+        .filter(({ subject, beforeWallMs }) => beforeWallMs >= revokedWallMs || accountIds.has(subject)),
+      approvals: approvals.map(approvalOf),
     };
   }
 
   async findAccount(accountId: string): Promise<AccountRecord | undefined> {
-    const [row] = await this.#query(['SELECT json FROM accounts WHERE account_id = ?', accountId], 'weak');
-    return row === undefined ? undefined : (JSON.parse(textOf(row['json'])) as AccountRecord);
+    const row = (await this.#options.seals.read('accounts', 'weak')).find(
+      (one) => one['account_id'] === accountId,
+    );
+    return row && accountOf(row);
   }
 
-  async addFirst(account: AccountRecord): Promise<boolean> {
-    const { accountId, name, revision } = account;
-    const select = 'SELECT ?, ?, ?, ? WHERE NOT EXISTS (SELECT 1 FROM accounts)';
-    await this.#execute([
-      [`${ADD} ${select} ${CONFLICT}`, accountId, name, revision, JSON.stringify(account)],
-    ]);
-    return this.#has(account);
+  addFirst(account: AccountRecord): Promise<boolean> {
+    return this.#add(account, () => true, ['NOT EXISTS (SELECT 1 FROM accounts)']);
   }
 
-  async add(account: AccountRecord): Promise<boolean> {
-    const { accountId, name, revision } = account;
-    await this.#execute([
-      [`${ADD} VALUES (?, ?, ?, ?) ${CONFLICT}`, accountId, name, revision, JSON.stringify(account)],
+  add(account: AccountRecord): Promise<boolean> {
+    const { name } = account;
+    return this.#add(account, (other) => other['name'] === name, [
+      'NOT EXISTS (SELECT 1 FROM accounts WHERE name = ?)',
+      name,
     ]);
-    return this.#has(account);
   }
 
   async replace(account: AccountRecord): Promise<boolean> {
-    const { accountId, revision } = account;
-    const sql = 'UPDATE accounts SET revision = ?, json = ? WHERE account_id = ? AND revision = ?';
-    await this.#execute([[sql, revision, JSON.stringify(account), accountId, revision - 1]]);
-    return this.#has(account);
+    const row = accountRowOf(account);
+    const stored = await this.#options.seals.update('accounts', row, (known) =>
+      known?.['revision'] === account.revision - 1 ? row : known,
+    );
+    return isSameRow(row, stored ?? null);
   }
 
-  async putNode({ nodeId, tokenKey, certificate }: PanelNodeRecord): Promise<void> {
-    const sql = `INSERT INTO panel_nodes (node_id, token_key, certificate) VALUES (?, ?, ?)
-      ON CONFLICT (node_id) DO UPDATE SET token_key = excluded.token_key, certificate = excluded.certificate`;
-    await this.#execute([[sql, nodeId, tokenKey, certificate]]);
+  putNode({ nodeId, tokenKey, certificate, signature }: PanelNodeRecord): Promise<void> {
+    const row = { node_id: nodeId, token_key: tokenKey, certificate, signature: JSON.stringify(signature) };
+    return this.#options.seals.put('panel_nodes', row);
   }
 
   async findApprovals(beforeWallMs: number, limit: number): Promise<readonly ApprovalRecord[]> {
-    const sql =
-      'SELECT json FROM approvals WHERE requested_wall_ms < ? ORDER BY requested_wall_ms DESC LIMIT ?';
-    const rows = await this.#query([sql, beforeWallMs, limit], 'none');
-    return rows.map((row) => JSON.parse(textOf(row['json'])) as ApprovalRecord);
+    const sql = 'SELECT * FROM approvals WHERE requested_wall_ms < ? ORDER BY requested_wall_ms DESC LIMIT ?';
+    return (await this.#options.seals.readWithHistory('approvals', [sql, beforeWallMs, limit]))
+      .map(approvalOf)
+      .filter(({ requestedWallMs }) => requestedWallMs < beforeWallMs)
+      .toSorted((a, b) => b.requestedWallMs - a.requestedWallMs)
+      .slice(0, limit);
   }
 
-  /**
-   * Checks whether a write took effect by reading the account back. The write's response does not show this, and the
-   * write may have been retried.
-   */
-  async #has(account: AccountRecord): Promise<boolean> {
-    const statement: Statement = ['SELECT json FROM accounts WHERE account_id = ?', account.accountId];
-    const [row] = await retryDuringElection(this.#options.clock, () => this.#query(statement, 'weak'));
-    return row?.['json'] === JSON.stringify(account);
-  }
-
-  #execute(statements: readonly Statement[]): Promise<void> {
-    const { store, clock, deadlineMs } = this.#options;
-    return retryDuringElection(clock, () => store.execute(statements, deadlineMs));
-  }
-
-  #query(statement: Statement, level: ReadLevel): Promise<readonly Row[]> {
-    return this.#options.store.query(statement, level, this.#options.deadlineMs);
+  /** @param condition Repeats `conflicts` in the transaction, for an account that another panel adds meanwhile. */
+  async #add(
+    account: AccountRecord,
+    conflicts: (other: Row) => boolean,
+    condition: Statement,
+  ): Promise<boolean> {
+    const { seals } = this.#options;
+    const row = accountRowOf(account);
+    const stored =
+      (await seals.read('accounts', 'latest')).find(conflicts) ??
+      (await seals.add('accounts', row, { condition }));
+    return isSameRow(row, stored ?? null);
   }
 }

@@ -66,6 +66,7 @@ const ROUTES = [
   'backups',
   'upgrade',
   'approvals',
+  'integrity',
   'cryptography',
   'compliance',
   'sharing',

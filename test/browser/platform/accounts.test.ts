@@ -1,6 +1,9 @@
 /** Browser tests of accounts, passkeys, two-person approvals and settings. They use real nodes but place no calls. */
 import type { CDPSession } from 'playwright-core';
 import type { ApprovalRecord } from '../../../cluster/store/identity/identity-port.js';
+import { planPanelStatements } from '../../../cluster/store/identity/plan-panel-statements.js';
+import { SealKey } from '../../../cluster/store/seals/seal-key.js';
+import { deriveSealKey } from '../../../firmware-config/secrets/seal-key.js';
 import {
   isStoreReady,
   makeTestBox,
@@ -10,8 +13,10 @@ import {
 } from '../../support/box/test-box.js';
 import { HOST_NAME, PanelBrowser, PASSWORD, readFirstCode } from '../../support/browser/panel-browser.js';
 import { assert, spec } from '../../support/spec.js';
+import { createSeals } from '../../support/store/test-seals.js';
 import { notYet, waitFor } from '../../support/wait.js';
 import { wardline } from '../../support/backup/backup-commands.js';
+import { FakeStore } from '../../support/fakes/fake-store.js';
 
 const URL_NAMED = `https://${HOST_NAME}:8443/`;
 const URL_B = `https://${SERVICE_ADDRESSES.b}:8443/`;
@@ -264,14 +269,9 @@ spec('panel accounts and approvals in a browser', { deadlineMs: 120_000 }, (it, 
       decidedWallMs: null,
       decisionNote: null,
     };
-    const statement = [
-      'INSERT INTO approvals (approval_id, revision, requested_wall_ms, json) VALUES (?, ?, ?, ?)',
-      record.approvalId,
-      record.revision,
-      record.requestedWallMs,
-      JSON.stringify(record),
-    ];
-    const request = { path: 'db/execute', body: [statement], user: 'admin' } as const;
+    const seals = createSeals(new FakeStore(), { key: new SealKey(deriveSealKey(box.ca)) });
+    const body = planPanelStatements({ kind: 'approval', data: record }, seals);
+    const request = { path: 'db/execute?transaction', body, user: 'admin' } as const;
     assert.match(await requestStore(box, 'a', request), /rows_affected/);
     const card = cardOf(first(), '昨夜的申请');
     await card.getByRole('button', { name: /同\s*意/ }).waitFor({ timeout: LEFT_MS });

@@ -10,8 +10,8 @@ import { openLog } from '../../../cluster/base/log.js';
 import { RqliteCdrs } from '../../../cluster/store/cdr/rqlite-cdrs.js';
 import { RqliteConfigVersions } from '../../../cluster/store/config/rqlite-config-versions.js';
 import { DataKey } from '../../../cluster/store/data-key.js';
-import { RqliteIdentity } from '../../../cluster/store/identity/rqlite-identity.js';
 import type { StorePort } from '../../../cluster/store/store-port.js';
+import { reencryptSealed } from '../../../cluster/store/seals/seal-upkeep.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
 import { checkConfigChange } from '../../../firmware-config/validate/check-change.js';
 import { parseSite } from '../../../firmware-config/load/parse-site.js';
@@ -24,6 +24,7 @@ import { createTestCa } from '../../support/pki/test-credentials.js';
 import { projectRoot } from '../../support/project-files.js';
 import type { TestContext } from '../../support/spec.js';
 import { makeFolder } from '../../support/store/make-folder.js';
+import { createSeals, identityOver, sealAsUpgrade } from '../../support/store/test-seals.js';
 
 /** Every clock starts here, a few minutes after the last row was written. */
 export const NOW_WALL_MS = Date.parse('2026-12-28T09:45:00+08:00');
@@ -114,13 +115,17 @@ export async function openSite(
   node.isServing = false;
   await node.business.tick();
   const config = await openStoredConfig(t, store, clock);
+  const seals = createSeals(store, { dataKey, clock });
+  await sealAsUpgrade(seals);
+  await reencryptSealed(seals);
   const panel = await openPanel({
+    seals,
     clock,
     database: store,
     credentials,
     dataKey,
     accounts: {
-      store: new RqliteIdentity({ store, clock, deadlineMs: DEADLINE_MS }),
+      store: identityOver(seals),
       dataKey,
       passwords: argon2Passwords,
     },

@@ -6,6 +6,7 @@ import type { Operation } from '../../../ops/runner/plan.js';
 import { StoredOperationLog } from '../../../web-admin/features/operations/operation-log.js';
 import { assert, spec } from '../../support/spec.js';
 import { startRqlited } from '../../support/store/rqlited-group.js';
+import { createSeals } from '../../support/store/test-seals.js';
 import { waitFor } from '../../support/wait.js';
 
 const RUNNING: Operation = {
@@ -17,7 +18,7 @@ const RUNNING: Operation = {
   nodeId: 'a',
   term: 1,
   revision: 1,
-  startedWallMs: 0,
+  startedWallMs: Date.now(),
   steps: [],
 };
 
@@ -30,7 +31,7 @@ spec('the operation log', { deadlineMs: 60_000 }, (it) => {
     const open = async (node: string): Promise<StoredOperationLog> => {
       const operations = new StoredOperationLog({
         file: { read: async () => disks.get(node), write: async (text) => void disks.set(node, text) },
-        store,
+        seals: createSeals(store, { node }),
         clock: new RealClock(),
         log: openLog({ name: 'test', level: 'silent' }),
       });

@@ -16,6 +16,7 @@ import {
 import { assert, assertRejects, spec } from '../../support/spec.js';
 import { makeFolder } from '../../support/store/make-folder.js';
 import { startRqlited } from '../../support/store/rqlited-group.js';
+import { createSeals, sealAsUpgrade } from '../../support/store/test-seals.js';
 import { DAY_MS } from '../../support/vault/vault-scene.js';
 import { notYet, waitFor } from '../../support/wait.js';
 
@@ -236,6 +237,24 @@ spec('the expiry job', { deadlineMs: 240_000 }, (it) => {
     await officer.ask('POST /api/retention/holds', range);
   });
 
+  it('keeps a held recording whose hold a store writer deletes, or that it lists for erasure', async (t) => {
+    const site = await CustodySite.open(t);
+    const held = await site.record('emergency');
+    const officer = await site.logIn('complianceOfficer');
+    await officer.ask('POST /api/retention/holds', {
+      body: { callId: held.callId, reason: 'lawsuit', caseNumber: 'A-1' },
+    });
+    await site.store.execute(
+      [["INSERT INTO expired_recordings VALUES (?, 1, 2, 'holdReleased', 3, NULL)", held.callId]],
+      10_000,
+    );
+    await assertRejects(site.runTask('expiry'), /is on legal hold/);
+    await site.store.execute([['DELETE FROM expired_recordings'], ['DELETE FROM legal_holds']], 10_000);
+    await site.passDays(EXPIRY_DAYS);
+    await assertRejects(site.runTask('expiry'), /differ from the sealed ones/);
+    await assertUntouched(site, held);
+  });
+
   it('waits after a promotion until each old node has merged its holds or is declared lost', async (t) => {
     const site = await CustodySite.open(t);
     const [expired, held] = [await site.record('emergency'), await site.record('emergency')];
@@ -245,6 +264,7 @@ spec('the expiry job', { deadlineMs: 240_000 }, (it) => {
       [["INSERT INTO legal_holds VALUES ('h', ?, NULL, NULL, '', '', '', 1, NULL)", held.callId]],
       10_000,
     );
+    await sealAsUpgrade(createSeals(outdated));
     await site.store.execute(
       [["INSERT INTO site_merges VALUES (1, 'a', 0, 'pending', 0), (1, 'b', 0, 'pending', 0)"]],
       10_000,
@@ -252,6 +272,8 @@ spec('the expiry job', { deadlineMs: 240_000 }, (it) => {
     await site.passDays(EXPIRY_DAYS);
     await assertRejects(site.runTask('expiry'), /until node a has merged/);
     await salvageRecords({ outdated, current: site.store }, 0);
+    site.panel.answers.set('drStatus', { own: { epoch: 1 } });
+    await site.runTask('seals');
     await site.store.execute([planEndMerge('a', 'merged')], 10_000);
     const [operator, officer] = [await site.logIn('operations'), await site.logIn('complianceOfficer')];
     const { approvalId } = await operator.ask('POST /api/approvals', {

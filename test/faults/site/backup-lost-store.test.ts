@@ -56,8 +56,11 @@ spec('a store that is lost on all nodes', { deadlineMs: 280_000 }, (it) => {
     await Promise.allSettled(NODES.map((id) => box.powerOn(id)));
     const readNames = async (): Promise<readonly unknown[]> =>
       (await queryStore(box, 'SELECT name FROM accounts ORDER BY name', 'a')).flat();
-    await waitFor('the new store has its tables', () => readNames().catch(notYet), PATIENCE);
-    assert.equal(await readNames(), []);
+    await waitFor(
+      'the panels write their accounts back',
+      () => readNames().then(({ length }) => length === 2, notYet),
+      PATIENCE,
+    );
 
     const [{ backupId } = { backupId: '' }] = await listBackups(box, 'a');
     const output = await wardline(

@@ -22,6 +22,7 @@ import {
 import { TestPartner } from '../../support/sharing/test-partner.js';
 import { assert, assertRejects, spec, type TestContext } from '../../support/spec.js';
 import { makeFolder } from '../../support/store/make-folder.js';
+import { sealAsUpgrade } from '../../support/store/test-seals.js';
 import { waitFor } from '../../support/wait.js';
 
 const PATIENT = 'Patient?identifier=P0000001';
@@ -112,6 +113,7 @@ spec('data sharing', { deadlineMs: 120_000 }, (it, before) => {
       "UPDATE sharing_agreements SET document = replace(document, 'context.purpose', 'context.x') WHERE agreement_id = ?",
       id,
     ]);
+    await sealAsUpgrade(site.panel.seals);
     await assertRejects(site.signAsHospital(id), /"path":"condition"/);
   });
 
@@ -131,6 +133,8 @@ spec('data sharing', { deadlineMs: 120_000 }, (it, before) => {
         id,
       ]);
     await replace('TREAT', 'HRESCH');
+    assert.is(await summaryOf(id, PATIENT), '200', 'a change without a seal is ignored');
+    await sealAsUpgrade(site.panel.seals);
     assert.is(await summaryOf(id, PATIENT, 'HRESCH'), '403 invalid');
     await replace('HRESCH', 'TREAT');
     await site.manager.call(`sharing/agreements/${id}/revoke`, { reason: 'breach' });

@@ -16,6 +16,7 @@ import { ProfileServices } from '../../support/panel/profile-services.js';
 import { assert, assertRejects, spec, type TestContext } from '../../support/spec.js';
 import { makeFolder } from '../../support/store/make-folder.js';
 import { startRqlited } from '../../support/store/rqlited-group.js';
+import { createSeals } from '../../support/store/test-seals.js';
 import { seedTickets } from '../../support/tickets/seed-tickets.js';
 
 const DEADLINE_MS = 30_000;
@@ -222,6 +223,8 @@ spec('the cryptography profile', { deadlineMs: 120_000 }, (it) => {
 
     const empty = await openSite(t);
     const findings = await new Restorer({
+      sealed: [],
+      seals: createSeals(empty.client),
       backup: client,
       createdWallMs: WALL_MS,
       store: empty.client,

@@ -20,6 +20,7 @@ import { assert, spec, type TestContext } from '../../support/spec.js';
 import { makeFolder } from '../../support/store/make-folder.js';
 import { startRqlited } from '../../support/store/rqlited-group.js';
 import { dataKey } from '../../support/store/test-data-key.js';
+import { createSeals } from '../../support/store/test-seals.js';
 
 const HOUR_MS = 3_600_000;
 const RELYING_PARTY = { host: 'panel.example', origin: 'https://panel.example' };
@@ -265,6 +266,8 @@ spec('consent forms', { deadlineMs: 120_000 }, (it, before) => {
     await resetStore(copy);
     const restore = (backup: StorePort, into: StorePort) =>
       new Restorer({
+        sealed: [],
+        seals: createSeals(into),
         backup,
         createdWallMs: Date.now(),
         store: into,

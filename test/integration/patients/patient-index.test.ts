@@ -20,6 +20,7 @@ import { assert, assertRejects, spec } from '../../support/spec.js';
 import { copyTables } from '../../support/store/copy-tables.js';
 import { startRqlited } from '../../support/store/rqlited-group.js';
 import { dataKey } from '../../support/store/test-data-key.js';
+import { createSeals } from '../../support/store/test-seals.js';
 import { waitFor } from '../../support/wait.js';
 
 const patient = (fields: Patient): HisEvent => ({ kind: 'patient', patient: fields });
@@ -221,6 +222,8 @@ spec('the patient index', { deadlineMs: 30_000 }, (it, before) => {
     await resetStore(client);
     const newKey = DataKey.parse(createDataKeyFile());
     const restorer = new Restorer({
+      sealed: [],
+      seals: createSeals(client),
       backup: store,
       createdWallMs: Date.now(),
       store: client,

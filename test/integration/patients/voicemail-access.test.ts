@@ -14,6 +14,7 @@ import {
 } from '../../support/panel/recording-site.js';
 import { assert, spec } from '../../support/spec.js';
 import { dataKey } from '../../support/store/test-data-key.js';
+import { sealAsUpgrade } from '../../support/store/test-seals.js';
 import { createGrant } from '../../support/vault/test-approver.js';
 import { waitFor } from '../../support/wait.js';
 
@@ -96,6 +97,8 @@ spec('voicemail and missed calls', { deadlineMs: 120_000 }, (it, before) => {
       old.expiresWallMs,
       JSON.stringify([agent.accountId]),
     ]);
+    assert.match(await play(agent, 'mixed'), 'VOICEMAIL_NO_GRANT');
+    await sealAsUpgrade(site.panel.seals);
     assert.match(await play(agent, 'mixed'), 'a second person must sign');
     await site.vaults[0].upgrade();
     assert.is(await play(agent, 'mixed'), '0.4');

@@ -1,25 +1,30 @@
 /** Backup files and the recovery kit against real rqlited, gpg and tar: what is refused, and what a restore changes. */
 import { randomUUID } from 'node:crypto';
+import { createReadStream } from 'node:fs';
 import { readdir, readFile, writeFile } from 'node:fs/promises';
 import { Readable } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import { runCommand } from '../../../cluster/base/run-command.js';
-import { encryptBackup } from '../../../cluster/openpgp/backup.js';
+import { decryptBackup, encryptBackup } from '../../../cluster/openpgp/backup.js';
 import { encryptCallNumbers } from '../../../cluster/store/cdr/call-numbers.js';
 import { RqliteConfigVersions } from '../../../cluster/store/config/rqlite-config-versions.js';
 import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
 import type { Statement } from '../../../cluster/store/store-port.js';
+import { removeForgeries } from '../../../cluster/store/seals/seal-upkeep.js';
+import { compareStore, isIntact } from '../../../cluster/store/seals/compare-store.js';
 import {
   backupCheckPlan,
   backupPlan,
   restorePlan,
   type BackupServices,
 } from '../../../ops/backup/backup-plans.js';
+import { writeBackupFile } from '../../../ops/backup/backup-file.js';
 import { kitKeysOf, openKit, sealKit } from '../../../ops/backup/recovery-kit.js';
 import { assertRejects } from '../../support/assert.js';
 import { openBackupNode, runPlan } from '../../support/backup/backup-node.js';
 import { assert, spec } from '../../support/spec.js';
 import { makeFolder } from '../../support/store/make-folder.js';
+import { createSeals, identityOver, sealAsUpgrade } from '../../support/store/test-seals.js';
 
 const DEADLINE_MS = 60_000;
 const PASSPHRASE = 'correct horse battery staple';
@@ -27,11 +32,16 @@ const CALLER = '+8613800130001';
 /** More than one page and one batch. */
 const CALLS = 3000;
 
-function write({ store }: BackupServices, ...statements: readonly (Statement | string)[]): Promise<void> {
-  return store.execute(
+/** Writes as a panel would, with seals. */
+async function write(
+  { store, seals }: BackupServices,
+  ...statements: readonly (Statement | string)[]
+): Promise<void> {
+  await store.execute(
     statements.map((one): Statement => (typeof one === 'string' ? [one] : one)),
     DEADLINE_MS,
   );
+  await sealAsUpgrade(seals);
 }
 
 async function read({ store }: BackupServices, sql: string): Promise<readonly unknown[]> {
@@ -97,7 +107,7 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
         dialled,
         number_hashes,
       ],
-      putAccount('old-1', 'li.na', 1, { totpKey: dataKey.encrypt('accounts.totpKey', 'SECRET') }),
+      putAccount('old-1', 'li.na', 1, { totpKey: node.seals.encrypt('accounts.totpKey', 'SECRET') }),
       putAccount('old-2', 'leaver', 1, { isDisabled: false }),
       putHold('saved'),
       "INSERT INTO approval_keys VALUES ('key', '', '', 1, NULL)",
@@ -109,7 +119,9 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
       `INSERT INTO queue_entries (entry_id, call_id, node, generation, revision, department, priority, number, arrived_wall_ms,
         state, attempts, changed_wall_ms) VALUES ('q', 'c1', 'a', 1, 1, '', 0, '', 1, 'waiting', 0, 1)`,
     );
+    await store.execute([putAccount('forged', 'intruder', 1)], DEADLINE_MS);
     backupId = String((await runPlan(backupPlan(node)))['makeBackup']?.['backupId']);
+    await removeForgeries(node.seals);
     file = await readFile(node.folder.pathOf(backupId));
     kit = await sealKit(await node.keyring.readKitFiles(), PASSPHRASE);
   });
@@ -144,7 +156,9 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
 
   it('refuses a correctly encrypted backup whose database is damaged', async () => {
     const repack = async (change: string): Promise<{ uploadId: string }> => {
-      await shell(`tar -xzf archive; ${change}; tar -czf changed manifest.json store.sqlite`);
+      await shell(
+        `tar -xzf archive; ${change}; tar -czf changed manifest.json sealed-rows.json store.sqlite`,
+      );
       const content = Readable.from([await readFile(`${folder}/changed`)]);
       return upload(node, await buffer(encryptBackup(content, await node.keyring.getOwn())));
     };
@@ -178,7 +192,6 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
         Date.now(),
       ],
       putAccount('old-2', 'leaver', 2, { isDisabled: true }),
-      'DELETE FROM legal_holds',
       putHold('later'),
       'UPDATE approval_keys SET revoked_wall_ms = 5',
       ...[
@@ -190,7 +203,16 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
       ].map((table) => `DELETE FROM ${table}`),
       ["INSERT INTO expired_recordings VALUES ('c2', 1, 2, 'holdReleased', 3, ?)", Date.now()],
     );
-    const findings = await runPlan(restorePlan({ ...node, release: '0.10.0' }), { backupId });
+    await node.store.execute(
+      [
+        ["DELETE FROM legal_holds WHERE hold_id = 'saved'"],
+        ["DELETE FROM sealed_rows WHERE row_id = json_array('saved')"],
+      ],
+      DEADLINE_MS,
+    );
+    // A replaced node, whose disk has no copy of the lost hold.
+    const seals = createSeals(node.store, { key: node.seals.options.key, dataKey: node.dataKey });
+    const findings = await runPlan(restorePlan({ ...node, seals, release: '0.10.0' }), { backupId });
     assert.is((await configs.findActiveAtLeader('routing'))?.json, '"saved"');
     assert.is(
       (await configs.rollBack('routing', 'li')).version,
@@ -221,6 +243,29 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
     );
   });
 
+  it('restores and seals the accounts and holds of a 1.0 backup', async (t) => {
+    const old = await openBackupNode(t, 38);
+    const totpKey = old.dataKey.encrypt('accounts.totpKey', 'SECRET');
+    await old.store.execute([putAccount('old-1', 'li.na', 1, { totpKey }), putHold('saved')], DEADLINE_MS);
+    const key = await old.keyring.getOwn();
+    const request = { backupId, createdWallMs: Date.now(), key, work: makeFolder(t) };
+    const written = await writeBackupFile({ ...old, seals: node.seals }, request, t.signal);
+    await writeFile(
+      `${folder}/old`,
+      decryptBackup(createReadStream(written), () => key),
+    );
+    await shell('tar -xzf old; sed -i /sealedBytes/d manifest.json; tar -czf old manifest.json store.sqlite');
+    const content = await buffer(encryptBackup(createReadStream(`${folder}/old`), key));
+
+    const empty = await openBackupNode(t);
+    await empty.keyring.importKit(kitKeysOf(await old.keyring.readKitFiles()));
+    await runPlan(restorePlan(empty), await upload(empty, content));
+    const account = await identityOver(empty.seals).findAccount('old-1');
+    assert.is(empty.seals.decrypt('accounts.totpKey', account?.totpKey ?? ''), 'SECRET');
+    assert.is((await empty.seals.read('legal_holds', 'weak')).length, 1);
+    assert.ok((await compareStore(empty.seals, 'strong')).every(isIntact));
+  });
+
   it('restores onto an empty store with another data key, twice, and pauses the expiry of recordings', async (t) => {
     const leaver = { accountId: 'old-2', name: 'leaver', revision: 2, isDisabled: true } as AccountRecord;
     const empty = { ...(await openBackupNode(t)), cachedAccounts: () => [leaver] };
@@ -240,7 +285,9 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
       empty,
       "SELECT json_extract(json, '$.totpKey') FROM accounts WHERE name = 'li.na'",
     );
-    assert.is(empty.dataKey.decrypt('accounts.totpKey', String(totpKey)), 'SECRET');
+    assert.equal(await read(empty, "SELECT * FROM accounts WHERE name = 'intruder'"), []);
+    assert.ok((await compareStore(empty.seals, 'strong')).every(isIntact));
+    assert.is(empty.seals.decrypt('accounts.totpKey', String(totpKey)), 'SECRET');
     assert.equal(await read(empty, "SELECT revision FROM accounts WHERE name = 'leaver'"), [2]);
     // The site already had two people, who must confirm the account that the backup has added.
     assert.equal(await read(empty, "SELECT json ->> 'roles' FROM accounts WHERE name = 'li.na'"), ['[]']);

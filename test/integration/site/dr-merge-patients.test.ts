@@ -10,6 +10,7 @@ import { assert, spec, type TestContext } from '../../support/spec.js';
 import { copyTables } from '../../support/store/copy-tables.js';
 import { startRqlited } from '../../support/store/rqlited-group.js';
 import { dataKey } from '../../support/store/test-data-key.js';
+import { createSeals } from '../../support/store/test-seals.js';
 import { waitFor } from '../../support/wait.js';
 
 const [REGISTER, UPDATE, MERGE, RESULT] = ['ADT^A04', 'ADT^A08', 'ADT^A40', 'ORU^R01'];
@@ -53,6 +54,8 @@ async function open(t: TestContext) {
     restore: async () => {
       at('current');
       await new Restorer({
+        sealed: [],
+        seals: createSeals(current),
         backup: outdated,
         createdWallMs: Date.now(),
         store: current,

@@ -2,7 +2,7 @@ import type { BackupsView } from '../../../web-admin/features/backups/api.js';
 import type { VersionView } from '../../../web-admin/features/config-versions/api.js';
 import type { RoutingResponse } from '../../../web-admin/features/routing/api.js';
 import { clock, requestStore } from '../../support/box/test-box.js';
-import { requestAndApprove, untilPassed } from '../../support/site/operations.js';
+import { readSealFindings, requestAndApprove, untilPassed } from '../../support/site/operations.js';
 import type { PanelSession } from '../../support/site/panel-session.js';
 import { MAIN_NUMBER, story } from '../../support/site/story.js';
 import { assert } from '../../support/spec.js';
@@ -42,9 +42,19 @@ story('restoring a backup brings back the routing and a lost CDR, and keeps a la
 
   const later = await site.answer(await site.logInAgent('8005'), await site.dial(MAIN_NUMBER, '13800137102'));
   await misrouteMainNumber(operator);
-  const body = [['DELETE FROM calls WHERE call_id = ?', callId]];
+  const body = [
+    ['DELETE FROM calls WHERE call_id = ?', callId],
+    [
+      "UPDATE accounts SET revision = 99, json = json_set(json, '$.revision', 99, '$.isDisabled', json('true')) WHERE name = 'demo.operations'",
+    ],
+  ];
   await requestStore(box, 'a', { path: 'db/execute', user: 'calls', body });
   assert.equal(await findCallIds(manager, '13800137101'), []);
+  const problems = async () => (await readSealFindings(operator)).join();
+  await waitFor('a panel reports the forged account', async () => (await problems()) !== '', {
+    deadlineMs: 20_000,
+    intervalMs: 500,
+  });
 
   await requestAndApprove(operator, manager, { kind: 'restore', subject: backupId });
   await untilPassed(manager, 'restore');
@@ -53,4 +63,7 @@ story('restoring a backup brings back the routing and a lost CDR, and keeps a la
   assert.is((await findCallIds(manager, '13800137102')).length, 1);
   await lab.waitForTwoWayAudio(later.caller, later.agent);
   await site.answer(await site.logInAgent('8006'), await site.dial(MAIN_NUMBER, '13800137103'));
+  assert.is(await problems(), 'accounts ["demo-operations"] forged');
+  await (await site.panel('securityAdministrator')).post('seals/clear');
+  assert.is(await problems(), '');
 });

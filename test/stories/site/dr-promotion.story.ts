@@ -2,7 +2,7 @@ import type { PromotionView } from '../../../web-admin/features/promotion/api.js
 import { CARRIER_HZ, type Phone } from '../../support/box/call-lab.js';
 import { DR_ADDRESSES, isStoreReady } from '../../support/box/test-box.js';
 import { mainToneOf, RecordingClient } from '../../support/panel/recording-client.js';
-import { requestAndApprove, untilPassed } from '../../support/site/operations.js';
+import { readSealFindings, requestAndApprove, untilPassed } from '../../support/site/operations.js';
 import { EMERGENCY_NUMBER, MAIN_NUMBER, story, type StorySite } from '../../support/site/story.js';
 import { assert } from '../../support/spec.js';
 import { notYet, waitFor } from '../../support/wait.js';
@@ -81,5 +81,6 @@ story(
       cdrs.map(([, endReason]) => endReason),
       ['completed', 'completed', 'completed'],
     );
+    assert.equal(await readSealFindings(await site.panel('operations')), []);
   },
 );

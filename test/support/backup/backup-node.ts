@@ -5,14 +5,16 @@ import { createDataKeyFile } from '../../../cluster/base/data-key-file.js';
 import { openLog } from '../../../cluster/base/log.js';
 import { createClient } from '../../../cluster/contracts/contract.js';
 import { DataKey } from '../../../cluster/store/data-key.js';
-import { applyMigrations } from '../../../cluster/store/migrations.js';
+import { applyMigrations, MIGRATIONS } from '../../../cluster/store/migrations.js';
 import { readLogin } from '../../../cluster/store/open-store.js';
 import { RqliteClient } from '../../../cluster/store/rqlite-client.js';
+import { SealKey } from '../../../cluster/store/seals/seal-key.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
 import { getNode } from '../../../firmware-config/derive/site-nodes.js';
 import { parseNode } from '../../../firmware-config/load/parse-node.js';
 import { parseSite } from '../../../firmware-config/load/parse-site.js';
 import { pkiFiles, pkiFolder } from '../../../firmware-config/paths/recording-files.js';
+import { sealKeyFile } from '../../../firmware-config/paths/store-files.js';
 import { renderPki } from '../../../firmware-config/render/render-pki.js';
 import { writeRendered } from '../../../firmware-config/render/write-rendered.js';
 import { createClusterCa } from '../../../firmware-config/secrets/cluster-ca.js';
@@ -22,6 +24,7 @@ import { backupHostOf } from '../../../ops/backup/backup-host.js';
 import type { BackupServices } from '../../../ops/backup/backup-plans.js';
 import { Keyring } from '../../../ops/backup/keyring.js';
 import { RQLITED } from '../store/test-rqlited.js';
+import { createSeals } from '../store/test-seals.js';
 import type { Findings, Params, Plan } from '../../../ops/runner/plan.js';
 import { RecordingFolder } from '../../../web-admin/features/prompts/recording-folder.js';
 import { findFreePortRange } from '../free-port.js';
@@ -32,7 +35,7 @@ import { waitFor } from '../wait.js';
 
 const clock = new RealClock();
 
-export async function openBackupNode(t: TestContext): Promise<BackupServices> {
+export async function openBackupNode(t: TestContext, schemaVersion = Infinity): Promise<BackupServices> {
   const root = makeFolder(t);
   const site = parseSite(exampleSite());
   const paths = { config: root, data: root, rqlited: `${makeFolder(t)}/rqlited` };
@@ -61,7 +64,11 @@ export async function openBackupNode(t: TestContext): Promise<BackupServices> {
   const access = { serverName: replica.serverName, readCredentials: () => readLogin(host.login) };
   const store = new RqliteClient({ ...replica, access, clock });
   await waitFor('rqlited is ready', () => store.isReady(1000), { deadlineMs: 30_000, intervalMs: 100 });
-  await applyMigrations(store, { nowWallMs: clock.wallMs(), deadlineMs: 10_000 });
+  await applyMigrations(store, {
+    nowWallMs: clock.wallMs(),
+    deadlineMs: 10_000,
+    migrations: MIGRATIONS.slice(0, schemaVersion),
+  });
   const dataKey = DataKey.parse(keyText);
   const folder = new BackupFolder(host.folder, 'a');
   const copies = new BackupCopies({
@@ -79,6 +86,7 @@ export async function openBackupNode(t: TestContext): Promise<BackupServices> {
     store,
     dataKey,
     clock,
+    seals: createSeals(store, { dataKey, key: await SealKey.read(sealKeyFile(node)) }),
     replica: store,
     keyring: new Keyring({ host, store, dataKey, clock }),
     prompts: new RecordingFolder({ recordings: root, recordingsIndex: `${root}/index.json` }),

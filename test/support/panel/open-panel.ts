@@ -33,6 +33,7 @@ import type { KeyVaultContract } from '../../../cluster/contracts/key-vault.js';
 import type { ArchiveContract } from '../../../cluster/contracts/recorder.js';
 import type { DataKeyPort } from '../../../cluster/store/data-key-port.js';
 import type { StorePort } from '../../../cluster/store/store-port.js';
+import type { Seals } from '../../../cluster/store/seals/seals.js';
 import type { Task } from '../../../ops/schedule/schedule.js';
 import { watchedServices } from '../../../web-admin/site-state/service-alarms.js';
 import {
@@ -50,6 +51,7 @@ import { createFakeAudit } from './fake-audit.js';
 import { FakeIdentityStore } from './fake-identity-store.js';
 import { dataKey } from '../store/test-data-key.js';
 import { CONFIRMED } from '../../../cluster/store/identity/account-trust.js';
+import { createSeals } from '../store/test-seals.js';
 
 export const NODE = { id: 'a', location: 'site', address: '10.77.0.1', serviceAddress: '10.77.0.11' };
 export const FRESH: NodeStatus = {
@@ -93,6 +95,7 @@ export interface RecordedCommand {
 export interface OpenedPanel {
   readonly server: ReturnType<typeof buildServer>;
   readonly operations: Operations;
+  readonly seals: Seals;
   readonly alerts: AlertService;
   readonly identity: Identity;
   readonly live: LiveMonitor;
@@ -128,11 +131,13 @@ export interface PanelSetup {
   readonly nodeId?: string;
   readonly store?: FakeIdentityStore;
   /** Replaces the in-memory accounts with stored ones. */
-  readonly accounts?: Pick<IdentityOptions, 'store' | 'dataKey' | 'passwords'>;
+  readonly accounts?: Partial<Pick<IdentityOptions, 'store' | 'dataKey' | 'passwords'>>;
   /** Replaces the in-memory CDRs. */
   readonly cdrs?: CdrReadPort;
   /** For the features' own tables. By default, writes succeed and queries return no rows. */
   readonly database?: StorePort;
+  /** By default, the sealed rows of `database`. */
+  readonly seals?: Seals;
   /** Their status is read once, and again on `refresh`. */
   readonly vaults?: readonly ServiceHost<KeyVaultContract>[];
   readonly archives?: readonly ServiceHost<ArchiveContract>[];
@@ -222,6 +227,7 @@ function makeIdentity(
     cache,
     store,
     dataKey,
+    totpCipher: setup.seals ?? setup.accounts?.dataKey ?? dataKey,
     journal: store,
     auditLog: auditOf(setup, store),
     tokens,
@@ -341,6 +347,9 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   const clock = setup.clock ?? new FakeClock({ wallMs: WALL_MS });
   const store = setup.store ?? new FakeIdentityStore();
   const audit = auditOf(setup, store);
+  const database = setup.database ?? new FakeStore();
+  const seals =
+    setup.seals ?? createSeals(database, { node: nodeId, dataKey: setup.dataKey ?? dataKey, clock });
   const identity = makeIdentity(setup, clock, store, log);
   const { cache } = identity.options;
   await cache.refresh();
@@ -375,15 +384,15 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
     log,
   });
   const [filters, records]: [CallFilter[], KnownCall[]] = [[], []];
-  const database = setup.database ?? new FakeStore();
   const file = { read: async () => undefined, write: async () => undefined };
-  const operations = new Operations({ file, store: database, identity, audit, peers, clock, log });
+  const operations = new Operations({ file, seals, identity, audit, peers, clock, log });
   const alerts = new AlertService({
     site,
     node: nodeId,
     live,
     peers,
     store: database,
+    seals,
     dataKey: setup.dataKey ?? dataKey,
     file,
     send: (...message) => sendMessage(connector, ...message),
@@ -417,6 +426,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
       }),
       attachmentFolder: setup.attachmentFolder ?? NO_FOLDER,
       store: database,
+      seals,
       alerts,
       replicaOf: () => database,
       vaults,
@@ -434,6 +444,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   );
   return {
     server,
+    seals,
     operations,
     identity,
     live,

@@ -2,6 +2,7 @@
 import type { Operation } from '../../../ops/runner/plan.js';
 import type { ApprovalKind } from '../../../web-admin/auth/model/approval-actions.js';
 import type { ApprovalView } from '../../../web-admin/features/accounts/api.js';
+import type { NodeSealsView } from '../../../web-admin/features/seals/api.js';
 import { assert, assertRejects } from '../assert.js';
 import { failuresOf } from '../box/dr-site.js';
 import { notYet, waitFor } from '../wait.js';
@@ -36,4 +37,14 @@ export async function untilPassed(panel: PanelSession, kind: string): Promise<Op
   );
   assert.equal([operation.state, ...failuresOf(operation)], ['passed']);
   return operation;
+}
+
+/** Returns what any panel has found changed in the store, as `<table> <ID> <problem>`. */
+export async function readSealFindings(panel: PanelSession): Promise<readonly string[]> {
+  const { nodes } = await panel.get<{ readonly nodes: readonly NodeSealsView[] }>('seals');
+  return [
+    ...new Set(
+      nodes.flatMap(({ findings }) => findings.map(({ table, id, problem }) => `${table} ${id} ${problem}`)),
+    ),
+  ];
 }

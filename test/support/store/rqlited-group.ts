@@ -54,7 +54,7 @@ export class Rqlited {
   }
 }
 
-function raftTimers(duration: string): readonly string[] {
+export function raftTimers(duration: string): readonly string[] {
   return ['-raft-timeout', '-raft-election-timeout', '-raft-leader-lease-timeout'].flatMap((flag) => [
     flag,
     duration,

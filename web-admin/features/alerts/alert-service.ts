@@ -6,6 +6,7 @@ import type { Clock } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
 import type { DataKeyPort } from '../../../cluster/store/data-key-port.js';
 import type { StorePort } from '../../../cluster/store/store-port.js';
+import type { Seals } from '../../../cluster/store/seals/seals.js';
 import type { SiteConfig } from '../../../firmware-config/schema/site.js';
 import type { PeerRequests } from '../../site-state/https-peers.js';
 import type { LiveMonitor } from '../../site-state/live-monitor.js';
@@ -32,6 +33,7 @@ export interface AlertServiceOptions {
   readonly live: Pick<LiveMonitor, 'siteSnapshot' | 'directory' | 'addAlarms'>;
   readonly peers: PeerRequests;
   readonly store: StorePort;
+  readonly seals: Seals;
   readonly dataKey: DataKeyPort;
   /** Keeps the channels and the recent alerts across a restart. */
   readonly file: { read(): Promise<string | undefined>; write(text: string): Promise<void> };

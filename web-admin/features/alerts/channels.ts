@@ -2,7 +2,7 @@
 import { randomUUID, X509Certificate } from 'node:crypto';
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { DataKeyPort } from '../../../cluster/store/data-key-port.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
+import type { Seals } from '../../../cluster/store/seals/seals.js';
 import { panelErrors } from '../../errors.js';
 import { ChannelInput, type ChannelSummary } from './api.js';
 
@@ -15,7 +15,6 @@ type Field = keyof ChannelInput;
 
 const FIELD = 'alert_channels.sealed';
 const READ_TIMEOUT_MS = 1500;
-const WRITE_TIMEOUT_MS = 5000;
 const REQUIRED: Readonly<Record<ChannelInput['kind'], readonly Field[]>> = {
   email: ['host', 'port', 'security', 'from', 'to'],
   sms: ['numbers'],
@@ -70,14 +69,14 @@ function keepSecrets(input: ChannelInput, saved: ChannelInput | undefined): Chan
 }
 
 export class Channels {
-  readonly #store: StorePort;
+  readonly #seals: Seals;
   readonly #dataKey: DataKeyPort;
   readonly #clock: Clock;
   /** The last list that was read from the leader. */
   all: readonly Channel[] = [];
 
-  constructor(options: { readonly store: StorePort; readonly dataKey: DataKeyPort; readonly clock: Clock }) {
-    this.#store = options.store;
+  constructor(options: { readonly seals: Seals; readonly dataKey: DataKeyPort; readonly clock: Clock }) {
+    this.#seals = options.seals;
     this.#dataKey = options.dataKey;
     this.#clock = options.clock;
   }
@@ -85,8 +84,7 @@ export class Channels {
   /** Keeps the list if there is no leader: a replica that restarted without one can be far behind. Never rejects. */
   async refresh(): Promise<void> {
     try {
-      const sql = 'SELECT body FROM alert_channels ORDER BY rowid';
-      const rows = await this.#store.query([sql], 'weak', READ_TIMEOUT_MS);
+      const rows = await this.#seals.read('alert_channels', 'weak', READ_TIMEOUT_MS);
       this.all = rows.map(({ body }) => JSON.parse(String(body)) as Channel);
     } catch {
       // The store has alarms of its own.
@@ -129,17 +127,14 @@ export class Channels {
       updatedWallMs: Math.floor(this.#clock.wallMs()),
       sealed: this.#dataKey.encrypt(FIELD, JSON.stringify(settings)),
     };
-    const sql = `INSERT INTO alert_channels (channel_id, body) VALUES (?, ?)
-      ON CONFLICT (channel_id) DO UPDATE SET body = excluded.body`;
-    await this.#store.execute([[sql, channel.channelId, JSON.stringify(channel)]], WRITE_TIMEOUT_MS);
+    await this.#seals.put('alert_channels', { channel_id: channel.channelId, body: JSON.stringify(channel) });
     await this.refresh();
     return channel.channelId;
   }
 
   /** @throws STORE_... */
   async remove({ channelId }: Channel): Promise<void> {
-    const sql = 'DELETE FROM alert_channels WHERE channel_id = ?';
-    await this.#store.execute([[sql, channelId]], WRITE_TIMEOUT_MS);
+    await this.#seals.update('alert_channels', { channel_id: channelId }, () => undefined);
     await this.refresh();
   }
 }

@@ -44,6 +44,7 @@ function openServices(parts: RouteParts): [BackupServices, BackupScheduler] {
     store,
     dataKey,
     clock,
+    seals: parts.seals,
     replica: parts.replicaOf(host.nodeId),
     prompts: parts.promptFiles,
     release: settings.version,

@@ -3,6 +3,7 @@ import { describeErrorChain } from '../../../cluster/base/errors.js';
 import { PROFILE_POLL_MS, RESTART_REENCRYPTION } from '../../../cluster/sm/profile.js';
 import { planReencryption, startReencryption } from '../../../cluster/sm/reencrypt-fields.js';
 import type { Statement } from '../../../cluster/store/store-port.js';
+import { reencryptSealed } from '../../../cluster/store/seals/seal-upkeep.js';
 import type { RouteParts } from '../../http/route-registry.js';
 import type { FeatureAlarm } from '../../site-state/service-alarms.js';
 import { AttachmentFiles } from '../tickets/attachment-files.js';
@@ -85,6 +86,7 @@ export class Reencryption {
       const batch = await planReencryption(options, progress);
       progress = batch.progress;
       const isFinished = progress.tables.length === 0;
+      if (isFinished) await reencryptSealed(this.#parts.seals);
       const isLast = isFinished || clock.monotonicMs() >= endMs || !isTaskRunner();
       const save: Statement = [
         'UPDATE crypto_profile SET fields = ? WHERE changed_wall_ms = ?',

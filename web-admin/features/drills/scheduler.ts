@@ -14,7 +14,7 @@ import {
 
 type Parts = Pick<
   RouteParts,
-  'store' | 'operations' | 'live' | 'settings' | 'isTaskRunner' | 'clock' | 'log'
+  'seals' | 'operations' | 'live' | 'settings' | 'isTaskRunner' | 'clock' | 'log'
 >;
 
 interface DrillState extends DrillStanding {
@@ -23,7 +23,6 @@ interface DrillState extends DrillStanding {
   readonly recent: readonly Operation[];
 }
 
-const STORE_TIMEOUT_MS = 3000;
 const RECENT_COUNT = 10;
 /** The default schedule starts a day after the installation, when the site is complete. */
 const FIRST_DELAY_MS = 86_400_000;
@@ -42,12 +41,8 @@ export class DrillScheduler {
 
   /** @throws STORE_... */
   async read(kind: string, drill: Drill, level: ReadLevel = 'none'): Promise<DrillState> {
-    const { store, operations, clock, settings } = this.#parts;
-    const [row] = await store.query(
-      ['SELECT schedule, since_wall_ms FROM drill_schedules WHERE kind = ?', kind],
-      level,
-      STORE_TIMEOUT_MS,
-    );
+    const { seals, operations, clock, settings } = this.#parts;
+    const row = (await seals.read('drill_schedules', level)).find((one) => one['kind'] === kind);
     const nowWallMs = clock.wallMs();
     const schedule =
       row === undefined ? drill.defaultSchedule : (JSON.parse(String(row['schedule'])) as DrillSchedule);
@@ -66,7 +61,7 @@ export class DrillScheduler {
 
   /** @throws STORE_... */
   save(kind: string, schedule: DrillSchedule): Promise<void> {
-    return this.#write('REPLACE', kind, schedule, 0);
+    return this.#write('put', kind, schedule, 0);
   }
 
   /** Never rejects for a store that is unavailable: that has its own alarm, and the last alarms stay as they are. */
@@ -93,7 +88,7 @@ export class DrillScheduler {
       ...alarm('drillOverdue', missedWallMs),
     ]);
     if (!isTaskRunner()) return;
-    if (!isStored) await this.#write('IGNORE', kind, drill.defaultSchedule, FIRST_DELAY_MS);
+    if (!isStored) await this.#write('add', kind, drill.defaultSchedule, FIRST_DELAY_MS);
     // Reading from the leader keeps a node without a quorum from starting a drill that another node has started.
     if (drill.steps === undefined || !isDue || !(await this.read(kind, drill, 'strong')).isDue) return;
     const choices = drill.choices(live.siteSnapshot());
@@ -102,15 +97,13 @@ export class DrillScheduler {
     if (params !== undefined) await operations.start({ kind, params, participants: [], actor: '' });
   }
 
-  #write(
-    onConflict: 'REPLACE' | 'IGNORE',
-    kind: string,
-    schedule: DrillSchedule,
-    delayMs: number,
-  ): Promise<void> {
-    const { store, clock } = this.#parts;
-    const sql = `INSERT OR ${onConflict} INTO drill_schedules (kind, schedule, since_wall_ms) VALUES (?, ?, ?)`;
+  async #write(method: 'put' | 'add', kind: string, schedule: DrillSchedule, delayMs: number): Promise<void> {
+    const { seals, clock } = this.#parts;
     const sinceWallMs = Math.floor(clock.wallMs()) + delayMs;
-    return store.execute([[sql, kind, JSON.stringify(schedule), sinceWallMs]], STORE_TIMEOUT_MS);
+    await seals[method]('drill_schedules', {
+      kind,
+      schedule: JSON.stringify(schedule),
+      since_wall_ms: sinceWallMs,
+    });
   }
 }

@@ -6,7 +6,7 @@ import { createHash, createPublicKey } from 'node:crypto';
 import { isOperatingError } from '../../../cluster/base/errors.js';
 import type { Approval, ApproverCredential, ApproverState } from '../../../cluster/contracts/key-vault.js';
 import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
-import type { Statement } from '../../../cluster/store/store-port.js';
+import type { Row, Statement } from '../../../cluster/store/store-port.js';
 import { panelErrors } from '../../errors.js';
 import type { Body } from '../../http/contract.js';
 import type { PanelDependencies } from '../../http/route-registry.js';
@@ -23,17 +23,11 @@ interface StoredKey {
   readonly endorsements: readonly { readonly accountId: string; readonly approval: Approval }[];
 }
 
-type Deps = Pick<PanelDependencies, 'identity' | 'vaults' | 'store' | 'clock' | 'log'>;
+type Deps = Pick<PanelDependencies, 'identity' | 'vaults' | 'store' | 'seals' | 'clock' | 'log'>;
 type Vault = Vaults['all'][number];
 
-const SELECT: Statement = [
-  `SELECT json_object(
-    'credential', json(credential), 'label', label, 'enrolledWallMs', enrolled_wall_ms,
-    'isRevoked', json(IIF(revoked_wall_ms IS NULL, 'false', 'true')),
-    'endorsements', json((SELECT json_group_array(json_object('accountId', account_id, 'approval', json(approval)))
-      FROM approval_key_endorsements WHERE credential_id = approval_keys.credential_id))) AS json
-  FROM approval_keys ORDER BY enrolled_wall_ms`,
-];
+/** These need no seal, because the vaults verify their signatures. */
+const ENDORSEMENTS: Statement = ['SELECT * FROM approval_key_endorsements WHERE json_valid(approval)'];
 /** A vault refuses more. */
 const PENDING_PER_ACCOUNT_MAX = 10;
 /** A vault journals and rate-limits refusals, so a refused update is not repeated at every sync. */
@@ -103,7 +97,7 @@ export class ApprovalKeys {
 
   /** Lists the stored keys, and any that only a vault knows. */
   async list(): Promise<readonly ApprovalKeyView[]> {
-    const stored = parseRows(await this.#tables.readForDisplay(SELECT));
+    const stored = parseRows(await this.#deps.seals.read('approval_keys', 'latest'), []);
     const credentials = [
       ...stored,
       ...this.#deps.vaults.all.flatMap(({ status }) => status?.approvers ?? []),
@@ -135,13 +129,13 @@ export class ApprovalKeys {
         throw keyErrors.APPROVAL_KEY_INVALID({
           problem: 'the account has too many pending keys; revoke some first',
         });
-      await this.#tables.write([
-        `INSERT OR IGNORE INTO approval_keys (credential_id, credential, label, enrolled_wall_ms) VALUES (?, ?, ?, ?)`,
-        credentialId,
-        JSON.stringify(credential),
-        input.label,
-        Math.floor(clock.wallMs()),
-      ]);
+      await this.#deps.seals.add('approval_keys', {
+        credential_id: credentialId,
+        credential: JSON.stringify(credential),
+        label: input.label,
+        enrolled_wall_ms: Math.floor(clock.wallMs()),
+        revoked_wall_ms: null,
+      });
       identity.audit(accountId, 'approvalKeyEnrolled', account.name, 'done', {
         name: input.label,
         credentialId,
@@ -206,7 +200,10 @@ export class ApprovalKeys {
     const { vaults } = this.#deps;
     try {
       // A stale replica could lack a revocation.
-      const keys = parseRows(await this.#tables.read('weak', SELECT));
+      const keys = parseRows(
+        await this.#deps.seals.read('approval_keys', 'weak'),
+        await this.#tables.read<Row>('weak', ENDORSEMENTS),
+      );
       const revoked = new Set<StoredKey>();
       for (const key of keys) if (key.isRevoked || (await this.#revokeIfLost(key))) revoked.add(key);
       const changes = await Promise.all(vaults.all.map((vault) => this.#update(vault, keys, revoked)));
@@ -287,11 +284,12 @@ export class ApprovalKeys {
   }
 
   #storeRevocation(credentialId: string): Promise<void> {
-    return this.#tables.write([
-      'UPDATE approval_keys SET revoked_wall_ms = ? WHERE credential_id = ? AND revoked_wall_ms IS NULL',
-      Math.floor(this.#deps.clock.wallMs()),
-      credentialId,
-    ]);
+    const { seals, clock } = this.#deps;
+    return seals.setOnce(
+      'approval_keys',
+      { credential_id: credentialId },
+      { revoked_wall_ms: Math.floor(clock.wallMs()) },
+    );
   }
 
   async #get(credentialId: string): Promise<ApprovalKeyView> {
@@ -329,6 +327,19 @@ export class ApprovalKeys {
   }
 }
 
-function parseRows(rows: readonly { readonly json: string }[]): readonly StoredKey[] {
-  return rows.map(({ json }) => JSON.parse(json) as StoredKey);
+function parseRows(keys: readonly Row[], endorsements: readonly Row[]): readonly StoredKey[] {
+  return keys
+    .map((row) => ({
+      credential: JSON.parse(String(row['credential'])) as ApproverCredential,
+      label: String(row['label']),
+      enrolledWallMs: Number(row['enrolled_wall_ms']),
+      isRevoked: row['revoked_wall_ms'] !== null,
+      endorsements: endorsements
+        .filter((one) => one['credential_id'] === row['credential_id'])
+        .map((one) => ({
+          accountId: String(one['account_id']),
+          approval: JSON.parse(String(one['approval'])) as Approval,
+        })),
+    }))
+    .toSorted((a, b) => a.enrolledWallMs - b.enrolledWallMs);
 }

@@ -10,6 +10,7 @@ import { EventStream, streamsMaxOf } from '../../http/event-stream.js';
 import { jsonTextOf } from '../../http/json-text.js';
 import type { SiteSnapshot } from '../../site-state/site-snapshot.js';
 import type { RouteRegistry, RouteParts } from '../../http/route-registry.js';
+import { CONSOLE_ACTOR } from '../operations/operations.js';
 
 /** A page that misses three heartbeats reconnects, possibly to another node. */
 const HEARTBEAT_INTERVAL_MS = 1000;
@@ -164,6 +165,8 @@ function addLive(routes: RouteRegistry, parts: RouteParts): void {
     const service = body.service;
     if (!PEER_COMMANDS[service].has(body.method))
       throw panelErrors.PANEL_BAD_REQUEST({ problem: `"${body.method}" is not a node-to-node command` });
+    if (body.method === 'startDrOperation' && (body.params['actor'] ?? CONSOLE_ACTOR) === CONSOLE_ACTOR)
+      throw panelErrors.PANEL_BAD_REQUEST({ problem: "another node cannot act as this node's console" });
     return { result: await commands.forward(service, body.method, body.params) };
   });
 }

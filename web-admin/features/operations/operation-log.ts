@@ -4,7 +4,9 @@
  */
 import type { Clock, Timer } from '../../../cluster/base/clock.js';
 import type { Log } from '../../../cluster/base/log.js';
-import type { ReadLevel, SqlValue, Statement, StorePort } from '../../../cluster/store/store-port.js';
+import type { Row, SqlValue, Statement } from '../../../cluster/store/store-port.js';
+import type { Seals } from '../../../cluster/store/seals/seals.js';
+import { isHistory } from '../../../cluster/store/seals/sealed-tables.js';
 import { isFinished, type Operation, type OperationLog } from '../../../ops/runner/plan.js';
 
 export interface StoredOperationLogOptions {
@@ -14,26 +16,24 @@ export interface StoredOperationLogOptions {
     /** Replaces the file atomically and durably. */
     write(text: string): Promise<void>;
   };
-  readonly store: StorePort;
+  readonly seals: Seals;
   readonly clock: Clock;
   readonly log: Log;
 }
 
 const READ_TIMEOUT_MS = 1000;
-const WRITE_TIMEOUT_MS = 3000;
 const RETRY_MS = 2000;
 /** Finished operations stay in the file for a while, because the local replica may lag or be replaced by a failback. */
 const FINISHED_KEPT = 10;
 
-const UPSERT = `INSERT INTO operations (operation_id, kind, state, term, revision, record) VALUES (?, ?, ?, ?, ?, ?)
-  ON CONFLICT (operation_id) DO UPDATE
-  SET state = excluded.state, term = excluded.term, revision = excluded.revision, record = excluded.record`;
-const IF_NEWER = 'WHERE (excluded.term, excluded.revision) > (term, revision)';
-const IF_NEXT_TERM = "WHERE excluded.term > term AND state IN ('running', 'undoing')";
+const IS_UNKNOWN =
+  'NOT EXISTS (SELECT 1 FROM operations WHERE operation_id = ? AND (term, revision) >= (?, ?))';
 
-function upsert(operation: Operation, condition: string): Statement {
+const operationOf = (row: Row): Operation => JSON.parse(String(row['record'])) as Operation;
+
+function rowOf(operation: Operation): Row {
   const { operationId, kind, state, term, revision } = operation;
-  return [`${UPSERT} ${condition}`, operationId, kind, state, term, revision, JSON.stringify(operation)];
+  return { operation_id: operationId, kind, state, term, revision, record: JSON.stringify(operation) };
 }
 
 function isNewer(one: Operation, other: Operation): boolean {
@@ -99,15 +99,12 @@ export class StoredOperationLog implements OperationLog {
   async findUnfinished(): Promise<readonly Operation[]> {
     // Another node may have finished an operation that this node's file still shows as running.
     const ownIds = this.#own.filter((one) => !isFinished(one)).map(({ operationId }) => operationId);
-    const known = await this.#read(
-      "state IN ('running', 'undoing') OR operation_id IN (SELECT value FROM json_each(?))",
-      [JSON.stringify(ownIds)],
-    );
+    const known = await this.#read(ownIds, true);
     return known.filter((operation) => !isFinished(operation));
   }
 
   async find(operationId: string): Promise<Operation | undefined> {
-    const known = await this.#read('operation_id = ?', [operationId]);
+    const known = await this.#read([operationId], false);
     return known.find((operation) => operation.operationId === operationId);
   }
 
@@ -121,21 +118,32 @@ export class StoredOperationLog implements OperationLog {
     const stored = await this.#query(
       '(? IS NULL OR kind = ?) AND operation_id < ? ORDER BY operation_id DESC LIMIT ?',
       [kind, kind, before, limit],
-      'none',
+      (row) => (kind === null || row['kind'] === kind) && String(row['operation_id']) < before,
     );
     const own = this.#own.filter((one) => (kind === null || one.kind === kind) && one.operationId < before);
     return merge([...own, ...stored]).slice(0, limit);
   }
 
   async claim(operation: Operation): Promise<boolean> {
-    await this.#options.store.execute([upsert(operation, IF_NEXT_TERM)], WRITE_TIMEOUT_MS);
-    const [stored] = await this.#query('operation_id = ?', [operation.operationId], 'strong');
+    const next = rowOf(operation);
+    const row = await this.#options.seals.update('operations', next, (known) =>
+      known === undefined || (operation.term > Number(known['term']) && !isFinished(operationOf(known)))
+        ? next
+        : known,
+    );
+    const stored = row && operationOf(row);
     return stored?.term === operation.term && stored.nodeId === operation.nodeId && !isFinished(stored);
   }
 
   /** Returns the matching rows merged with all of this node's records. Works without the store. */
-  async #read(condition: string, parameters: readonly SqlValue[]): Promise<readonly Operation[]> {
-    const stored = await this.#query(condition, parameters, 'none').catch(() => []);
+  async #read(ids: readonly string[], withUnfinished: boolean): Promise<readonly Operation[]> {
+    const stored = await this.#query(
+      'operation_id IN (SELECT value FROM json_each(?))',
+      [JSON.stringify(ids)],
+      ({ operation_id, state }) =>
+        ids.includes(String(operation_id)) ||
+        (withUnfinished && (state === 'running' || state === 'undoing')),
+    ).catch(() => []);
     const known = merge([...this.#own, ...stored]);
     // Adopt newer records, so that an outdated one does not reappear while the store is unavailable.
     const ownIds = new Set(this.#own.map(({ operationId }) => operationId));
@@ -143,29 +151,49 @@ export class StoredOperationLog implements OperationLog {
     return known;
   }
 
-  async #query(condition: string, parameters: readonly SqlValue[], level: ReadLevel): Promise<Operation[]> {
-    const rows = await this.#options.store.query(
-      [`SELECT record FROM operations WHERE ${condition}`, ...parameters],
-      level,
-      level === 'none' ? READ_TIMEOUT_MS : WRITE_TIMEOUT_MS,
+  /** @param isWanted Selects among the sealed rows, as `condition` does in the history. */
+  async #query(
+    condition: string,
+    parameters: readonly SqlValue[],
+    isWanted: (row: Row) => boolean,
+  ): Promise<Operation[]> {
+    const { seals, clock } = this.#options;
+    const select: Statement = [`SELECT * FROM operations WHERE ${condition}`, ...parameters];
+    return (await seals.readWithHistory('operations', select, READ_TIMEOUT_MS))
+      .filter(isWanted)
+      .flatMap((row) => {
+        const operation = operationOf(row);
+        // History has no seal, so it is never resumed and never stands for another operation.
+        const isHarmless = isFinished(operation) && operation.operationId === row['operation_id'];
+        return isHarmless || !isHistory('operations', row, clock.wallMs()) ? operation : [];
+      });
+  }
+
+  async #write(operation: Operation): Promise<void> {
+    const { seals, clock } = this.#options;
+    const { operationId, term, revision } = operation;
+    const row = rowOf(operation);
+    await seals.update(
+      'operations',
+      row,
+      (known) => (known === undefined || isNewer(operation, operationOf(known)) ? row : known),
+      isHistory('operations', row, clock.wallMs())
+        ? { condition: [IS_UNKNOWN, operationId, term, revision] }
+        : {},
     );
-    return rows.map((row) => JSON.parse(String(row['record'])) as Operation);
   }
 
   async #send(): Promise<void> {
     if (this.#isSending) return;
-    const { store, clock, log } = this.#options;
+    const { clock, log } = this.#options;
     this.#isSending = true;
     this.#retry?.cancel();
     try {
       while (this.#unsent.size > 0) {
-        const batch = [...this.#unsent.values()];
-        await store.execute(
-          batch.map((operation) => upsert(operation, IF_NEWER)),
-          WRITE_TIMEOUT_MS,
-        );
-        for (const sent of batch)
+        for (const sent of this.#unsent.values()) {
+          await this.#write(sent);
           if (this.#unsent.get(sent.operationId) === sent) this.#unsent.delete(sent.operationId);
+        }
       }
     } catch (error) {
       log.debug({ err: error }, 'cannot copy operations to the store yet');

@@ -158,8 +158,7 @@ export const en: Record<keyof typeof zh, string> = {
     'The cluster certificate of the panel on node {node} expires in {days} days',
   'alarm.clusterCertificateExpiring.next':
     'Issue new certificates with “wardline ca issue”, copy them into the node’s pki folder, and restart its services.',
-  'alarm.dataKeyMissing':
-    'Node {node} has no site data key: it cannot show callers’ numbers or check 2FA codes',
+  'alarm.dataKeyMissing': 'Node {node} has no site data key: it cannot show callers’ numbers',
   'alarm.dataKeyMissing.next':
     'Calls are not affected. Issue the node’s files with “wardline ca issue”, copy them into its pki folder, and restart its services.',
   'alarm.dataKeyWrong': 'The store has data encrypted with key {keys}, which node {node} does not have',

@@ -127,7 +127,7 @@ export const zh = {
   'alarm.clusterCertificateExpiring': '节点 {node} 管理面板的集群证书将在 {days} 天后过期',
   'alarm.clusterCertificateExpiring.next':
     '请用“wardline ca issue”签发新证书，复制到该节点的 pki 目录后重启其服务。',
-  'alarm.dataKeyMissing': '节点 {node} 缺少站点数据密钥，无法显示来电号码或校验动态验证码',
+  'alarm.dataKeyMissing': '节点 {node} 缺少站点数据密钥，无法显示来电号码',
   'alarm.dataKeyMissing.next':
     '通话不受影响。请用“wardline ca issue”签发该节点的文件，复制到其 pki 目录后重启服务。',
   'alarm.dataKeyWrong': '数据库中有用密钥 {keys} 加密的数据，但节点 {node} 没有该密钥',

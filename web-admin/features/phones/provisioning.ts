@@ -90,6 +90,7 @@ class Provisioning {
     if (phone === undefined || file === undefined) throw deviceErrors.PROVISIONING_NO_FILE({});
     if (file.hasSecrets) {
       identity.audit('', 'phoneProvisioned', phone.id, 'done', { mac, deviceAddress: address });
+      if (hasKey) await this.#endApproval(mac);
       const ended: Statement[] = hasKey ? [[END_APPROVALS, mac]] : [];
       await this.#write([note(1), [FORGET_OTHER_ADDRESSES, mac, address], ...ended]);
     }
@@ -126,9 +127,29 @@ class Provisioning {
 
   /** Without the store's leader, nothing counts as approved. */
   async #isApproved(phone: Phone, address: string): Promise<boolean> {
-    const { store, clock } = this.#parts;
-    const query: Statement = [IS_APPROVED, phone.mac, address, keyIdOf(phone), clock.wallMs()];
-    return (await store.query(query, 'weak', DEADLINE_MS).catch(() => [])).length > 0;
+    const { store, seals, clock } = this.#parts;
+    const [keyId, nowMs] = [keyIdOf(phone), clock.wallMs()];
+    // A panel of release 1.0 keeps the approval only in the request.
+    const query: Statement = [IS_APPROVED, phone.mac, address, keyId, nowMs];
+    if (seals.isOpen) return (await store.query(query, 'weak', DEADLINE_MS).catch(() => [])).length > 0;
+    const approval = (await seals.read('phone_approvals', 'weak').catch(() => [])).find(
+      ({ mac }) => mac === phone.mac,
+    );
+    return (
+      approval?.['address'] === address &&
+      approval['key_id'] === keyId &&
+      Number(approval['until_wall_ms']) > nowMs
+    );
+  }
+
+  async #endApproval(mac: string): Promise<void> {
+    const { seals, log } = this.#parts;
+    try {
+      if ((await seals.read('phone_approvals', 'weak')).some((row) => row['mac'] === mac))
+        await seals.update('phone_approvals', { mac }, () => undefined);
+    } catch (error) {
+      log.warn({ err: error }, 'cannot end the approval of a phone; it will expire');
+    }
   }
 
   /** A device with its key is served even while the store is read-only. */
@@ -141,7 +162,7 @@ class Provisioning {
 }
 
 export function addProvisioningRoutes(routes: RouteRegistry, parts: RouteParts): void {
-  const { commands, identity, store, clock } = parts;
+  const { commands, identity, store, seals, clock } = parts;
   const provisioning = new Provisioning(parts);
   routes.add('GET /provision/:file', ({ params, request, reply }) =>
     provisioning.serve(request, reply, params.file),
@@ -154,6 +175,12 @@ export function addProvisioningRoutes(routes: RouteRegistry, parts: RouteParts):
     if (!isProvisioned(phone)) throw deviceErrors.DEVICE_NOT_PROVISIONED({ extension: phone.extension });
     const { mac } = phone;
     const nowMs = Math.floor(clock.wallMs());
+    await seals.put('phone_approvals', {
+      mac,
+      address,
+      key_id: keyIdOf(phone),
+      until_wall_ms: nowMs + APPROVAL_MS,
+    });
     await store.execute(
       [
         [END_APPROVALS, mac],

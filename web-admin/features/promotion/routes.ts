@@ -18,6 +18,7 @@ import { assertHealthy } from '../drills/drill-site.js';
 import { CONSOLE_ACTOR } from '../operations/operations.js';
 import type { PromotionView } from './api.js';
 import { addHeldRoutes } from './held-routes.js';
+import { checkForwarded } from './check-forwarded.js';
 import { overrideAtConsole } from '../accounts/console-overrides.js';
 
 const KINDS = {
@@ -228,8 +229,11 @@ export function addPromotionRoutes(routes: RouteRegistry, parts: RouteParts): vo
       run: () => reportAutomaticPromotion(parts),
     });
   operations.addCommands(DR_CONTRACT, {
-    startDrOperation: ({ action, participants, actor = CONSOLE_ACTOR }) => {
-      if (actor !== CONSOLE_ACTOR) return startHere(parts, action, participants, actor);
+    startDrOperation: async ({ action, participants, actor = CONSOLE_ACTOR }) => {
+      if (actor !== CONSOLE_ACTOR) {
+        await checkForwarded(parts.identity, { action, participants, actor });
+        return startHere(parts, action, participants, actor);
+      }
       const act = { command: COMMANDS[action], names: participants };
       return overrideAtConsole(parts.identity, act, (by) => startHere(parts, action, [by], actor));
     },

@@ -16,7 +16,7 @@ import type { Identity } from '../../auth/identity.js';
 const PURPOSE = 'break-glass review';
 const QUERY_TIMEOUT_MS = 5000;
 const FIRST_READ_MS = 2000;
-const RECORDS = "SELECT json FROM approvals WHERE json_extract(json, '$.kind') IN (?, ?, ?)";
+const RECORDS = "SELECT * FROM approvals WHERE json_extract(json, '$.kind') IN (?, ?, ?)";
 
 type Access = Omit<BreakGlassView, 'requesterName' | 'mayReview'>;
 
@@ -35,11 +35,15 @@ class BreakGlassMonitor {
 
   /** Reads the store. Never rejects. */
   async refresh(): Promise<void> {
-    const { store, credentials, log } = this.#parts;
+    const { seals, credentials, log } = this.#parts;
     try {
       const { ca } = await credentials();
-      const rows = await store
-        .query([RECORDS, KINDS.breakGlass, KINDS.recordBreakGlass, KINDS.review], 'none', QUERY_TIMEOUT_MS)
+      const rows = await seals
+        .readWithHistory(
+          'approvals',
+          [RECORDS, KINDS.breakGlass, KINDS.recordBreakGlass, KINDS.review],
+          QUERY_TIMEOUT_MS,
+        )
         .finally(() => (this.#ca = ca));
       this.#note(rows.map((row) => JSON.parse(String(row['json'])) as ApprovalRecord));
     } catch (error) {

@@ -144,13 +144,13 @@ function planRecord(parts: RouteParts, account: AccountRecord, asked: Asked, sco
 
 /** An approved voicemail request is left out, because the Voicemail page lists it as a standing grant. */
 async function listRequests(
-  { store, identity }: RouteParts,
+  { seals, identity }: RouteParts,
   account: AccountRecord,
   { whose, before, limit }: Query<'GET /api/recording-requests'>,
 ): Promise<readonly AccessRequest[]> {
   const isAll = whose !== 'own' && REQUEST_READER_ROLES.some((role) => account.roles.includes(role));
   const beforeWallMs = before ?? Number.MAX_SAFE_INTEGER;
-  const sql = `SELECT json FROM approvals WHERE requested_wall_ms < ?
+  const sql = `SELECT * FROM approvals WHERE requested_wall_ms < ?
     AND (json_extract(json, '$.kind') IN (?, ?)
       OR (json_extract(json, '$.kind') = ? AND json_extract(json, '$.state') <> 'approved'))
     AND (? OR json_extract(json, '$.requestedBy') = ?) ORDER BY requested_wall_ms DESC LIMIT ?`;
@@ -163,11 +163,13 @@ async function listRequests(
     account.accountId,
     limit,
   ];
-  const rows = await store.query([sql, ...values], 'none', QUERY_TIMEOUT_MS).catch((error: unknown) => {
-    // The cache has the recent requests, so the first page works without the store.
-    if (before !== undefined) throw error;
-    return [];
-  });
+  const rows = await seals
+    .readWithHistory('approvals', [sql, ...values], QUERY_TIMEOUT_MS)
+    .catch((error: unknown) => {
+      // The cache has the recent requests, so the first page works without the store.
+      if (before !== undefined) throw error;
+      return [];
+    });
   const stored = rows.map((row) => JSON.parse(String(row['json'])) as ApprovalRecord);
   return requestsIn(mergeApprovals(identity.options.cache.approvals, stored))
     .filter(({ record }) => record.requestedWallMs < beforeWallMs)

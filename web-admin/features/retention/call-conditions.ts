@@ -1,4 +1,5 @@
 /** SQL expressions about a recorded call. `call` is a qualified column that holds its ID. */
+import type { Row } from '../../../cluster/store/store-port.js';
 import { addYears, CLASSES, type Years } from './model/retention-rules.js';
 
 export function startOf(call: string): string {
@@ -24,6 +25,23 @@ export function holdsOn(call: string): string {
   return `(SELECT hold_id FROM legal_holds WHERE call_id = ${call} AND released_wall_ms IS NULL
     UNION ALL SELECT hold_id FROM legal_holds WHERE call_id IS NULL AND released_wall_ms IS NULL
       AND from_wall_ms <= ${endOf(call)} AND to_wall_ms >= ${startOf(call)})`;
+}
+
+/** The times are null if the call has no recording. */
+interface CallSpan {
+  readonly callId: string;
+  readonly startedWallMs: number | null;
+  readonly endedWallMs: number | null;
+}
+
+/** The condition of `holdsOn`, for a sealed row. */
+export function isHeldBy(hold: Row, { callId, startedWallMs, endedWallMs }: CallSpan): boolean {
+  if (hold['released_wall_ms'] !== null) return false;
+  if (hold['call_id'] !== null) return hold['call_id'] === callId;
+  return (
+    Number(hold['from_wall_ms']) <= (endedWallMs ?? -Infinity) &&
+    Number(hold['to_wall_ms']) >= (startedWallMs ?? Infinity)
+  );
 }
 
 /** The earliest end of a call that has not expired. A class that this release does not know never expires. */

@@ -11,7 +11,8 @@
 import { createHash } from 'node:crypto';
 import { describeErrorChain } from '../../../cluster/base/errors.js';
 import type { KeyPacket, RetentionClass, StoredPart } from '../../../cluster/contracts/recorder.js';
-import type { Statement } from '../../../cluster/store/store-port.js';
+import type { Row, Statement } from '../../../cluster/store/store-port.js';
+import { compareStore, isIntact } from '../../../cluster/store/seals/compare-store.js';
 import type { PanelDependencies } from '../../http/route-registry.js';
 import type { FeatureAlarm } from '../../site-state/service-alarms.js';
 import type { Archives, Vaults } from '../../site-state/service-group.js';
@@ -20,8 +21,12 @@ import { retentionErrors } from './errors.js';
 import { ExpiryLedger, type Cutoff, type DueKey, type KeptCall } from './expiry-ledger.js';
 import { areSameYears, longestClass, quarterOf } from './model/retention-rules.js';
 import { findYears } from './periods.js';
+import { isHeldBy } from './call-conditions.js';
 
-type Deps = Pick<PanelDependencies, 'vaults' | 'archives' | 'identity' | 'isTaskRunner' | 'store' | 'clock'>;
+type Deps = Pick<
+  PanelDependencies,
+  'vaults' | 'archives' | 'identity' | 'isTaskRunner' | 'store' | 'seals' | 'clock'
+>;
 
 interface Copy {
   readonly archive: Archives['all'][number];
@@ -129,6 +134,7 @@ export class ExpiryJob {
       throw blocked(
         `it is paused since the DR promotion, until node ${unmerged} has merged its legal holds or is declared lost`,
       );
+    await this.#checkHolds();
     const [vaults, archives] = await Promise.all([
       this.#deps.vaults.refresh(),
       this.#deps.archives.refresh(),
@@ -145,6 +151,17 @@ export class ExpiryJob {
         throw blocked(`the store lacks recordings of node ${id}`);
     }
     if (!this.#deps.isTaskRunner()) throw blocked('another node has taken over the scheduled tasks');
+  }
+
+  /** The job's SQL reads the plain rows, which any store writer can change. */
+  async #checkHolds(): Promise<void> {
+    const { seals } = this.#deps;
+    if (seals.isOpen) return;
+    const states = await compareStore(seals, 'strong');
+    if (states.some((state) => ['legal_holds', 'raised_classes'].includes(state.table) && !isIntact(state)))
+      throw blocked('the legal holds or raised classes in the store differ from the sealed ones');
+    if (seals.options.ledger.state.findings.length > 0)
+      throw blocked('the store integrity alarm has not been cleared');
   }
 
   async #plan(due: readonly DueKey[], cutoff: Cutoff): Promise<void> {
@@ -230,10 +247,25 @@ export class ExpiryJob {
     );
   }
 
+  /** A store writer can list any recording for erasure, with any times, so these come from the recorders. */
+  async #assertNotHeld(callId: string, holds: readonly Row[]): Promise<void> {
+    if (!holds.some((hold) => hold['call_id'] === null || hold['call_id'] === callId)) return;
+    const segments = (await this.#readCopies(callId)).flatMap(({ part }) => part.manifest.segments);
+    if (segments.length === 0) return;
+    const startedWallMs = Math.min(...segments.map(({ startWallMs }) => startWallMs));
+    const endedWallMs = Math.max(...segments.map(({ startWallMs, durationMs }) => startWallMs + durationMs));
+    if (holds.some((hold) => isHeldBy(hold, { callId, startedWallMs, endedWallMs })))
+      throw blocked(`call ${callId} is listed for erasure, but is on legal hold`);
+  }
+
   async #erase(): Promise<void> {
-    const { archives, identity, clock } = this.#deps;
+    const { archives, seals, identity, clock } = this.#deps;
     for (let calls; (calls = await this.#ledger.findUnerased()).length > 0;) {
+      const holds = (await seals.read('legal_holds', 'strong')).filter(
+        (row) => row['released_wall_ms'] === null,
+      );
       for (const { callId, cause } of calls) {
+        await this.#assertNotHeld(callId, holds);
         await Promise.all(archives.all.map(({ ask }) => ask('erase', { callId, reason: cause })));
         // The other erasures are listed in a destruction certificate.
         if (cause === 'holdReleased') identity.audit('', 'recordingErased', callId, 'done', {});

@@ -3,30 +3,26 @@
  * job has not condemned the recording, and the job condemns a recording only if nothing here protects it.
  */
 import type { RetentionClass } from '../../../cluster/contracts/recorder.js';
-import type { Statement } from '../../../cluster/store/store-port.js';
+import type { Row, Statement } from '../../../cluster/store/store-port.js';
 import { panelErrors } from '../../errors.js';
 import type { Body } from '../../http/contract.js';
 import type { PanelDependencies } from '../../http/route-registry.js';
 import { keyErrors } from '../keys/errors.js';
 import { Tables } from '../keys/tables.js';
 import type { CallRetentionView, HoldView } from './api.js';
-import { classesOf, endOf, holdsOn, isCondemned } from './call-conditions.js';
+import { classesOf, endOf, isCondemned, isHeldBy, startOf } from './call-conditions.js';
 import { retentionErrors } from './errors.js';
 import { addYears, longestClass } from './model/retention-rules.js';
 import { findYears } from './periods.js';
 
-type HoldRow = Omit<HoldView, 'placedByName' | 'isReleaseRequested'> & { readonly placedBy: string };
-
 interface CallRow {
   /** Null if the call has no recording. */
   readonly endedWallMs: number | null;
+  readonly startedWallMs: number | null;
   readonly classes: string;
   readonly expiredWallMs: number | null;
 }
 
-const SELECT_HOLDS = `SELECT hold_id AS holdId, call_id AS callId, from_wall_ms AS fromWallMs, to_wall_ms AS toWallMs,
-  reason, case_number AS caseNumber, placed_by AS placedBy, placed_wall_ms AS placedWallMs,
-  released_wall_ms AS releasedWallMs FROM legal_holds`;
 const BEING_DESTROYED = `FROM expired_recordings
   WHERE erased_wall_ms IS NULL AND ended_wall_ms >= ? AND started_wall_ms <= ?`;
 const RELEASED_SHOWN_MAX = 100;
@@ -45,37 +41,37 @@ function parseScope(
 }
 
 export class Holds {
-  readonly #deps: Pick<PanelDependencies, 'identity' | 'vaults' | 'clock'>;
+  readonly #deps: Pick<PanelDependencies, 'identity' | 'vaults' | 'seals' | 'clock'>;
   readonly #tables: Tables;
 
-  constructor(deps: Pick<PanelDependencies, 'identity' | 'vaults' | 'clock' | 'store'>) {
+  constructor(deps: Pick<PanelDependencies, 'identity' | 'vaults' | 'seals' | 'clock' | 'store'>) {
     this.#deps = deps;
     this.#tables = new Tables(deps.store);
   }
 
   /** Lists all active holds, and then the most recently released ones. */
-  list(): Promise<readonly HoldView[]> {
-    return this.#find([
-      `${SELECT_HOLDS} WHERE released_wall_ms IS NULL
-        OR hold_id IN (SELECT hold_id FROM legal_holds ORDER BY released_wall_ms DESC LIMIT ?)
-        ORDER BY released_wall_ms IS NOT NULL, placed_wall_ms DESC`,
-      RELEASED_SHOWN_MAX,
-    ]);
+  async list(): Promise<readonly HoldView[]> {
+    const all = (await this.#find(() => true)).toReversed();
+    const released = all
+      .filter(({ releasedWallMs }) => releasedWallMs !== null)
+      .toSorted((a, b) => Number(b.releasedWallMs) - Number(a.releasedWallMs));
+    return [
+      ...all.filter(({ releasedWallMs }) => releasedWallMs === null),
+      ...released.slice(0, RELEASED_SHOWN_MAX),
+    ];
   }
 
   async isActive(holdId: string): Promise<boolean> {
-    const sql = `${SELECT_HOLDS} WHERE hold_id = ? AND released_wall_ms IS NULL`;
-    return (await this.#find([sql, holdId])).length > 0;
+    return (
+      (await this.#find((row) => row['hold_id'] === holdId && row['released_wall_ms'] === null)).length > 0
+    );
   }
 
   /** @throws PANEL_NOT_FOUND if the call has never had a recording. */
   async describeCall(callId: string): Promise<CallRetentionView> {
-    const { endedWallMs, classes, expiredWallMs } = await this.#getCall(callId);
+    const { startedWallMs, endedWallMs, classes, expiredWallMs } = await this.#getCall(callId);
     const years = findYears(this.#deps.vaults);
-    const holds = await this.#find([
-      `${SELECT_HOLDS}, (SELECT ? AS id) AS asked WHERE hold_id IN ${holdsOn('asked.id')} ORDER BY placed_wall_ms`,
-      callId,
-    ]);
+    const holds = await this.#find((row) => isHeldBy(row, { callId, startedWallMs, endedWallMs }));
     if (years === undefined || endedWallMs === null)
       return { retentionClass: null, keptUntilWallMs: null, longerClasses: [], expiredWallMs, holds };
     const retentionClass = longestClass(JSON.parse(classes) as RetentionClass[], years);
@@ -102,37 +98,34 @@ export class Holds {
     if (before.retentionClass === null) throw keyErrors.KEYS_NO_VAULT();
     if (!before.longerClasses.includes(retentionClass))
       throw retentionErrors.RETENTION_NOT_LONGER({ retentionClass });
-    await this.#tables.write([
-      `INSERT OR IGNORE INTO raised_classes (call_id, retention_class)
-        SELECT id, ? FROM (SELECT ? AS id) AS asked WHERE NOT ${isCondemned('asked.id')}`,
-      retentionClass,
-      callId,
-    ]);
-    const sql = 'SELECT 1 FROM raised_classes WHERE call_id = ? AND retention_class = ?';
-    const isRaised = (await this.#tables.read('weak', [sql, callId, retentionClass])).length > 0;
+    const row = { call_id: callId, retention_class: retentionClass };
+    const condition: Statement = [`NOT ${isCondemned('?')}`, callId];
+    const isRaised = (await this.#deps.seals.add('raised_classes', row, { condition })) !== undefined;
     this.#deps.identity.audit(by, 'retentionClassRaised', callId, isRaised ? 'done' : 'refused', input);
     if (!isRaised) throw retentionErrors.RETENTION_EXPIRED({ callId });
   }
 
   /** @throws PANEL_BAD_REQUEST, PANEL_NOT_FOUND, RETENTION_EXPIRED, RETENTION_RANGE_EXPIRING, STORE_... */
   async place(by: string, input: Body<'POST /api/retention/holds'>): Promise<HoldView> {
-    const { identity, clock } = this.#deps;
+    const { identity, seals, clock } = this.#deps;
     const { callId, fromWallMs, toWallMs } = parseScope(input);
     const { reason, caseNumber } = input;
     if (callId !== null) await this.#getCall(callId);
     // The ID is what the approver of a release sees, so it names the case.
     const holdId = `${caseNumber}#${Buffer.from(identity.options.rng.bytes(3)).toString('hex')}`;
-    const values = [holdId, callId, fromWallMs, toWallMs, reason, caseNumber, by, Math.floor(clock.wallMs())];
-    await this.#tables.write([
-      `INSERT INTO legal_holds
-        (hold_id, call_id, from_wall_ms, to_wall_ms, reason, case_number, placed_by, placed_wall_ms)
-        SELECT ?, ?, ?, ?, ?, ?, ?, ? WHERE NOT ${isCondemned('?')} AND NOT EXISTS (SELECT 1 ${BEING_DESTROYED})`,
-      ...values,
-      callId,
-      fromWallMs,
-      toWallMs,
-    ]);
-    const [hold] = await this.#tables.read<HoldRow>('weak', [`${SELECT_HOLDS} WHERE hold_id = ?`, holdId]);
+    const row = {
+      hold_id: holdId,
+      call_id: callId,
+      from_wall_ms: fromWallMs,
+      to_wall_ms: toWallMs,
+      reason,
+      case_number: caseNumber,
+      placed_by: by,
+      placed_wall_ms: Math.floor(clock.wallMs()),
+      released_wall_ms: null,
+    };
+    const isIntact = `NOT ${isCondemned('?')} AND NOT EXISTS (SELECT 1 ${BEING_DESTROYED})`;
+    const hold = await seals.add('legal_holds', row, { condition: [isIntact, callId, fromWallMs, toWallMs] });
     const range = [fromWallMs, toWallMs].flatMap((wallMs) =>
       wallMs === null ? [] : new Date(wallMs).toISOString(),
     );
@@ -153,19 +146,19 @@ export class Holds {
 
   /** Releases a hold whose release a second person has approved. Idempotent. */
   async release(holdId: string, approverId: string): Promise<void> {
-    const { identity, clock } = this.#deps;
-    const [hold] = await this.#tables.read<HoldRow>('weak', [`${SELECT_HOLDS} WHERE hold_id = ?`, holdId]);
+    const { identity, seals, clock } = this.#deps;
+    const [hold] = await this.#find((row) => row['hold_id'] === holdId);
     if (hold === undefined) throw panelErrors.PANEL_NOT_FOUND({ what: 'hold', id: holdId });
     if (hold.releasedWallMs !== null) return;
-    const sql = 'UPDATE legal_holds SET released_wall_ms = ? WHERE hold_id = ? AND released_wall_ms IS NULL';
-    await this.#tables.write([sql, Math.floor(clock.wallMs()), holdId]);
+    await seals.setOnce('legal_holds', { hold_id: holdId }, { released_wall_ms: Math.floor(clock.wallMs()) });
     const detail = { name: holdId, caseNumber: hold.caseNumber };
     identity.audit(approverId, 'holdReleased', hold.callId ?? holdId, 'done', detail);
   }
 
   async #getCall(callId: string): Promise<CallRow> {
     const [row] = await this.#tables.readForDisplay<CallRow>([
-      `SELECT ${endOf('asked.id')} AS endedWallMs, ${classesOf('asked.id')} AS classes,
+      `SELECT ${startOf('asked.id')} AS startedWallMs, ${endOf('asked.id')} AS endedWallMs,
+        ${classesOf('asked.id')} AS classes,
         (SELECT expired_wall_ms FROM expired_recordings WHERE call_id = asked.id) AS expiredWallMs
         FROM (SELECT ? AS id) AS asked`,
       callId,
@@ -175,17 +168,30 @@ export class Holds {
     return row;
   }
 
-  async #find(statement: Statement): Promise<readonly HoldView[]> {
-    return (await this.#tables.readForDisplay<HoldRow>(statement)).map((row) => this.#view(row));
+  /** Returns the oldest first. */
+  async #find(isWanted: (row: Row) => boolean): Promise<readonly HoldView[]> {
+    const rows = (await this.#deps.seals.read('legal_holds', 'latest')).filter(isWanted);
+    return rows.map((row) => this.#view(row)).toSorted((a, b) => a.placedWallMs - b.placedWallMs);
   }
 
-  #view({ placedBy, ...hold }: HoldRow): HoldView {
+  #view(row: Row): HoldView {
     const { identity, clock } = this.#deps;
     const { cache } = identity.options;
     const isReleaseRequested = cache.approvals.some(
       ({ details, state, expiresWallMs }) =>
-        details['hold'] === hold.holdId && state === 'pending' && expiresWallMs > clock.wallMs(),
+        details['hold'] === row['hold_id'] && state === 'pending' && expiresWallMs > clock.wallMs(),
     );
-    return { ...hold, placedByName: cache.nameOf(placedBy), isReleaseRequested };
+    return {
+      holdId: String(row['hold_id']),
+      callId: row['call_id'] as string | null,
+      fromWallMs: row['from_wall_ms'] as number | null,
+      toWallMs: row['to_wall_ms'] as number | null,
+      reason: String(row['reason']),
+      caseNumber: String(row['case_number']),
+      placedWallMs: Number(row['placed_wall_ms']),
+      releasedWallMs: row['released_wall_ms'] as number | null,
+      placedByName: cache.nameOf(String(row['placed_by'])),
+      isReleaseRequested,
+    };
   }
 }

@@ -1,7 +1,8 @@
 /** Agreements: their documents, both parties' signatures, and the state that follows from them. */
 import { createHash, X509Certificate } from 'node:crypto';
 import { findSigner, signValue, type Signature } from '../../../cluster/pki/signature.js';
-import type { Row, Statement } from '../../../cluster/store/store-port.js';
+import type { Row } from '../../../cluster/store/store-port.js';
+import { retryDuringElection } from '../../../cluster/store/retry-during-election.js';
 import { isSignedBy } from '../../../ops/witness/partner-signature.js';
 import type { ApprovalContext } from '../../auth/model/approval-actions.js';
 import { panelErrors } from '../../errors.js';
@@ -9,7 +10,6 @@ import type { RouteParts } from '../../http/route-registry.js';
 import { periodOf } from '../calls/model/whole-days.js';
 import type { SharingFact } from '../compliance/checks.js';
 import { badField } from '../recordings/access-rules.js';
-import { read, readBack, write } from '../tickets/ticket-store.js';
 import { FIXES } from './api.js';
 import { sharingErrors } from './errors.js';
 import { buildPolicies, hasEnded, type AgreementState, type Policies, type Terms } from './model/terms.js';
@@ -51,7 +51,6 @@ export interface Agreement {
 
 const DOCUMENT_TYPE = 'wardline data-sharing agreement';
 const PURPOSE = 'data-sharing agreement';
-const SELECT = 'SELECT * FROM sharing_agreements JOIN sharing_partners USING (partner_id)';
 
 /** Results of `isIntact`, keyed by a hash of everything that it reads. Parsing the keys takes several milliseconds. */
 const intact = new Map<string, boolean>();
@@ -100,7 +99,24 @@ export function agreementOf(row: Row, ca: string, nowWallMs: number): Agreement 
   return { ...agreement, state: states.find(([, applies]) => applies)?.[0] ?? 'active' };
 }
 
-async function agreementsOf(parts: RouteParts, rows: readonly Row[]): Promise<readonly Agreement[]> {
+/** Returns the newest first. */
+async function readAgreements(
+  parts: RouteParts,
+  level: 'weak' | 'latest',
+  isWanted: (row: Row) => boolean,
+): Promise<readonly Agreement[]> {
+  const { seals, clock } = parts;
+  const readBoth = () =>
+    Promise.all([seals.read('sharing_agreements', level), seals.read('sharing_partners', level)]);
+  const [agreements, partners] = await (level === 'weak' ? retryDuringElection(clock, readBoth) : readBoth());
+  const rows = agreements
+    .filter(isWanted)
+    .toSorted((a, b) => Number(b['created_wall_ms']) - Number(a['created_wall_ms']))
+    .flatMap((row) =>
+      partners
+        .filter((one) => one['partner_id'] === row['partner_id'])
+        .map((partner) => ({ ...row, ...partner })),
+    );
   if (rows.length === 0) return [];
   const { ca } = await parts.credentials();
   return rows.map((row) => agreementOf(row, ca, parts.clock.wallMs()));
@@ -108,7 +124,7 @@ async function agreementsOf(parts: RouteParts, rows: readonly Row[]): Promise<re
 
 /** Works without a leader. */
 export async function listAgreements(parts: RouteParts): Promise<readonly Agreement[]> {
-  return agreementsOf(parts, await read(parts, [`${SELECT} ORDER BY created_wall_ms DESC`]));
+  return readAgreements(parts, 'latest', () => true);
 }
 
 export async function readSharingFacts(parts: RouteParts): Promise<readonly SharingFact[]> {
@@ -126,12 +142,11 @@ export async function readSharingFacts(parts: RouteParts): Promise<readonly Shar
 
 /** Reads from the leader, so that a revocation applies at once on every node. */
 export async function findAgreement(parts: RouteParts, agreementId: string): Promise<Agreement | undefined> {
-  const rows = await readBack(parts, [`${SELECT} WHERE agreement_id = ?`, agreementId]);
-  return (await agreementsOf(parts, rows))[0];
+  return (await readAgreements(parts, 'weak', (row) => row['agreement_id'] === agreementId))[0];
 }
 
 export async function findAgreementsOf(parts: RouteParts, partnerId: string): Promise<readonly Agreement[]> {
-  return agreementsOf(parts, await readBack(parts, [`${SELECT} WHERE partner_id = ?`, partnerId]));
+  return readAgreements(parts, 'weak', (row) => row['partner_id'] === partnerId);
 }
 
 /** @throws PANEL_NOT_FOUND */
@@ -218,26 +233,34 @@ export async function signForHospital(
   return { statement, signature: signValue(await credentials(), PURPOSE, statement) };
 }
 
-export function planAgreement(
-  { clock }: RouteParts,
+export async function addAgreement(
+  { seals, clock }: RouteParts,
   agreementId: string,
   partnerId: string,
   text: string,
-): Statement {
-  const sql = `INSERT OR IGNORE INTO sharing_agreements (agreement_id, partner_id, document, created_wall_ms, changed_wall_ms)
-    VALUES (?1, ?2, ?3, ?4, ?4)`;
-  return [sql, agreementId, partnerId, text, Math.floor(clock.wallMs())];
+): Promise<void> {
+  const nowWallMs = Math.floor(clock.wallMs());
+  await seals.add('sharing_agreements', {
+    agreement_id: agreementId,
+    partner_id: partnerId,
+    document: text,
+    partner_signature: null,
+    hospital_signature: null,
+    created_wall_ms: nowWallMs,
+    changed_wall_ms: nowWallMs,
+    revoked_wall_ms: null,
+  });
 }
 
 /** Each of these columns is written once. */
-export function planChange(
-  { clock }: RouteParts,
+export function changeAgreement(
+  { seals, clock }: RouteParts,
   agreementId: string,
   column: 'partner_signature' | 'hospital_signature' | 'revoked_wall_ms',
   value: string | number,
-): Statement {
-  const sql = `UPDATE sharing_agreements SET ${column} = ?, changed_wall_ms = ? WHERE agreement_id = ? AND ${column} IS NULL`;
-  return [sql, value, Math.floor(clock.wallMs()), agreementId];
+): Promise<void> {
+  const columns = { [column]: value, changed_wall_ms: Math.floor(clock.wallMs()) };
+  return seals.setOnce('sharing_agreements', { agreement_id: agreementId }, columns);
 }
 
 /** The hospital signs only as the result of a two-person approval. */
@@ -251,7 +274,7 @@ export function agreementApprovals(parts: RouteParts): ApprovalContext['agreemen
       const { cache } = identity.options;
       const people = { requestedBy: cache.nameOf(requesterId), approvedBy: cache.nameOf(approverId) };
       const signed = await signForHospital(parts, text, people);
-      await write(parts, [planChange(parts, id, 'hospital_signature', JSON.stringify(signed))]);
+      await changeAgreement(parts, id, 'hospital_signature', JSON.stringify(signed));
       const detail = { requestedBy: people.requestedBy, documentDigest: signed.statement.documentSha256 };
       identity.audit(approverId, 'agreementSigned', id, 'done', detail);
     },

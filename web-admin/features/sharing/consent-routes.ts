@@ -4,7 +4,6 @@ import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import { getPatient, labelOf } from '../access-report/patients.js';
 import { badField } from '../recordings/access-rules.js';
 import { stateOf } from '../recordings/model/access-request.js';
-import { write } from '../tickets/ticket-store.js';
 import { getOpenAgreement } from './agreements.js';
 import { FIXES } from './api.js';
 import {
@@ -12,8 +11,8 @@ import {
   findConsents,
   findSignedForms,
   findValidConsent,
-  planConsent,
-  planWithdrawal,
+  addConsent,
+  withdrawConsent,
   viewConsent,
   type Consent,
 } from './consents.js';
@@ -54,7 +53,7 @@ export function addConsentRoutes(routes: RouteRegistry, parts: RouteParts): void
         throw badField('formId', 'the patient has no such signed form', FIXES.form);
       const consentId = identity.options.nextId();
       const consent = { consentId, agreementId, method, reference, formId, recordedBy: account.accountId };
-      await write(parts, [planConsent(parts, card, consent)]);
+      await addConsent(parts, card, consent);
       identity.audit(account.accountId, 'sharingConsented', agreementId, 'done', {
         patient: card.ref,
         sharingConsent: consentId,
@@ -64,7 +63,7 @@ export function addConsentRoutes(routes: RouteRegistry, parts: RouteParts): void
   );
   routes.add('POST /api/sharing/consents/:consentId/withdraw', async ({ params: { consentId }, session }) => {
     const { agreementId, patientRef } = await getConsent(consentId);
-    await write(parts, [planWithdrawal(parts, consentId)]);
+    await withdrawConsent(parts, consentId);
     const detail = { patient: patientRef, sharingConsent: consentId };
     identity.audit(session.account.accountId, 'sharingConsentWithdrawn', agreementId, 'done', detail);
     return { done: true };

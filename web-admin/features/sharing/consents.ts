@@ -1,6 +1,7 @@
 /** Patients' consents to an agreement. A withdrawn consent stays as evidence. */
 import type { PatientCard } from '../../../cluster/contracts/business.js';
-import type { Row, Statement } from '../../../cluster/store/store-port.js';
+import type { Row } from '../../../cluster/store/store-port.js';
+import { retryDuringElection } from '../../../cluster/store/retry-during-election.js';
 import type { RouteParts } from '../../http/route-registry.js';
 import { labelOf, refsOf } from '../access-report/patients.js';
 import { readBack } from '../tickets/ticket-store.js';
@@ -29,7 +30,6 @@ export interface Consent extends Omit<NewConsent, 'reference'> {
 type ConsentDetails = Pick<ConsentView, 'patient' | 'reference'>;
 
 const LISTED = '(SELECT value FROM json_each(?))';
-const SELECT = 'SELECT * FROM sharing_consents';
 const FORMS = `SELECT id, changed_wall_ms FROM consents WHERE patient_ref IN ${LISTED}
   AND kind = 'dataSharing' AND state = 'complete' ORDER BY changed_wall_ms DESC`;
 const LISTED_MAX = 200;
@@ -48,6 +48,12 @@ function consentOf(row: Row): Consent {
   };
 }
 
+const changeOf = ({ withdrawnWallMs, givenWallMs }: Consent): number => withdrawnWallMs ?? givenWallMs;
+
+async function readConsents({ seals, clock }: RouteParts): Promise<readonly Consent[]> {
+  return (await retryDuringElection(clock, () => seals.read('sharing_consents', 'weak'))).map(consentOf);
+}
+
 /** A consent also ends when its signed form does. */
 async function followForm(parts: RouteParts, consent: Consent): Promise<Consent> {
   const { formId, withdrawnWallMs, givenWallMs } = consent;
@@ -58,7 +64,7 @@ async function followForm(parts: RouteParts, consent: Consent): Promise<Consent>
 }
 
 export async function findConsent(parts: RouteParts, consentId: string): Promise<Consent | undefined> {
-  return (await readBack(parts, [`${SELECT} WHERE consent_id = ?`, consentId])).map(consentOf)[0];
+  return (await readConsents(parts)).find((one) => one.consentId === consentId);
 }
 
 /** Reads from the leader, so that a withdrawal applies at once on every node. Returns the latest change first. */
@@ -67,13 +73,13 @@ export async function findConsents(
   agreementId: string,
   card?: PatientCard,
 ): Promise<readonly Consent[]> {
-  const ofPatient = card === undefined ? '' : `AND patient_ref IN ${LISTED}`;
-  const sql = `${SELECT} WHERE agreement_id = ? ${ofPatient}
-    ORDER BY COALESCE(withdrawn_wall_ms, given_wall_ms) DESC, given_wall_ms DESC LIMIT ${String(LISTED_MAX)}`;
-  const rows = await readBack(parts, [sql, agreementId, ...(card === undefined ? [] : [refsOf(card)])]);
-  const consents = await Promise.all(rows.map((row) => followForm(parts, consentOf(row))));
-  // The query does not know when a form was withdrawn.
-  const changeOf = ({ withdrawnWallMs, givenWallMs }: Consent): number => withdrawnWallMs ?? givenWallMs;
+  const refs = card && (JSON.parse(refsOf(card)) as readonly string[]);
+  const latest = (await readConsents(parts))
+    .filter((one) => one.agreementId === agreementId && (refs?.includes(one.patientRef) ?? true))
+    .toSorted((a, b) => changeOf(b) - changeOf(a) || b.givenWallMs - a.givenWallMs)
+    .slice(0, LISTED_MAX);
+  // A withdrawn form can change the order.
+  const consents = await Promise.all(latest.map((one) => followForm(parts, one)));
   return consents.toSorted((a, b) => changeOf(b) - changeOf(a));
 }
 
@@ -95,33 +101,38 @@ export async function findSignedForms(
   return rows.map((row) => ({ formId: String(row['id']), wallMs: Number(row['changed_wall_ms']) }));
 }
 
-export function planConsent(
-  { dataKey, clock }: RouteParts,
+export async function addConsent(
+  { seals, dataKey, clock }: RouteParts,
   card: PatientCard,
   consent: NewConsent,
-): Statement {
+): Promise<void> {
   const { consentId, agreementId, method, reference, formId, recordedBy } = consent;
   const details: ConsentDetails = { patient: labelOf(card), reference };
-  return [
-    `INSERT OR IGNORE INTO sharing_consents (consent_id, agreement_id, patient_ref, method, form_id, recorded_by,
-      given_wall_ms, sealed) VALUES (?, ?, ?, ?, ?, ?, ?, ?)`,
-    consentId,
-    agreementId,
-    card.ref,
+  await seals.add('sharing_consents', {
+    consent_id: consentId,
+    agreement_id: agreementId,
+    patient_ref: card.ref,
     method,
-    formId,
-    recordedBy,
-    Math.floor(clock.wallMs()),
-    dataKey.encrypt('sharing_consents.sealed', JSON.stringify(details)),
-  ];
+    form_id: formId,
+    recorded_by: recordedBy,
+    given_wall_ms: Math.floor(clock.wallMs()),
+    withdrawn_wall_ms: null,
+    sealed: dataKey.encrypt('sharing_consents.sealed', JSON.stringify(details)),
+  });
 }
 
 /** The time follows the patient's other consents even if this node's clock is behind, so that the withdrawal wins. */
-export function planWithdrawal({ clock }: RouteParts, consentId: string): Statement {
-  const sql = `UPDATE sharing_consents AS own SET withdrawn_wall_ms = MAX(?, 1 + (SELECT MAX(given_wall_ms)
-      FROM sharing_consents WHERE patient_ref = own.patient_ref AND agreement_id = own.agreement_id))
-    WHERE consent_id = ? AND withdrawn_wall_ms IS NULL`;
-  return [sql, Math.floor(clock.wallMs()), consentId];
+export async function withdrawConsent(parts: RouteParts, consentId: string): Promise<void> {
+  const all = await readConsents(parts);
+  const own = all.find((one) => one.consentId === consentId);
+  const related = all.filter(
+    (one) => one.patientRef === own?.patientRef && one.agreementId === own.agreementId,
+  );
+  const wallMs = Math.max(
+    Math.floor(parts.clock.wallMs()),
+    ...related.map(({ givenWallMs }) => givenWallMs + 1),
+  );
+  await parts.seals.setOnce('sharing_consents', { consent_id: consentId }, { withdrawn_wall_ms: wallMs });
 }
 
 export function viewConsent({ dataKey, identity }: RouteParts, consent: Consent): ConsentView {

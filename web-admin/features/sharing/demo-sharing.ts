@@ -1,16 +1,14 @@
 /** The sample partner and agreements of the lab's demo hospital. The private keys of the partner have been discarded. */
 import { generateKeyPairSync, sign } from 'node:crypto';
-import type { Statement } from '../../../cluster/store/store-port.js';
 import { witnessTextOf } from '../../../ops/witness/partner-signature.js';
 import type { RouteParts } from '../../http/route-registry.js';
 import { findPatients } from '../access-report/patients.js';
 import { lastDays } from '../calls/model/whole-days.js';
-import { read, write } from '../tickets/ticket-store.js';
-import { draftDocument, planAgreement, planChange, signForHospital } from './agreements.js';
-import { planConsent, planWithdrawal } from './consents.js';
+import { draftDocument, addAgreement, changeAgreement, signForHospital } from './agreements.js';
+import { addConsent, withdrawConsent } from './consents.js';
 import type { Terms } from './model/terms.js';
 import { servePartner } from './partner-api.js';
-import { parsePartner, planPartner, type Partner } from './partners.js';
+import { parsePartner, partnerRowOf, type Partner } from './partners.js';
 
 const CERTIFICATE = `-----BEGIN CERTIFICATE-----
 MIIBpTCCAUugAwIBAgIUJGyv3qEe3rE6ADyhLkTohqS8f28wCgYIKoZIzj0EAwIw
@@ -55,20 +53,17 @@ type Sign = (text: string) => string;
 const adding = new WeakMap<RouteParts, Promise<void>>();
 
 /** The second agreement waits for the hospital's signature. */
-async function planAgreements(
-  parts: RouteParts,
-  partner: Partner,
-  signAsPartner: Sign,
-): Promise<Statement[]> {
+async function addAgreements(parts: RouteParts, partner: Partner, signAsPartner: Sign): Promise<void> {
   const { clock, settings, identity } = parts;
   const [firstDay, lastDay] = lastDays(366, clock.wallMs() + YEAR_MS, settings.zone);
   const period = { firstDay, lastDay, condition: '' };
   const draft = async (agreementId: string, title: string, terms: Terms) => {
     const text = await draftDocument(parts, { agreementId, title }, partner, terms);
-    const signed = planChange(parts, agreementId, 'partner_signature', signAsPartner(text));
-    return { text, statements: [planAgreement(parts, agreementId, partner.partnerId, text), signed] };
+    await addAgreement(parts, agreementId, partner.partnerId, text);
+    await changeAgreement(parts, agreementId, 'partner_signature', signAsPartner(text));
+    return text;
   };
-  const research = await draft(RESEARCH, '高血压随访研究 Hypertension study', {
+  await draft(RESEARCH, '高血压随访研究 Hypertension study', {
     data: ['medication'],
     purposes: ['HRESCH'],
     consentMethods: ['electronic'],
@@ -83,26 +78,19 @@ async function planAgreements(
   });
   const { cache } = identity.options;
   const people = { requestedBy: cache.nameOf(OFFICER), approvedBy: cache.nameOf('demo-dutyManager') };
-  const ours = JSON.stringify(await signForHospital(parts, referral.text, people));
-  return [
-    ...research.statements,
-    ...referral.statements,
-    planChange(parts, REFERRAL, 'hospital_signature', ours),
-  ];
+  const ours = JSON.stringify(await signForHospital(parts, referral, people));
+  await changeAgreement(parts, REFERRAL, 'hospital_signature', ours);
 }
 
-async function planConsents(parts: RouteParts): Promise<Statement[]> {
-  const statements: Statement[] = [];
+async function addConsents(parts: RouteParts): Promise<void> {
   for (const [index, patientId] of PATIENT_IDS.entries()) {
     const [card] = await findPatients(parts, patientId);
     if (card === undefined) continue;
     const consentId = `demo-${String(index + 1)}`;
     const evidence = { method: 'paper', reference: `ZZ-000${String(index + 1)}`, formId: null } as const;
-    statements.push(
-      planConsent(parts, card, { consentId, agreementId: REFERRAL, ...evidence, recordedBy: OFFICER }),
-    );
+    await addConsent(parts, card, { consentId, agreementId: REFERRAL, ...evidence, recordedBy: OFFICER });
   }
-  return [...statements, planWithdrawal(parts, `demo-${String(PATIENT_IDS.length)}`)];
+  await withdrawConsent(parts, `demo-${String(PATIENT_IDS.length)}`);
 }
 
 /** Makes real requests, so that the audit log has decisions and a co-signature. */
@@ -126,7 +114,7 @@ async function actAsPartner(parts: RouteParts, partner: Partner, signAsPartner: 
 }
 
 async function addSamples(parts: RouteParts): Promise<void> {
-  if ((await read(parts, ["SELECT 1 AS found FROM sharing_partners WHERE partner_id = 'demo'"])).length > 0)
+  if ((await parts.seals.read('sharing_partners', 'latest')).some((row) => row['partner_id'] === 'demo'))
     return;
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const signAsPartner: Sign = (text) => sign('sha256', Buffer.from(text), privateKey).toString('base64');
@@ -137,11 +125,13 @@ async function addSamples(parts: RouteParts): Promise<void> {
     openPgpKey: OPENPGP_KEY,
   };
   const partner = await parsePartner('demo', input, parts.clock.wallMs());
-  await write(parts, [
-    planPartner(parts, partner, 'IGNORE'),
-    ...(await planAgreements(parts, partner, signAsPartner)),
-    ...(await planConsents(parts)),
-  ]);
+  // The partner is added only once, so a failure to find the patients must come first.
+  await findPatients(parts, PATIENT_IDS[0] ?? '');
+  const stored = await parts.seals.add('sharing_partners', partnerRowOf(parts, partner));
+  // Another node was faster.
+  if (stored?.['signing_key'] !== partner.signingKey) return;
+  await addAgreements(parts, partner, signAsPartner);
+  await addConsents(parts);
   await actAsPartner(parts, partner, signAsPartner);
 }
 

@@ -15,7 +15,7 @@ import type { FeatureAlarm } from '../../site-state/service-alarms.js';
 import { sharingErrors } from './errors.js';
 import { buildOutcome, RECORDING_TYPE } from './fhir.js';
 import { servePartner, type PartnerRequest } from './partner-api.js';
-import { ALL_PARTNERS, partnerOf, type Partner } from './partners.js';
+import { readPartners, type Partner } from './partners.js';
 
 export interface ServerTls {
   readonly key: string;
@@ -30,7 +30,6 @@ const HEADER_BYTES_MAX = 8192;
 const HANDSHAKE_MS = 5000;
 /** A long recording is read completely, for its signature, before its first byte is sent. */
 const IDLE_MS = 120_000;
-const STORE_TIMEOUT_MS = 3000;
 /** For each partner on each node. Every decision is an audit entry, which is kept for ever. */
 const REQUESTS = { perSecond: 2, burst: 60 } as const;
 
@@ -101,8 +100,8 @@ export class PartnerListener {
 
   /** Reads the partners from this node's replica. While that fails, the known ones stay. */
   async refresh(): Promise<void> {
-    const rows = await this.#parts.store.query(ALL_PARTNERS, 'none', STORE_TIMEOUT_MS).catch(() => undefined);
-    if (rows !== undefined) await this.apply(rows.map(partnerOf));
+    const partners = await readPartners(this.#parts, 'none').catch(() => undefined);
+    if (partners !== undefined) await this.apply(partners);
   }
 
   async apply(partners: readonly Partner[]): Promise<void> {

@@ -3,7 +3,7 @@ import { createPublicKey, X509Certificate, type KeyObject } from 'node:crypto';
 import { isOperatingError } from '../../../cluster/base/errors.js';
 import { fingerprintOf } from '../../../cluster/pki/credentials.js';
 import type { AuditEntry } from '../../../cluster/store/identity/identity-port.js';
-import type { Row, Statement } from '../../../cluster/store/store-port.js';
+import type { ReadLevel, Row } from '../../../cluster/store/store-port.js';
 import type { RouteParts } from '../../http/route-registry.js';
 import { badField } from '../recordings/access-rules.js';
 import { checkOpenPgpKey } from '../recordings/playback/shared-recording.js';
@@ -23,8 +23,6 @@ export interface PartnerKeys {
   readonly signing: string;
   readonly openPgp: string;
 }
-
-export const ALL_PARTNERS: Statement = ['SELECT * FROM sharing_partners ORDER BY name'];
 
 const ACTOR_PREFIX = 'partner:';
 const RSA_BITS_MIN = 2048;
@@ -111,21 +109,29 @@ export async function parsePartner(
   };
 }
 
-/** @param verb `IGNORE` keeps an existing row. */
-export function planPartner({ clock }: RouteParts, partner: Partner, verb: 'REPLACE' | 'IGNORE'): Statement {
+/** Lists the partners that have not been removed, by name. */
+export async function readPartners(
+  { seals }: RouteParts,
+  level: ReadLevel | 'latest' = 'weak',
+): Promise<readonly Partner[]> {
+  return (await seals.read('sharing_partners', level))
+    .map(partnerOf)
+    .filter(({ isRemoved }) => !isRemoved)
+    .toSorted((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+export function partnerRowOf({ clock }: RouteParts, partner: Partner): Row {
   const nowWallMs = Math.floor(clock.wallMs());
-  return [
-    `INSERT OR ${verb} INTO sharing_partners (partner_id, name, certificate, signing_key, openpgp_key,
-      openpgp_fingerprint, changed_wall_ms, removed_wall_ms) VALUES (?, ?, ?, ?, ?, ?, ?, ?)`,
-    partner.partnerId,
-    partner.name,
-    partner.certificate,
-    partner.signingKey,
-    partner.openPgpKey,
-    partner.openPgpFingerprint,
-    nowWallMs,
-    partner.isRemoved ? nowWallMs : null,
-  ];
+  return {
+    partner_id: partner.partnerId,
+    name: partner.name,
+    certificate: partner.certificate,
+    signing_key: partner.signingKey,
+    openpgp_key: partner.openPgpKey,
+    openpgp_fingerprint: partner.openPgpFingerprint,
+    changed_wall_ms: nowWallMs,
+    removed_wall_ms: partner.isRemoved ? nowWallMs : null,
+  };
 }
 
 /** Returns the partner's latest co-signature of each audit log, among its last 100. */

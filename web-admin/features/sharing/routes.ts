@@ -4,15 +4,14 @@ import { isSignedBy } from '../../../ops/witness/partner-signature.js';
 import { panelErrors } from '../../errors.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import { badField } from '../recordings/access-rules.js';
-import { read, readBack, write } from '../tickets/ticket-store.js';
 import {
   draftDocument,
   findAgreementsOf,
   getAgreement,
   getOpenAgreement,
   listAgreements,
-  planAgreement,
-  planChange,
+  addAgreement,
+  changeAgreement,
   sha256Of,
   signedCopyOf,
   type Agreement,
@@ -23,15 +22,7 @@ import { ensureDemoSharing } from './demo-sharing.js';
 import { sharingErrors } from './errors.js';
 import { hasEnded, policyTextOf } from './model/terms.js';
 import { PartnerListener, type ServerTls } from './partner-listener.js';
-import {
-  ALL_PARTNERS,
-  findWitnessed,
-  keysOf,
-  parsePartner,
-  partnerOf,
-  planPartner,
-  type Partner,
-} from './partners.js';
+import { findWitnessed, keysOf, parsePartner, partnerRowOf, readPartners, type Partner } from './partners.js';
 
 async function viewPartner(parts: RouteParts, partner: Partner): Promise<PartnerView> {
   const { partnerId, name, certificate, signingKey, openPgpKey } = partner;
@@ -63,10 +54,6 @@ function viewAgreement(agreement: Agreement): AgreementView {
   };
 }
 
-async function readPartners(parts: RouteParts): Promise<readonly Partner[]> {
-  return (await readBack(parts, ALL_PARTNERS)).map(partnerOf).filter(({ isRemoved }) => !isRemoved);
-}
-
 /** @throws PANEL_NOT_FOUND */
 async function getPartner(parts: RouteParts, id: string): Promise<Partner> {
   const partner = (await readPartners(parts)).find(({ partnerId }) => partnerId === id);
@@ -86,7 +73,7 @@ function addPartnerRoutes(routes: RouteRegistry, parts: RouteParts, listener: Pa
     const others = (await readPartners(parts)).filter((other) => other.partnerId !== partnerId);
     if (!isRemoved && others.some((other) => keysOf(other).client === keys.client))
       throw badField('certificate', 'another partner has its key', FIXES.ownCertificate);
-    await write(parts, [planPartner(parts, partner, 'REPLACE')]);
+    await parts.seals.put('sharing_partners', partnerRowOf(parts, partner));
     const detail = { name, partnerKeys: [keys.client, keys.signing, keys.openPgp].join(' ').trim() };
     identity.audit(accountId, isRemoved ? 'partnerRemoved' : 'partnerSaved', partnerId, 'done', detail);
     await listener.apply([...others, partner]);
@@ -120,7 +107,7 @@ function addAgreementRoutes(routes: RouteRegistry, parts: RouteParts): void {
     const partner = await getPartner(parts, partnerId);
     const trimmed = { ...terms, condition: terms.condition.trim() };
     const text = await draftDocument(parts, { agreementId, title }, partner, trimmed);
-    await write(parts, [planAgreement(parts, agreementId, partnerId, text)]);
+    await addAgreement(parts, agreementId, partnerId, text);
     const detail = { name: title, documentDigest: sha256Of(text) };
     identity.audit(account.accountId, 'agreementDrafted', agreementId, 'done', detail);
     return { agreementId };
@@ -137,7 +124,7 @@ function addAgreementRoutes(routes: RouteRegistry, parts: RouteParts): void {
       const { partner, text } = await getOpenAgreement(parts, agreementId);
       if (!isSignedBy(partner.signingKey, text, signature))
         throw badField('signature', 'it does not match the agreement', FIXES.signature);
-      await write(parts, [planChange(parts, agreementId, 'partner_signature', signature)]);
+      await changeAgreement(parts, agreementId, 'partner_signature', signature);
       const detail = { name: partner.name, documentDigest: sha256Of(text) };
       identity.audit(account.accountId, 'agreementCountersigned', agreementId, 'done', detail);
       return { done: true };
@@ -147,7 +134,7 @@ function addAgreementRoutes(routes: RouteRegistry, parts: RouteParts): void {
     'POST /api/sharing/agreements/:agreementId/revoke',
     async ({ params: { agreementId }, body, session }) => {
       await getAgreement(parts, agreementId);
-      await write(parts, [planChange(parts, agreementId, 'revoked_wall_ms', Math.floor(clock.wallMs()))]);
+      await changeAgreement(parts, agreementId, 'revoked_wall_ms', Math.floor(clock.wallMs()));
       identity.audit(session.account.accountId, 'agreementRevoked', agreementId, 'done', {
         reason: body.reason,
       });
@@ -172,7 +159,7 @@ export function addSharingRoutes(
   parts.live.addAlarms(() => listener.alarms);
   routes.add('GET /api/sharing', async () => {
     await ensureDemoSharing(parts);
-    const partners = (await read(parts, ALL_PARTNERS)).map(partnerOf).filter(({ isRemoved }) => !isRemoved);
+    const partners = await readPartners(parts, 'latest');
     return {
       partners: await Promise.all(partners.map((partner) => viewPartner(parts, partner))),
       agreements: (await listAgreements(parts)).map(viewAgreement),

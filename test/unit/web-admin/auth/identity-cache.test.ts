@@ -1,7 +1,6 @@
 import { FakeClock } from '../../../../cluster/base/clock.js';
 import { openLog } from '../../../../cluster/base/log.js';
 import { refusalOf } from '../../../../cluster/store/refusal.js';
-import { RqliteIdentity } from '../../../../cluster/store/identity/rqlite-identity.js';
 import type { ApprovalRecord } from '../../../../cluster/store/identity/identity-port.js';
 import {
   IdentityCache,
@@ -88,9 +87,8 @@ spec('identity cache when the store fails', (it) => {
     const lines: string[] = [];
     const log = openLog({ name: 'test', destination: { write: (line: string) => void lines.push(line) } });
     const refused = refusalOf('SELECT json FROM accounts', problem);
-    const store = { execute: () => Promise.reject(refused), query: () => Promise.reject(refused) };
     const cache = new IdentityCache({
-      store: new RqliteIdentity({ store, clock, deadlineMs: 1 }),
+      store: Object.assign(new FakeIdentityStore(), { readSnapshot: () => Promise.reject(refused) }),
       file: { read: () => Promise.resolve(undefined), write: () => Promise.resolve() },
       clock,
       log,

@@ -10,6 +10,7 @@ import type { SiteSnapshot } from '../../../../../web-admin/site-state/site-snap
 import { EXAMPLE_DIRECTORY } from '../../../../support/browser/example-snapshot.js';
 import { FakeStore } from '../../../../support/fakes/fake-store.js';
 import { dataKey } from '../../../../support/store/test-data-key.js';
+import { createSeals } from '../../../../support/store/test-seals.js';
 import { commandsOver } from '../../../../../web-admin/site-state/local-commands.js';
 import { assert, spec } from '../../../../support/spec.js';
 
@@ -71,6 +72,7 @@ class Panels {
         request: async ({ nodeId, path }) => this.running.get(nodeId)!.describeForPeer(path.split('=')[1]!),
       },
       store,
+      seals: createSeals(store),
       dataKey,
       file: {
         read: async () => this.#files.get(node),

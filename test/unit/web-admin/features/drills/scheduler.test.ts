@@ -13,10 +13,7 @@ function openPanels() {
   const row = { schedule: '{"every":"day","day":1,"time":"03:00"}', since_wall_ms: clock.wallMs() - 60_000 };
   const open = (isTaskRunner: boolean): DrillScheduler =>
     new DrillScheduler({
-      store: {
-        query: async ([, kind]: readonly unknown[]) => (kind === 'nodeFailover' ? [row] : []),
-        execute: async () => undefined,
-      },
+      seals: { read: async () => [{ ...row, kind: 'nodeFailover' }], add: async () => undefined },
       operations: {
         list: async ({ kind }: { kind: string }) => started.filter((one) => one.kind === kind),
         start: async (request: OperationRequest) =>
