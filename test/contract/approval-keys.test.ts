@@ -87,6 +87,17 @@ spec('approval keys', { deadlineMs: 60_000 }, (it) => {
     await catchUp('approval-keys');
     assert.equal(await statesOf(site, manager), ['revoked', 'revoked']);
 
+    const supervisor = await site.logIn('supervisor');
+    await supervisor.enrol();
+    await site.cutOff('w');
+    await admin.ask('PATCH /api/accounts/:accountId', {
+      params: { accountId: supervisor.accountId },
+      body: { revision: 1, resetSecondFactor: true },
+    });
+    assert.equal(await statesOf(site, supervisor), ['revoked', 'pending']);
+    await catchUp('approval-keys');
+    assert.equal(await statesOf(site, supervisor), ['revoked', 'revoked']);
+
     await site.vault('v').console('revokeApprover', { fingerprint: (await keyOf(officer)).fingerprint! });
     await catchUp('approval-keys');
     assert.equal(await statesOf(site, officer), ['revoked', 'revoked']);

@@ -21,6 +21,7 @@ import { demoDirectory } from '../support/panel/qualification-site.js';
 import { assert, spec, type TestContext } from '../support/spec.js';
 import { makeFolder } from '../support/store/make-folder.js';
 import { startRqlited } from '../support/store/rqlited-group.js';
+import { createApprover } from '../support/vault/test-approver.js';
 
 const DEADLINE_MS = 30_000;
 const BACKUP = 'backups/b1/file';
@@ -181,6 +182,22 @@ function listOperations(store: StorePort): readonly (readonly [string, Operation
           `recording-requests/${putRequest(panel, requesterId, KINDS.request, { grant })}/decision`,
           { decision: 'approve' },
         ];
+      },
+    },
+    endorsement: {
+      role: 'dutyManager',
+      passes: /KEYS_NO_VAULT/,
+      prepare: async ({ seals }, by) => {
+        const { credential, sign } = createApprover(by);
+        const { credentialId } = credential;
+        await seals.add('approval_keys', {
+          credential_id: credentialId,
+          credential: JSON.stringify(credential),
+          label: 'desk',
+          enrolled_wall_ms: 1,
+          revoked_wall_ms: null,
+        });
+        return ['approval-keys/endorse', { credentialId, approval: sign(credential) }];
       },
     },
     breakGlassReview: {

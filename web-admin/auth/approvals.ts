@@ -5,6 +5,7 @@
 import { findSoleFounder, isConfirmed, trustOf } from '../../cluster/store/identity/account-trust.js';
 import type { AccountRecord, ApprovalRecord } from '../../cluster/store/identity/identity-port.js';
 import { panelErrors } from '../errors.js';
+import { keyErrors } from '../features/keys/errors.js';
 import { articleErrors } from '../features/knowledge/errors.js';
 import { qualificationErrors } from '../features/qualifications/errors.js';
 import { riskErrors } from '../features/risk/errors.js';
@@ -31,6 +32,7 @@ const ownRequest = (): Error =>
 const DECISIONS = {
   approval: { audit: 'approvalGiven', ownError: ownRequest },
   recording: { audit: 'recordingApproved', ownError: ownRequest },
+  endorsement: { audit: 'approvalKeyEndorsed', ownError: () => keyErrors.APPROVAL_KEY_OWN() },
   breakGlassReview: { audit: 'breakGlassReviewed', ownError: ownRequest },
   confirmation: { audit: 'accountVouchedFor', ownError: () => panelErrors.PANEL_TWO_CONFIRMERS() },
   riskPack: { audit: 'riskPackApproved', ownError: () => riskErrors.RISK_SECOND_PERSON() },

@@ -34,6 +34,11 @@ export function isConfirmed(account: AccountRecord): boolean {
   return !account.isDisabled && trustOf(account).state !== 'unconfirmed';
 }
 
+/** Returns true while the person who reset the account may be the one who holds it. */
+export function hasUnconfirmedReset(account: AccountRecord): boolean {
+  return account.reset !== undefined && !isConfirmed(account);
+}
+
 /** Removed roles end at once. Added roles wait for confirmation, if they need it. */
 export function assignRoles(account: AccountRecord, assigned: readonly string[]): AccountRecord {
   const roles = assigned.filter((role) => !needsConfirmation(role) || account.roles.includes(role));

@@ -12,7 +12,7 @@ import { makeFolder } from '../store/make-folder.js';
 import { HOST } from './send.js';
 
 /** Generated settings name arbitrary hosts, which the test must not contact. */
-function refuseOtherHosts(t: TestContext): void {
+export function refuseOtherHosts(t: TestContext): void {
   const connect = Reflect.get(Socket.prototype, 'connect') as (...args: unknown[]) => Socket;
   const guarded = function (this: Socket, ...args: unknown[]): Socket {
     const [options] = args.flat() as [{ readonly host?: string }];

@@ -5,13 +5,16 @@
 import { createHash, createPublicKey } from 'node:crypto';
 import { isOperatingError } from '../../../cluster/base/errors.js';
 import type { Approval, ApproverCredential, ApproverState } from '../../../cluster/contracts/key-vault.js';
+import { isConfirmed } from '../../../cluster/store/identity/account-trust.js';
 import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
 import type { Row, Statement } from '../../../cluster/store/store-port.js';
+import { assertSecondPerson } from '../../auth/approvals.js';
 import { panelErrors } from '../../errors.js';
 import type { Body } from '../../http/contract.js';
 import type { PanelDependencies } from '../../http/route-registry.js';
 import type { Vaults } from '../../site-state/service-group.js';
 import type { ApprovalKeyView } from './api.js';
+import { auditRefusal } from './audit-refusal.js';
 import { keyErrors } from './errors.js';
 import { Tables } from './tables.js';
 
@@ -66,12 +69,19 @@ function parseCredential(
   return { ...owner, credentialId, publicKey: spki.toString('base64url') };
 }
 
-/** Returns true if the account is disabled, or no longer has the passkey. */
-function hasLost(account: AccountRecord | undefined, { kind, credentialId }: ApproverCredential): boolean {
+/** Returns true if the account is disabled, has been reset since it enrolled the key, or no longer has the passkey. */
+function hasLost(
+  account: AccountRecord | undefined,
+  { credential, enrolledWallMs }: Pick<ApprovalKeyView, 'credential' | 'enrolledWallMs'>,
+): boolean {
   if (account === undefined) return false;
-  return (
-    account.isDisabled || (kind === 'passkey' && !account.passkeys.some(({ id }) => id === credentialId))
-  );
+  const { isDisabled, reset, passkeys } = account;
+  // A key that only a vault knows has no date, but an unconfirmed account cannot have enrolled it after the reset.
+  const isReset =
+    reset !== undefined && (enrolledWallMs === null ? !isConfirmed(account) : enrolledWallMs <= reset.wallMs);
+  const isRemoved =
+    credential.kind === 'passkey' && !passkeys.some(({ id }) => id === credential.credentialId);
+  return isDisabled || isReset || isRemoved;
 }
 
 /** @throws APPROVAL_KEY_REQUIRED unless a vault has pinned the signature's key for this account. */
@@ -147,18 +157,18 @@ export class ApprovalKeys {
   /** @throws PANEL_NOT_FOUND, APPROVAL_KEY_OWN, APPROVAL_KEY_REQUIRED, KEYS_NO_VAULT, VAULT_REFUSED, STORE_... */
   async endorse({ accountId }: AccountRecord, credentialId: string, approval: Approval): Promise<void> {
     const { identity, vaults } = this.#deps;
-    const { credential, label, state } = await this.#get(credentialId);
-    if (state === 'revoked')
-      throw panelErrors.PANEL_APPROVAL_REFUSED({ problem: 'the key has been revoked' });
-    if (credential.accountId === accountId) throw keyErrors.APPROVAL_KEY_OWN();
-    requireOwnKey(vaults, accountId, approval);
-    // A vault verifies the signature before it is stored.
-    const verifier = vaults.all.find(
-      (vault) => findApprover(vault, approval.credentialId)?.state === 'pinned',
+    const key = await this.#get(credentialId);
+    const { credential, label } = key;
+    const subject = credential.accountName;
+    assertSecondPerson(identity, {
+      decision: 'endorsement',
+      approverId: accountId,
+      requesterIds: [credential.accountId],
+      subject,
+    });
+    await auditRefusal(identity, { actor: accountId, action: 'approvalKeyEndorsed', subject }, () =>
+      this.#sendEndorsement(key, accountId, approval),
     );
-    const result = await verifier?.ask('enrolApprover', { credential, endorsements: [approval] });
-    if (result?.state === 'pending' && !result.endorsedBy.includes(accountId))
-      throw keyErrors.APPROVAL_KEY_REQUIRED();
     await vaults.refresh();
     identity.audit(accountId, 'approvalKeyEndorsed', credential.accountName, 'done', {
       name: label,
@@ -187,9 +197,13 @@ export class ApprovalKeys {
   /** Revokes the keys that an account change has invalidated. If that fails, `sync` does it later. Never rejects. */
   async revokeLostKeys(account: AccountRecord, by: string): Promise<void> {
     try {
-      for (const { credential, state } of await this.list())
-        if (credential.accountId === account.accountId && state !== 'revoked' && hasLost(account, credential))
-          await this.#revoke(credential, by);
+      for (const key of await this.list())
+        if (
+          key.credential.accountId === account.accountId &&
+          key.state !== 'revoked' &&
+          hasLost(account, key)
+        )
+          await this.#revoke(key.credential, by);
     } catch (error) {
       this.#deps.log.warn({ err: error }, "cannot revoke an account's approval keys yet");
     }
@@ -213,8 +227,27 @@ export class ApprovalKeys {
     }
   }
 
+  /** Has a vault verify an endorsement, before it is stored. */
+  async #sendEndorsement(
+    { credential, state }: ApprovalKeyView,
+    by: string,
+    approval: Approval,
+  ): Promise<void> {
+    const { vaults } = this.#deps;
+    if (state === 'revoked')
+      throw panelErrors.PANEL_APPROVAL_REFUSED({ problem: 'the key has been revoked' });
+    requireOwnKey(vaults, by, approval);
+    const verifier = vaults.all.find(
+      (vault) => findApprover(vault, approval.credentialId)?.state === 'pinned',
+    );
+    const result = await verifier?.ask('enrolApprover', { credential, endorsements: [approval] });
+    if (result?.state === 'pending' && !result.endorsedBy.includes(by))
+      throw keyErrors.APPROVAL_KEY_REQUIRED();
+  }
+
   /** Records a revocation that a vault reports, or that follows from the state of the account. */
-  async #revokeIfLost({ credential }: StoredKey): Promise<boolean> {
+  async #revokeIfLost(key: StoredKey): Promise<boolean> {
+    const { credential } = key;
     const { vaults, identity } = this.#deps;
     const { cache, store } = identity.options;
     const { credentialId, accountId } = credential;
@@ -224,8 +257,7 @@ export class ApprovalKeys {
     }
     // The cache may not know a passkey that was added a moment ago, so the leader has the last word.
     const isLost =
-      hasLost(cache.findAccount(accountId), credential) &&
-      hasLost(await store.findAccount(accountId), credential);
+      hasLost(cache.findAccount(accountId), key) && hasLost(await store.findAccount(accountId), key);
     if (isLost) await this.#revoke(credential, '');
     return isLost;
   }

@@ -1,8 +1,10 @@
 /** Routes for the key vaults and approval keys. */
+import type { Session } from '../../auth/identity.js';
 import { panelErrors } from '../../errors.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import type { Vaults } from '../../site-state/service-group.js';
 import { ApprovalKeys } from './approval-keys.js';
+import { auditRefusal } from './audit-refusal.js';
 import { KeyPacketJob } from './key-packets.js';
 
 function getVault(vaults: Vaults, vaultId: string): Vaults['all'][number] {
@@ -13,6 +15,8 @@ function getVault(vaults: Vaults, vaultId: string): Vaults['all'][number] {
 
 function addApprovalKeyRoutes(routes: RouteRegistry, parts: RouteParts): void {
   const keys = new ApprovalKeys(parts);
+  const audited = ({ account }: Session, action: string, work: () => Promise<void>): Promise<void> =>
+    auditRefusal(parts.identity, { actor: account.accountId, action, subject: '' }, work);
   // Every panel does this, so that it also works while only the DR site is up.
   parts.schedule({
     name: 'approval-keys',
@@ -25,7 +29,7 @@ function addApprovalKeyRoutes(routes: RouteRegistry, parts: RouteParts): void {
     (await keys.list()).filter(({ credential }) => credential.accountId === session.account.accountId),
   );
   routes.add('POST /api/approval-keys', async ({ body, session }) => {
-    await keys.enrol(session.account, body);
+    await audited(session, 'approvalKeyEnrolled', () => keys.enrol(session.account, body));
     return { done: true };
   });
   routes.add('POST /api/approval-keys/endorse', async ({ body, session }) => {
@@ -33,7 +37,7 @@ function addApprovalKeyRoutes(routes: RouteRegistry, parts: RouteParts): void {
     return { done: true };
   });
   routes.add('POST /api/approval-keys/revoke', async ({ body, session }) => {
-    await keys.revoke(session.account, body.credentialId);
+    await audited(session, 'approvalKeyRevoked', () => keys.revoke(session.account, body.credentialId));
     return { done: true };
   });
 }

@@ -1,6 +1,7 @@
 /** Signs, approves, refuses, withdraws and revokes the requests for recordings and for standing voicemail grants. */
 import type { Approval } from '../../../cluster/contracts/key-vault.js';
 import type { AccountRecord, ApprovalRecord } from '../../../cluster/store/identity/identity-port.js';
+import { assertSecondPerson } from '../../auth/approvals.js';
 import { panelErrors } from '../../errors.js';
 import type { Body } from '../../http/contract.js';
 import type { RouteParts } from '../../http/route-registry.js';
@@ -62,7 +63,7 @@ async function checkSigner({ vaults }: RouteParts, accountId: string, approval: 
   if (!isPinned()) throw panelErrors.PANEL_SIGNER_NOT_PINNED();
 }
 
-/** Asks the policies about the decisions that they govern. */
+/** Applies the policies and the two-person rule, which audit their own refusals. */
 async function authorise(
   parts: RouteParts,
   account: AccountRecord,
@@ -80,6 +81,14 @@ async function authorise(
       ? { action: 'breakGlass', departments }
       : { action, departments, request, nowWallMs: parts.clock.wallMs() },
   );
+  if (decision !== 'approve' || grant.isBreakGlass) return;
+  assertSecondPerson(parts.identity, {
+    decision: 'recording',
+    approverId: account.accountId,
+    requesterIds: [grant.requesterId],
+    request: record,
+    subject: record.summary,
+  });
 }
 
 const AUDITED = {

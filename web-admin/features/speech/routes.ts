@@ -1,5 +1,7 @@
 /** Routes for the live transcript and the Speech page. The stored transcript is served with its recording. */
 import type { LiveTranscript } from '../../../cluster/contracts/transcript.js';
+import { hasUnconfirmedReset } from '../../../cluster/store/identity/account-trust.js';
+import { panelErrors } from '../../errors.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import { findOwnSeat } from '../../site-state/model/own-seat.js';
 import { servingNodesOf } from '../../site-state/model/serving-site.js';
@@ -57,6 +59,11 @@ export function addSpeechRoutes(routes: RouteRegistry, parts: RouteParts): void 
   routes.add(
     'GET /api/calls/:callId/transcript',
     async ({ params: { callId }, query, session: { account } }) => {
+      // The agent stays logged in at the phone, so the person who reset the account could follow every call.
+      if (hasUnconfirmedReset(account)) {
+        identity.audit(account.accountId, 'transcriptViewed', callId, 'refused', { why: 'unconfirmed' });
+        throw panelErrors.PANEL_NOT_CONFIRMED();
+      }
       const transcript = await readTranscript(
         parts,
         await getAnsweredCall(parts, account, callId),

@@ -5,6 +5,7 @@ import { timeText } from '../../../ui/clock.ts';
 import { codeText, useTexts } from '../../../ui/i18n.tsx';
 import { useLivePart } from '../../../ui/live.ts';
 import { hasRole, useSite } from '../../../ui/site-context.ts';
+import { useHasSpeech } from '../../speech/ui/use-has-speech.ts';
 
 const SEEN_RESET = 'wardline.seenReset';
 
@@ -15,6 +16,7 @@ export function AccountStrips(): ReactNode {
   const isSettingUp = useLivePart(({ snapshot }) =>
     snapshot?.alarms.some((one) => one.code === 'setUpUnfinished'),
   );
+  const hasSpeech = useHasSpeech();
   const [seenReset, setSeenReset] = useState(() => Number(window.localStorage.getItem(SEEN_RESET)));
   const roles = pendingRoles.map((role) => codeText(t, 'role', role)).join(', ');
   return (
@@ -24,7 +26,7 @@ export function AccountStrips(): ReactNode {
           {t('confirmation.setUp')}
         </div>
       ) : null}
-      {awaits === undefined ? null : (
+      {awaits === undefined || (awaits === 'transcripts' && !hasSpeech) ? null : (
         <div className="strip strip-warn" role="note">
           {t(`confirmation.own.${awaits}`, { roles })} {t('confirmation.ownCode', { code })}
         </div>

@@ -47,7 +47,7 @@ function useShowCode(): (account: SavedAccount) => void {
             {enrolmentCode}
           </Typography.Paragraph>
           <p>{t('account.codeHelp', { name })}</p>
-          {awaits === undefined ? null : <p>{t('account.codeThen')}</p>}
+          {awaits === undefined || awaits === 'transcripts' ? null : <p>{t('account.codeThen')}</p>}
         </>
       ),
     });
@@ -83,7 +83,8 @@ function ResetButton({
 function StateTag({ account: { isDisabled, awaits } }: { readonly account: AccountView }): ReactNode {
   const t = useTexts();
   if (isDisabled) return <Tag color="red">{t('account.disabled')}</Tag>;
-  if (awaits === undefined) return <Tag color="green">{t('account.enabled')}</Tag>;
+  if (awaits === undefined || awaits === 'transcripts')
+    return <Tag color="green">{t('account.enabled')}</Tag>;
   return <a href="#/approvals">{t(`account.awaits.${awaits}`)}</a>;
 }
 

@@ -7,6 +7,7 @@ import { FormFrame } from '../../../ui/form-frame.tsx';
 import { codeText, useTexts } from '../../../ui/i18n.tsx';
 import { useSite } from '../../../ui/site-context.ts';
 import type { AccountView } from '../../login/api.ts';
+import { useHasSpeech } from '../../speech/ui/use-has-speech.ts';
 import type { WaitingAccount } from '../api.ts';
 
 const TOPICS = ['rule', 'setUp', 'lostPhone', 'clinic', 'disaster'] as const;
@@ -79,6 +80,7 @@ export function Confirmations(props: {
   const { waiting, confirmers } = props.view;
   const t = useTexts();
   const { account: own } = useSite();
+  const hasSpeech = useHasSpeech();
   const [confirming, setConfirming] = useState<AccountView>();
   const nextStepOf = ({ account, isEnrolled, voters, votesNeeded }: WaitingAccount): ReactNode => {
     if (!isEnrolled) return t('confirmation.notEnrolled');
@@ -100,7 +102,7 @@ export function Confirmations(props: {
       </Button>
     );
   };
-  const section = (awaits: 'confirmation' | 'review'): ReactNode => {
+  const section = (awaits: NonNullable<AccountView['awaits']>): ReactNode => {
     const rows = waiting.filter(({ account }) => account.awaits === awaits);
     if (rows.length === 0) return null;
     return (
@@ -137,6 +139,7 @@ export function Confirmations(props: {
       ) : null}
       {section('confirmation')}
       {section('review')}
+      {hasSpeech ? section('transcripts') : null}
       {confirming === undefined ? null : (
         <ConfirmDialog
           account={confirming}

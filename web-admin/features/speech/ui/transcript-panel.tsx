@@ -8,6 +8,7 @@ import { useContact } from '../../agents/ui/use-contact.ts';
 import { WorkspacePanel } from '../../agents/ui/workspace-panel.tsx';
 import type { TranscriptLineView } from '../api.ts';
 import { TranscriptLine } from './transcript-line.tsx';
+import { useHasSpeech } from './use-has-speech.ts';
 import { useTranscript } from './use-transcript.ts';
 
 /** The list follows new lines unless the agent has scrolled further up than this. */
@@ -50,9 +51,7 @@ export function TranscriptPanel(): ReactNode {
   const t = useTexts();
   const contact = useContact();
   const callId = contact?.phase === 'ringing' ? undefined : contact?.callId;
-  const isOn = useLivePart(
-    ({ snapshot }) => snapshot?.nodes.some(({ speech }) => speech !== undefined) === true,
-  );
+  const isOn = useHasSpeech();
   const { data, isError, errorUpdateCount } = useTranscript(callId);
   const callNote = useNote(contact?.phase === 'talking' ? callId : undefined);
   const note = isError && errorUpdateCount >= FAILURES_SHOWN ? 'unavailable' : callNote;

@@ -3,7 +3,9 @@ import { useQuery, useQueryClient, type UseQueryResult } from '@tanstack/react-q
 import { useEffect, useRef } from 'react';
 import { callApi } from '../../../ui/api.ts';
 import { useLivePart } from '../../../ui/live.ts';
+import { useSite } from '../../../ui/site-context.ts';
 import type { LiveTranscriptView } from '../api.ts';
+import { useHasSpeech } from './use-has-speech.ts';
 
 /** A node that has just taken over the page or the call may not know the call yet. */
 const RETRY_MS = 2000;
@@ -28,14 +30,13 @@ function merge(known: LiveTranscriptView | undefined, next: LiveTranscriptView):
  */
 export function useTranscript(callId: string | undefined): UseQueryResult<LiveTranscriptView> {
   const client = useQueryClient();
-  const isOn = useLivePart(
-    ({ snapshot }) => snapshot?.nodes.some(({ speech }) => speech !== undefined) === true,
-  );
+  const isOn = useHasSpeech();
+  const { account } = useSite();
   const version = useLivePart(({ snapshot }) => {
     const call = snapshot?.calls.find((one) => one.callId === callId);
     return call && `${call.node} ${String(call.transcriptLines)}`;
   });
-  const isEnabled = isOn && callId !== undefined;
+  const isEnabled = isOn && callId !== undefined && account.awaits !== 'transcripts';
   const query = useQuery({
     queryKey: ['transcript', callId],
     queryFn: async ({ queryKey }) => {

@@ -62,7 +62,11 @@ export function isMember({ roles, departments, isDisabled }: AccountRecord, depa
 
 /** After a reset, the account may be in other hands than those that the signers meant. */
 export function mayPlay(account: AccountRecord, { grant, listenerIds }: StandingGrant): boolean {
-  return listenerIds.includes(account.accountId) && isMember(account, grant.mailbox ?? '');
+  return (
+    listenerIds.includes(account.accountId) &&
+    isMember(account, grant.mailbox ?? '') &&
+    (account.reset?.wallMs ?? 0) < grant.notBeforeWallMs
+  );
 }
 
 /** Returns the time from which none of the vaults accepts the grant. */
