@@ -150,17 +150,18 @@ spec('campaigns', { deadlineMs: 90_000 }, (it, before) => {
   it("cancel for a list's number only if it is the patient's, and notify the patient", async (t) => {
     const scene = await CampaignScene.open(t, store);
     scene.skipTo(10);
-    for (const index of [1, 2]) await scene.book(index, Date.parse('2099-03-05T09:30+08:00'));
+    const tomorrow = new Date(scene.nowWallMs + 24 * HOUR_MS).toISOString().slice(0, 10);
+    for (const index of [1, 2]) await scene.book(index, Date.parse(`${tomorrow}T09:30+08:00`));
     const id = await scene.start({ ...NOTICE, channels: ['call'], asksAnswer: true }, [
-      '13911110001,王珅,2099-03-05,09:30,心内科,,,,P1,A1',
-      '13922220000,王珅,2099-03-05,09:30,心内科,,,,P2,A2',
+      `13911110001,王珅,${tomorrow},09:30,心内科,,,,P1,A1`,
+      `13922220000,王珅,${tomorrow},09:30,心内科,,,,P2,A2`,
     ]);
     await scene.until(id, { queued: 2 });
     await scene.endCalls(await scene.claimCalls(), '2', '2');
     await scene.until(id, { 'delivered declined': 1, 'delivered declinedUnwritten': 1 });
     await waitFor('the notice arrives', async () => (await scene.tick(), receivedBy(scene).length > 0));
     assert.equal([receivedBy(scene), scene.site.his.count('cancel')], [['13911110001'], 1]);
-    assert.match(scene.centre.smsReceived()[0]?.text ?? '', '您3月5日 09:30的门诊已取消');
+    assert.match(scene.centre.smsReceived()[0]?.text ?? '', /您\d+月\d+日 09:30的门诊已取消/);
   });
 
   it('report every bad line of a list, and create nothing', async (t) => {
