@@ -67,6 +67,7 @@ const PANEL_IMPORTS = [
   `^cluster/.*${PORT}`,
   '^cluster/pki/(credentials|signature)[.]ts$',
   '^cluster/store/(cdr/call-numbers|retry-during-election)[.]ts$',
+  '^cluster/store/seals/',
   '^cluster/(conversations|outbound|pdf|qualifications|risk|tickets)/',
   '^cluster/dr/(errors|held-work|preconditions)[.]ts$',
   '^cluster/sm/(profile|reencrypt-fields|sm4)[.]ts$',

@@ -12,6 +12,9 @@ import {
 } from '../../cluster/store/seals/sealed-tables.js';
 import type { Row, Statement, StorePort } from '../../cluster/store/store-port.js';
 import { hashApiKey } from '../../web-admin/auth/api-keys.js';
+import { parseSite } from '../../firmware-config/load/parse-site.js';
+import { exampleSite } from '../../firmware-config/defaults/example-site.js';
+import { planPhoneServers } from '../../firmware-config/derive/phone-servers.js';
 import { openPanel } from '../support/panel/open-panel.js';
 import { assert, assertRejects, spec, type TestContext } from '../support/spec.js';
 import {
@@ -29,6 +32,7 @@ import {
 } from '../support/store/sealed-site.js';
 import { dataKey } from '../support/store/test-data-key.js';
 import { identityOver } from '../support/store/test-seals.js';
+import { parseExampleCalls } from '../support/example-calls.js';
 
 const TOTP = 'accounts.totpKey';
 
@@ -189,6 +193,35 @@ spec('sealed rows', { deadlineMs: 60_000 }, (it, before) => {
     assert.not.match(await list(), /forged/);
     const audit = JSON.stringify(panel.store);
     assert.match(audit, /sealBroken.*sealAlarmCleared/);
+  });
+
+  it("serves a phone's secrets only under a sealed approval, which cannot be replayed", async (t) => {
+    const { seals } = await (await openSite(t)).start('a');
+    const { server, answers, headers, logIn } = await openPanel({ database: loginAs('admin'), seals });
+    t.defer(() => server.close());
+    const site = parseSite(exampleSite());
+    const seat = parseExampleCalls(site).telephony.seats[11]!;
+    answers.set('phoneSecrets', { ...seat, ...planPhoneServers(site, seat), vendor: 'yealink' });
+    const fetchFile = async (folder = '') =>
+      (await server.inject({ url: `/provision/${folder}805ec0008012.cfg` })).statusCode;
+    await server.inject({
+      method: 'POST',
+      url: `/api/phones/${seat.id}/approve`,
+      headers: headers(await logIn(['operations'])),
+      payload: { address: '127.0.0.1' },
+    });
+    const replay: Statement[] = [];
+    for (const table of ['sealed_rows', 'phone_approvals', 'provisioning_requests'])
+      replay.push(
+        [`DELETE FROM ${table}`],
+        ...(await query(`SELECT * FROM ${table}`)).map((row) => insertOf(table, row)),
+      );
+    assert.equal(
+      [await fetchFile(), await fetchFile(`${seat.provisioningKey!}/`), await fetchFile()],
+      [200, 200, 404],
+    );
+    await write(...replay);
+    assert.is(await fetchFile(), 404);
   });
 
   it('passes a revocation to the other panel when a trigger keeps it out of the store', async (t) => {

@@ -1,22 +1,16 @@
 /** Opens a panel's sealed rows from its folder. */
-import { findFileText, replaceFile } from '../../cluster/audit/durable-file.js';
 import type { Log } from '../../cluster/base/log.js';
-import { Ledger } from '../../cluster/store/seals/ledger.js';
+import { Ledger, ledgerFilesIn } from '../../cluster/store/seals/ledger.js';
 import { Seals, type SealsOptions } from '../../cluster/store/seals/seals.js';
-import type { PanelFiles } from '../../firmware-config/paths/panel-files.js';
 import { IdentityCacheFile } from './identity-cache-file.js';
 
 /** Call it before the identity cache is opened. Never rejects. */
 export async function openSeals(
-  files: Pick<PanelFiles, 'accountsCache' | 'sealedRows'>,
+  files: Readonly<Record<'accountsCache' | 'sealedRows', string>>,
   options: Omit<SealsOptions, 'ledger'>,
   log: Log,
 ): Promise<Seals> {
-  const pathOf = (name: string): string => `${files.sealedRows}/${name}.json`;
-  const ledger = new Ledger(
-    { read: (name) => findFileText(pathOf(name)), write: (name, text) => replaceFile(pathOf(name), text) },
-    log,
-  );
+  const ledger = new Ledger(ledgerFilesIn(files.sealedRows), log);
   // Only the panel writes this file, so no store writer can make it accept unsealed rows again.
   const cacheFile = new IdentityCacheFile(files.accountsCache);
   const unsealed = await cacheFile.findUnsealed();

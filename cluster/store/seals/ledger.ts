@@ -3,6 +3,7 @@
  * store can take it back to an earlier version.
  */
 import type { Log } from '../../base/log.js';
+import { findFileText, replaceFile } from '../../audit/durable-file.js';
 import { decideVersion, type RowVersion } from './row-version.js';
 import { isHistory, SEALED_TABLES, type SealedTable } from './sealed-tables.js';
 
@@ -11,6 +12,13 @@ export interface LedgerFiles {
   read(name: string): Promise<string | undefined>;
   /** Replaces the file atomically and durably. */
   write(name: string, text: string): Promise<void>;
+}
+
+export function ledgerFilesIn(folder: string): LedgerFiles {
+  return {
+    read: (name) => findFileText(`${folder}/${name}.json`),
+    write: (name, text) => replaceFile(`${folder}/${name}.json`, text),
+  };
 }
 
 export interface LedgerEntry {

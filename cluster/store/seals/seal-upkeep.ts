@@ -108,9 +108,11 @@ export async function checkSeals(seals: Seals, report: (result: CheckResult) => 
 
 /**
  * Removes everything that has no valid seal, and writes back what is missing.
- * @throws SEAL_NOT_REPAIRED, STORE_...
+ * @param keyIds The key of each panel that responds. A panel with the wrong key would remove the valid rows.
+ * @throws SEAL_KEYS_DIFFER, SEAL_NOT_REPAIRED, STORE_...
  */
-export async function removeForgeries(seals: Seals): Promise<void> {
+export async function removeForgeries(seals: Seals, keyIds: readonly string[]): Promise<void> {
+  if (new Set(keyIds).size > 1) throw clusterErrors.SEAL_KEYS_DIFFER();
   if (seals.isOpen) return;
   await converge(seals, (state) => {
     if (isIntact(state)) return [];

@@ -23,6 +23,7 @@ spec('the Store integrity page', { deadlineMs: 120_000 }, (it) => {
       [['DELETE FROM legal_holds'], insertOf('accounts', rowOf('accounts', 'intruder'))],
       DEADLINE_MS,
     );
+    await panel.server.ready();
     await panel.tasks.find(({ name }) => name === 'seals')!.run();
     for (const [language, suffix, text] of [
       ['zh', '.zh-CN', '被添加或篡改'],

@@ -121,7 +121,7 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
     );
     await store.execute([putAccount('forged', 'intruder', 1)], DEADLINE_MS);
     backupId = String((await runPlan(backupPlan(node)))['makeBackup']?.['backupId']);
-    await removeForgeries(node.seals);
+    await removeForgeries(node.seals, []);
     file = await readFile(node.folder.pathOf(backupId));
     kit = await sealKit(await node.keyring.readKitFiles(), PASSPHRASE);
   });

@@ -1,6 +1,5 @@
 /** Checks the sealed rows regularly, raises the alarms, and ends the open phase after an upgrade from release 1.0. */
 import { isOperatingError } from '../../../cluster/base/errors.js';
-import { clusterErrors } from '../../../cluster/errors.js';
 import type { RowVersion } from '../../../cluster/store/seals/row-version.js';
 import {
   checkSeals,
@@ -96,10 +95,8 @@ export class SealMonitor {
 
   /** @throws SEAL_KEYS_DIFFER, SEAL_NOT_REPAIRED, STORE_... */
   async clear(): Promise<void> {
-    // A panel with the wrong key would remove the valid rows.
-    if (new Set((await this.broadcast()).nodes.map(({ keyId }) => keyId)).size > 1)
-      throw clusterErrors.SEAL_KEYS_DIFFER();
-    await removeForgeries(this.#parts.seals);
+    const keyIds = (await this.broadcast()).nodes.map(({ keyId }) => keyId);
+    await removeForgeries(this.#parts.seals, keyIds);
     await this.broadcast({ isCleared: true });
   }
 

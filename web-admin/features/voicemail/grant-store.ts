@@ -17,7 +17,8 @@ export async function readStandingGrants(parts: RouteParts): Promise<readonly St
         grant,
         approval: JSON.parse(String(row['approval'])) as GrantApproval,
         approverId: typeof approverId === 'string' ? approverId : undefined,
-        listenerIds: grant.listenerIds ?? (JSON.parse(String(row['legacy_listeners'] ?? '[]')) as string[]),
+        listenerIds:
+          grant.listenerIds ?? (JSON.parse((row['legacy_listeners'] as string | null) ?? '[]') as string[]),
       };
     });
 }
