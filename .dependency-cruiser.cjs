@@ -66,7 +66,7 @@ const PANEL_IMPORTS = [
   CONTRACTS,
   `^cluster/.*${PORT}`,
   '^cluster/pki/(credentials|signature)[.]ts$',
-  '^cluster/store/(cdr/call-numbers|retry-during-election)[.]ts$',
+  '^cluster/store/(cdr/call-numbers|identity/account-trust|retry-during-election)[.]ts$',
   '^cluster/store/seals/',
   '^cluster/(conversations|outbound|pdf|qualifications|risk|tickets)/',
   '^cluster/dr/(errors|held-work|preconditions)[.]ts$',

@@ -1,5 +1,5 @@
 /**
- * Reads and writes the rows that grant authority (docs/adr/0074). Any process with a store login can change any table,
+ * Reads and writes the rows that grant authority (docs/adr/0070). Any process with a store login can change any table,
  * and even the schema, so no SQL result is trusted: reads come from the ledger, which takes only versions with a valid
  * seal. Methods that use the store may throw STORE_..., and those that write also SEAL_KEY_MISSING.
  */
