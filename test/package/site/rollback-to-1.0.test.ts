@@ -34,6 +34,7 @@ spec('a rollback to 1.0', { deadlineMs: 480_000 }, (it, before) => {
 
   it('allows a second attempt', async () => {
     await site.upgrade();
+    await site.untilSealed();
     await site.assertInService(site.current);
     await site.assertOwnBusinessLogin();
   });

@@ -84,11 +84,13 @@ export async function startRelease10Site(t: TestContext) {
   };
   const colleague = await addPerson('operations');
   for (const role of OTHER_ROLES) await addPerson(role);
-  await operator.join(b, PARTNER);
+  // On a pair, the login could reach the partner before the new agent does.
   await addAgents(farm, operator, 1);
+  await operator.join(b, PARTNER);
 
   const startUpgrade = async (): Promise<string> => {
-    await operator.upload(current);
+    // This saves the minutes of the upload, which package-upgrade tests. Each machine still verifies the package.
+    for (const machine of [a, b]) await machine.run(`cp ${current.path} /var/lib/wardline/host/package.deb`);
     return operator.startUpgrade(current, colleague);
   };
 
@@ -113,6 +115,21 @@ export async function startRelease10Site(t: TestContext) {
     assert.match(await a.run('openssl s_client -connect 10.77.0.1:8443 2>&1'), /subject=CN ?= ?hospital/);
   };
 
+  /** The panels seal the accounts and re-encrypt the TOTP secrets only after the upgrade has ended. */
+  const areAccountsSealed = async () => {
+    const { nodes } = await operator.call('GET /api/seals');
+    const stored = await a.run('wardline store query "SELECT * FROM accounts"');
+    const done = nodes.filter(
+      ({ phase, findings, keyId }) =>
+        phase === 'upgraded' && findings.length === 0 && stored.split(`enc:${keyId}:`).length > people.length,
+    );
+    return done.length === 2 || notYet(JSON.stringify(nodes));
+  };
+
+  const untilSealed = async (): Promise<void> => {
+    await waitFor('both panels have sealed the accounts, without an alarm', areAccountsSealed, SLOW);
+  };
+
   /** Upgrades the site, on whose second node the services have planted links. */
   const upgrade = async (): Promise<void> => {
     await b.run(`${MAKE_TARGETS}\n${plantLinks('file', PLANTED)}`);
@@ -133,7 +150,17 @@ export async function startRelease10Site(t: TestContext) {
     }
   };
 
-  return { a, operator, old, current, startUpgrade, upgrade, assertInService, assertOwnBusinessLogin };
+  return {
+    a,
+    operator,
+    old,
+    current,
+    startUpgrade,
+    upgrade,
+    untilSealed,
+    assertInService,
+    assertOwnBusinessLogin,
+  };
 }
 
 export type Release10Site = Awaited<ReturnType<typeof startRelease10Site>>;
