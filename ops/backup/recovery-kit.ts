@@ -16,6 +16,7 @@ export interface KitKeys {
 const TITLE = 'Wardline recovery kit, format 1. See docs/administrator/backup.md.\n';
 const HEADING = /^==> ([a-z0-9][\w.-]*(?:\/[a-z0-9][\w.-]*)?) <==\n/m;
 const BACKUP_KEY_NAME = /^backup-key-([0-9A-F]{16})\.asc$/;
+const PANEL_FILES = ['site-id', 'data-key', 'former-data-keys', 'ca.pem', 'site.json'];
 /** A stolen kit can be attacked offline. */
 const PASSPHRASE_LENGTH_MIN = 16;
 const DIFFERENT_CHARACTERS_MIN = 8;
@@ -33,6 +34,17 @@ export function keyIdsOf(fileNames: readonly string[]): readonly string[] {
 export function assertStrong(passphrase: string): void {
   if (passphrase.length < PASSPHRASE_LENGTH_MIN || new Set(passphrase).size < DIFFERENT_CHARACTERS_MIN)
     throw backupErrors.KIT_WEAK_PASSPHRASE();
+}
+
+/**
+ * Root reinstalls the site from the kit, so a compromised panel must not add a CA, under its name or behind a heading
+ * within another file.
+ * @throws KIT_DAMAGED
+ */
+export function assertPanelFiles(files: KitFiles): void {
+  for (const [name, content] of Object.entries(files))
+    if (!(PANEL_FILES.includes(name) || BACKUP_KEY_NAME.test(name)) || HEADING.test(`${content.trimEnd()}\n`))
+      throw backupErrors.KIT_DAMAGED();
 }
 
 export async function sealKit(files: KitFiles, passphrase: string): Promise<string> {

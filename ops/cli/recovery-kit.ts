@@ -9,7 +9,7 @@ import { DEFAULTS } from '../../firmware-config/defaults/defaults.js';
 import { writeRendered } from '../../firmware-config/render/write-rendered.js';
 import type { BackupContract, KitFiles } from '../backup/contract.js';
 import { backupErrors } from '../backup/errors.js';
-import { assertStrong, kitKeysOf, openKit, sealKit } from '../backup/recovery-kit.js';
+import { assertPanelFiles, assertStrong, kitKeysOf, openKit, sealKit } from '../backup/recovery-kit.js';
 import { opsErrors } from '../errors.js';
 import type { SiteState } from '../membership/state-files.js';
 import { addPanelCommand, consoleUser, panelClient, printResult, type PanelOptions } from './panel.js';
@@ -46,7 +46,7 @@ export async function importKit(file: string, options: PanelOptions & KitOptions
   await panelClient<BackupContract>(options)('importKit', { ...keys, by: consoleUser() });
 }
 
-/** Reads what only root can read: the setup files, and the CA if its key is available. */
+/** Reads the setup files, and the CA if its key is available. They replace the panel's copies. */
 async function readRootFiles({ config, data, ca: folder }: SaveOptions, dataKey: string): Promise<KitFiles> {
   const readCa = (name: string): Promise<string> =>
     readFile(`${folder ?? ''}/${name}`, 'utf8').catch((error: unknown) => {
@@ -55,13 +55,20 @@ async function readRootFiles({ config, data, ca: folder }: SaveOptions, dataKey:
   const state = await findFileText(`${data}/site/state.json`);
   let ca = state === undefined ? undefined : (JSON.parse(state) as SiteState).secrets?.ca;
   if (folder !== undefined) ca = { certificate: await readCa('ca.pem'), key: await readCa('ca-key.pem') };
+  const site = await findFileText(`${config}/site.json`);
   return {
+    ...(site === undefined ? {} : { 'site.json': site }),
     'telephony.json': await readFile(`${config}/telephony.json`, 'utf8'),
     'routing.json': await readFile(`${config}/routing.json`, 'utf8'),
     ...(state === undefined ? {} : { 'state.json': state }),
     ...(ca === undefined
       ? {}
-      : { 'ca/ca.pem': ca.certificate, 'ca/ca-key.pem': ca.key, 'ca/data-key': dataKey }),
+      : {
+          'ca.pem': ca.certificate,
+          'ca/ca.pem': ca.certificate,
+          'ca/ca-key.pem': ca.key,
+          'ca/data-key': dataKey,
+        }),
   };
 }
 
@@ -70,6 +77,7 @@ async function save(file: string, options: SaveOptions): Promise<void> {
   const passphrase = await readPassphrase(options, true);
   assertStrong(passphrase);
   const known = await panel('kitFiles', { by: consoleUser() });
+  assertPanelFiles(known);
   const files = { ...known, ...(await readRootFiles(options, known['data-key'] ?? '')) };
   await writeRendered([{ path: file, content: await sealKit(files, passphrase), isSecret: true }], '');
   const fileNames = Object.keys(files);
