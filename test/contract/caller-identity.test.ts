@@ -5,8 +5,10 @@ import type { StorePort } from '../../cluster/store/store-port.js';
 import { DemoSmsCentre } from '../../ops/lab/sms/demo-sms-centre.js';
 import { DEMO_SMS_LOGIN } from '../../ops/lab/sms/sms-centre-contract.js';
 import { DAY_MS, HisScene, INTERFACE, NUMBER, PATIENT } from '../support/business/his-scene.js';
+import { serveHttp } from '../support/business/web-adapters.js';
 import { assert, spec, type TestContext } from '../support/spec.js';
 import { startRqlited } from '../support/store/rqlited-group.js';
+import { dataKey } from '../support/store/test-data-key.js';
 import { waitFor } from '../support/wait.js';
 
 type Method = keyof SelfServiceContract;
@@ -229,5 +231,37 @@ spec('caller identity', { deadlineMs: 30_000 }, (it, before) => {
       5000,
     );
     assert.is(await ask('cancelAppointment', 'set-up'), 'notVerified');
+  });
+
+  it('sends codes again after one request to an HTTP gateway has failed', async (t) => {
+    let status = 500;
+    const gateway = await serveHttp(t, () => ({ status }));
+    const { scene, ask } = await openSite(t, {
+      gateway: { kind: 'http', url: `${gateway.url}/?to={number}&text={text}` },
+    });
+    await scene.b.panel('sendSmsNow', {
+      purpose: 'test',
+      key: 'k',
+      number: NUMBER,
+      values: [{ name: 'text', value: 'x' }],
+    });
+    assert.is((await scene.b.panel('status')).sms.health, 'down');
+    status = 200;
+    await ask('verifyIdentity', 'call');
+    assert.equal(
+      [await ask('cancelAppointment', 'call'), await ask('sendReportLink', 'call')],
+      ['needsCode', 'done'],
+    );
+  });
+
+  it('refuses a code that was computed with the keys from before a rotation', async (t) => {
+    const { ask, askForCode } = await openSite(t);
+    const code = await askForCode('call');
+    const hashes = dataKey.hashes.bind(dataKey);
+    dataKey.hashes = (text) => [...hashes(`new key ${text}`), ...hashes(text)];
+    t.defer(() => {
+      dataKey.hashes = hashes;
+    });
+    assert.is(await ask('enterCode', 'call', { code }), 'wrong');
   });
 });

@@ -182,7 +182,7 @@ export class SmsFeature implements Feature {
     const { gateway, templates } = this.#settings.active.settings;
     const isCloud = gateway.kind === 'aliyun' || gateway.kind === 'tencent';
     if (isCloud && templates.find(({ id }) => id === templateId)?.providerId === undefined) return false;
-    return ['up', 'unknown'].includes(this.status.health);
+    return !['disabled', 'standby'].includes(this.status.health) && !this.#isStillDown();
   }
 
   listMobileNumbers(phones: readonly string[]): readonly string[] {
@@ -204,7 +204,7 @@ export class SmsFeature implements Feature {
     } = this.#findLink()?.settings.reportPortal ?? {};
     const mobiles = this.listMobileNumbers(patient.phones ?? []);
     const number = mobiles.find((one) => one === this.#findNumber(callerNumber)) ?? mobiles[0];
-    if (url === undefined || portalKey === undefined || number === undefined || this.status.health === 'down')
+    if (url === undefined || portalKey === undefined || number === undefined || this.#isStillDown())
       return 'refused';
     const validMs = validMinutes * 60_000;
     const link = makeReportLink({ url, key: portalKey }, patient.id, clock.wallMs() + validMs);
@@ -244,6 +244,12 @@ export class SmsFeature implements Feature {
     this.#connector.wake();
     await this.#connector.settle();
     await this.#matcher.settle();
+  }
+
+  /** Only a message tests an HTTP gateway. If none is waiting, the next one must be let through to show a recovery. */
+  #isStillDown(): boolean {
+    const { health, waiting } = this.status;
+    return health === 'down' && (waiting > 0 || this.#settings.active.settings.gateway.kind === 'smpp');
   }
 
   #findLink(): Link | undefined {

@@ -240,6 +240,9 @@ class Run {
   #onKey(step: FlowStep, key: string): FlowAction | undefined {
     if (step.kind === 'collect' || step.kind === 'identify') return this.#onEntryKey(step, key);
     if (key === RESERVED_KEYS.emergency) return leave({ kind: 'emergency', key });
+    // A request announces no keys, and often follows an entry or a code whose prompt has named this one.
+    if (key === RESERVED_KEYS.emergencyInEntry && (step.kind === 'his' || step.kind === 'http'))
+      return leave({ kind: 'emergency', key });
     if (key === RESERVED_KEYS.agent) return leave({ kind: 'agent' });
     if (step.kind === 'play') return this.#typeAhead(step, key);
     if (step.kind === 'intent')

@@ -206,9 +206,13 @@ export class IdentityChecks {
     return holdsNumber ? 'verified' : 'matched';
   }
 
-  /** A keyed hash of the check's ID, so every node knows the code and the row does not reveal it. */
+  /**
+   * A keyed hash of the check's ID, so every node knows the code and the row does not reveal it. It depends on the current
+   * data key, because the index key of a stolen node is never replaced.
+   */
   #codeOf(checkId: string): string {
-    const hash = Buffer.from(this.#parts.keys.hash('identityCode', checkId), 'base64url');
+    const [keyed = ''] = this.#context.dataKey.hashes(smsKeyOf(checkId));
+    const hash = Buffer.from(this.#parts.keys.hash('identityCode', keyed), 'base64url');
     return String(hash.readUIntBE(0, 6) % 1_000_000).padStart(6, '0');
   }
 

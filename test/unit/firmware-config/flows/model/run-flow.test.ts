@@ -74,6 +74,13 @@ spec('the flow interpreter', (it) => {
     assert.is(outcome(FULL, ['2#1990010110']), 'identity request', 'surplus digits are ignored');
   });
 
+  it('still takes * as the emergency key while the request after an entry is pending', () => {
+    for (const before of [VERIFIED, [...VERIFIED, answer('needsCode'), '123456', answer('verified')]]) {
+      assert.match(outcome(FULL, before), / request$/);
+      assert.match(outcome(FULL, [...before, '*']), / emergency$/);
+    }
+  });
+
   it('skips announcements only for a key that the next menu offers', () => {
     assert.equal(run(FULL, ['2']).entered, ['main', 'identity']);
     assert.is(outcome(FULL, ['7#']), 'welcome greeting');
