@@ -1,5 +1,6 @@
 /** One operator tries to redirect patient data and one-time codes, with the real routes and business process. */
 import { createAdapter } from '../../appliance/business/his/adapters.js';
+import { createClusterCa } from '../../firmware-config/secrets/cluster-ca.js';
 import type { ErrorBody } from '../../web-admin/http/endpoint.js';
 import { BusinessNode, resetStore } from '../support/business/business-node.js';
 import { fhirConfig, httpConfig, serveHttp, soapConfig } from '../support/business/web-adapters.js';
@@ -20,14 +21,15 @@ spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
     await resetStore(client);
     node = new BusinessNode(t, client, createAdapter);
     panel = await openPanel({
+      database: client,
       serve: async (_service, method, params) => await node.business.panelMethods[method]?.(params),
     });
-    operator = await panel.logIn(['operations']);
+    operator = await panel.logIn(['operations', 'dutyManager']);
   });
 
-  async function post(url: string, payload: object): Promise<string> {
+  async function post(url: string, payload: object, method: 'POST' | 'PUT' = 'POST'): Promise<string> {
     const response = await panel.server.inject({
-      method: 'POST',
+      method,
       url,
       headers: panel.headers(operator),
       payload,
@@ -124,5 +126,83 @@ spec('a HIS or SMS destination', { deadlineMs: 30_000 }, (it, before) => {
       ({ url, headers }) => `${url.pathname} ${headers.authorization}`,
     );
     assert.equal([...new Set(seen)], ['/hospital s3cret', '/tenant undefined', '/other undefined']);
+  });
+
+  it('cannot be left through the path of a request', async () => {
+    const config = httpConfig('https://his.example/hospital', { id: 'paths' });
+    await approveOnly(saveInterface, config);
+    const save = (path: string) => saveInterface({ ...config, requests: [{ id: 'read', path }] });
+    for (const path of ['/../tenant', '/a/%2E%2e/.%2e/tenant', '/..\\tenant', '/..;/tenant'])
+      assert.is(await save(path), 'CONFIG_INVALID', path);
+    assert.is(await save('/v1.2/queue.json'), 'done');
+  });
+
+  it('gets the saved SOAP password only in the approved place', async (t) => {
+    const echo = await serveHttp(t, ({ body }) => ({ body }));
+    const config = soapConfig(echo.url, { id: 'echo' });
+    await approveOnly(saveInterface, { ...config, secrets: { password: 's3cret' } });
+    const operations = [{ name: 'test', template: '<id>{{password}}</id>' }];
+    for (const change of [{ operations }, { envelope: '<e id="{{password}}">{{message}}</e>' }]) {
+      assert.is(await post('/api/his/test', { config: { ...config, ...change, uses: [] } }), 'done');
+      assert.not.match(echo.received.at(-1)!.body.toString(), 's3cret');
+      assert.is(await saveInterface({ ...config, ...change }), WAITS);
+    }
+  });
+
+  it('is not the only kind whose saved secret is withheld from a new CA', async () => {
+    const [url, secret] = ['https://service.example/a', 's'.repeat(20)];
+    const [caCertificate, own] = ['hospital', 'own'].map((name) => createClusterCa(name).certificate);
+    const { channels } = panel.alerts;
+    const channel = (fields: { kind: 'email' | 'wecom'; [field: string]: unknown }) => (more: object) =>
+      channels.save(
+        { name: 'Duty', language: 'en', severity: 'warning', isEnabled: false, ...fields, ...more },
+        channels.all.find(({ kind }) => kind === fields.kind),
+      );
+    const mail = channel({
+      kind: 'email',
+      host: 'mail.example',
+      port: 465,
+      security: 'tls',
+      username: 'u',
+      from: 'a@b.cn',
+      to: ['a@b.cn'],
+    });
+    const survey = async (more: object) => {
+      const { settings, version } = await node.panel('surveySettings');
+      const links = { ...settings.links, isOutside: true, url, ...more };
+      await node.panel('putSurveySettings', { settings: { ...settings, links }, version, by: 'test' });
+    };
+    const signing = async (more: object) => {
+      const { version } = await node.panel('consentSettings');
+      const settings = {
+        provider: 'remote',
+        serviceUrl: url,
+        credentialId: 'c',
+        timeStampUrl: url,
+        trustedRoots: caCertificate,
+        ...more,
+      };
+      await node.panel('putConsentSettings', { settings, version, by: 'test' });
+    };
+    const registry = async (more: object) => {
+      assert.is(await post('/api/qualifications/registry', { url, ...more }, 'PUT'), 'done');
+    };
+    const leaked: string[] = [];
+    for (const [save, secrets] of [
+      [mail, { password: secret }],
+      [channel({ kind: 'wecom' }), { url }],
+      [survey, { key: secret }],
+      [signing, { password: secret, pin: secret, timeStampPassword: secret }],
+      [registry, { authorization: secret }],
+    ] as const) {
+      await save({ caCertificate, ...secrets });
+      await save({ caCertificate });
+      await save({ caCertificate: own }).then(
+        () => leaked.push(...Object.keys(secrets)),
+        () => undefined,
+      );
+      await save({ caCertificate: own, ...secrets });
+    }
+    assert.equal(leaked, []);
   });
 });

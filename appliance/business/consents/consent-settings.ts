@@ -1,5 +1,6 @@
 /** Keeps the signing settings, which are versioned and encrypted in the store, and follows changes to them. */
 import type { ConsentSettingsView } from '../../../cluster/contracts/consents.js';
+import { NEW_CA_FIX, trustsNewCa } from '../../../cluster/outbound/new-ca.js';
 import type { ConfigVersionsPort, StoredConfig } from '../../../cluster/store/config/config-versions-port.js';
 import { encryptedConfigVersions } from '../../../cluster/store/config/encrypted-config-versions.js';
 import { SIGNING_SECRETS } from '../../../firmware-config/schema/consent-types.js';
@@ -111,6 +112,9 @@ export class ConsentSettingsStore {
       );
       const settings = { ...Object.fromEntries(kept.map((name) => [name, saved[name]])), ...input };
       const problems = [...findProblems(settings)];
+      for (const path of trustsNewCa(saved, input) ? kept : [])
+        if (saved[path] !== undefined && input[path] === undefined)
+          problems.push({ path, problem: 'is missing', fix: NEW_CA_FIX });
       if (problems.length > 0) throw invalidConfig('signing', problems);
       return JSON.stringify({ settings, demoCa } satisfies SigningConfig);
     };

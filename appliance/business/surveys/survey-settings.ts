@@ -1,6 +1,7 @@
 /** Keeps the survey settings, which are versioned and encrypted in the store, and follows changes to them. */
 import { X509Certificate } from 'node:crypto';
 import type { SurveySettingsView } from '../../../cluster/contracts/surveys.js';
+import { trustsNewCa } from '../../../cluster/outbound/new-ca.js';
 import type { ConfigVersionsPort, StoredConfig } from '../../../cluster/store/config/config-versions-port.js';
 import { encryptedConfigVersions } from '../../../cluster/store/config/encrypted-config-versions.js';
 import { createAnswerKeys, type AnswerKeys } from '../../../cluster/surveys/answers.js';
@@ -145,7 +146,8 @@ export class SurveySettingsStore {
       const { version, settings: saved, answerKeys = createAnswerKeys() } = this.active;
       if (version !== editedVersion) throw businessErrors.SURVEY_SETTINGS_CHANGED();
       // Sending the saved key to a new address would disclose it.
-      const key = input.links.url === saved.links.url ? saved.links.key : undefined;
+      const isSamePeer = input.links.url === saved.links.url && !trustsNewCa(saved.links, input.links);
+      const key = isSamePeer ? saved.links.key : undefined;
       const settings = { ...input, links: { ...(key !== undefined && { key }), ...input.links } };
       const problems = [findQuestionnaireProblems, findRuleProblems, findLinkProblems].flatMap((find) => [
         ...find(settings),

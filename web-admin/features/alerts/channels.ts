@@ -1,6 +1,7 @@
 /** The alert channels. They live in the store, and every panel keeps a copy so that it can send without a quorum. */
 import { randomUUID, X509Certificate } from 'node:crypto';
 import type { Clock } from '../../../cluster/base/clock.js';
+import { trustsNewCa } from '../../../cluster/outbound/new-ca.js';
 import type { DataKeyPort } from '../../../cluster/store/data-key-port.js';
 import type { Seals } from '../../../cluster/store/seals/seals.js';
 import { panelErrors } from '../../errors.js';
@@ -63,6 +64,9 @@ function checkChannel(input: ChannelInput): void {
 /** Fills in the omitted secrets. A password is never carried over to another server, which could then read it. */
 function keepSecrets(input: ChannelInput, saved: ChannelInput | undefined): ChannelInput {
   if (saved?.kind !== input.kind) return input;
+  // A webhook's address often contains a key. Its signing secret is never sent.
+  if (trustsNewCa(saved, input))
+    return { ...(saved.secret !== undefined && { secret: saved.secret }), ...input };
   const isSameLogin = (['host', 'port', 'username'] as const).every((name) => input[name] === saved[name]);
   const kept: readonly string[] = isSameLogin ? ['url', 'secret', 'password'] : ['url', 'secret'];
   return { ...Object.fromEntries(Object.entries(saved).filter(([name]) => kept.includes(name))), ...input };

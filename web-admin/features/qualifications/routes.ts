@@ -1,5 +1,6 @@
 /** Routes for the qualifications overview, the requirements and overrides. */
 import { decideEligibility, type Queue } from '../../../cluster/qualifications/eligibility.js';
+import { NEW_CA_FIX, trustsNewCa } from '../../../cluster/outbound/new-ca.js';
 import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
 import { panelErrors } from '../../errors.js';
 import { checkDestinations } from '../../http/check-destinations.js';
@@ -118,6 +119,8 @@ function addSettingRoutes(routes: RouteRegistry, parts: RouteParts): void {
     await checkDestinations(parts, account, { url });
     const before = await findRegistry(parts);
     const authorization = body.authorization ?? (before?.url === url ? before.authorization : '');
+    if (body.authorization === undefined && authorization !== '' && trustsNewCa(before ?? {}, body))
+      throw badField('authorization', 'it is missing', NEW_CA_FIX);
     await saveRegistry(parts, { url, authorization, caCertificate });
     identity.audit(
       account.accountId,

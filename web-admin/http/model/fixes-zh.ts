@@ -192,6 +192,8 @@ const FIXES: Readonly<Record<string, string>> = {
   'Add the connection test, with a query that changes nothing.':
     '请添加“连接测试”服务，并使用不会修改数据的查询。',
   'Use "GET" or "POST".': '请选择 GET 或 POST。',
+  'Enter a path without "..".': '请填写不含“..”的路径。',
+  'Enter it again, because the CA certificate has changed.': 'CA 证书已更改，请重新填写。',
   'Enter a path that starts with "/", without a query.': '请填写以“/”开头的路径，不含查询参数。',
   'Enter a name of letters and digits, starting with a letter.': '名称须以字母开头，只能含字母和数字。',
   'Add an operation for each use, or remove the use.': '请为每种用途添加对应的服务，或去掉该用途。',

@@ -29,9 +29,18 @@ async function parse(input: unknown, saved: readonly InterfaceConfig[]): Promise
   return parseInterface(input, saved);
 }
 
+/** A SOAP template could put the password into a field that the platform repeats in its response. */
+function passwordTemplatesOf(config: InterfaceConfig): string {
+  if (config.kind !== 'soap') return '';
+  const templates = [config.envelope, ...config.operations.map(({ template }) => template)];
+  const using = templates.filter((template) => template.includes('{{password'));
+  return using.length === 0 ? '' : JSON.stringify([config.envelope, ...using]);
+}
+
 function receiverOf(config: InterfaceConfig | undefined): {
   readonly url?: string;
   readonly tokenUrl?: string | undefined;
+  readonly passwordTemplates?: string;
   readonly host?: string;
   readonly isTls?: boolean;
   readonly caCertificate?: string | undefined;
@@ -41,6 +50,7 @@ function receiverOf(config: InterfaceConfig | undefined): {
   if (config.kind !== 'hl7')
     return {
       url: config.url,
+      passwordTemplates: passwordTemplatesOf(config),
       tokenUrl: config.kind === 'fhir' ? config.oauth?.tokenUrl : undefined,
       caCertificate,
     };

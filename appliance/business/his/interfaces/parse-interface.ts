@@ -81,7 +81,21 @@ function checkUrl(path: string, url: string): Problem[] {
     : [{ path, problem: 'is not a valid URL', fix: 'Check the host name and the port.' }];
 }
 
+/** A path needs no approval, so it must stay below the approved URL. */
+function checkRequestPath({ path }: { readonly path: string }, index: number): Problem[] {
+  if (!/(\.|%2e){2}/i.test(path)) return [];
+  return [
+    {
+      path: `requests[${String(index)}].path`,
+      problem: 'leads out of the URL',
+      fix: 'Enter a path without "..".',
+    },
+  ];
+}
+
 function checkKind(config: InterfaceConfig): Problem[] {
+  if (config.kind === 'http')
+    return [...checkUrl('url', config.url), ...config.requests.flatMap(checkRequestPath)];
   if (config.kind === 'soap') return [...checkUrl('url', config.url), ...checkSoap(config)];
   if (config.kind === 'fhir' && config.oauth !== undefined)
     return [...checkUrl('url', config.url), ...checkUrl('oauth.tokenUrl', config.oauth.tokenUrl)];
