@@ -241,11 +241,10 @@ spec('caller identity', { deadlineMs: 30_000 }, (it, before) => {
     });
     await scene.b.panel('sendSmsNow', {
       purpose: 'test',
-      key: 'k',
       number: NUMBER,
       values: [{ name: 'text', value: 'x' }],
     });
-    assert.is((await scene.b.panel('status')).sms.health, 'down');
+    assert.is((await scene.b.panel('status')).sms?.health, 'down');
     status = 200;
     await ask('verifyIdentity', 'call');
     assert.equal(
