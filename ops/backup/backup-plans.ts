@@ -84,6 +84,10 @@ async function keep(
   const addedWallMs = Math.floor(clock.wallMs());
   const digest = await digestFile(file);
   const info = { ...digest, backupId, origin, createdWallMs, addedWallMs, release, keyId, calls };
+  // The approval of a restore names only the ID, so an upload must not put other content under it.
+  const others = origin === 'uploaded' ? await copies.list() : [];
+  if (others.some((one) => one.backupId === backupId && one.sha256 !== digest.sha256))
+    throw backupErrors.BACKUP_DAMAGED({ problem: `it differs from the site's backup ${backupId}` });
   // Uploading a backup that the site still has must not shorten its retention.
   const known = (await folder.list()).find(
     (one) => one.backupId === backupId && one.sha256 === digest.sha256,

@@ -4,7 +4,7 @@
  */
 import type { MergeRule } from '../../cluster/dr/salvage.js';
 import type { Row } from '../../cluster/store/store-port.js';
-import { OVERRIDE_ID_PREFIX, type ApprovalRecord } from '../../cluster/store/identity/identity-port.js';
+import type { ApprovalRecord } from '../../cluster/store/identity/identity-port.js';
 
 /** These tables describe the present, or have their own procedure. */
 export const NOT_COPIED: readonly string[] = [
@@ -98,9 +98,10 @@ export const DROP_UNFINISHED: readonly string[] = [
 
 /** Like `DROP_UNFINISHED`, for a sealed row that the store lacks. Returns undefined if it must not be restored. */
 export function findRestorable(table: string, row: Row, nowWallMs: number): Row | undefined {
-  if (table === 'approvals' && !String(row['approval_id']).startsWith(OVERRIDE_ID_PREFIX)) {
-    // It may have been used or withdrawn since.
+  if (table === 'approvals') {
     const approval = JSON.parse(String(row['json'])) as ApprovalRecord;
+    // A review grants nothing. Any other approval may have been used or withdrawn since, or be forged.
+    if (approval.kind === 'consoleOverride') return row;
     const expiresWallMs = Math.min(approval.expiresWallMs, Math.floor(nowWallMs));
     return { ...row, json: JSON.stringify({ ...approval, expiresWallMs }) };
   }

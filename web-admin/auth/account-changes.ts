@@ -17,6 +17,14 @@ export function hasSecondFactor({ totpKey, passkeys }: AccountRecord): boolean {
 }
 
 /**
+ * Changes at each reset and when an authenticator is enrolled, which ends all earlier logins. A revocation by time is not
+ * enough: a request in progress, or a node that has not heard of the reset, can still issue a later token.
+ */
+export function enrolmentIdOf({ reset, totpKey }: AccountRecord): string {
+  return `${String(reset?.wallMs ?? 0)} ${String(totpKey !== undefined)}`;
+}
+
+/**
  * Returns the changed fields. The previous value of `roles` is under `rolesBefore`, and so on. Secrets are never
  * included.
  */

@@ -15,6 +15,7 @@ import type {
 import { isOperatingError } from '../../cluster/base/errors.js';
 import type { SignIn } from '../../firmware-config/schema/sign-in.js';
 import { panelErrors } from '../errors.js';
+import { enrolmentIdOf, hasSecondFactor } from './account-changes.js';
 import { ensureDemoAccount } from './demo-accounts.js';
 import type { FirstCodePort } from './first-code.js';
 import { ensureExternalAccount } from './enterprise-accounts.js';
@@ -157,7 +158,9 @@ export class Identity {
     }
     if (account.enrolment !== undefined) throw this.#refuseReset(account);
     // The provider's administrator can replace its factors, and so could log in as both of two people.
-    return person.hasSecondFactor && !assignedRolesOf(account).some(needsConfirmation)
+    // That administrator can also withdraw a role for one login, so an enrolled factor is always required.
+    const isGuarded = hasSecondFactor(account) || assignedRolesOf(account).some(needsConfirmation);
+    return person.hasSecondFactor && !isGuarded
       ? { kind: 'session', token: await this.#issueSession(account, 'oidc') }
       : { kind: 'twoFactor', token: await this.issuePendingToken(account) };
   }
@@ -228,12 +231,14 @@ export class Identity {
   }
 
   /**
-   * Returns true if the session was revoked or its account is disabled or unknown, regardless of the token's expiry.
+   * Returns true if the session was revoked or its account is disabled, unknown or enrolled anew, regardless of the token's expiry.
    */
-  isEnded({ accountId, sessionId, validSinceWallMs }: SessionClaims): boolean {
+  isEnded({ accountId, sessionId, validSinceWallMs, enrolmentId }: SessionClaims): boolean {
     const { cache } = this.options;
-    const isClosed = cache.findAccount(accountId)?.isDisabled ?? true;
-    return isClosed || cache.isRevoked([sessionId, accountId], validSinceWallMs);
+    const account = cache.findAccount(accountId);
+    if (account === undefined || account.isDisabled) return true;
+    if (enrolmentId !== undefined && enrolmentId !== enrolmentIdOf(account)) return true;
+    return cache.isRevoked([sessionId, accountId], validSinceWallMs);
   }
 
   /** Resolves an API key. Returns undefined if it is not valid. */
@@ -449,6 +454,7 @@ export class Identity {
       validSinceWallMs,
       endsWhenIdleOnly,
       revision: account.revision,
+      enrolmentId: enrolmentIdOf(account),
     });
   }
 
@@ -578,6 +584,7 @@ export class Identity {
     return tokens.issue('twoFactor', {
       accountId: account.accountId,
       revision: account.revision,
+      enrolmentId: enrolmentIdOf(account),
       sessionId: nextId(),
       startedWallMs: clock.wallMs(),
     });
@@ -600,6 +607,7 @@ export class Identity {
     return tokens.issue('session', {
       accountId: account.accountId,
       revision: account.revision,
+      enrolmentId: enrolmentIdOf(account),
       sessionId: nextId(),
       startedWallMs: clock.wallMs(),
       ...(validSinceWallMs === undefined ? {} : { validSinceWallMs }),

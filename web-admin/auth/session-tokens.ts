@@ -45,6 +45,8 @@ export interface SessionClaims {
   readonly expiresWallMs: number;
   /** The account's revision when the token was issued. Another node may not have that revision yet. */
   readonly revision: number;
+  /** The enrolment of the account to which the login belongs. API keys and tokens of release 1.0 have none. */
+  readonly enrolmentId?: string;
 }
 
 /** State of a two-request flow. It travels through the browser because the second request may reach another node. */
@@ -71,6 +73,7 @@ interface Subject {
   /** Defaults to `startedWallMs`. */
   readonly validSinceWallMs?: number;
   readonly revision: number;
+  readonly enrolmentId?: string;
   /** If true, the session has no absolute lifetime and ends only when it is no longer renewed. */
   readonly endsWhenIdleOnly?: boolean;
 }
@@ -99,6 +102,7 @@ export class SessionTokens {
       sms: subject.startedWallMs,
       vms: subject.validSinceWallMs ?? subject.startedWallMs,
       rev: subject.revision,
+      enr: subject.enrolmentId,
     });
   }
 
@@ -130,7 +134,7 @@ export class SessionTokens {
   async find(audience: 'twoFactor' | 'session', token: string): Promise<SessionClaims | undefined> {
     const payload = await this.#verify(audience, token);
     // Tokens from the previous release have no revision.
-    const { sub, sid, ims, sms, exp, rev = 0 } = payload ?? {};
+    const { sub, sid, ims, sms, exp, enr, rev = 0 } = payload ?? {};
     // They have no valid-since time either, so use the login time, which errs on the safe side. A user who has since
     // revoked other sessions or changed the password must log in again.
     const vms = payload?.['vms'] ?? sms;
@@ -145,6 +149,7 @@ export class SessionTokens {
       validSinceWallMs: vms,
       expiresWallMs: exp * 1000,
       revision: rev,
+      ...(typeof enr === 'string' ? { enrolmentId: enr } : {}),
     };
   }
 

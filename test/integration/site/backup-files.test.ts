@@ -154,7 +154,7 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
     assert.equal(await readdir(`${node.host.folder}/staging`), []);
   });
 
-  it('refuses a correctly encrypted backup whose database is damaged', async () => {
+  it('refuses a correctly encrypted backup whose database is damaged, or that would replace another', async () => {
     const repack = async (change: string): Promise<{ uploadId: string }> => {
       await shell(
         `tar -xzf archive; ${change}; tar -czf changed manifest.json sealed-rows.json store.sqlite`,
@@ -164,6 +164,9 @@ spec('backup files', { deadlineMs: DEADLINE_MS }, (it, before) => {
     };
     const damaged = await repack('dd if=/dev/zero of=store.sqlite bs=4096 seek=150 count=1 conv=notrunc');
     await assertRejects(runPlan(backupCheckPlan(node), damaged), /the file is damaged/);
+    const substitute = await repack('echo [] >sealed-rows.json');
+    await assertRejects(runPlan(backupCheckPlan(node), substitute), /differs from the site's backup/);
+    assert.ok(file.equals(await readFile(node.folder.pathOf(backupId))));
   });
 
   it("refuses a newer release's backup, another site's backup or kit, a wrong passphrase and a full disk", async (t) => {

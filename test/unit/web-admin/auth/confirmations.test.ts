@@ -1,3 +1,5 @@
+import { findRestorable } from '../../../../ops/backup/restore-rules.js';
+import type { ApprovalRecord } from '../../../../cluster/store/identity/identity-port.js';
 import type { AccountsContract } from '../../../../cluster/contracts/accounts.js';
 import { createClient } from '../../../../cluster/contracts/contract.js';
 import {
@@ -6,7 +8,7 @@ import {
   findSoleFounder,
 } from '../../../../cluster/store/identity/account-trust.js';
 import type { SignIn } from '../../../../firmware-config/schema/sign-in.js';
-import { withApproval } from '../../../../web-admin/auth/approvals.js';
+import { isUsable, planRequest, withApproval } from '../../../../web-admin/auth/approvals.js';
 import type { ApiResponse } from '../../../../web-admin/http/contract.js';
 import { DIRECTORY_GROUPS } from '../../../support/panel/directory-contract.js';
 import { FakeEnterpriseDirectory } from '../../../support/panel/fake-enterprise-directory.js';
@@ -143,6 +145,59 @@ spec('a lost phone', (it) => {
   });
 });
 
+spec("an impostor's session", (it) => {
+  it('does not outlive a reset by ending the other sessions on a node that has not heard of it', async () => {
+    const { panel, li, wang } = await openClinic();
+    const { enrolmentCode } = await li.create('chen', ['operations']);
+    const other = await openPanel({ nodeId: 'b', store: panel.store, clock: panel.clock });
+    const impostor = await Person.at(other, 'chen').enrol(enrolmentCode);
+    await panel.identity.options.cache.refresh();
+    const reset = await li.change('chen', RESET);
+    await impostor.call('session/others', undefined, 'DELETE');
+    const chen = await Person.at(panel, 'chen').enrol(reset.enrolmentCode);
+    for (const one of [li, wang]) assert.is(await one.vouchFor(chen), 'ok');
+    const approvalId = await li.request('general', 'x');
+    await other.identity.options.cache.refresh();
+    assert.is(await impostor.approve(approvalId), 'PANEL_NOT_LOGGED_IN');
+    assert.is(await chen.approve(approvalId), 'ok');
+  });
+
+  it("cannot rest on the provider's 2FA beside the owner's authenticator, and so add a passkey", async () => {
+    const groups = ['agent', 'operations'].map((role) => ({ group: role, roles: [role], departments: [] }));
+    const user = {
+      from: 'oidc',
+      subject: 'chen',
+      name: 'chen',
+      displayName: 'chen',
+      hasSecondFactor: true,
+    } as const;
+    const { panel } = await openClinic({
+      providers: {
+        settings: { oidc: { groups } } as unknown as SignIn,
+        signIn: {
+          begin: async () => ({ url: '', pending: { state: 's', nonce: 'n', verifier: 'v' } }),
+          finish: async (url) => ({ ...user, groups: url.split('=').slice(1) }),
+        },
+      },
+    });
+    const [chen, impostor] = [Person.at(panel, 'chen'), Person.at(panel, 'chen')];
+    const logInAsAgent = async (): Promise<void> => {
+      await impostor.call('session/sso', {});
+      await impostor.call('session/sso/answer', { query: '?code=agent' });
+    };
+    await logInAsAgent();
+    assert.is(await impostor.attempt('passkeys/options', {}), 'ok');
+    await chen.call('session/sso', {});
+    await chen.enter('session/sso/answer', { query: '?code=operations' });
+    const withEarlierLogin = await impostor.attempt('passkeys/options', {});
+    await logInAsAgent();
+    assert.equal(
+      [withEarlierLogin, await impostor.attempt('passkeys/options', {})],
+      ['PANEL_NOT_LOGGED_IN', 'PANEL_NOT_LOGGED_IN'],
+    );
+  });
+});
+
 spec('a vote for an account', (it) => {
   it('needs an enrolled owner, and is void once the credentials or roles change', async () => {
     const { panel, li, wang } = await openClinic();
@@ -162,6 +217,24 @@ spec('a vote for an account', (it) => {
 });
 
 spec('the approval of an exact request', (it) => {
+  it('cannot come from a backup, even under the ID of a console override', async () => {
+    const { identity, clock } = (await openClinic()).panel;
+    const [li, wang] = identity.options.cache.accounts;
+    const forged: ApprovalRecord = {
+      ...planRequest(identity, li!.accountId, { kind: 'saveKit', subject: 'box', reason: '', hours: 1 }),
+      approvalId: 'console-1',
+      state: 'approved',
+      decidedBy: wang!.accountId,
+    };
+    const row = findRestorable(
+      'approvals',
+      { approval_id: 'console-1', json: JSON.stringify(forged) },
+      clock.wallMs(),
+    );
+    const restored = JSON.parse(String(row?.['json'])) as ApprovalRecord;
+    assert.equal([isUsable(identity, forged), isUsable(identity, restored)], [true, false]);
+  });
+
   it('needs no quorum, survives a failure, is used once, expires, and ends with its approver', async () => {
     const { panel, li, wang } = await openClinic();
     const { identity } = panel;
