@@ -23,7 +23,7 @@ export const GRANT_LIFETIME_MS_MAX = 30 * 24 * 3_600_000;
 export const BREAK_GLASS_LIFETIME_MS_MAX = 3_600_000;
 export const VOICEMAIL_GRANT_LIFETIME_MS_MAX = 366 * 24 * 3_600_000;
 
-const grant = object({
+export const grant = object({
   /**
    * `voicemail` is a department's standing grant. It releases to its listeners only the
    * segments that the recorder has marked with `mailbox`.

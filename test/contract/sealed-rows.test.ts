@@ -15,6 +15,7 @@ import { hashApiKey } from '../../web-admin/auth/api-keys.js';
 import { parseSite } from '../../firmware-config/load/parse-site.js';
 import { exampleSite } from '../../firmware-config/defaults/example-site.js';
 import { planPhoneServers } from '../../firmware-config/derive/phone-servers.js';
+import { Person } from '../support/panel/person.js';
 import { openPanel } from '../support/panel/open-panel.js';
 import { assert, assertRejects, spec, type TestContext } from '../support/spec.js';
 import {
@@ -224,6 +225,79 @@ spec('sealed rows', { deadlineMs: 60_000 }, (it, before) => {
     assert.is(await fetchFile(), 404);
   });
 
+  it('lets no unsealed history stand for an open request or break a list', async (t) => {
+    const admin = loginAs('admin');
+    // The operation log's deadline is too short for a busy test machine.
+    const store: StorePort = {
+      execute: (...request) => admin.execute(...request),
+      query: (select, level) => admin.query(select, level, DEADLINE_MS),
+    };
+    const { seals } = await (await openSite(t)).start('a', { store });
+    const panel = await openPanel({
+      database: loginAs('admin'),
+      seals,
+      accounts: { store: identityOver(seals) },
+    });
+    t.defer(() => panel.server.close());
+    const headers = panel.headers(await panel.logIn(['dutyManager']));
+    await (await Person.confirmed(panel, 'operations')).request('general', 'dangerous');
+    const open = panel.identity.options.cache.approvals[0]!;
+    await write(...planPanelStatements({ kind: 'approval', data: { ...open } }, seals));
+    const list = () =>
+      Promise.all(
+        ['approvals', 'recording-requests', 'operations'].map(
+          async (path) => (await panel.server.inject({ url: `/api/${path}`, headers })).body,
+        ),
+      );
+    const expected = await list();
+    assert.not.match(expected.join(), /"error"/);
+    const old = { ...open, approvalId: 'x', requestedWallMs: 0, expiresWallMs: 1 };
+    const forgeries = [
+      ...[
+        { ...open, revision: 9, details: { subject: 'harmless' } },
+        { ...old, details: null },
+        { ...old, decidedWallMs: 'x' },
+        { ...old, kind: 'recordingAccess', details: { grant: '{}' } },
+      ].map((record) =>
+        insertOf('approvals', {
+          approval_id: 'x',
+          revision: 9,
+          requested_wall_ms: 0,
+          json: JSON.stringify(record),
+        }),
+      ),
+      insertOf('operations', {
+        ...rowOf('operations', 'x'),
+        record: '{"operationId":"x","startedWallMs":0}',
+      }),
+    ];
+    const seen = [];
+    for (const forgery of forgeries) {
+      await write(forgery);
+      seen.push(await list());
+    }
+    assert.equal(
+      seen,
+      forgeries.map(() => expected),
+    );
+  });
+
+  it('can disable an account that a writer showed to the cache before sealing and then took back', async (t) => {
+    const { seals } = await (await openSite(t)).start('a');
+    const panel = await openPanel({
+      database: loginAs('admin'),
+      seals,
+      accounts: { store: identityOver(seals) },
+    });
+    t.defer(() => panel.server.close());
+    const admin = await Person.confirmed(panel, 'securityAdministrator');
+    await identityOver(seals).add(exampleAccount('altered'));
+    for (const name of ['altered', 'deleted']) {
+      panel.identity.options.cache.merge({ accounts: [exampleAccount(name, { revision: 9 })] });
+      assert.ok((await admin.change(name, { isDisabled: true })).isDisabled);
+    }
+  });
+
   it('passes a revocation to the other panel when a trigger keeps it out of the store', async (t) => {
     const site = await openSite(t);
     const [a, b] = [await site.start('a'), await site.start('b')];
@@ -246,13 +320,21 @@ spec('sealed rows', { deadlineMs: 60_000 }, (it, before) => {
       ),
     );
     assert.is(results.filter(Boolean).length, 1);
+    const request = {
+      approvalId: 'r',
+      kind: 'general',
+      summary: '',
+      reason: '',
+      details: {},
+      requestedBy: 'li',
+      requestedWallMs: NOW_WALL_MS,
+      expiresWallMs: NOW_WALL_MS + 1,
+      decidedBy: null,
+      decidedWallMs: null,
+      decisionNote: null,
+    };
     const decide = ({ seals }: SealedPanel, revision: number, state: string) =>
-      write(
-        ...planPanelStatements(
-          { kind: 'approval', data: { approvalId: 'r', revision, state, requestedWallMs: NOW_WALL_MS } },
-          seals,
-        ),
-      );
+      write(...planPanelStatements({ kind: 'approval', data: { ...request, revision, state } }, seals));
     await decide(a, 2, 'refused');
     await decide(b, 1, 'pending');
     await decide(b, 2, 'approved');

@@ -167,7 +167,7 @@ export interface IdentityPort {
   /** @returns False if the name is taken. */
   add(account: AccountRecord): Promise<boolean>;
   /**
-   * Replaces the preceding revision of an account.
+   * Replaces an earlier revision of an account.
    * @returns False if the account was changed concurrently.
    */
   replace(account: AccountRecord): Promise<boolean>;

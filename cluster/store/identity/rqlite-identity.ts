@@ -82,8 +82,9 @@ export class RqliteIdentity implements IdentityPort {
 
   async replace(account: AccountRecord): Promise<boolean> {
     const row = accountRowOf(account);
+    // The identity cache can hold a revision from before sealing that the store lacks, and that account must be revocable.
     const stored = await this.#options.seals.update('accounts', row, (known) =>
-      known?.['revision'] === account.revision - 1 ? row : known,
+      Number(known?.['revision'] ?? 0) < account.revision ? row : known,
     );
     return isSameRow(row, stored ?? null);
   }

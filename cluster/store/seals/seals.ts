@@ -9,6 +9,7 @@ import { clusterErrors } from '../../errors.js';
 import { CIPHERTEXT, type DataKeyPort, type EncryptedField } from '../data-key-port.js';
 import { retryDuringElection } from '../retry-during-election.js';
 import type { ReadLevel, Row, Statement, StorePort } from '../store-port.js';
+import { isHarmlessHistory } from './check-history.js';
 import type { Ledger } from './ledger.js';
 import { countChange, isSameRow, mergeRows, type Counters, type RowVersion } from './row-version.js';
 import type { SealKey } from './seal-key.js';
@@ -109,7 +110,9 @@ export class Seals {
     const ids = new Set(valid.map((row) => rowIdOf(table, row)));
     return [
       ...valid,
-      ...plain.filter((row) => !ids.has(rowIdOf(table, row)) && isHistory(table, row, clock.wallMs())),
+      ...plain
+        .filter((row) => !ids.has(rowIdOf(table, row)) && isHistory(table, row, clock.wallMs()))
+        .filter((row) => isHarmlessHistory(table, row, clock.wallMs())),
     ];
   }
 

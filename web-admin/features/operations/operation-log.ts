@@ -157,16 +157,11 @@ export class StoredOperationLog implements OperationLog {
     parameters: readonly SqlValue[],
     isWanted: (row: Row) => boolean,
   ): Promise<Operation[]> {
-    const { seals, clock } = this.#options;
+    const { seals } = this.#options;
     const select: Statement = [`SELECT * FROM operations WHERE ${condition}`, ...parameters];
     return (await seals.readWithHistory('operations', select, READ_TIMEOUT_MS))
       .filter(isWanted)
-      .flatMap((row) => {
-        const operation = operationOf(row);
-        // History has no seal, so it is never resumed and never stands for another operation.
-        const isHarmless = isFinished(operation) && operation.operationId === row['operation_id'];
-        return isHarmless || !isHistory('operations', row, clock.wallMs()) ? operation : [];
-      });
+      .map(operationOf);
   }
 
   async #write(operation: Operation): Promise<void> {
