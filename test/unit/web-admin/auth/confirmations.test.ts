@@ -128,7 +128,7 @@ spec('a lost phone', (it) => {
   });
 
   it("needs the enrolment code and the directory's password for a directory account", async () => {
-    const groups = [{ group: DIRECTORY_GROUPS[0]!.group, roles: ['operations'], departments: [] }];
+    const groups = [{ group: DIRECTORY_GROUPS[0].group, roles: ['operations'], departments: [] }];
     const settings = { ldap: { groups } } as unknown as SignIn;
     const { panel, li, wang } = await openClinic({
       providers: { settings, directory: new FakeEnterpriseDirectory() },
