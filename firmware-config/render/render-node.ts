@@ -1,4 +1,5 @@
 /** Renders every file that a node's processes read, for both production and the lab. Pure. */
+import { createHmac } from 'node:crypto';
 import { findPartner, getHost, type Site } from '../derive/site-nodes.js';
 import { sealConfig } from '../load/sealed-config.js';
 import type { NodeConfig } from '../schema/node.js';
@@ -39,6 +40,8 @@ export interface CallConfigs {
   readonly routing: Routing;
   /** The source of the panel's and the public listener's keys. Default: `sharedSecret`, which call control knows. */
   readonly panelSecret?: string | undefined;
+  /** A secret of root. Without `panelSecret`, the set-up code comes from it, because no browser has pinned that. */
+  readonly storeKey?: string;
 }
 
 /** Returns the kernel settings for the node's network namespace, keyed by sysctl(8) name. */
@@ -49,6 +52,9 @@ export function renderNetworkSysctl(site: Site, node: NodeConfig): Readonly<Reco
 function callFiles(site: Site, node: NodeConfig, calls: CallConfigs): RenderedFile[] {
   const { telephony, routing, panelSecret = telephony.sharedSecret } = calls;
   const ofPanel = { sharedSecret: panelSecret };
+  const rootSecret =
+    calls.storeKey && createHmac('sha256', calls.storeKey).update('set-up code').digest('hex');
+  const ofFirstCode = { sharedSecret: calls.panelSecret ?? rootSecret ?? panelSecret };
   const { config } = node.paths;
   const files = sipEngineFiles(node);
   const panel = panelFiles(node);
@@ -69,7 +75,7 @@ function callFiles(site: Site, node: NodeConfig, calls: CallConfigs): RenderedFi
     { path: files.proxyKey, content: makeProxyKey(telephony), isSecret: true },
     { path: panel.siteTlsCertificate, content: panelCertificate.certificate },
     { path: panel.siteTlsKey, content: panelCertificate.key, isSecret: true },
-    { path: panel.siteFirstCodeKey, content: makeFirstCodeKey(ofPanel), isSecret: true },
+    { path: panel.siteFirstCodeKey, content: makeFirstCodeKey(ofFirstCode), isSecret: true },
     { path: listener.siteCertificate, content: listenerCertificate.certificate },
     { path: listener.siteKey, content: listenerCertificate.key, isSecret: true },
   ];

@@ -80,7 +80,11 @@ async function renderAll(state: SiteState, node: NodeConfig, nowWallMs: number):
   const calls = read && { ...read, telephony: { ...read.telephony, sharedSecret: secrets.sharedSecret } };
   return [
     ...(await renderPkiFolder(state, node, nowWallMs)),
-    ...renderNode(site, node, calls && { ...calls, panelSecret: secrets.panelSecret }),
+    ...renderNode(
+      site,
+      node,
+      calls && { ...calls, panelSecret: secrets.panelSecret, storeKey: secrets.storeKey },
+    ),
     ...renderSystem(site, node, calls?.telephony),
     ...(timeServer === undefined
       ? []

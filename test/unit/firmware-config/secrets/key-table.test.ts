@@ -76,6 +76,14 @@ spec('the keys of each process', (it) => {
       assert.is.not(contentOf(path, [...own]), content, path);
   });
 
+  it('do not let call control compute the set-up code of a site that began with 1.0', () => {
+    const path = `${node.paths.config}/panel-first-code-key`;
+    const codes = [{}, { storeKey: createPrivatePem() }, { storeKey: createPrivatePem() }].map((secret) =>
+      contentOf(path, [...renderNode(site, node, { ...parseExampleCalls(site), ...secret })]),
+    );
+    assert.is(new Set(codes).size, 3);
+  });
+
   it('identify the business process on a host that joined without a key for it', () => {
     const publicKeys = mapKeys(() => toPublicPem(createPrivatePem()));
     const issue = (more: object) => [...renderPki({ ...request, publicKeys, ...more })];
