@@ -15,6 +15,8 @@ import { clock, isEverythingInSync, makeTestBox, SERVICE_ADDRESSES } from '../bo
 import { projectRoot } from '../project-files.js';
 import { waitFor } from '../wait.js';
 import { PanelBrowser, readFirstCode } from './panel-browser.js';
+import { wardline } from '../backup/backup-commands.js';
+import { Person } from '../panel/person.js';
 
 const FOLDER = join(projectRoot, 'artefacts/screenshots');
 const PAGES = [
@@ -109,6 +111,11 @@ async function main(args: readonly string[]): Promise<void> {
     await browser.page.goto(`https://${SERVICE_ADDRESSES.a}:8443/`);
     await browser.createFirstAccount(await readFirstCode(box, 'a'));
     await browser.page.locator('.queue').first().waitFor();
+    // Without a second founder, every page would show the set-up warning.
+    const { codes } = JSON.parse(await wardline(box, 'a', 'account', 'founders', '--json')) as {
+      codes: [string];
+    };
+    await Person.inLab(box, () => SERVICE_ADDRESSES.a, 'wang.lei').found(codes[0]);
     await seatAtPhone(box);
     for (const display of variants) {
       await browser.setDisplay(display);
