@@ -12,13 +12,13 @@ export async function readStandingGrants(parts: RouteParts): Promise<readonly St
     .toSorted((a, b) => Number(b['expires_wall_ms']) - Number(a['expires_wall_ms']))
     .map((row) => {
       const grant = JSON.parse(String(row['statement'])) as Grant;
-      const approverId = row['approved_by'];
+      const { approved_by: approverId, legacy_listeners: legacy } = row;
       return {
         grant,
         approval: JSON.parse(String(row['approval'])) as GrantApproval,
         approverId: typeof approverId === 'string' ? approverId : undefined,
         listenerIds:
-          grant.listenerIds ?? (JSON.parse((row['legacy_listeners'] as string | null) ?? '[]') as string[]),
+          grant.listenerIds ?? (typeof legacy === 'string' ? (JSON.parse(legacy) as string[]) : []),
       };
     });
 }

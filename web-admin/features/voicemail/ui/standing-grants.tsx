@@ -97,7 +97,7 @@ function GrantForm(props: {
             label={t('voicemail.listeners')}
             extra={t('voicemail.listenersHelp')}
             initialValue={members.filter(({ isListener }) => isListener).map(({ accountId }) => accountId)}
-            rules={[{ required: true, message: t('login.needed') }]}
+            rules={[{ type: 'array', min: 1, message: t('login.needed') }]}
           >
             <Checkbox.Group
               options={members.map(({ accountId, name, displayName }) => ({
