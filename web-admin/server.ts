@@ -64,6 +64,7 @@ import { addSupervisionRoutes } from './features/supervision/routes.js';
 import { addPromotionRoutes } from './features/promotion/routes.js';
 import { addReportRoutes } from './features/reports/routes.js';
 import { addCryptoProfileRoutes } from './features/crypto-profile/routes.js';
+import { addKeyRotationRoutes } from './features/key-rotation/routes.js';
 import { addComplianceRoutes } from './features/compliance/routes.js';
 import { addRetentionRoutes } from './features/retention/routes.js';
 import { addRecordingRoutes } from './features/recordings/routes.js';
@@ -326,6 +327,7 @@ export function buildServer(deps: PanelDependencies, options: PanelOptions): Fas
     addReportRoutes(routes, parts);
     addRetentionRoutes(routes, parts);
     addCryptoProfileRoutes(routes, parts);
+    addKeyRotationRoutes(routes, parts);
     addComplianceRoutes(routes, parts);
     addRecordingRoutes(routes, parts);
     addSiteRoutes(routes, parts);

@@ -2,6 +2,7 @@
 import type { Clock } from '../base/clock.js';
 import { describeErrorChain } from '../base/errors.js';
 import type { Log } from '../base/log.js';
+import { withoutRetiredCas } from '../base/ca-file.js';
 import type { Credentials } from '../pki/credentials.js';
 import { pkiErrors } from '../pki/errors.js';
 import type { SignedHead, TreeHead } from './audit-types.js';
@@ -94,7 +95,7 @@ export class Cosigner {
       cosignatures: [],
     };
     const { head } = signedHead;
-    if (findHeadSigners(credentials.ca, signedHead).ownerCertificate === undefined)
+    if (findHeadSigners(withoutRetiredCas(credentials.ca), signedHead).ownerCertificate === undefined)
       throw pkiErrors.PKI_FORBIDDEN({ peer: `the signer of a head of ${head.logId}`, method: 'cosign' });
     const known = (await this.remembered()).find(({ newest }) => newest.head.logId === head.logId);
     const kind = decide(known?.newest.head, request);

@@ -10,10 +10,12 @@ import {
   number,
   object,
   oneOf,
+  optional,
   string,
   text,
 } from '../contracts/params.js';
 import type { Schema } from '../contracts/params.js';
+import { allCasOf } from '../base/ca-file.js';
 import type { Credentials } from '../pki/credentials.js';
 import { signValue, type Signature } from '../pki/signature.js';
 import type { AuditStore } from './audit-store.js';
@@ -34,7 +36,11 @@ export interface ExportHeader {
   readonly format: typeof FORMAT;
   /** The cluster CA's certificate, as PEM. */
   readonly ca: string;
-  readonly manifest: Evidence & { readonly siteId: string };
+  readonly manifest: Evidence & {
+    readonly siteId: string;
+    /** The site's other CAs, as PEM, if its CA has been rotated. The signature vouches for them. */
+    readonly otherCas?: readonly string[] | undefined;
+  };
   /** By the panel that made the export. */
   readonly signature: Signature;
 }
@@ -44,6 +50,7 @@ const headerSchema: Schema<ExportHeader> = object({
   ca: text(),
   manifest: object({
     siteId: text(),
+    otherCas: optional(array(text())),
     wallMs: number(0, 8.64e15),
     unreachable: array(text()),
     logs: array(
@@ -83,9 +90,16 @@ export async function* writeExport(
     earlierRoots,
     storedSize: Math.max(storedSize, end),
   }));
-  const manifest = { siteId, wallMs: evidence.wallMs, unreachable: evidence.unreachable, logs };
+  const [ca = '', ...otherCas] = allCasOf(credentials.ca);
+  const manifest = {
+    siteId,
+    ...(otherCas.length > 0 && { otherCas }),
+    wallMs: evidence.wallMs,
+    unreachable: evidence.unreachable,
+    logs,
+  };
   const signature = signValue(credentials, MANIFEST_PURPOSE, manifest);
-  yield `${JSON.stringify({ format: FORMAT, ca: credentials.ca, manifest, signature } satisfies ExportHeader)}\n`;
+  yield `${JSON.stringify({ format: FORMAT, ca, manifest, signature } satisfies ExportHeader)}\n`;
   for (const { logId, end } of evidence.logs)
     for await (const page of store.readEntries(logId, 0, end)) yield page.map(formatEntry).join('');
 }

@@ -38,10 +38,21 @@ export function fingerprintOf(certificate: string | Buffer, path: string): strin
   }
 }
 
+/** Returns only the certificate that the fingerprint covers, because anyone could append another to the unsigned field. */
+function exportingCaOf({ ca }: ExportHeader): string {
+  return new X509Certificate(ca).toString();
+}
+
+function siteCasOf(header: ExportHeader): string {
+  return [exportingCaOf(header), ...(header.manifest.otherCas ?? [])].join('');
+}
+
 async function readEarlierHeader(path: string, later: ExportHeader): Promise<ExportHeader> {
   const earlier = await readExportHeader(path);
   const refuse = (problem: string): Error => auditErrors.AUDIT_BAD_EXPORT({ path, problem });
-  if (findSigner(later.ca, MANIFEST_PURPOSE, earlier.manifest, earlier.signature)?.service !== 'admin')
+  if (
+    findSigner(siteCasOf(later), MANIFEST_PURPOSE, earlier.manifest, earlier.signature)?.service !== 'admin'
+  )
     throw refuse('the earlier export was changed, or comes from a site with another CA');
   if (earlier.manifest.wallMs > later.manifest.wallMs)
     throw refuse('it is the later of the two exports; swap them');
@@ -113,7 +124,12 @@ export async function verifyExport(path: string, options: VerifyExportOptions = 
   const caFingerprint = fingerprintOf(ca, path);
   const earlier =
     earlierPath === undefined ? undefined : (await readEarlierHeader(earlierPath, header)).manifest;
-  const found = await verifyEntries(path, ca, [...manifest.logs, ...(earlier?.logs ?? [])], subject);
+  const found = await verifyEntries(
+    path,
+    siteCasOf(header),
+    [...manifest.logs, ...(earlier?.logs ?? [])],
+    subject,
+  );
   const logs =
     earlierPath === undefined
       ? found.logs
@@ -137,8 +153,8 @@ export async function verifyExport(path: string, options: VerifyExportOptions = 
   };
 }
 
-function findExporter({ ca, manifest, signature }: ExportHeader): string | null {
-  const signer = findSigner(ca, MANIFEST_PURPOSE, manifest, signature);
+function findExporter(header: ExportHeader): string | null {
+  const signer = findSigner(exportingCaOf(header), MANIFEST_PURPOSE, header.manifest, header.signature);
   return signer?.service === 'admin' ? formatServiceName(signer) : null;
 }
 

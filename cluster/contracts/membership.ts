@@ -1,6 +1,6 @@
-/** The host service's methods for adding and replacing the machines of a site. They are part of host.ts. */
+/** The host service's methods for adding and replacing the machines and keys of a site. They are part of host.ts. */
 import { method, type ParamsOf } from './contract.js';
-import { oneOf, optional, text } from './params.js';
+import { integer, oneOf, optional, text } from './params.js';
 
 export const INVITATION_KINDS = ['node', 'dr', 'witness', 'vault', 'drVault', 'replacement'] as const;
 
@@ -43,6 +43,28 @@ export interface SyncStatus {
   readonly problem?: string;
 }
 
+/**
+ * Hosts in neighbouring phases work together (docs/adr/0072).
+ * - trust: the new keys are accepted, and the old ones are used.
+ * - use: the new keys are used, and the old ones are accepted.
+ * - retire: the old keys give no access.
+ * - done: every host has retired them, and the store is re-encrypted.
+ */
+export const ROTATION_PHASES = ['trust', 'use', 'retire', 'done'] as const;
+export type RotationPhase = (typeof ROTATION_PHASES)[number];
+
+export interface RotationStatus {
+  /** The number of the unfinished rotation, or else of the next one. The first has 1. */
+  readonly rotation: number;
+  readonly isUnfinished: boolean;
+  /** When the latest rotation created its keys. */
+  readonly rotatedWallMs: number | null;
+  /** A machine was replaced after the newest keys were created, so its disk may hold them. */
+  readonly hasReplacedHost: boolean;
+  /** In the order in which they enter each phase. Empty if the site is not managed. */
+  readonly hostIds: readonly string[];
+}
+
 const address = optional(text(15));
 const invitationId = text(64);
 
@@ -68,7 +90,20 @@ export const MEMBERSHIP_CONTRACT = {
   releaseInvitation: method({ invitationId }).returns<null>(),
   /** Has a host, which may be this one, apply this node's revision. It returns at once; repeat it to see the result. */
   syncHost: method({ hostId: text(8) }).returns<SyncStatus>(),
+  rotationStatus: method({}).returns<RotationStatus>(),
+  /** Checks that every host responds and has a release that can rotate. */
+  checkRotation: method({}).returns<null>(),
+  /**
+   * Like `syncHost`, but first moves the site into a phase, if every host has applied the one before. It neither takes nor
+   * returns a key: root generates them.
+   */
+  advanceRotation: method({
+    rotation: integer(1),
+    phase: oneOf(...ROTATION_PHASES),
+    hostId: text(8),
+  }).returns<SyncStatus>(),
 };
 
 export type MembershipContract = typeof MEMBERSHIP_CONTRACT;
+export type RotationRequest = ParamsOf<MembershipContract['advanceRotation']>;
 export type InvitationRequest = ParamsOf<MembershipContract['invite']>;

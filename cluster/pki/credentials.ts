@@ -31,7 +31,8 @@ export interface Members {
 /** It lies next to the CA's certificate. */
 export const MEMBERS_FILE = 'members.json';
 
-const RELOAD_INTERVAL_MS = 10_000;
+/** How often a running service reads its certificate and its data key again. */
+export const RELOAD_INTERVAL_MS = 10_000;
 
 /** The first three are PEM, and are named as Node's TLS options are. */
 export interface Credentials {

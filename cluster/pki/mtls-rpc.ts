@@ -125,10 +125,10 @@ export function createMtlsServer(options: MtlsServerOptions): Server {
         .then((reply) => response.setHeader('content-type', 'application/json').end(JSON.stringify(reply)));
     },
   );
-  let { cert } = options.credentials;
+  let { cert, ca } = options.credentials;
   server.prependListener('connection', () => {
-    if (cert === options.credentials.cert) return;
-    ({ cert } = options.credentials);
+    if (cert === options.credentials.cert && ca === options.credentials.ca) return;
+    ({ cert, ca } = options.credentials);
     server.setSecureContext({ ...options.credentials, minVersion: 'TLSv1.3' });
   });
   server.keepAliveTimeout = SERVER_IDLE_MS;
@@ -158,6 +158,7 @@ export function mtlsClient<C extends Contract>(options: MtlsClientOptions): Clie
   const getAgent = (): Agent => {
     if (
       current?.credentials.cert !== credentials.cert ||
+      current.credentials.ca !== credentials.ca ||
       current.credentials.members !== credentials.members
     ) {
       const agent = new Agent({

@@ -1,6 +1,7 @@
 /** Signatures by a service over a JSON value. Anyone who has the cluster CA's certificate can verify them offline. */
 import { sign, verify, X509Certificate } from 'node:crypto';
 import { canonicalize } from 'json-canonicalize';
+import { allCasOf } from '../base/ca-file.js';
 import { findServiceName, type Credentials, type ServiceName } from './credentials.js';
 
 export interface Signature {
@@ -23,7 +24,7 @@ export function signValue(credentials: Credentials, purpose: string, value: obje
 
 /**
  * Verifies a signature. The certificate may have expired since, because records are kept for decades.
- * @param ca The cluster CA's certificate, as PEM.
+ * @param ca The content of `ca.pem`. Its retired CAs count too.
  * @returns The signer, or undefined if the signature is malformed or invalid, or the CA did not issue its certificate.
  */
 export function findSigner(
@@ -35,7 +36,7 @@ export function findSigner(
   try {
     const certificate = new X509Certificate(signature.certificate);
     const isValid =
-      certificate.verify(new X509Certificate(ca).publicKey) &&
+      allCasOf(ca).some((one) => certificate.verify(new X509Certificate(one).publicKey)) &&
       verify(
         'sha256',
         signedBytes(purpose, value),

@@ -5,6 +5,7 @@
  */
 import { isOperatingError } from '../base/errors.js';
 import { CIPHERTEXT, ENCRYPTED_FIELDS, type DataKeyPort } from '../store/data-key-port.js';
+import { HASHED_TABLES, planRehash } from '../store/lookup-hashes.js';
 import type { Row, SqlValue, Statement, StorePort } from '../store/store-port.js';
 import { isSealedTable } from '../store/seals/sealed-tables.js';
 import type { CryptoProfile } from './profile.js';
@@ -25,6 +26,8 @@ export interface ReencryptOptions {
   readonly store: StorePort;
   readonly dataKey: DataKeyPort;
   readonly profile: CryptoProfile;
+  /** Also moves the ciphertexts and lookup hashes of earlier data keys to the current one. */
+  readonly isRotation?: boolean;
 }
 
 const DEADLINE_MS = 30_000;
@@ -36,7 +39,9 @@ const TABLES = `SELECT name FROM pragma_table_list WHERE schema = 'main' AND typ
   AND name NOT GLOB 'audit_*' AND name NOT GLOB 'recording_*' AND name NOT GLOB 'replica_*' ORDER BY name`;
 const COLUMNS = `SELECT c.name, c.type, c.pk, t.wr FROM pragma_table_list t, pragma_table_info(t.name) c
   WHERE t.name = ? ORDER BY c.pk`;
-const TRIGGERS = "SELECT name, sql FROM sqlite_master WHERE type = 'trigger' AND tbl_name = ?";
+/** The triggers of the risk lists stay, because they tell call control to read the changed hashes. */
+const TRIGGERS = `SELECT name, sql FROM sqlite_master WHERE type = 'trigger' AND tbl_name = ?
+  AND tbl_name <> 'risk_numbers'`;
 /** A chat compares this ciphertext to detect a concurrent answer. It is cleared when the chat ends. */
 const SKIPPED_COLUMN = 'conversations.bot';
 
@@ -108,9 +113,14 @@ async function readPage(options: ReencryptOptions, table: string, after: readonl
     (name) => `${table}.${name}` !== SKIPPED_COLUMN,
   );
   const [keyList, marks] = [key.map(quote).join(', '), key.map(() => '?').join(', ')];
+  const hashColumns = HASHED_TABLES[table]?.columns ?? [];
   const selected = [
     ...key.map((name, index) => `${quote(name)} AS key_${String(index)}`),
-    ...columns.map(quote).map((name) => `iif(instr(${name}, 'enc:'), ${name}, '') AS ${name}`),
+    ...hashColumns,
+    ...columns
+      .filter((name) => !hashColumns.includes(name))
+      .map(quote)
+      .map((name) => `iif(instr(${name}, 'enc:'), ${name}, '') AS ${name}`),
   ];
   const where = after.length === 0 ? '' : `WHERE (${keyList}) > (${marks})`;
   const sql = `SELECT ${selected.join(', ')} FROM ${quote(table)} ${where} ORDER BY ${keyList} LIMIT ?`;
@@ -135,6 +145,8 @@ export async function planReencryption(
   const [table = '', ...laterTables] = progress.tables;
   const { columns, isRow, keyOf, rows } = await readPage(options, table, progress.after);
   const updates: Statement[] = [];
+  const { dataKey, profile, isRotation = false } = options;
+  const rehashes: Statement[] = [];
   let { after, unreadableValues } = progress;
   let [examined, bytes] = [0, 0];
   for (const row of rows) {
@@ -143,18 +155,24 @@ export async function planReencryption(
     examined += 1;
     for (const column of columns) {
       const sql = `UPDATE ${quote(table)} SET ${quote(column)} = replace(${quote(column)}, ?, ?) WHERE ${isRow}`;
-      for (const [stored, , algorithm] of String(row[column]).matchAll(CIPHERTEXT)) {
-        if ((algorithm === 'sm4:') === (options.profile === 'sm')) continue;
+      for (const [stored, keyId, algorithm] of String(row[column]).matchAll(CIPHERTEXT)) {
+        const hasOldKey = isRotation && keyId !== dataKey.ids[0];
+        if (!hasOldKey && (algorithm === 'sm4:') === (profile === 'sm')) continue;
         const converted = findReencrypted(options, table, stored);
         if (converted === undefined) unreadableValues += 1;
         else updates.push([sql, stored, converted, ...after]);
         bytes += sql.length + 2 * stored.length;
       }
     }
+    if (!isRotation) continue;
+    const planned = planRehash(table, row, dataKey, [isRow, ...after]);
+    rehashes.push(...planned);
+    bytes += JSON.stringify(planned).length;
   }
   const isTableDone = examined === rows.length && rows.length < PAGE_ROWS;
   return {
-    statements: await withoutTriggers(options, table, updates),
+    // A hash may be the key by which an update finds its row.
+    statements: await withoutTriggers(options, table, [...updates, ...rehashes]),
     progress: {
       tables: isTableDone ? laterTables : progress.tables,
       after: isTableDone ? [] : after,

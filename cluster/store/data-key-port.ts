@@ -49,6 +49,8 @@ export type EncryptedField = (typeof ENCRYPTED_FIELDS)[number];
 export interface DataKeyPort {
   /** False if the key could not be loaded. The methods then throw DATA_KEY_MISSING. */
   readonly isLoaded: boolean;
+  /** The IDs of the keys. The first key encrypts, and the others only read. */
+  readonly ids: readonly string[];
   /** Undefined, which means `international`, until the site has switched its profile. */
   readonly profile: CryptoProfile | undefined;
   /**

@@ -15,6 +15,7 @@ import { readFile } from 'node:fs/promises';
 import type { Clock } from '../base/clock.js';
 import { dataKeyId } from '../base/data-key-file.js';
 import { clusterErrors } from '../errors.js';
+import { RELOAD_INTERVAL_MS } from '../pki/credentials.js';
 import { followProfile, type CryptoProfile } from '../sm/profile.js';
 import { decryptSm4, deriveSm4Keys, encryptSm4, type Sm4Keys } from '../sm/sm4.js';
 import type { DataKeyPort, EncryptedField } from './data-key-port.js';
@@ -63,29 +64,28 @@ function decryptAes({ id, cipher }: Key, field: EncryptedField, sealed: Buffer):
 
 export class DataKey implements DataKeyPort {
   /** The first key encrypts. The others only read. */
-  readonly #keys: readonly Key[];
+  #keys: readonly Key[];
   /** Why no key is loaded. */
-  readonly problem: string | undefined;
+  problem: string | undefined;
   profile: CryptoProfile | undefined;
+  #path: string | undefined;
   #nonces = Buffer.alloc(0);
 
   /** @throws Error if the text is not the content of a key file. */
   static parse(text: string): DataKey {
-    return new DataKey(text.trim().split(/\s+/).map(parseKey), undefined);
+    return new DataKey(text.trim().split(/\s+/).map(parseKey));
   }
 
   /** Never rejects, because calls must run without the key. */
   static async read(path: string): Promise<DataKey> {
-    try {
-      return DataKey.parse(await readFile(path, 'utf8'));
-    } catch (error) {
-      return new DataKey([], `${path}: ${(error as Error).message}`);
-    }
+    const dataKey = new DataKey([]);
+    dataKey.#path = path;
+    await dataKey.#load();
+    return dataKey;
   }
 
-  private constructor(keys: readonly Key[], problem: string | undefined) {
+  private constructor(keys: readonly Key[]) {
     this.#keys = keys;
-    this.problem = problem;
   }
 
   get isLoaded(): boolean {
@@ -96,11 +96,15 @@ export class DataKey implements DataKeyPort {
     return this.#keys.map(({ id }) => id);
   }
 
-  /** Encrypts with the site's profile from now on. */
+  /** Follows the site's profile and the key file from now on, so that a rotation needs no restart. */
   follow(store: StorePort, clock: Clock): void {
     followProfile(store, clock, (profile) => {
       this.profile = profile;
     });
+    const reloadLater = (): void => {
+      clock.schedule(RELOAD_INTERVAL_MS, () => void this.#load().then(reloadLater));
+    };
+    reloadLater();
   }
 
   encrypt(field: EncryptedField, text: string, profile = this.profile): string {
@@ -136,6 +140,17 @@ export class DataKey implements DataKeyPort {
     return this.#getKeys().map(({ hash }) =>
       createHmac('sha256', hash).update(text).digest('base64url').slice(0, HASH_CHARACTERS),
     );
+  }
+
+  /** Keeps the loaded keys if the file cannot be read. */
+  async #load(): Promise<void> {
+    if (this.#path === undefined) return;
+    try {
+      this.#keys = DataKey.parse(await readFile(this.#path, 'utf8')).#keys;
+      this.problem = undefined;
+    } catch (error) {
+      if (!this.isLoaded) this.problem = `${this.#path}: ${(error as Error).message}`;
+    }
   }
 
   #getKeys(): readonly [Key, ...Key[]] {

@@ -1,4 +1,5 @@
 /** Issues the cluster certificates, store passwords and data key of one host. */
+import { issuingCaOf } from '../../cluster/base/ca-file.js';
 import { getHost, type Site } from '../derive/site-nodes.js';
 import { findVault } from '../derive/vaults.js';
 import type { PkiService } from '../paths/recording-files.js';
@@ -13,6 +14,8 @@ export interface PkiRequest {
   readonly site: Site;
   readonly hostId: string;
   readonly ca: DerivedCertificate;
+  /** During a rotation, the CA that is trusted but issues nothing. */
+  readonly otherCa?: DerivedCertificate | undefined;
   /** The content of the site data key's file. Only full nodes get it. */
   readonly dataKey: string;
   /** The host's pki folder, or a folder whose files will be copied there. */
@@ -22,8 +25,6 @@ export interface PkiRequest {
   readonly publicKeys?: Readonly<Record<PkiService, string>>;
   /** The private key from which the Raft CA and the store's passwords are derived. Default: the CA's. */
   readonly storeKey?: string;
-  /** The content of the seal key's file. By default, it is derived from the CA's key. */
-  readonly sealKey?: string | undefined;
 }
 
 /**
@@ -34,12 +35,12 @@ export function renderPki({
   site,
   hostId,
   ca,
+  otherCa,
   dataKey,
   folder,
   nowWallMs,
   publicKeys,
   storeKey = ca.key,
-  sealKey = deriveSealKey(ca),
 }: PkiRequest): readonly RenderedFile[] {
   const { role } = getHost(site, hostId);
   const secret = (name: string, content: string): RenderedFile => ({
@@ -61,18 +62,20 @@ export function renderPki({
     return [{ path, content: certificate }, secret(`${service}-key.pem`, key)];
   };
   const common = [
-    { path: `${folder}/ca.pem`, content: ca.certificate },
+    { path: `${folder}/ca.pem`, content: ca.certificate + issuingCaOf(otherCa?.certificate ?? '') },
     ...(findVault(site, hostId) === undefined ? [] : issue('vault')),
     ...(publicKeys === undefined ? [] : issue('host')),
   ];
   if (role === 'vault') return common;
-  const raftCa = deriveRaftCa({ key: storeKey });
+  const raftCa = deriveRaftCa({ key: storeKey }, ca);
+  const sealKey = deriveSealKey(ca) + (otherCa === undefined ? '' : deriveSealKey(otherCa));
+  const otherRaftCa = otherCa && deriveRaftCa({ key: storeKey }, otherCa);
   const users: StoreUser[] =
     role === 'full' ? ['operator', 'calls', 'business', 'admin', 'recorder', 'node'] : ['operator'];
   return [
     ...common,
     ...issue('store'),
-    { path: `${folder}/raft-ca.pem`, content: raftCa.certificate },
+    { path: `${folder}/raft-ca.pem`, content: raftCa.certificate + (otherRaftCa?.certificate ?? '') },
     ...issue('raft', raftCa, RAFT_NAME),
     ...(role === 'full'
       ? ['calls', 'business', 'admin'].map((user) => secret(`${user}-data-key`, dataKey))

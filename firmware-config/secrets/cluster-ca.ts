@@ -13,6 +13,7 @@ import {
   X509Certificate,
   type KeyObject,
 } from 'node:crypto';
+import { allCasOf, retireCas } from '../../cluster/base/ca-file.js';
 import { certificatePem, commonName, der, NO_EXPIRY, SEQUENCE } from './der.js';
 import type { DerivedCertificate } from './deterministic-certificate.js';
 
@@ -93,6 +94,15 @@ export function createClusterCa(siteId: string): DerivedCertificate {
   });
 }
 
+/** Creates the CA that replaces `former`. Its certificate is followed by the retired ones, so they travel with it. */
+export function createNextCa(siteId: string, former: DerivedCertificate): DerivedCertificate {
+  // OpenSSL finds an issuer by its name, so two CAs that are trusted at once need different names.
+  const { certificate, key } = createClusterCa(
+    `${siteId} ${String(allCasOf(former.certificate).length + 1)}`,
+  );
+  return { certificate: certificate + retireCas(former.certificate), key };
+}
+
 /** Derives 32 secret bytes that only the holder of the CA's key can compute. */
 export function deriveFromCa(ca: Pick<DerivedCertificate, 'key'>, purpose: string): Buffer {
   const { d = '' } = createPrivateKey(ca.key).export({ format: 'jwk' });
@@ -118,13 +128,20 @@ export function deriveKey(ca: Pick<DerivedCertificate, 'key'>, purpose: string):
 /**
  * Derives the CA for Raft. rqlited lets every certificate of its CA speak Raft, whatever its name, so the cluster CA
  * itself would admit a recorder or a vault host. Each call returns another certificate for the same name and key.
+ * @param clusterCa Once it has been rotated, the result depends on its key as well as on that of `source`.
  */
-export function deriveRaftCa(ca: Pick<DerivedCertificate, 'key'>): DerivedCertificate {
+export function deriveRaftCa(
+  source: Pick<DerivedCertificate, 'key'>,
+  clusterCa?: DerivedCertificate,
+): DerivedCertificate {
+  const ordinal = allCasOf(clusterCa?.certificate ?? '').length;
+  const isRotated = clusterCa !== undefined && ordinal > 1;
+  const salt = isRotated ? deriveFromCa(clusterCa, 'Raft CA').toString('hex') : '';
   return createCertificate({
-    name: 'Wardline Raft CA',
+    name: isRotated ? `Wardline Raft CA ${String(ordinal)}` : 'Wardline Raft CA',
     validity: NO_EXPIRY,
     extensions: CA_EXTENSIONS,
-    key: deriveKey(ca, 'Raft CA'),
+    key: deriveKey(source, `Raft CA${salt}`),
   });
 }
 

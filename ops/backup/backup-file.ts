@@ -14,6 +14,7 @@ import type { Clock } from '../../cluster/base/clock.js';
 import { describeErrorChain, errorChain, isOperatingError } from '../../cluster/base/errors.js';
 import * as schema from '../../cluster/contracts/params.js';
 import type { BackupKey } from '../../cluster/openpgp/backup.js';
+import { allCasOf } from '../../cluster/base/ca-file.js';
 import { downloadDatabase } from '../../cluster/store/database-file.js';
 import { applyMigrations } from '../../cluster/store/migrations.js';
 import { readLogin } from '../../cluster/store/open-store.js';
@@ -104,8 +105,9 @@ async function* tar(
   }
 }
 
-async function readCa({ login }: BackupHost): Promise<string> {
-  return sha256Of((await readLogin(login)).tls.ca.trim());
+/** Returns the SHA-256 of each of the site's CAs, the current one first. */
+async function readCas({ login }: BackupHost): Promise<readonly string[]> {
+  return allCasOf((await readLogin(login)).tls.ca).map((ca) => sha256Of(ca.trim()));
 }
 
 /**
@@ -140,7 +142,7 @@ export async function writeBackupFile(
     siteId: host.siteId,
     release,
     createdWallMs,
-    ca: await readCa(host),
+    ca: (await readCas(host))[0] ?? '',
     storeBytes: (await stat(`${work}/store.sqlite`)).size,
     sealedBytes: Buffer.byteLength(sealed),
     prompts: included,
@@ -248,7 +250,7 @@ export async function openBackupFile(
       manifest.sealedBytes === undefined
         ? await readUnsealed(trial.store, manifest.createdWallMs)
         : (JSON.parse(await text(member('sealed-rows.json', manifest.sealedBytes))) as readonly RowVersion[]);
-    const isOfOtherCa = manifest.ca !== (await readCa(host));
+    const isOfOtherCa = !(await readCas(host)).includes(manifest.ca);
     signal.throwIfAborted();
     return { ...counts, manifest, keyId, isOfOtherCa, store: trial.store, sealed, readPrompt, close };
   } catch (error) {

@@ -7,6 +7,8 @@ export interface Retention {
   readonly keepMonths: number;
   /** The ID of the site's own key. */
   readonly keyId: string | undefined;
+  /** Its keys from before a rotation, whose backups expire as usual. */
+  readonly formerKeyIds?: readonly string[] | undefined;
 }
 
 const DAY_MS = 86_400_000;
@@ -19,10 +21,11 @@ const MONTH_DIGITS = 6;
 /** @param backups Newest first. */
 export function decideKept<T extends BackupInfo>(
   backups: readonly T[],
-  { keepDays, keepMonths, keyId }: Retention,
+  { keepDays, keepMonths, keyId, formerKeyIds = [] }: Retention,
 ): readonly T[] {
   const isExtra = ({ origin }: T): boolean => origin === 'safety' || origin === 'uploaded';
-  const regular = backups.filter((one) => one.keyId === keyId && !isExtra(one));
+  const isOwn = (one: T): boolean => [keyId, ...formerKeyIds].includes(one.keyId);
+  const regular = backups.filter((one) => isOwn(one) && !isExtra(one));
   const newestOf = (digits: number, count: number): readonly T[] => {
     const periods = regular.map(({ backupId }) => backupId.slice(0, digits));
     return regular.filter((_, index) => periods[index] !== periods[index - 1]).slice(0, count);
@@ -33,7 +36,7 @@ export function decideKept<T extends BackupInfo>(
   const keptMsOf = (one: T): number => {
     if (isExtra(one)) return EXTRA_KEPT_MS;
     // The backups of an empty store must not displace those from before it was lost.
-    return one.keyId === keyId ? DAY_MS / 2 : FORMER_KEPT_MS;
+    return isOwn(one) ? DAY_MS / 2 : FORMER_KEPT_MS;
   };
   return backups.filter((one) => kept.has(one) || newestWallMs - one.addedWallMs < keptMsOf(one));
 }

@@ -18,6 +18,8 @@ export interface KnownKey extends BackupKey {
   readonly isOwn: boolean;
   /** For an imported key, the content of the data key's file. Otherwise empty. */
   readonly dataKey: string;
+  /** For a key that a rotation has created, the ID of that rotation's data key. */
+  readonly rotatedWith?: string | undefined;
 }
 
 export interface KeyringOptions {
@@ -29,6 +31,8 @@ export interface KeyringOptions {
 
 export interface OwnKeyState {
   readonly keyId: string;
+  /** The site's own keys from before a rotation. */
+  readonly formerKeyIds: readonly string[];
   readonly createdWallMs: number;
   /** When a recovery kit with this key was last saved. */
   readonly kitWallMs: number | null;
@@ -48,9 +52,10 @@ export class Keyring {
   /** Reads the local replica, and needs no data key. */
   async findOwnState(): Promise<OwnKeyState | undefined> {
     const sql = `SELECT key_id AS keyId, created_wall_ms AS createdWallMs, kit_wall_ms AS kitWallMs
-      FROM backup_keys WHERE is_own ${NEWEST_FIRST} LIMIT 1`;
-    const [row] = await this.#options.store.query([sql], 'none', TIMEOUT_MS);
-    return row as OwnKeyState | undefined;
+      FROM backup_keys WHERE is_own ${NEWEST_FIRST}`;
+    const rows: readonly unknown[] = await this.#options.store.query([sql], 'none', TIMEOUT_MS);
+    const [newest, ...former] = rows as readonly Omit<OwnKeyState, 'formerKeyIds'>[];
+    return newest && { ...newest, formerKeyIds: former.map(({ keyId }) => keyId) };
   }
 
   /**
@@ -78,6 +83,20 @@ export class Keyring {
     const key = { ...(await (await loadOpenPgp()).createBackupKey(host.siteId)), isOwn: true, dataKey: '' };
     await store.execute([this.#planWrite(key)], TIMEOUT_MS);
     return key;
+  }
+
+  /**
+   * Creates a new own key, once for each data key. The panel then asks for a new recovery kit.
+   * @returns The ID of that key.
+   */
+  async rotate(): Promise<string> {
+    const { host, store, dataKey } = this.#options;
+    const [rotatedWith] = dataKey.ids;
+    const known = (await this.list()).find(({ isOwn }) => isOwn);
+    if (known !== undefined && known.rotatedWith === rotatedWith) return known.keyId;
+    const created = await (await loadOpenPgp()).createBackupKey(host.siteId);
+    await store.execute([this.#planWrite({ ...created, isOwn: true, dataKey: '', rotatedWith })], TIMEOUT_MS);
+    return created.keyId;
   }
 
   async readKitFiles(): Promise<KitFiles> {
@@ -131,7 +150,9 @@ export class Keyring {
   #planWrite(key: KnownKey): Statement {
     const { dataKey, clock } = this.#options;
     return [
-      'INSERT OR REPLACE INTO backup_keys (key_id, sealed, is_own, created_wall_ms) VALUES (?, ?, ?, ?)',
+      // The newest key encrypts, even if an older one was created under a wrong clock.
+      `INSERT OR REPLACE INTO backup_keys (key_id, sealed, is_own, created_wall_ms)
+        SELECT ?, ?, ?, MAX(?, COALESCE(MAX(created_wall_ms), 0) + 1) FROM backup_keys`,
       key.keyId,
       dataKey.encrypt('backup_keys.sealed', JSON.stringify(key)),
       Number(key.isOwn),

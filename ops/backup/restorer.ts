@@ -8,7 +8,6 @@ import { dropOtherPeople, dropRemoved, flattenMerges } from '../../cluster/dr/me
 import { dropErased } from '../../cluster/dr/merge-protections.js';
 import { comparePages, MERGE_RULES, planMerge, readTables, type Table } from '../../cluster/dr/salvage.js';
 import { RESTART_REENCRYPTION } from '../../cluster/sm/profile.js';
-import { encryptCallNumbers } from '../../cluster/store/cdr/call-numbers.js';
 import {
   CIPHERTEXT,
   ENCRYPTED_FIELDS,
@@ -16,6 +15,7 @@ import {
   type EncryptedField,
 } from '../../cluster/store/data-key-port.js';
 import type { AccountRecord } from '../../cluster/store/identity/identity-port.js';
+import { HASHED_TABLES, rehash } from '../../cluster/store/lookup-hashes.js';
 import { retryDuringElection } from '../../cluster/store/retry-during-election.js';
 import type { Row, SqlValue, Statement, StorePort } from '../../cluster/store/store-port.js';
 import type { Seals } from '../../cluster/store/seals/seals.js';
@@ -307,16 +307,19 @@ export class Restorer {
       const table = { ...saved, columns };
       const isSettings = SETTINGS.includes(name);
       const rule = VERSIONS[name] ?? MERGE_RULES[name] ?? {};
+      // The store may have the same entry under its new hash, and the later of the two must stay.
+      const isKeyedByHash = HASHED_TABLES[name]?.version !== undefined;
+      const isNew = (known: Row | undefined): boolean => known === undefined && !isKeyedByHash;
       for await (const page of comparePages(stores, table)) {
         const differing = page
           .filter(([row]) => !isSealedTable(name) || isHistory(name, row, this.#options.clock.wallMs()))
           .filter(
             ([row, known]) => known === undefined || columns.some((column) => row[column] !== known[column]),
           )
-          .map(([row, known]) => [this.#convert(row), known] as const);
-        const added = differing.flatMap(([row, known]) => (known === undefined || isSettings ? [row] : []));
+          .map(([row, known]) => [this.#convert(row, name), known] as const);
+        const added = differing.flatMap(([row, known]) => (isNew(known) || isSettings ? [row] : []));
         const updates = differing
-          .map(([row, known]) => (known === undefined ? [] : planMerge(table, rule, row, known)))
+          .map(([row, known]) => (isNew(known) ? [] : planMerge(table, rule, row, known)))
           .filter((plan) => plan.length > 0);
         for (const statement of planInsert(table, added, isSettings ? 'REPLACE' : 'IGNORE'))
           await this.#store.execute([statement], DEADLINE_MS);
@@ -327,9 +330,9 @@ export class Restorer {
     return count;
   }
 
-  /** Encrypts a row's fields again if they were encrypted with the data key of an earlier installation. */
-  #convert(row: Row): Row {
-    const { dataKey } = this.#options;
+  /** Encrypts and hashes a row's fields again if they were written with an earlier data key. */
+  #convert(row: Row, table = ''): Row {
+    const { dataKey, formerKey } = this.#options;
     const convert = (value: unknown): unknown =>
       typeof value === 'string'
         ? value.replaceAll(CIPHERTEXT, (stored, keyId) =>
@@ -337,11 +340,12 @@ export class Restorer {
           )
         : value;
     const converted = Object.fromEntries(Object.entries(row).map(([name, value]) => [name, convert(value)]));
-    if (typeof row['number_hashes'] !== 'string' || converted['caller'] === row['caller']) return converted;
-    const [caller = '', dialled = ''] = (['caller', 'dialled'] as const).map(
-      (name) => this.#findPlain(String(row[name]), [`calls.${name}`])?.text,
-    );
-    return { ...converted, number_hashes: encryptCallNumbers(dataKey, caller, dialled).number_hashes };
+    if (Object.keys(row).every((name) => converted[name] === row[name])) return row;
+    return {
+      ...converted,
+      ...rehash(table, row, dataKey),
+      ...(formerKey && rehash(table, row, dataKey, formerKey)),
+    };
   }
 
   #reencrypt(stored: string): string {
@@ -355,13 +359,10 @@ export class Restorer {
   }
 
   /** A ciphertext does not name its field, but only the right one authenticates. */
-  #findPlain(
-    stored: string,
-    fields: readonly EncryptedField[] = this.#fields,
-  ): { readonly field: EncryptedField; readonly text: string } | undefined {
+  #findPlain(stored: string): { readonly field: EncryptedField; readonly text: string } | undefined {
     const { dataKey, formerKey } = this.#options;
     for (const key of [formerKey, dataKey])
-      for (const field of fields) {
+      for (const field of this.#fields) {
         try {
           if (key !== undefined) return { field, text: key.decrypt(field, stored) };
         } catch (error) {

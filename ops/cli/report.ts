@@ -2,6 +2,7 @@
 import { X509Certificate } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import type { Command } from 'commander';
+import { withoutRetiredCas } from '../../cluster/base/ca-file.js';
 import { formatServiceName } from '../../cluster/pki/credentials.js';
 import { reportErrors } from '../report/errors.js';
 import { findAuditCosigners, type Report } from '../report/report.js';
@@ -30,7 +31,11 @@ function judge(file: Buffer, ca: string): Verdict {
         "NOT VALID: the file has been changed, is not a report, or was not signed by a panel of this CA's site.",
     };
   const signer = formatServiceName(name);
-  const message = `Valid: signed by ${signer}, and unchanged since.`;
+  const caveat =
+    findFileSigner(file, withoutRetiredCas(ca)) === undefined
+      ? ' Its CA is retired: if that key was stolen, download the report again.'
+      : '';
+  const message = `Valid: signed by ${signer}, and unchanged since.${caveat}`;
   if (file.toString('latin1', 0, 4) === '%PDF') return { isValid: true, message, signer };
   const { operation } = JSON.parse(file.toString()) as Report;
   const cosigners = findAuditCosigners(operation, ca);
@@ -46,7 +51,8 @@ function judge(file: Buffer, ca: string): Verdict {
 }
 
 async function verify(path: string, options: { readonly ca: string; readonly json?: true }): Promise<void> {
-  const ca = await read(options.ca, (bytes) => new X509Certificate(bytes).toString());
+  // The file may be DER, or PEM with the site's retired CAs.
+  const ca = await read(options.ca, (bytes) => new X509Certificate(bytes).toString() + bytes.toString());
   const verdict = judge(await read(path, (bytes) => bytes), ca);
   process.stdout.write(`${options.json === true ? JSON.stringify(verdict, null, 2) : verdict.message}\n`);
   if (!verdict.isValid) process.exitCode = 1;

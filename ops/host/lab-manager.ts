@@ -37,6 +37,9 @@ export function labManager(stateFolder: string, clock: Clock): ServiceManager {
     async restartAll(services) {
       await ask('restartServices', { services });
     },
+    async startApply() {
+      await ask('startApply');
+    },
     async reboot() {
       await ask('reboot');
     },

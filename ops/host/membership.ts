@@ -37,15 +37,7 @@ export async function openMembership({
   const service = new MembershipService({
     node,
     credentials,
-    // It runs in a unit of its own, because it writes outside this service's sandbox and may restart this service.
-    startApply: async () => {
-      const options = ['--unit=wardline-apply', '--collect', '--no-block', '--quiet'];
-      await runCommand(['systemd-run', ...options, ...applyCommand(node)], { clock }).catch(
-        (error: unknown) => {
-          if (!/already (exists|loaded)/.test(String(error))) throw error;
-        },
-      );
-    },
+    startApply: () => manager.startApply(applyCommand(node)),
     openFirewall: async (address) => {
       const element = (timeout: string): string =>
         `element inet wardline ${JOINING_SET} { ${address}${timeout} }`;

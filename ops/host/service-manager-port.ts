@@ -10,6 +10,8 @@ export interface ServiceManager {
   control(service: string, action: ServiceAction): Promise<void>;
   /** Queues one restart of all these services, in the order of their dependencies. */
   restartAll(services: readonly string[]): Promise<void>;
+  /** Starts `wardline apply` with this command unless it is running, and does not wait for it. */
+  startApply(command: readonly string[]): Promise<void>;
   /** Queues an orderly reboot. */
   reboot(): Promise<void>;
   readBoot(): Promise<{ readonly id: string; readonly wallMs: number }>;

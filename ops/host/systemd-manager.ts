@@ -40,6 +40,13 @@ export function systemdManager(clock: Clock): ServiceManager {
       const inOrder = services.toSorted((a, b) => Number(a === 'host') - Number(b === 'host'));
       await systemctl('restart', '--no-block', ...inOrder.map(unitName));
     },
+    // It runs in a unit of its own, because it writes outside this service's sandbox and may restart this service.
+    async startApply(command) {
+      const options = ['--unit=wardline-apply', '--collect', '--no-block', '--quiet'];
+      await runCommand(['systemd-run', ...options, ...command], { clock }).catch((error: unknown) => {
+        if (!/already (exists|loaded)/.test(String(error))) throw error;
+      });
+    },
     async reboot() {
       // Unlike "systemctl reboot", this needs neither logind nor D-Bus.
       await systemctl('start', '--no-block', '--job-mode=replace-irreversibly', 'reboot.target');

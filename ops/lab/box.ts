@@ -32,6 +32,7 @@ import { opsErrors } from '../errors.js';
 import { BoxNetwork } from './box-network.js';
 import { getSpace, lanOf, planBox, type BoxPlan } from './box-plan.js';
 import { linkDemoAgent } from './demo-login.js';
+import { createMembers } from './lab-members.js';
 import { claimBox, releaseBox } from './leftovers.js';
 import type { MachineInspection } from './machine/inspection.js';
 import { machineLayout } from './machine/machine-layout.js';
@@ -56,6 +57,8 @@ export interface BoxOptions {
   readonly hasDemoLogin?: boolean;
   /** Runs the public listener, which web chat and survey links need. */
   readonly hasPublicListener?: boolean;
+  /** Gives the machines a membership with pinned keys, so that the panel can rotate the site's keys. */
+  readonly isManaged?: boolean | undefined;
   /** Enables speech recognition on every node. A model is read from the host's folder. */
   readonly speech?: RecogniserSetting | undefined;
   readonly clock: Clock;
@@ -108,7 +111,7 @@ export class Box {
   readonly plan: BoxPlan;
   readonly network: BoxNetwork;
   readonly stateFolder: string;
-  /** The cluster CA, which is new for each lab site. Its key is never given to a machine. */
+  /** The cluster CA, which is new for each lab site. Only the nodes of a managed site get its key. */
   readonly ca: DerivedCertificate;
   /** The content of the site data key's file. */
   readonly dataKey = createDataKeyFile();
@@ -116,6 +119,7 @@ export class Box {
   readonly #machines: ReadonlyMap<string, Machine>;
   /** Duplicate nodes: machines that have a node's configuration but run in another namespace. */
   readonly #duplicates: Machine[] = [];
+  readonly #members: ReturnType<typeof createMembers> | undefined;
   readonly #calls: CallConfigs;
   readonly #faults: NetworkFaults;
   readonly #staging: Staging;
@@ -138,6 +142,8 @@ export class Box {
     this.#faults = new NetworkFaults(this.plan, this.network);
     this.#calls = options.calls ?? demonstrationHospital(options);
     this.ca = createClusterCa(options.site.siteId);
+    const secrets = { ca: this.ca, dataKey: this.dataKey, sharedSecret: this.#calls.telephony.sharedSecret };
+    if (options.isManaged === true) this.#members = createMembers(this.site, secrets, options.clock.wallMs());
     this.#machines = new Map(hostsOf(options.site).map(({ id }) => [id, this.#makeMachine(id, id)]));
   }
 
@@ -575,6 +581,7 @@ export class Box {
           folder: pkiFolder(node),
           nowWallMs: clock.wallMs(),
         }),
+        member: this.#members?.get(nodeId),
         calls: this.#calls,
         hasDemoLogin: this.#options.hasDemoLogin ?? false,
         hasPublicListener: this.#options.hasPublicListener ?? false,

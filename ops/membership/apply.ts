@@ -43,7 +43,7 @@ const TIME_SOURCES = '/etc/chrony/sources.d/wardline.sources';
 const PACKET_FILTER = 'wardline-packet-filter.service';
 const COMMAND_DEADLINE_MS = 240_000;
 
-async function renderPkiFolder(
+export async function renderPkiFolder(
   state: SiteState,
   node: NodeConfig,
   nowWallMs: number,

@@ -1,6 +1,6 @@
 /** The contracts of the host service's network port. */
 import { method } from '../../cluster/contracts/contract.js';
-import type { SyncStatus } from '../../cluster/contracts/membership.js';
+import { MEMBERSHIP_CONTRACT, type SyncStatus } from '../../cluster/contracts/membership.js';
 import { boolean, integer, object, text } from '../../cluster/contracts/params.js';
 import type { Site } from '../../firmware-config/derive/site-nodes.js';
 import type { SiteState } from './state-files.js';
@@ -60,6 +60,10 @@ export const PEER_CONTRACT = {
   fetchState: method({ revision: integer(0), isRequested: boolean }).returns<SiteState | null>(),
   /** Has the host fetch a revision from the caller, and apply it. */
   sync: method({ revision: integer(0) }).returns<SyncStatus>(),
+  /** Returns the `digestOf` the host's state, or null until that is applied. */
+  appliedDigest: method({}).returns<string | null>(),
+  /** From another full node to the one that leads rotations. */
+  advanceRotation: MEMBERSHIP_CONTRACT.advanceRotation,
 };
 
 export type JoinContract = typeof JOIN_CONTRACT;

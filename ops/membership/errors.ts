@@ -22,6 +22,17 @@ export const membershipErrors = defineErrors({
     action: 'On that machine, see "systemctl --failed" and the journal, then run "wardline apply".',
     retryable: false,
   },
+  ROTATION_HOST_NOT_READY: {
+    message: '{hostId} does not respond, runs an older release, or has not applied the latest change',
+    action:
+      'Start or upgrade that machine. If it is lost or stolen, replace it. Then request the rotation again.',
+    retryable: true,
+  },
+  ROTATION_OUT_OF_ORDER: {
+    message: 'rotation {rotation} is not at the requested step',
+    action: 'Open the Site keys page, and request the rotation again. Nothing was changed.',
+    retryable: false,
+  },
   SETUP_WRONG_CODE: {
     message: 'the setup code is wrong',
     action: 'Open the whole address that "wardline init" shows on the console.',

@@ -8,9 +8,15 @@ import { isOperatingError } from '../../cluster/base/errors.js';
 import type { RpcMethods } from '../../cluster/base/local-rpc.js';
 import type { Log } from '../../cluster/base/log.js';
 import { implement, type Client, type Handlers } from '../../cluster/contracts/contract.js';
-import type { MembershipContract, MembershipStatus, SyncStatus } from '../../cluster/contracts/membership.js';
+import type {
+  MembershipContract,
+  MembershipStatus,
+  RotationRequest,
+  SyncStatus,
+} from '../../cluster/contracts/membership.js';
 import type { InvalidParam } from '../../cluster/contracts/params.js';
 import type { Credentials, ServiceName } from '../../cluster/pki/credentials.js';
+import { pkiErrors } from '../../cluster/pki/errors.js';
 import { createMtlsServer, mtlsClient } from '../../cluster/pki/mtls-rpc.js';
 import { getHost, hostsOf } from '../../firmware-config/derive/site-nodes.js';
 import type { NodeConfig } from '../../firmware-config/schema/node.js';
@@ -23,7 +29,16 @@ import {
   mustBorrowFile,
 } from './business-login.js';
 import { JOIN_CONTRACT, PEER_CONTRACT, type PeerContract, type Versions } from './contract.js';
+import { membershipErrors } from './errors.js';
 import { Invitations } from './invitations.js';
+import {
+  describeRotation,
+  digestOf,
+  enterPhase,
+  isNextPhase,
+  leaderOf,
+  mustWaitForTurn,
+} from './rotate-keys.js';
 import {
   getFullState,
   isRenewalDue,
@@ -83,17 +98,18 @@ export class MembershipService {
       removeInvitation: ({ invitationId }) => done(() => invitations.remove(invitationId)),
       checkAdmission: async ({ invitationId }) => {
         // The next revision must be based on the newest one.
-        await this.#fetchFromAll();
+        await this.#fetchFromAll(undefined, true);
         return { release: await invitations.check(invitationId) };
       },
       admit: ({ invitationId, words }) => done(() => invitations.admit(invitationId, words)),
       releaseInvitation: ({ invitationId }) => done(() => invitations.release(invitationId)),
-      syncHost: async ({ hostId }) => {
-        const { node } = this.#options;
-        const state = await getFullState(node);
-        if (hostId === node.nodeId) return this.#ensureApplied();
-        return this.#clientOf(state, hostId)('sync', { revision: state.revision });
+      syncHost: ({ hostId }) => this.#syncHost(hostId),
+      rotationStatus: async () => describeRotation(await stateFile(this.#options.node).find()),
+      checkRotation: async () => {
+        await this.#assertEveryHost(await getFullState(this.#options.node), () => true);
+        return null;
       },
+      advanceRotation: (request) => this.#advanceRotation(request),
     };
   }
 
@@ -179,6 +195,47 @@ export class MembershipService {
     };
   }
 
+  async #syncHost(hostId: string): Promise<SyncStatus> {
+    const { node } = this.#options;
+    const state = await getFullState(node);
+    if (hostId === node.nodeId) return this.#ensureApplied();
+    return this.#clientOf(state, hostId)('sync', { revision: state.revision });
+  }
+
+  async #advanceRotation(request: RotationRequest): Promise<SyncStatus> {
+    const { node, clock, log } = this.#options;
+    const known = await getFullState(node);
+    if (leaderOf(known) !== node.nodeId)
+      return this.#clientOf(known, leaderOf(known))('advanceRotation', request);
+    await this.#inTurn(async () => {
+      const state = await getFullState(node);
+      if (!isNextPhase(state, request)) return;
+      await this.#assertEveryHost(state, (digest) => digest === digestOf(state));
+      await stateFile(node).write(enterPhase(state, request.phase, clock.wallMs()));
+      log.info({ rotation: request.rotation, phase: request.phase }, 'key rotation entered its next phase');
+    });
+    return this.#syncHost(request.hostId);
+  }
+
+  /** A missing host may be the stolen one, which could fetch the new keys for as long as it is a member. */
+  async #assertEveryHost(state: SiteState, isReady: (digest: string | null) => boolean): Promise<void> {
+    await Promise.all(
+      hostsOf(state.site).map(async ({ id: hostId }) => {
+        const digest =
+          hostId === this.#options.node.nodeId
+            ? await this.#appliedDigest()
+            : await this.#clientOf(state, hostId)('appliedDigest').catch(() => undefined);
+        if (digest === undefined || !isReady(digest))
+          throw membershipErrors.ROTATION_HOST_NOT_READY({ hostId });
+      }),
+    );
+  }
+
+  async #appliedDigest(): Promise<string | null> {
+    const state = await stateFile(this.#options.node).get();
+    return (await this.#ensureApplied()).isCurrent ? digestOf(state) : null;
+  }
+
   #peerMethods(hostId: string): RpcMethods {
     const { node, clock } = this.#options;
     return implement(
@@ -186,6 +243,12 @@ export class MembershipService {
       {
         ping: () => null,
         acceptsBusinessLogin: () => acceptsBusinessLogin(node),
+        appliedDigest: () => this.#appliedDigest(),
+        advanceRotation: async (request) => {
+          if (getHost((await getFullState(node)).site, hostId).role !== 'full')
+            throw pkiErrors.PKI_FORBIDDEN({ peer: `host.${hostId}`, method: 'advanceRotation' });
+          return this.#advanceRotation(request);
+        },
         fetchState: async ({ revision, isRequested }) => {
           const state = await getFullState(node);
           if (state.revision <= revision) return null;
@@ -193,7 +256,8 @@ export class MembershipService {
           const admitted = invitations.filter((one) => one.state === 'admitted');
           // The pins of this process are those of the last apply, so they may still name the replaced host.
           if (state.publicKeys[hostId] === undefined || !this.#isPinned(state, hostId)) return null;
-          return admitted.length > 0 && !isRequested ? null : stateFor(state, hostId, clock.wallMs());
+          const isInTurns = admitted.length > 0 || mustWaitForTurn(state, revision);
+          return isInTurns && !isRequested ? null : stateFor(state, hostId, clock.wallMs());
         },
         sync: async ({ revision }) => {
           const state = await stateFile(node).get();
@@ -226,6 +290,7 @@ export class MembershipService {
           sync: 2 * PEER_DEADLINE_MS,
           upgradeStatus: 2 * PEER_DEADLINE_MS,
           advanceUpgrade: 3 * PEER_DEADLINE_MS,
+          advanceRotation: 3 * PEER_DEADLINE_MS,
           readPackage: CHUNK_DEADLINE_MS,
         },
       });
@@ -246,12 +311,12 @@ export class MembershipService {
   }
 
   /** @param revision Default: this host's. With 0, a witness or vault host gets new certificates. */
-  async #fetchFromAll(revision?: number): Promise<void> {
+  async #fetchFromAll(revision?: number, isRequested = false): Promise<void> {
     const { node, log } = this.#options;
     const state = await stateFile(node).get();
     await Promise.all(
       state.site.nodes.map(({ id }) =>
-        this.#fetch(state, id, revision ?? state.revision, false).catch(async (error: unknown) => {
+        this.#fetch(state, id, revision ?? state.revision, isRequested).catch(async (error: unknown) => {
           if (!isOperatingError(error) || error.code !== 'PKI_REVOKED') return;
           log.error({ err: error }, 'this machine was replaced; stopping all services');
           await this.#inTurn(() => revokedFile(node).write(true));

@@ -8,7 +8,7 @@ const RESTART_FOR_MEMBERS = ['admin', 'host'];
 
 /**
  * A service restarts if its unit has changed, or a file that its commands name. Only rqlited and its guard name their
- * certificates; the other services load a renewed one while they run.
+ * certificates; the other services load a renewed one, and a new data key, while they run. The panel restarts for a new CA.
  * @returns Unit names.
  */
 export function planRestarts(services: readonly ServiceSpec[], changedPaths: readonly string[]): string[] {
@@ -17,7 +17,8 @@ export function planRestarts(services: readonly ServiceSpec[], changedPaths: rea
       const named = new Set([...command, ...prepare.flat()]);
       return changedPaths.some(
         (path) =>
-          named.has(path) ||
+          (named.has(path) && !path.endsWith('-data-key')) ||
+          (path.endsWith('/ca.pem') && name === 'admin') ||
           path.endsWith(`/${unitName(name)}`) ||
           (path.endsWith(`/${MEMBERS_FILE}`) && RESTART_FOR_MEMBERS.includes(name)),
       );

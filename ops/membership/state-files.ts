@@ -1,6 +1,7 @@
 /** The membership of a site made by `wardline init`, as each of its hosts keeps it on disk. Only root can read it. */
 import { createHash, createPublicKey, X509Certificate } from 'node:crypto';
 import { findFileText, replaceFile } from '../../cluster/audit/durable-file.js';
+import type { RotationPhase } from '../../cluster/contracts/membership.js';
 import { fingerprintOf, type Members } from '../../cluster/pki/credentials.js';
 import { hostsOf, type Site } from '../../firmware-config/derive/site-nodes.js';
 import { findVault } from '../../firmware-config/derive/vaults.js';
@@ -18,6 +19,8 @@ export type HostKeys = Readonly<Record<PkiService, string>>;
 
 export interface SiteSecrets {
   readonly ca: DerivedCertificate;
+  /** During a rotation, first the new CA and then the old one. */
+  readonly otherCa?: DerivedCertificate | undefined;
   /** The content of the site data key's file. */
   readonly dataKey: string;
   /** The source of the Raft CA and the store's passwords. It changes when a node or witness is replaced. */
@@ -37,6 +40,16 @@ export interface IssuedFiles {
   readonly files: readonly RenderedFile[];
 }
 
+interface Rotation {
+  readonly number: number;
+  readonly phase: RotationPhase;
+  /** The revision that entered the phase. */
+  readonly revision: number;
+  /** When the keys were created, and the length of `revoked` at that time. */
+  readonly wallMs: number;
+  readonly revokedCount: number;
+}
+
 export interface SiteState {
   /** A host takes any higher revision from a full node. */
   readonly revision: number;
@@ -45,6 +58,8 @@ export interface SiteState {
   /** Keyed by host ID. */
   readonly publicKeys: Readonly<Record<string, HostKeys>>;
   readonly revoked: Members['revoked'];
+  /** The latest rotation of the site's keys. */
+  readonly rotation?: Rotation | undefined;
   /** Only on full nodes. */
   readonly secrets?: SiteSecrets;
   /** Only on witnesses and vault hosts, which cannot issue their own. */
@@ -130,16 +145,16 @@ export function membersOf({ publicKeys, revoked }: SiteState): Members {
 /** @throws CONFIG_INVALID, SITE_NOT_MANAGED if the site has no such host. */
 export function issueFiles(state: FullState, hostId: string, nowWallMs: number): IssuedFiles {
   const { site, secrets } = state;
-  const { ca, dataKey, storeKey } = secrets;
   const publicKeys = state.publicKeys[hostId];
   if (publicKeys === undefined) throw membershipErrors.SITE_NOT_MANAGED();
-  const files = renderPki({ site, hostId, ca, dataKey, storeKey, publicKeys, folder: '', nowWallMs });
+  const files = renderPki({ ...secrets, site, hostId, publicKeys, folder: '', nowWallMs });
   const isVaultHost = findVault(site, hostId)?.isSeparateHost === true;
   // A release that changes the store's users thereby replaces the files too.
   const secretFiles = files.filter(({ isSecret }) => isSecret === true);
   const names = files.map(({ path }) => path);
+  const cas = [secrets.ca.certificate, secrets.otherCa?.certificate];
   return {
-    stamp: sha256(JSON.stringify([isVaultHost ? '' : storeKey, publicKeys, names, secretFiles])),
+    stamp: sha256(JSON.stringify([isVaultHost ? '' : secrets.storeKey, publicKeys, names, secretFiles, cas])),
     files,
   };
 }
@@ -147,8 +162,16 @@ export function issueFiles(state: FullState, hostId: string, nowWallMs: number):
 /** Returns the state that a host may have: a witness or vault host gets only its own certificates and passwords. */
 export function stateFor(state: FullState, hostId: string, nowWallMs: number): SiteState {
   if (state.site.nodes.some(({ id, role }) => id === hostId && role === 'full')) return state;
-  const { revision, site, timeServer, publicKeys, revoked } = state;
-  return { revision, site, timeServer, publicKeys, revoked, issued: issueFiles(state, hostId, nowWallMs) };
+  const { revision, site, timeServer, publicKeys, revoked, rotation } = state;
+  return {
+    revision,
+    site,
+    timeServer,
+    publicKeys,
+    revoked,
+    rotation,
+    issued: issueFiles(state, hostId, nowWallMs),
+  };
 }
 
 /** Whether this host's certificates are missing or in their last months. Each host's turn comes on another day. */

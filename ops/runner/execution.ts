@@ -3,7 +3,16 @@ import type { Clock } from '../../cluster/base/clock.js';
 import { describeErrorChain, isOperatingError } from '../../cluster/base/errors.js';
 import type { Log } from '../../cluster/base/log.js';
 import { runnerErrors } from './errors.js';
-import type { Failure, Operation, OperationLog, Plan, Step, StepContext, StepRecord } from './plan.js';
+import type {
+  Failure,
+  Findings,
+  Operation,
+  OperationLog,
+  Plan,
+  Step,
+  StepContext,
+  StepRecord,
+} from './plan.js';
 
 export interface ExecutionOptions {
   readonly operations: OperationLog;
@@ -113,9 +122,12 @@ export class Execution {
   }
 
   #saveStep(step: Step, change: Partial<StepRecord>): Promise<void> {
-    const steps = this.#operation.steps.map((record) =>
-      record.id === step.id ? { ...record, ...change } : record,
-    );
+    const steps = this.#operation.steps.map((record) => {
+      if (record.id !== step.id) return record;
+      const changed = { ...record, ...change };
+      if (changed.state !== 'running') delete changed.checkpoint;
+      return changed;
+    });
     return this.save({ steps });
   }
 
@@ -175,8 +187,16 @@ export class Execution {
         reject(signal.reason as Error);
       });
     });
+    const { checkpoint } = this.#recordOf(step);
+    const saveProgress = async (interim: Findings, next: string): Promise<void> => {
+      signal.throwIfAborted();
+      await this.#saveStep(step, { findings: interim, checkpoint: next });
+    };
     try {
-      return await Promise.race([interrupted, work({ operationId, params, findings, signal })]);
+      return await Promise.race([
+        interrupted,
+        work({ operationId, params, findings, signal, checkpoint, saveProgress }),
+      ]);
     } finally {
       timer.cancel();
     }

@@ -16,6 +16,10 @@ export interface StepContext {
   readonly findings: Readonly<Record<string, Findings>>;
   /** Aborted at the step's deadline, and when a user aborts the operation. */
   readonly signal: AbortSignal;
+  /** Shows the interim findings of a long step, and saves where it can continue. */
+  readonly saveProgress?: (findings: Findings, checkpoint: string) => Promise<void>;
+  /** What this step last saved, if it is resumed. */
+  readonly checkpoint?: string | undefined;
 }
 
 export interface Step {
@@ -63,6 +67,8 @@ export interface StepRecord {
   readonly durationMs?: number;
   readonly findings?: Findings;
   readonly failure?: Failure;
+  /** Only while the step runs. */
+  readonly checkpoint?: string;
 }
 
 export interface Operation {

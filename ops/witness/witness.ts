@@ -15,6 +15,7 @@ import {
 } from '../../cluster/audit/verify-proof.js';
 import { array, findInvalidParam, object, optional, text } from '../../cluster/contracts/params.js';
 import { witnessTextOf } from './partner-signature.js';
+import { withoutRetiredCas } from '../../cluster/base/ca-file.js';
 
 export interface WitnessState {
   /** The last co-signed head of each log. */
@@ -126,7 +127,7 @@ export class Witness {
     const answer = await ask(`/log?from=${String(fromSize)}${index === undefined ? '' : `&entry=${index}`}`);
     if (findInvalidParam(proofSchema, answer) !== undefined) throw new Error('the answer is malformed');
     const proof = answer as LogProof;
-    if (findHeadSigners(this.#options.ca, proof.signedHead).ownerCertificate === undefined)
+    if (findHeadSigners(withoutRetiredCas(this.#options.ca), proof.signedHead).ownerCertificate === undefined)
       throw new Error("the head is not signed under the hospital's CA");
     return proof;
   }

@@ -13,10 +13,12 @@ type Account = Pick<AccountRecord, 'accountId' | 'passwordHash'>;
 /** Many users may share a desk. The one who logged in longest ago is forgotten. */
 const ACCOUNTS_MAX = 16;
 
-/** Returns one MAC for each data key, the current one first. A new password invalidates an account's MACs. */
-function macsOf(dataKey: DataKeyPort, browserId: string, account?: Account): readonly string[] {
-  return dataKey.hashes(
-    JSON.stringify(['known browser', browserId, account?.accountId, account?.passwordHash]),
+/** A new password invalidates an account's MAC. So does a new data key, because the old one may have been stolen. */
+function macOf(dataKey: DataKeyPort, browserId: string, account?: Account): string {
+  return (
+    dataKey.hashes(
+      JSON.stringify(['known browser', browserId, account?.accountId, account?.passwordHash]),
+    )[0] ?? ''
   );
 }
 
@@ -24,7 +26,7 @@ function macsOf(dataKey: DataKeyPort, browserId: string, account?: Account): rea
 export function findBrowserId(dataKey: DataKeyPort, cookie: string, account?: Account): string | undefined {
   const [browserId = '', ...macs] = cookie.split('.');
   if (macs.length === 0 || !dataKey.isLoaded) return undefined;
-  return macsOf(dataKey, browserId, account).some((mac) => macs.includes(mac)) ? browserId : undefined;
+  return macs.includes(macOf(dataKey, browserId, account)) ? browserId : undefined;
 }
 
 /** Returns the cookie with the account added. */
@@ -33,6 +35,6 @@ export function rememberAccount(dataKey: DataKeyPort, cookie: string, account: A
   const knownId = findBrowserId(dataKey, cookie);
   const browserId = knownId ?? randomBytes(12).toString('base64url');
   const earlier = knownId === undefined ? [] : cookie.split('.').slice(2);
-  const accounts = [...new Set([macsOf(dataKey, browserId, account)[0], ...earlier])].slice(0, ACCOUNTS_MAX);
-  return [browserId, macsOf(dataKey, browserId)[0], ...accounts].join('.');
+  const accounts = [...new Set([macOf(dataKey, browserId, account), ...earlier])].slice(0, ACCOUNTS_MAX);
+  return [browserId, macOf(dataKey, browserId), ...accounts].join('.');
 }

@@ -1,5 +1,6 @@
 /** A panel's token key and TLS certificate count only if the cluster key of that member's panel has signed them. */
 import { X509Certificate } from 'node:crypto';
+import { withoutRetiredCas } from '../../cluster/base/ca-file.js';
 import { fingerprintOf, formatServiceName, type Credentials } from '../../cluster/pki/credentials.js';
 import { findSigner, signValue } from '../../cluster/pki/signature.js';
 import type { IdentityPort, PanelNodeRecord } from '../../cluster/store/identity/identity-port.js';
@@ -16,7 +17,7 @@ export interface PanelNodesOptions {
 const PURPOSE = 'panel node';
 
 function isSignedByOwner({ ca, members }: Credentials, { signature, ...keys }: PanelNodeRecord): boolean {
-  const signer = signature && findSigner(ca, PURPOSE, keys, signature);
+  const signer = signature && findSigner(withoutRetiredCas(ca), PURPOSE, keys, signature);
   if (signature === undefined || signer?.service !== 'admin' || signer.hostId !== keys.nodeId) return false;
   const fingerprint = fingerprintOf(new X509Certificate(signature.certificate).publicKey);
   return members === undefined || members.pins[formatServiceName(signer)] === fingerprint;

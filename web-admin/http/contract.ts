@@ -17,6 +17,7 @@ import { AUDIT_API } from '../features/audit/api.js';
 import { BACKUPS_API } from '../features/backups/api.js';
 import { CALLS_API } from '../features/calls/api.js';
 import { CRYPTO_PROFILE_API } from '../features/crypto-profile/api.js';
+import { KEY_ROTATION_API } from '../features/key-rotation/api.js';
 import { COMPLIANCE_API } from '../features/compliance/api.js';
 import { CONFERENCE_API } from '../features/conference/api.js';
 import type { PartOf } from './endpoint.js';
@@ -84,6 +85,7 @@ export const CONTRACT = {
   ...OPERATIONS_API,
   ...RETENTION_API,
   ...CRYPTO_PROFILE_API,
+  ...KEY_ROTATION_API,
   ...COMPLIANCE_API,
   ...RECORDINGS_API,
   ...ROUTING_API,

@@ -89,7 +89,9 @@ import { zh as supervisionZh } from '../features/supervision/messages.zh.js';
 import { en as reportsEn } from '../features/reports/messages.en.js';
 import { zh as reportsZh } from '../features/reports/messages.zh.js';
 import { en as cryptoProfileEn } from '../features/crypto-profile/messages.en.js';
+import { en as keyRotationEn } from '../features/key-rotation/messages.en.js';
 import { zh as cryptoProfileZh } from '../features/crypto-profile/messages.zh.js';
+import { zh as keyRotationZh } from '../features/key-rotation/messages.zh.js';
 import { en as complianceEn } from '../features/compliance/messages.en.js';
 import { zh as complianceZh } from '../features/compliance/messages.zh.js';
 import { en as retentionEn } from '../features/retention/messages.en.js';
@@ -164,6 +166,7 @@ export const zh = {
   ...reportsZh,
   ...retentionZh,
   ...cryptoProfileZh,
+  ...keyRotationZh,
   ...complianceZh,
   ...recordingsZh,
   ...routingZh,
@@ -225,6 +228,7 @@ export const en: Readonly<Record<TextKey, string>> = {
   ...reportsEn,
   ...retentionEn,
   ...cryptoProfileEn,
+  ...keyRotationEn,
   ...complianceEn,
   ...recordingsEn,
   ...routingEn,

@@ -50,6 +50,7 @@ import {
   SoundOutlined,
   StarOutlined,
   SwapOutlined,
+  SyncOutlined,
   TagsOutlined,
   TeamOutlined,
   WechatOutlined,
@@ -57,6 +58,7 @@ import {
 import type { ComponentType, ReactNode } from 'react';
 import { APPROVAL_READERS } from '../auth/model/approval-actions.ts';
 import { AUDIT_READERS, OPERATOR_ROLES, AGENT_ROLES } from '../auth/model/roles.ts';
+import { ROTATION_ROLES } from '../features/key-rotation/model/roles.ts';
 import { STORAGE_VIEWERS } from '../features/recording-storage/model/roles.ts';
 import { REQUESTER_ROLES } from '../features/recordings/model/access-request.ts';
 import { lazyPage } from './page-guard.tsx';
@@ -525,6 +527,14 @@ export const PAGES: readonly Page[] = [
     icon: <KeyOutlined />,
     component: lazyPage(() => import('../features/keys/ui/keys-page.tsx')),
     roles: KEY_READER_ROLES,
+  },
+  {
+    route: 'site-keys',
+    group: 'compliance',
+    title: 'nav.siteKeys',
+    icon: <SyncOutlined />,
+    component: lazyPage(() => import('../features/key-rotation/ui/site-keys-page.tsx')),
+    roles: ROTATION_ROLES,
   },
   {
     route: 'cryptography',

@@ -46,7 +46,7 @@ const OPEN = `SELECT id FROM conversations
   WHERE phone_hash IN (SELECT value FROM json_each(?)) AND channel = 'sms' AND +state <> 'ended'`;
 /** Codes and links are left out, because they give access to the patient's data. */
 const LAST_SENT = `SELECT id, created_wall_ms, sealed FROM sms_messages
-  WHERE number_hash = ? AND created_wall_ms > ? AND purpose IN ('reminder', 'broadcast', 'reply')
+  WHERE number_hash IN (SELECT value FROM json_each(?)) AND created_wall_ms > ? AND purpose IN ('reminder', 'broadcast', 'reply')
   AND +state IN ('sent', 'delivered', 'unknown') ORDER BY created_wall_ms DESC LIMIT 1`;
 const MARK = "UPDATE sms_messages SET claim = 'inbox' WHERE id = ?";
 /** If the conversation has ended in the meantime, the SMS stays unmarked and opens a new one. */
@@ -124,7 +124,11 @@ export class SmsConversations {
   /** The conversation starts with the hospital's message that the patient is probably replying to. */
   async #planOpen(id: string, { number: phone, text, wallMs }: ReceivedSms): Promise<readonly Statement[]> {
     const { store, dataKey } = this.#context;
-    const rows = await store.readReplica([LAST_SENT, dataKey.hashes(phone)[0] ?? '', wallMs - 3 * DAY_MS]);
+    const rows = await store.readReplica([
+      LAST_SENT,
+      JSON.stringify(dataKey.hashes(phone)),
+      wallMs - 3 * DAY_MS,
+    ]);
     const language = languageOf(text);
     return [
       planOpenConversation(dataKey, {

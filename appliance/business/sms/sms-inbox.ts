@@ -126,7 +126,12 @@ export class SmsInbox implements InboundSink {
     const hashes = dataKey.hashes(number);
     const sealed = dataKey.encrypt(SEALED, JSON.stringify({ number }));
     const change: Statement = [OPT_OUT, hashes[0] ?? '', Number(isOptedOut), by, this.#nowWallMs(), sealed];
-    return isOptedOut ? [change, [DROP_WAITING, JSON.stringify(hashes), OPTIONAL_PRIORITY]] : [change];
+    // An entry under another data key must not outlive its replacement.
+    const changes = [
+      change,
+      ...hashes.slice(1).map((hash): Statement => ['DELETE FROM sms_opt_outs WHERE number_hash = ?', hash]),
+    ];
+    return isOptedOut ? [...changes, [DROP_WAITING, JSON.stringify(hashes), OPTIONAL_PRIORITY]] : changes;
   }
 
   #write(statements: readonly Statement[]): Promise<void> {

@@ -45,7 +45,7 @@ const ADD = `INSERT INTO sms_messages (id, number_hash, purpose, priority, creat
   VALUES (?, ?, ?, ?, ?, ?, ?, CASE
     WHEN ? AND (SELECT is_opted_out FROM sms_opt_outs WHERE number_hash ${IN_LIST} ORDER BY wall_ms DESC) THEN 'optedOut'
     WHEN ? <= (SELECT COUNT(*) FROM sms_messages INDEXED BY sms_messages_number
-      WHERE number_hash = ? AND created_wall_ms > ? AND purpose NOT ${IN_LIST}
+      WHERE number_hash ${IN_LIST} AND created_wall_ms > ? AND purpose NOT ${IN_LIST}
       AND state IN ('waiting', 'sending', 'sent', 'delivered', 'unknown')) THEN 'limited'
     ELSE ? END)
   ON CONFLICT (id) DO NOTHING`;
@@ -189,7 +189,16 @@ export class SmsOutbox {
       dataKey.encrypt(SEALED, JSON.stringify(content)),
     ];
     const optOut = [priority >= OPTIONAL_PRIORITY, JSON.stringify(hashes)];
-    return [ADD, ...row, ...optOut, limit, hash, now - DAY_MS, JSON.stringify(UNLIMITED), state];
+    return [
+      ADD,
+      ...row,
+      ...optOut,
+      limit,
+      JSON.stringify(hashes),
+      now - DAY_MS,
+      JSON.stringify(UNLIMITED),
+      state,
+    ];
   }
 
   #planEnd(token: string | null, results: ReadonlyMap<string, SendResult>): readonly Statement[] {

@@ -3,6 +3,7 @@ import type { AuditProof, TreeHead } from '../../../cluster/audit/audit-types.js
 import { nodeOfLog, signHead, verifyAuditProof } from '../../../cluster/audit/verify-proof.js';
 import type { Clock } from '../../../cluster/base/clock.js';
 import type { VaultStatus } from '../../../cluster/contracts/key-vault.js';
+import { withoutRetiredCas } from '../../../cluster/base/ca-file.js';
 import type { Credentials } from '../../../cluster/pki/credentials.js';
 import { refusal, vaultErrors } from '../errors.js';
 import type { AccessOpened } from '../journal/events.js';
@@ -70,7 +71,7 @@ export class AuditWitness {
   check(proof: AuditProof): Pick<AccessOpened, 'entryId' | 'entryIndex' | 'head' | 'cosignedBy'> {
     const { nodeIds, credentials, journal } = this.#options;
     const verdict = verifyAuditProof(proof, {
-      ca: credentials.ca,
+      ca: withoutRetiredCas(credentials.ca),
       findLastHead: (logId) => this.#heads.get(logId),
     });
     if (!verdict.isValid && verdict.problem !== 'stale' && verdict.problem !== 'forked')

@@ -20,8 +20,8 @@ const COPY_SEGMENTS = 16;
 export interface CallCopierOptions {
   readonly calls: CallStore;
   readonly disk: DiskSpace;
-  /** The cluster CA's certificate, as PEM. */
-  readonly ca: string;
+  /** Returns the content of `ca.pem`, which changes during a rotation. */
+  readonly getCa: () => string;
 }
 
 export class CallCopier {
@@ -101,8 +101,8 @@ export class CallCopier {
   }
 
   #verify(peer: Peer, callId: string, part: ClosedPart, known: ClosedPart | undefined): void {
-    const { calls, ca } = this.#options;
-    const signer = findManifestSigner(ca, part);
+    const { calls, getCa } = this.#options;
+    const signer = findManifestSigner(getCa(), part);
     if (signer === undefined || signer !== part.closedBy || part.manifest.callId !== callId) {
       throw calls.reportDamage(callId, `node ${peer.nodeId} has a manifest with an invalid signature`);
     }

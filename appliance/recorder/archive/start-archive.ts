@@ -90,7 +90,7 @@ export async function startArchive(options: ArchiveOptions): Promise<Archive> {
   const writers = new PartWriters({ nodeId, openParts, disk, clock, log });
   const s3 = new S3Tier({ nodeId, s3Config, calls, changes, progress, connector, clock });
   const reader = new PartReader({ calls, openParts, s3 });
-  const copier = new CallCopier({ calls, disk, ca: credentials?.ca ?? '' });
+  const copier = new CallCopier({ calls, disk, getCa: () => credentials?.ca ?? '' });
   const repair = new Repair({ calls, changes, progress, reader, copier, peers, tasks, clock, log });
   const replication = {
     nodeId,

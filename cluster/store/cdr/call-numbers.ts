@@ -18,7 +18,7 @@ function lastDigits(number: string): string {
 }
 
 /** A shorter number, such as 120, has only itself as an ending. */
-function endingsOf(number: string): readonly string[] {
+export function endingsOf(number: string): readonly string[] {
   const digits = lastDigits(number);
   const count = Math.max(1, digits.length - ENDING_DIGITS_MIN + 1);
   return digits === '' ? [] : Array.from({ length: count }, (_, start) => digits.slice(start));

@@ -74,8 +74,7 @@ export class OutboxCdrs implements CdrPort {
       call_id: callId,
       node: this.#options.node,
       direction,
-      ...encryptCallNumbers(this.#options.dataKey, caller, dialled),
-      party_hash: partyHashes(this.#options.dataKey, direction === 'inbound' ? caller : dialled)[0] ?? null,
+      ...this.#numberColumns(direction, caller, dialled),
       generation: Math.max(generation, known?.generation ?? 0),
       revision: this.#stamp(),
       opened_wall_ms: Math.floor(openedWallMs),
@@ -163,11 +162,28 @@ export class OutboxCdrs implements CdrPort {
     return orphans;
   }
 
+  #numberColumns(direction: CallRow['direction'], caller: string, dialled: string) {
+    const { dataKey } = this.#options;
+    return {
+      ...encryptCallNumbers(dataKey, caller, dialled),
+      party_hash: partyHashes(dataKey, direction === 'inbound' ? caller : dialled)[0] ?? null,
+    };
+  }
+
+  /** A call may outlast a rotation, and must not put its numbers back under the old data key. */
+  #withCurrentKey(row: CallRow): CallRow {
+    const { dataKey } = this.#options;
+    if (!dataKey.ids.slice(1).some((id) => row.caller.startsWith(`enc:${id}:`))) return row;
+    const caller = dataKey.decrypt('calls.caller', row.caller);
+    const dialled = dataKey.decrypt('calls.dialled', row.dialled);
+    return { ...row, ...this.#numberColumns(row.direction, caller, dialled) };
+  }
+
   #end(row: CallRow, { reason, mos, detail, talkEndWallMs }: CallEnd, endedWallMs: number): void {
     const { call_id, answered_wall_ms, opened_wall_ms } = row;
     const answeredMs = answered_wall_ms ?? endedWallMs;
     const ended: CallRow = {
-      ...row,
+      ...this.#withCurrentKey(row),
       revision: this.#stamp(),
       ended_wall_ms: endedWallMs,
       end_reason: reason,

@@ -6,6 +6,7 @@ import type { CallConfigs, RenderedFile } from '../../../firmware-config/render/
 import type { NodeConfig } from '../../../firmware-config/schema/node.js';
 import type { Site } from '../../../firmware-config/derive/site-nodes.js';
 import type { RecogniserSetting } from '../../../firmware-config/speech/recogniser-setting.js';
+import type { LabMember } from './lab-apply.js';
 
 /** A machine's configuration, already validated on the host. */
 export interface MachineConfigs {
@@ -16,6 +17,8 @@ export interface MachineConfigs {
   readonly calls: CallConfigs;
   /** The machine's cluster certificates and keys. */
   readonly pki: readonly RenderedFile[];
+  /** On a managed site, the membership with which a new disk starts. Its files replace `pki`. */
+  readonly member?: LabMember | undefined;
   /** Whether the supervisor starts the panel and the vault in demo mode. */
   readonly hasDemoLogin?: boolean;
   readonly hasPublicListener?: boolean;

@@ -83,6 +83,9 @@ const users = await openUserTable(
   ],
 );
 await writeRendered([...renderNode(site, node, calls), ...pki]);
+// Most lab sites are not managed, and start faster without these modules.
+const loadApply = () => import('./lab-apply.js');
+if (configs.member !== undefined) await (await loadApply()).bootMember(node, configs.member, clock.wallMs());
 if (isIsolated) {
   const settings = Object.entries(renderNetworkSysctl(site, node)).map(([name, value]) => `${name}=${value}`);
   if (settings.length > 0) await run(['sysctl', '-qw', ...settings], { clock });
@@ -145,6 +148,17 @@ async function reboot(): Promise<void> {
   await supervisor.start();
 }
 
+let applying: Promise<void> | undefined;
+
+async function apply(): Promise<void> {
+  await (
+    await loadApply()
+  ).applyInLab(node, clock.wallMs(), async (names) => {
+    await supervisor.stop(names);
+    await supervisor.start();
+  });
+}
+
 const server = await serveRpc(layout.socket, {
   status: async () => ({
     services: supervisor.status(),
@@ -156,6 +170,9 @@ const server = await serveRpc(layout.socket, {
   },
   restartServices: ({ services: names }) => {
     void supervisor.stop(names as string[]).then(() => supervisor.start());
+  },
+  startApply: () => {
+    applying ??= apply().finally(() => (applying = undefined));
   },
   reboot: () => {
     void reboot();

@@ -67,6 +67,7 @@ const ROUTES = [
   'upgrade',
   'approvals',
   'integrity',
+  'site-keys',
   'cryptography',
   'compliance',
   'sharing',

@@ -5,12 +5,13 @@ import { openConfig, type RuntimeConfig } from '../../../appliance/call-control/
 import { AuditLog } from '../../../cluster/audit/audit-log.js';
 import { LocalLog } from '../../../cluster/audit/local-log.js';
 import { FakeClock } from '../../../cluster/base/clock.js';
-import { dataKeyId } from '../../../cluster/base/data-key-file.js';
+import { createDataKeyFile, dataKeyId } from '../../../cluster/base/data-key-file.js';
 import { openLog } from '../../../cluster/base/log.js';
 import { RqliteCdrs } from '../../../cluster/store/cdr/rqlite-cdrs.js';
 import { RqliteConfigVersions } from '../../../cluster/store/config/rqlite-config-versions.js';
 import { DataKey } from '../../../cluster/store/data-key.js';
 import type { StorePort } from '../../../cluster/store/store-port.js';
+import { SealKey } from '../../../cluster/store/seals/seal-key.js';
 import { reencryptSealed } from '../../../cluster/store/seals/seal-upkeep.js';
 import { exampleSite } from '../../../firmware-config/defaults/example-site.js';
 import { checkConfigChange } from '../../../firmware-config/validate/check-change.js';
@@ -31,7 +32,12 @@ export const NOW_WALL_MS = Date.parse('2026-12-28T09:45:00+08:00');
 export const DEADLINE_MS = 30_000;
 
 const secret = createHash('sha256').update('Wardline 1.0 data set').digest();
-export const dataKey = DataKey.parse(`${dataKeyId(secret)}:${secret.toString('hex')}`);
+/** The contents of the site's key files. */
+export const KEY_FILES = {
+  data: `${dataKeyId(secret)}:${secret.toString('hex')}\n`,
+  seal: createDataKeyFile(),
+};
+export const dataKey = DataKey.parse(KEY_FILES.data);
 // The data set has the certificate of its CA, which is enough to verify, but not the key.
 const credentials = { ...createTestCa()('admin.a'), ca: readFixture('cluster-ca.pem') };
 const log = openLog({ name: 'test', level: 'silent' });
@@ -40,7 +46,12 @@ export function readFixture(name: string): string {
   return readFileSync(`${projectRoot}/test/contract/release-1.0/${name}`, 'utf8');
 }
 
-async function openStoredConfig(t: TestContext, store: StorePort, clock: FakeClock): Promise<RuntimeConfig> {
+async function openStoredConfig(
+  t: TestContext,
+  store: StorePort,
+  dataKey: DataKey,
+  clock: FakeClock,
+): Promise<RuntimeConfig> {
   const site = parseSite(exampleSite('single'));
   const config = await openConfig({
     given: parseExampleCalls(site),
@@ -103,21 +114,27 @@ function callControlAnswers({ routing, settings, flows, telephony }: RuntimeConf
   };
 }
 
+/** @param rotatedKeys Replace the data set's keys. The rows must then be sealed already. */
 export async function openSite(
   t: TestContext,
   store: StorePort,
+  rotatedKeys?: typeof KEY_FILES,
 ): Promise<{ panel: OpenedPanel; config: RuntimeConfig }> {
   const clock = new FakeClock({ wallMs: NOW_WALL_MS });
+  const keys = rotatedKeys ?? KEY_FILES;
+  const dataKey = DataKey.parse(keys.data);
   // The HIS is down, so every patient that is found comes from the data set.
   const node = new BusinessNode(t, store, () => Promise.reject(new Error('the HIS is down')), dataKey);
   node.clock.shiftMs = NOW_WALL_MS - Date.now();
   // A node that is not serving loads its settings, but neither connects to a gateway nor changes a row.
   node.isServing = false;
   await node.business.tick();
-  const config = await openStoredConfig(t, store, clock);
-  const seals = createSeals(store, { dataKey, clock });
-  await sealAsUpgrade(seals);
-  await reencryptSealed(seals);
+  const config = await openStoredConfig(t, store, dataKey, clock);
+  const seals = createSeals(store, { key: new SealKey(keys.seal), dataKey, clock });
+  if (rotatedKeys === undefined) {
+    await sealAsUpgrade(seals);
+    await reencryptSealed(seals);
+  }
   const panel = await openPanel({
     seals,
     clock,

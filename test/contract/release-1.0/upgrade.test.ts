@@ -2,7 +2,14 @@
 import { createHash } from 'node:crypto';
 import type { VerificationState } from '../../../cluster/audit/audit-port.js';
 import { applyMigrations, MIGRATIONS } from '../../../cluster/store/migrations.js';
-import type { StorePort } from '../../../cluster/store/store-port.js';
+import { createDataKeyFile } from '../../../cluster/base/data-key-file.js';
+import { numberKeys } from '../../../cluster/risk/numbers.js';
+import { partyHashes } from '../../../cluster/store/cdr/call-numbers.js';
+import { DataKey } from '../../../cluster/store/data-key.js';
+import { ENCRYPTED_FIELDS } from '../../../cluster/store/data-key-port.js';
+import { HASHED_TABLES } from '../../../cluster/store/lookup-hashes.js';
+import { SealKey } from '../../../cluster/store/seals/seal-key.js';
+import type { Statement, StorePort } from '../../../cluster/store/store-port.js';
 import type { AccountRecord } from '../../../cluster/store/identity/identity-port.js';
 import type { AccountView } from '../../../web-admin/features/login/api.js';
 import type { ApiResponse } from '../../../web-admin/http/contract.js';
@@ -12,9 +19,12 @@ import { Person } from '../../support/panel/person.js';
 import { post, totpCodeOf } from '../../support/panel/visit.js';
 import { assert, spec } from '../../support/spec.js';
 import { startRqlited } from '../../support/store/rqlited-group.js';
+import { rotateStore } from '../../support/store/rotate-store.js';
+import { createSeals } from '../../support/store/test-seals.js';
 import { notYet, waitFor } from '../../support/wait.js';
 import { READS, SIGNED_CONSENT, type Read } from './expected-reads.js';
-import { dataKey, DEADLINE_MS, NOW_WALL_MS, openSite, readFixture } from './open-site.js';
+import { dataKey, DEADLINE_MS, KEY_FILES, NOW_WALL_MS, openSite, readFixture } from './open-site.js';
+import { decryptAll, findHashedColumns, readColumns, type Columns } from './key-traces.js';
 
 const MIGRATION = { nowWallMs: NOW_WALL_MS, deadlineMs: DEADLINE_MS };
 
@@ -120,7 +130,7 @@ spec('the store of a 1.0 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
     }
   });
 
-  it('lets a user log in with the same password and authenticator', async () => {
+  async function assertLogsIn(): Promise<void> {
     const { panel } = site;
     const { cookie } = await post(panel, '/api/session', {
       name: 'li.na',
@@ -129,7 +139,9 @@ spec('the store of a 1.0 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
     const code = totpCodeOf('VA7TD6RVUV5HVQ6DPJYYHVX4GK6DRD25', panel);
     const { body } = await post(panel, '/api/session/totp', { code }, cookie);
     assertContains(body, { state: 'open', account: { name: 'li.na', roles: ['dutyManager'] } });
-  });
+  }
+
+  it('lets a user log in with the same password and authenticator', assertLogsIn);
 
   it('keeps every role in effect, lists the accounts for review, and lets two of them approve', async () => {
     const accounts = (await request({ path: 'accounts', role: 'auditor' })).json<AccountView[]>();
@@ -210,5 +222,68 @@ spec('the store of a 1.0 site', { deadlineMs: DEADLINE_MS }, (it, before) => {
     };
     const { logs } = await waitFor('the log is verified', findReport, { deadlineMs: 10_000 });
     assertContains(logs, [{ logId: 'a-b28989a64230', size: 52, problem: null }]);
+  });
+
+  const newKeys = { data: createDataKeyFile(), seal: createDataKeyFile() };
+
+  it('has every encrypted field and number hash moved to a new key, by a rotation that keeps crashing', async () => {
+    const [oldKey, newKey] = [DataKey.parse(KEY_FILES.data), DataKey.parse(newKeys.data)];
+    // The fields that came after 1.0 have no rows in the data set.
+    const samples = ENCRYPTED_FIELDS.map((field): Statement => [
+      'INSERT INTO later_feature VALUES (?)',
+      oldKey.encrypt(field, field, 'sm'),
+    ]);
+    await store.execute([['CREATE TABLE later_feature (sealed TEXT)'], ...samples], DEADLINE_MS);
+    // The demo's risk events lack the hash that a real one has.
+    await store.execute(
+      [
+        [
+          'UPDATE risk_events SET subject = ? WHERE number_key = ?',
+          ...partyHashes(oldKey, '+8617099990100'),
+          ...numberKeys(oldKey, '+8617099990100'),
+        ],
+      ],
+      DEADLINE_MS,
+    );
+    const earlier = await readColumns(store);
+    const plainTexts = decryptAll(earlier, oldKey);
+
+    const bothKeys = DataKey.parse(newKeys.data + KEY_FILES.data);
+    const key = new SealKey(newKeys.seal + KEY_FILES.seal);
+    const seals = createSeals(store, { key, dataKey: bothKeys, clock: site.panel.clock });
+    const { steps, term } = await rotateStore({
+      store,
+      dataKey: bothKeys,
+      seals,
+      keyring: { rotate: async () => '' },
+    });
+    assert.ok(term > steps.length + 1, 'the re-encryption was never resumed from a checkpoint');
+
+    // docs/administrator/stolen-node.md lists what keeps the old key.
+    const later = await readColumns(store);
+    const isChatState = (line: string): boolean => line.startsWith('conversations.bot ');
+    assert.equal(decryptAll(later, oldKey), plainTexts.filter(isChatState));
+    assert.equal(
+      decryptAll(later, newKey),
+      plainTexts.filter((line) => !isChatState(line)),
+    );
+    const listed = Object.entries(HASHED_TABLES).flatMap(([table, { columns }]) =>
+      columns.map((column) => `${table}.${column}`),
+    );
+    const findHashed = (columns: Columns, hashKey: DataKey) =>
+      findHashedColumns(columns, hashKey, plainTexts)
+        .filter((name) => !/^(audit_|sms_parts|sms_unmatched_receipts)/.test(name))
+        .toSorted();
+    assert.equal(findHashed(later, oldKey), []);
+    assert.equal(findHashed(earlier, oldKey), listed);
+    assert.equal(findHashed(later, newKey), listed);
+  });
+
+  it('then shows everything without the old keys', async (t) => {
+    site = await openSite(t, store, newKeys);
+    for (const read of Object.values(READS)) assertContains((await request(read)).json(), read.shows);
+    // A code is valid only once.
+    site.panel.clock.jumpWall(60_000);
+    await assertLogsIn();
   });
 });

@@ -41,6 +41,8 @@ export class AuditSite {
   vaultHeads: VaultStatus['auditHeads'] = [];
   isStoreDown = false;
   isSm = false;
+  /** Issues the certificates of the nodes that start from now on. */
+  issue = issue;
   readonly #store: StorePort;
   readonly #nodes = new Map<string, AuditLog>();
 
@@ -59,7 +61,7 @@ export class AuditSite {
 
   async start(id: string): Promise<AuditLog> {
     const folder = join(this.folder, id);
-    const credentials = issue(`admin.${id}`);
+    const credentials = this.issue(`admin.${id}`);
     const node = new AuditLog({
       siteId: 'test',
       node: id,

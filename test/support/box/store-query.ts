@@ -3,6 +3,7 @@ import type { Box } from '../../../ops/lab/box.js';
 import { assert } from '../assert.js';
 import { notYet, waitFor } from '../wait.js';
 import { requestStore, type SiteNodeId } from './test-box.js';
+import { findFileText } from '../../../cluster/audit/durable-file.js';
 import { DataKey } from '../../../cluster/store/data-key.js';
 import type { Statement } from '../../../cluster/store/store-port.js';
 import { LATEST_NUMBERS, withPlainNumbers } from '../../../ops/cli/plain-numbers.js';
@@ -23,7 +24,9 @@ export async function queryStore(box: Box, sql: string, node: SiteNodeId): Promi
   if (!/\b(caller|dialled)\b/.test(sql)) return send(box, [sql], node, 'strong');
   const stored = await send(box, [LATEST_NUMBERS], node, 'strong');
   const rows = stored.map(([call_id, caller, dialled]) => ({ call_id, caller, dialled }));
-  return send(box, withPlainNumbers(sql, rows, DataKey.parse(box.dataKey)), node, 'weak');
+  // The key may have been rotated, or a test may have removed the node's copy.
+  const ofNode = await findFileText(`${await box.rootOf(node)}/etc/wardline/pki/admin-data-key`);
+  return send(box, withPlainNumbers(sql, rows, DataKey.parse(box.dataKey + (ofNode ?? ''))), node, 'weak');
 }
 
 async function send(box: Box, statement: Statement, node: SiteNodeId, level: string): Promise<Rows> {

@@ -62,6 +62,8 @@ export interface TestBoxOptions {
   readonly demoAgentId?: string;
   /** Runs the public listener, which web chat and survey links need. */
   readonly hasPublicListener?: boolean;
+  /** Lets the panel rotate the site's keys. */
+  readonly isManaged?: boolean;
   /** Overrides for the site configuration, such as relaxed timers. */
   readonly site?: object;
   /** Enables speech recognition on every node. */
@@ -100,6 +102,7 @@ export function makeTestBox(options: TestBoxOptions = {}): TestBox {
     node,
     hasDemoLogin: options.hasDemoLogin ?? false,
     hasPublicListener: options.hasPublicListener ?? false,
+    isManaged: options.isManaged,
     speech: options.speech,
     releaseOf: options.releaseOf,
     clock,

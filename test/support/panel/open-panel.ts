@@ -52,6 +52,7 @@ import { FakeIdentityStore } from './fake-identity-store.js';
 import { dataKey } from '../store/test-data-key.js';
 import { CONFIRMED } from '../../../cluster/store/identity/account-trust.js';
 import { createSeals } from '../store/test-seals.js';
+import { describeRotation } from '../../../ops/membership/rotate-keys.js';
 
 export const NODE = { id: 'a', location: 'site', address: '10.77.0.1', serviceAddress: '10.77.0.11' };
 export const FRESH: NodeStatus = {
@@ -361,6 +362,7 @@ export async function openPanel(setup: PanelSetup = {}): Promise<OpenedPanel> {
   };
   const asked: RecordedCommand[] = [];
   const answers = new Map<string, unknown>(Object.entries(EMPTY_CONTROL));
+  answers.set('rotationStatus', describeRotation(undefined));
   answers.set('membership', { isManaged: false, hosts: [], needsServiceAddress: [], invitations: [] });
   const [commands, peers] = [makeCommands(asked, answers, setup), makePeers(asked, answers, setup)];
   const prompts = setup.prompts ?? NO_PROMPTS;

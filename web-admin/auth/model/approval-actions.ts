@@ -6,6 +6,7 @@ import type { Role } from '../../../firmware-config/schema/roles.js';
 import type { DrAction } from '../../../ops/dr/contract.js';
 import { KIT_ROLES } from '../../features/backups/model/roles.js';
 import { BROADCAST_APPROVERS, BROADCAST_MANAGERS } from '../../features/campaigns/model/roles.js';
+import { ROTATION_ROLES } from '../../features/key-rotation/model/roles.js';
 import { APPROVER_ROLES } from '../../features/recordings/model/access-request.js';
 import { RETENTION_APPROVER_ROLES } from '../../features/retention/model/retention-rules.js';
 import { SHARING_APPROVERS, SHARING_MANAGERS } from '../../features/sharing/model/roles.js';
@@ -29,6 +30,7 @@ export interface ApprovalContext {
   };
   /** Starts an upgrade despite the refusals that two people may override. */
   readonly startUpgrade: (version: string, requesterId: string, approverId: string) => Promise<unknown>;
+  readonly startRotation: (rotation: string, requesterId: string, approverId: string) => Promise<unknown>;
   readonly broadcasts: {
     isDraft(campaignId: string): Promise<boolean>;
     start(campaignId: string, approverId: string): Promise<unknown>;
@@ -48,7 +50,7 @@ export interface ApprovalAction {
   /** Roles that may approve. The requester never may, regardless of role. */
   readonly approvers: readonly Role[];
   /** The kind of object that `subject` identifies. If absent, `subject` is free text. */
-  readonly about?: 'node' | 'hold' | 'backup' | 'release' | 'broadcast' | 'agreement' | 'call';
+  readonly about?: 'node' | 'hold' | 'backup' | 'release' | 'rotation' | 'broadcast' | 'agreement' | 'call';
   /** The description stored in the record. The pages show a translated text instead. */
   readonly summary: (subject: string) => string;
   /** The action's route calls `withApproval` (../approvals.ts), and the requester repeats the request once approved. */
@@ -164,6 +166,14 @@ export const APPROVAL_ACTIONS = {
     summary: (version) => `upgrade to ${version} although its checks have failed`,
     execute: (version, { startUpgrade }, approverId, requesterId) =>
       startUpgrade(version, requesterId, approverId),
+  },
+  keyRotation: {
+    requesters: ROTATION_ROLES,
+    approvers: ROTATION_ROLES,
+    about: 'rotation',
+    summary: (rotation) => `replace the site data key and the cluster CA (rotation ${rotation})`,
+    execute: (rotation, { startRotation }, approverId, requesterId) =>
+      startRotation(rotation, requesterId, approverId),
   },
   releaseHold: {
     requesters: ['complianceOfficer'],

@@ -25,6 +25,7 @@ import { oldNodesOf } from '../promotion/held-routes.js';
 import { startDrOperation } from '../promotion/routes.js';
 import { Holds } from '../retention/holds.js';
 import { agreementApprovals } from '../sharing/agreements.js';
+import { startRotation } from '../key-rotation/routes.js';
 import { startApprovedUpgrade } from '../upgrade/routes.js';
 import {
   assertSecondPerson,
@@ -84,6 +85,7 @@ function contextOf(parts: RouteParts): ApprovalContext {
       live.siteSnapshot().nodes.some(({ nodeId, location }) => nodeId === id && location === 'dr'),
     startDrOperation: (...args) => startDrOperation(parts, ...args),
     startUpgrade: (...args) => startApprovedUpgrade(parts, ...args),
+    startRotation: (...args) => startRotation(parts, ...args),
     commandNode: (id, method) =>
       id === settings.node ? commands.ask('node', method) : peers.command(id, 'node', method, {}),
   };

@@ -96,7 +96,7 @@ export const en: Record<keyof typeof zh, string> = {
   'alarm.backupOverdue.next': 'Make a backup on the Backups page.',
   'alarm.backupNotCopied': 'Node {node} cannot copy a backup: {detail}',
   'alarm.backupNotCopied.next': "Check the node's disk space and its network link.",
-  'alarm.recoveryKitMissing': 'The recovery kit has never been saved',
+  'alarm.recoveryKitMissing': 'No recovery kit with the current keys has been saved',
   'alarm.recoveryKitMissing.next':
     'Ask a security administrator to save it on the Backups page. Without it, the backups cannot be restored onto new nodes.',
   'error.BACKUP_NOT_FOUND': '{message}. {action}',

@@ -90,7 +90,7 @@ export const zh = {
   'alarm.backupOverdue.next': '请在“备份与恢复”页立即备份。',
   'alarm.backupNotCopied': '节点 {node} 无法复制备份：{detail}',
   'alarm.backupNotCopied.next': '请检查该节点的磁盘空间和网络连接。',
-  'alarm.recoveryKitMissing': '恢复包从未保存',
+  'alarm.recoveryKitMissing': '尚未保存包含当前密钥的恢复包',
   'alarm.recoveryKitMissing.next': '请安全管理员在“备份与恢复”页保存恢复包，否则备份无法恢复到新节点。',
   'error.BACKUP_NOT_FOUND': '在线节点上没有该备份的完好副本。请从列表中选择，或上传备份文件。',
   'error.BACKUP_DAMAGED':

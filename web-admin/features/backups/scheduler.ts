@@ -65,7 +65,9 @@ export class BackupScheduler {
 
   async findRetention(): Promise<Retention | undefined> {
     const state = await this.find();
-    return state === undefined ? undefined : { ...state.schedule, keyId: state.key?.keyId };
+    return state === undefined
+      ? undefined
+      : { ...state.schedule, keyId: state.key?.keyId, formerKeyIds: state.key?.formerKeyIds };
   }
 
   /** @throws STORE_... */

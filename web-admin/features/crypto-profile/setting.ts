@@ -16,7 +16,10 @@ export interface Setting {
 }
 
 /** Returns undefined if the site has never switched. */
-export async function findSetting({ store }: RouteParts, level: ReadLevel): Promise<Setting | undefined> {
+export async function findSetting(
+  { store }: Pick<RouteParts, 'store'>,
+  level: ReadLevel,
+): Promise<Setting | undefined> {
   const [row] = await store.query(['SELECT * FROM crypto_profile'], level, STORE_TIMEOUT_MS);
   return (
     row && {

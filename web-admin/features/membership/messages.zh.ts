@@ -53,7 +53,7 @@ export const zh = {
   'auditDetail.joinHosts': '现有主机：{value}',
   'auditDetail.joinRole': '角色：{value}',
   'auditDetail.mayInterrupt': '允许中断通话：{value}',
-  'error.SITE_NOT_MANAGED': '本站点不是用“wardline init”安装的，无法加入主机。',
+  'error.SITE_NOT_MANAGED': '本站点不是用“wardline init”安装的，无法执行此操作。',
   'error.SITE_APPLY_FAILED':
     '有主机无法应用站点配置。请在该主机上查看“systemctl --failed”和日志，然后运行“wardline apply”。（{message}）',
   'error.JOIN_TOKEN_EXPIRED': '加入令牌已过期，请重新生成。',

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { cp, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { signHeadWithSm2 } from '../../../../cluster/audit/sm2-signature.js';
-import { verifyExport } from '../../../../cluster/audit/verify-export.js';
+import { fingerprintOf, verifyExport } from '../../../../cluster/audit/verify-export.js';
 import { findHeadSigners, signHead, verifyAuditProof } from '../../../../cluster/audit/verify-proof.js';
 import { auditStatement } from '../../../../cluster/store/identity/plan-panel-statements.js';
 import { applyMigrations, MIGRATIONS } from '../../../../cluster/store/migrations.js';
@@ -14,6 +14,8 @@ import { projectRoot } from '../../../support/project-files.js';
 import { assert, assertRejects, spec, type TestContext } from '../../../support/spec.js';
 import { startRqlited } from '../../../support/store/rqlited-group.js';
 import { waitFor } from '../../../support/wait.js';
+import { createNextCa } from '../../../../firmware-config/secrets/cluster-ca.js';
+import { createTestCa } from '../../../support/pki/test-credentials.js';
 
 const CALLS = ['c0', 'c1', 'c2', 'c3', 'c4', 'c5'];
 const EDIT = "UPDATE audit_entries SET entry = replace(entry, 'wang', 'li') WHERE idx = 2";
@@ -237,6 +239,27 @@ spec('the audit log', { deadlineMs: 30_000 }, (it, before) => {
     });
     await site.node('a').verify();
     assert.equal(site.node('a').alarms(), []);
+  });
+
+  it('stays verifiable after a rotation of the CA, whose old key can no longer sign an export', async (t) => {
+    const { site, logId } = await openSite(t);
+    const earlierPath = await exportTo(site, 'earlier');
+    const oldCa = issue('admin.a').ca;
+    const next = createNextCa('test', { certificate: oldCa, key: '' });
+    site.issue = createTestCa(next);
+    for (const id of ['a', 'b']) await site.stop(id);
+    for (const id of ['b', 'a']) await site.start(id);
+    await site.append('later');
+    assert.is(await site.verify('b', logId), 'intact');
+    const caFingerprint = fingerprintOf(next.certificate, '');
+    assert.ok((await verifyExport(await exportTo(site, 'later'), { caFingerprint, earlierPath })).isValid);
+
+    const old = await readFile(earlierPath, 'utf8');
+    for (const ca of [next.certificate, next.certificate + oldCa]) {
+      await writeFile(earlierPath, old.replace(JSON.stringify(oldCa), JSON.stringify(ca)));
+      const { caCheck, isValid } = await verifyExport(earlierPath, { caFingerprint });
+      assert.equal([caCheck, isValid], ['matches', false]);
+    }
   });
 
   it('is verified offline by the wardline command', async (t) => {
