@@ -59,7 +59,7 @@ const PORT = '[^/]*-port[.]ts$';
 const RECORDINGS = '^web-admin/features/recordings/';
 const PANEL_IMPORTS = [
   '^(web-admin|ops)/',
-  '^firmware-config/(flows|intent|knowledge|sms|speech)/',
+  '^firmware-config/(defaults|flows|intent|knowledge|sms|speech)/',
   BASE,
   SCHEMA,
   SCHEMA_CHECK,

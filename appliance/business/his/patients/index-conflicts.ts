@@ -99,7 +99,7 @@ export class IndexConflicts {
         joined.eventWallMs,
         Math.floor(this.#context.clock.wallMs()),
         String(ref),
-        String(ownFields),
+        ownFields as string,
       ],
       [`${REMOVE} AND changes() > 0`, ...key],
     ];
