@@ -4,7 +4,7 @@ import { formatCode, normaliseCode } from '../../cluster/base/base32.js';
 import {
   assignedRolesOf,
   confirm,
-  hasUnconfirmedReset,
+  mayBeHeldBySponsor,
   isConfirmed,
   needsConfirmation,
   trustOf,
@@ -27,13 +27,13 @@ export function listConfirmers({ options }: Identity): readonly AccountRecord[] 
 
 /**
  * Returns what an account is waiting for. An account of release 1.0 keeps its roles while it awaits its review.
- * A reset agent works without confirmation, but sees no live transcripts.
+ * A new or reset agent works without confirmation, but sees no live transcripts.
  */
 export function findAwaited(account: AccountRecord): 'confirmation' | 'review' | 'transcripts' | undefined {
   const { state, pendingRoles } = trustOf(account);
   if (account.isDisabled) return undefined;
   if (!assignedRolesOf(account).some(needsConfirmation))
-    return account.roles.includes('agent') && hasUnconfirmedReset(account) ? 'transcripts' : undefined;
+    return account.roles.includes('agent') && mayBeHeldBySponsor(account) ? 'transcripts' : undefined;
   if (state === 'unconfirmed' || pendingRoles.length > 0) return 'confirmation';
   return state === 'inherited' ? 'review' : undefined;
 }

@@ -34,9 +34,9 @@ export function isConfirmed(account: AccountRecord): boolean {
   return !account.isDisabled && trustOf(account).state !== 'unconfirmed';
 }
 
-/** Returns true while the person who reset the account may be the one who holds it. */
-export function hasUnconfirmedReset(account: AccountRecord): boolean {
-  return account.reset !== undefined && !isConfirmed(account);
+/** Returns true while the person who created or reset the account may be the one who holds it. */
+export function mayBeHeldBySponsor(account: AccountRecord): boolean {
+  return (account.reset !== undefined || trustOf(account).sponsorIds.length > 0) && !isConfirmed(account);
 }
 
 /** Removed roles end at once. Added roles wait for confirmation, if they need it. */

@@ -196,11 +196,11 @@ export const en: Record<keyof typeof zh, string> = {
   'confirmation.wasReset':
     '{name} reset your account at {time}. If you did not ask for this, tell the duty manager.',
   'confirmation.dismiss': 'Dismiss',
-  'confirmation.list.transcripts': 'Agents whose account was reset',
+  'confirmation.list.transcripts': 'Agents with a new or reset account',
   'confirmation.list.transcripts.help':
     'They can work as usual, but see no live transcripts until two people have confirmed the account.',
   'confirmation.own.transcripts':
-    'After a reset, live transcripts are hidden until two people, such as a duty manager and the security administrator, confirm your account. Keyword alerts still work.',
+    'Live transcripts are hidden until two people, such as a duty manager and the security administrator, confirm your account. Keyword alerts still work.',
   'twoPeople.title': 'The two-person rule: setup, a lost phone, small teams and disasters',
   'twoPeople.rule': 'The rule.',
   'twoPeople.rule.text':

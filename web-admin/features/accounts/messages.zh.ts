@@ -189,10 +189,10 @@ export const zh = {
     '请亲自把核对码告知两名管理员、运维人员、值班主任或合规专员，由其在“审批”页输入。如不足两人，可由 root 在控制台确认。确认后本页将自动进入管理面板。',
   'confirmation.wasReset': '{name} 于 {time} 重置了您的账号。如非您本人申请，请报告值班主任。',
   'confirmation.dismiss': '知道了',
-  'confirmation.list.transcripts': '账号被重置的坐席',
+  'confirmation.list.transcripts': '账号新建或被重置的坐席',
   'confirmation.list.transcripts.help': '这些坐席可照常工作，但须由两人确认账号后才能看到实时转写。',
   'confirmation.own.transcripts':
-    '账号重置后，须由两人（如值班主任和安全管理员）确认，才能看到实时转写。关键词提醒不受影响。',
+    '账号须由两人（如值班主任和安全管理员）确认，才能看到实时转写。关键词提醒不受影响。',
   'twoPeople.title': '双人规则：初始化、手机丢失、小型机构与灾难处置',
   'twoPeople.rule': '规则：',
   'twoPeople.rule.text':

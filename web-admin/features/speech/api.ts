@@ -2,7 +2,6 @@
 import Type, { type Static } from 'typebox';
 import { SPEECH_PRIORITIES } from '../../../cluster/contracts/speech.js';
 import { MARK_KINDS } from '../../../cluster/contracts/transcript.js';
-import { AGENT_ROLES } from '../../auth/model/roles.js';
 import { frozen, nullable, strict, text, type Endpoint, type Frozen } from '../../http/endpoint.js';
 import { SPEECH_VIEWERS } from './model/roles.js';
 
@@ -102,7 +101,8 @@ export type KeywordQuality = Frozen<Static<typeof KeywordQuality>>;
 export const SPEECH_API = {
   'GET /api/calls/:callId/transcript': {
     summary: 'Get the live transcript of the call that this agent has answered, until wrap-up ends',
-    access: AGENT_ROLES,
+    // The other roles that take calls can link any agent to their own account.
+    access: ['agent'],
     params: Type.Object({ callId: text(64, 'Enter a call ID.') }, strict),
     query: Type.Object(
       { after: Type.Optional(text(128, 'Use the cursor of the previous response.')) },

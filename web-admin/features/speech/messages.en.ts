@@ -14,6 +14,7 @@ export const en: Record<keyof typeof zh, string> = {
   'transcript.mark.negated': 'Negated keyword, which raises no alert',
   'transcript.incomplete': 'Part of the transcript is damaged or cannot be read at the moment.',
   'transcript.off': 'Speech recognition is off',
+  'transcript.hidden': 'Needs a confirmed account with the Agent role',
   'transcript.noCall': 'The conversation appears here once you answer.',
   'transcript.listening': 'Each sentence appears here when it ends.',
   'transcript.unavailable':

@@ -12,6 +12,7 @@ export const zh = {
   'transcript.mark.negated': '被否定的关键词，不会触发告警',
   'transcript.incomplete': '部分转写内容已损坏或暂时无法读取。',
   'transcript.off': '未启用语音识别',
+  'transcript.hidden': '须使用已确认且具有坐席角色的账号',
   'transcript.noCall': '接听后，这里会显示双方的对话。',
   'transcript.listening': '每说完一句，文字就会显示在这里。',
   'transcript.unavailable': '语音识别暂不可用，不会有关键词提醒。遇到急症请按 F2。',

@@ -1,6 +1,6 @@
 /** Routes for the live transcript and the Speech page. The stored transcript is served with its recording. */
 import type { LiveTranscript } from '../../../cluster/contracts/transcript.js';
-import { hasUnconfirmedReset } from '../../../cluster/store/identity/account-trust.js';
+import { mayBeHeldBySponsor } from '../../../cluster/store/identity/account-trust.js';
 import { panelErrors } from '../../errors.js';
 import type { RouteParts, RouteRegistry } from '../../http/route-registry.js';
 import { findOwnSeat } from '../../site-state/model/own-seat.js';
@@ -59,8 +59,8 @@ export function addSpeechRoutes(routes: RouteRegistry, parts: RouteParts): void 
   routes.add(
     'GET /api/calls/:callId/transcript',
     async ({ params: { callId }, query, session: { account } }) => {
-      // The agent stays logged in at the phone, so the person who reset the account could follow every call.
-      if (hasUnconfirmedReset(account)) {
+      // The agent logs in at the phone, so the person who created or reset the account could follow every call.
+      if (mayBeHeldBySponsor(account)) {
         identity.audit(account.accountId, 'transcriptViewed', callId, 'refused', { why: 'unconfirmed' });
         throw panelErrors.PANEL_NOT_CONFIRMED();
       }

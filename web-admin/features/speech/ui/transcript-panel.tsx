@@ -4,12 +4,13 @@ import { timeText } from '../../../ui/clock.ts';
 import { useTexts } from '../../../ui/i18n.tsx';
 import { useLivePart } from '../../../ui/live.ts';
 import { useSite } from '../../../ui/site-context.ts';
+import { useSite } from '../../../ui/site-context.ts';
 import { useContact } from '../../agents/ui/use-contact.ts';
 import { WorkspacePanel } from '../../agents/ui/workspace-panel.tsx';
 import type { TranscriptLineView } from '../api.ts';
 import { TranscriptLine } from './transcript-line.tsx';
 import { useHasSpeech } from './use-has-speech.ts';
-import { useTranscript } from './use-transcript.ts';
+import { mayReadTranscripts, useTranscript } from './use-transcript.ts';
 
 /** The list follows new lines unless the agent has scrolled further up than this. */
 const FOLLOW_PX = 40;
@@ -52,15 +53,16 @@ export function TranscriptPanel(): ReactNode {
   const contact = useContact();
   const callId = contact?.phase === 'ringing' ? undefined : contact?.callId;
   const isOn = useHasSpeech();
+  const mayRead = mayReadTranscripts(useSite().account);
   const { data, isError, errorUpdateCount } = useTranscript(callId);
   const callNote = useNote(contact?.phase === 'talking' ? callId : undefined);
   const note = isError && errorUpdateCount >= FAILURES_SHOWN ? 'unavailable' : callNote;
   const { lines = [] } = data ?? {};
-  if (!isOn && lines.length === 0)
+  if (!mayRead || (!isOn && lines.length === 0))
     return (
       <WorkspacePanel
         title={t('transcript.title')}
-        extra={<span className="hint">{t('transcript.off')}</span>}
+        extra={<span className="hint">{t(isOn ? 'transcript.hidden' : 'transcript.off')}</span>}
         isCompact
       >
         {null}

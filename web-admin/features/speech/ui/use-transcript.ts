@@ -4,8 +4,13 @@ import { useEffect, useRef } from 'react';
 import { callApi } from '../../../ui/api.ts';
 import { useLivePart } from '../../../ui/live.ts';
 import { useSite } from '../../../ui/site-context.ts';
+import type { AccountView } from '../../login/api.ts';
 import type { LiveTranscriptView } from '../api.ts';
 import { useHasSpeech } from './use-has-speech.ts';
+
+export function mayReadTranscripts({ roles, awaits }: AccountView): boolean {
+  return roles.includes('agent') && awaits !== 'transcripts';
+}
 
 /** A node that has just taken over the page or the call may not know the call yet. */
 const RETRY_MS = 2000;
@@ -36,7 +41,7 @@ export function useTranscript(callId: string | undefined): UseQueryResult<LiveTr
     const call = snapshot?.calls.find((one) => one.callId === callId);
     return call && `${call.node} ${String(call.transcriptLines)}`;
   });
-  const isEnabled = isOn && callId !== undefined && account.awaits !== 'transcripts';
+  const isEnabled = isOn && callId !== undefined && mayReadTranscripts(account);
   const query = useQuery({
     queryKey: ['transcript', callId],
     queryFn: async ({ queryKey }) => {

@@ -1,4 +1,6 @@
 /** Who may read a live transcript and from which node, and what the Speech page and its alarms report. */
+import { endConfirmation } from '../../../../../cluster/store/identity/account-trust.js';
+import type { Role } from '../../../../../web-admin/auth/model/roles.js';
 import { splitMarks } from '../../../../../web-admin/features/speech/model/split-marks.js';
 import { EMPTY_CONTROL, openPanel } from '../../../../support/panel/open-panel.js';
 import { callOf, prepareScreenPop, seatOf, talkingAt } from '../../../../support/panel/screen-pop-site.js';
@@ -18,7 +20,7 @@ const lineOf = (text: string) => ({
 });
 
 /** Opens the panel of node a. Node b has speech recognition. */
-async function openSite() {
+async function openSite(linkedRole: Role = 'agent') {
   const partner = { calls: [] as object[] };
   const panel = await openPanel({
     peer: async (nodeId) => {
@@ -30,7 +32,7 @@ async function openSite() {
   });
   await panel.server.ready();
   const { show } = await prepareScreenPop(panel);
-  const [agent, colleague] = [await panel.logIn(['agent']), await panel.logIn(['agent'])];
+  const [agent, colleague] = [await panel.logIn([linkedRole]), await panel.logIn(['agent'])];
   const get = (path: string, cookie = agent) =>
     panel.server.inject({ url: `/api/${path}`, headers: panel.headers(cookie) });
   /** Lets a minute pass, after which node a reports this. */
@@ -47,6 +49,28 @@ async function openSite() {
 }
 
 spec('the live transcript', (it) => {
+  for (const role of ['supervisor', 'dutyManager'] as const)
+    it(`is refused to a ${role} who has linked the agent to their own account`, async () => {
+      const { panel, show, get } = await openSite(role);
+      panel.answers.set('transcript', { lines: [lineOf('孩子发热')] });
+      await show([callOf('c1', talkingAt('8001'))]);
+      assert.match((await get('calls/c1/transcript')).body, /PANEL_NOT_ALLOWED/);
+    });
+
+  it('is refused to a new account, which its creator may hold', async () => {
+    const { panel, show, get } = await openSite();
+    const { cache } = panel.identity.options;
+    cache.merge({
+      accounts: cache.accounts.map((one) => ({
+        ...endConfirmation(one, 'creator'),
+        revision: one.revision + 1,
+      })),
+    });
+    panel.answers.set('transcript', { lines: [lineOf('孩子发热')] });
+    await show([callOf('c1', talkingAt('8001'))]);
+    assert.match((await get('calls/c1/transcript')).body, /PANEL_NOT_CONFIRMED/);
+  });
+
   it('comes from the node that has the call, only to the agent who has answered, with one audit entry', async () => {
     const { panel, partner, show, colleague, get } = await openSite();
     panel.answers.set('b transcript', { lines: [lineOf('孩子发热')], disposition: '2' });
@@ -58,7 +82,7 @@ spec('the live transcript', (it) => {
     assert.match((await get('calls/c1/transcript', colleague)).body, /PATIENT_NOT_SERVED/);
     assert.match(
       (await get('calls/c1/transcript', await panel.logIn(['dutyManager']))).body,
-      /PATIENT_NOT_SERVED/,
+      /PANEL_NOT_ALLOWED/,
     );
     await get('calls/c1/transcript');
     const response = await get('calls/c1/transcript?after=x');
