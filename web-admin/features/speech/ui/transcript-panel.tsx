@@ -4,7 +4,6 @@ import { timeText } from '../../../ui/clock.ts';
 import { useTexts } from '../../../ui/i18n.tsx';
 import { useLivePart } from '../../../ui/live.ts';
 import { useSite } from '../../../ui/site-context.ts';
-import { useSite } from '../../../ui/site-context.ts';
 import { useContact } from '../../agents/ui/use-contact.ts';
 import { WorkspacePanel } from '../../agents/ui/workspace-panel.tsx';
 import type { TranscriptLineView } from '../api.ts';
