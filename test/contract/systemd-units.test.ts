@@ -25,7 +25,8 @@ const PROGRAMS = {
 /**
  * The highest allowed exposure score, times ten; an unconfined unit scores 96. Services without special needs stay
  * below 15. The others score higher because of their purpose: rtpengine for real-time priority, the packet filter and
- * the node service for changing the network, and keepalived for both and for running as root.
+ * the node service for changing the network, and keepalived for both and for running as root. The restart unit changes
+ * its user, so that root does not work in the node service's folder.
  */
 const EXPOSURE_MAX: Readonly<Record<string, number>> = {
   'redis-own': 15,
@@ -44,7 +45,7 @@ const EXPOSURE_MAX: Readonly<Record<string, number>> = {
   shadow: 15,
   rtpengine: 20,
   revival: 15,
-  restart: 15,
+  restart: 20,
   'packet-filter': 20,
   host: 25,
   node: 25,

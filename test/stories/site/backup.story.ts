@@ -37,8 +37,11 @@ story('restoring a backup brings back the routing and a lost CDR, and keeps a la
 
   await operator.post('backups');
   await untilPassed(operator, 'backup');
-  const { backupId, nodeIds } = (await operator.get<BackupsView>('backups')).backups[0]!;
-  assert.is(nodeIds.length, box.site.nodes.length);
+  // The operation ends with the first copy, and the other nodes follow.
+  const { backupId } = await waitFor('every node has the backup', async () => {
+    const [newest] = (await operator.get<BackupsView>('backups')).backups;
+    return newest?.nodeIds.length === box.site.nodes.length && newest;
+  });
 
   const later = await site.answer(await site.logInAgent('8005'), await site.dial(MAIN_NUMBER, '13800137102'));
   await misrouteMainNumber(operator);

@@ -7,7 +7,7 @@
  */
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdir, readFile, rm } from 'node:fs/promises';
+import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import type { Clock } from '../../../cluster/base/clock.js';
 import { diesWithParent, run } from '../../../ops/lab/shell.js';
 import { removeControlGroup } from '../booted-systemd.js';
@@ -119,6 +119,8 @@ export class Container {
     if (this.#running === undefined) return;
     const { child, ended } = this.#running;
     this.#running = undefined;
+    // In a real power cut, no process lives to see that systemd has gone.
+    await writeFile(`${this.#options.controlGroup}/cgroup.freeze`, '1');
     child.kill('SIGKILL');
     await ended;
     const remove = () => removeControlGroup(this.#options.controlGroup).then(() => true);
