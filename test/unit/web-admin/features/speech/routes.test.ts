@@ -1,6 +1,5 @@
 /** Who may read a live transcript and from which node, and what the Speech page and its alarms report. */
 import { endConfirmation } from '../../../../../cluster/store/identity/account-trust.js';
-import type { Role } from '../../../../../web-admin/auth/model/roles.js';
 import { splitMarks } from '../../../../../web-admin/features/speech/model/split-marks.js';
 import { EMPTY_CONTROL, openPanel } from '../../../../support/panel/open-panel.js';
 import { callOf, prepareScreenPop, seatOf, talkingAt } from '../../../../support/panel/screen-pop-site.js';
@@ -20,7 +19,7 @@ const lineOf = (text: string) => ({
 });
 
 /** Opens the panel of node a. Node b has speech recognition. */
-async function openSite(linkedRole: Role = 'agent') {
+async function openSite(linkedRole = 'agent') {
   const partner = { calls: [] as object[] };
   const panel = await openPanel({
     peer: async (nodeId) => {
