@@ -1,5 +1,6 @@
 /** What an operator does to a site of containers: at the consoles, and in the panel through its API. */
-import { readFile } from 'node:fs/promises';
+import { randomUUID } from 'node:crypto';
+import { readFile, rename } from 'node:fs/promises';
 import type { Operation } from '../../../ops/runner/plan.js';
 import { decodeBase32, totpCode, totpStepOf } from '../../../web-admin/auth/totp.js';
 import type { ApiResponse, Body, ContractKey } from '../../../web-admin/http/contract.js';
@@ -109,13 +110,16 @@ export class Operator {
    */
   async call<K extends ContractKey>(key: K, body?: object, parameter = ''): Promise<ApiResponse<K>> {
     const [method = '', path = ''] = key.split(' ');
-    const session = ['-b', this.#cookies, '-c', this.#cookies, '-H', 'X-Wardline: 1'];
+    // curl empties its cookie jar before writing it, so a concurrent request could find no session there.
+    const jar = `${this.#cookies}-${randomUUID()}`;
+    const session = ['-b', this.#cookies, '-c', jar, '-H', 'X-Wardline: 1'];
     const data = body === undefined ? [] : ['-H', 'Content-Type: application/json', '--data-binary', '@-'];
     const url = `${PANEL_URL}${path.replace(/:\w+/, parameter)}`;
     const text = await this.#site.runInRouter(
       ['curl', '-skS', '-m', '20', '-X', method, ...session, ...data, url],
       JSON.stringify(body ?? ''),
     );
+    await rename(jar, this.#cookies);
     if (text.startsWith('{"error":')) throw new Error(text);
     return JSON.parse(text) as ApiResponse<K>;
   }
