@@ -52,7 +52,8 @@ story('restoring a backup brings back the routing and a lost CDR, and keeps a la
     ],
   ];
   await requestStore(box, 'a', { path: 'db/execute', user: 'calls', body });
-  assert.equal(await findCallIds(manager, '13800137101'), []);
+  // The search reads the node's own replica, which may apply the write a moment later.
+  await waitFor('the CDR is gone', async () => (await findCallIds(manager, '13800137101')).length === 0);
   const problems = async () => (await readSealFindings(operator)).join();
   await waitFor('a panel reports the forged account', async () => (await problems()) !== '', {
     deadlineMs: 20_000,
