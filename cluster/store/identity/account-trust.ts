@@ -75,7 +75,7 @@ export function findSoleFounder(accounts: readonly AccountRecord[]): AccountReco
 
 /**
  * Keeps a restore from joining two sets of confirmed accounts, in which one person could have two. A site with two
- * people confirms anew what the backup adds. On a rebuilt site the backup's people take over from the first founder.
+ * people confirms again what the backup adds. On a rebuilt site the backup's people take over from the first founder.
  * @param known The site's accounts before the restore.
  * @param merged The latest revision of each account, from the site or the backup.
  */

@@ -55,7 +55,7 @@ async function enrol(session: Operator, name: string, password: string): Promise
 export async function startRelease10Site(t: TestContext) {
   const site = await ContainerSite.start();
   t.defer(() => site.stop());
-  // Of two builds with one version number, the later is the newer release.
+  // If two builds have the same version number, the later one counts as the newer release.
   const old = await site.buildPackage(undefined, buildRelease10);
   const farm = await startCarrier(site);
   t.defer(() => farm.stop());
